@@ -4,6 +4,8 @@ mod unary;
 
 use std::collections::BTreeSet;
 
+pub use unary::call_path;
+
 /// The descriptor set of all packages, for reflection and for tests that call every RPC.
 pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
 
@@ -35,7 +37,7 @@ pub mod notification {
     }
 }
 
-/// The API for operators, which every service has: its outbox.
+/// The API for operators, which several services have: outboxes and resource keys.
 pub mod operations {
     #[allow(missing_docs, clippy::all)]
     pub mod v1 {

@@ -33,6 +33,21 @@ where
     Ok(Response::from_parts(metadata, decode(message)?, extensions))
 }
 
+/// Calls the unary RPC at a path with an encoded request, and returns the encoded response.
+///
+/// # Errors
+///
+/// The service cannot be reached, or refuses the call.
+pub async fn call_path<T>(service: T, path: &str, request: Vec<u8>) -> Result<Bytes, Status>
+where
+    T: GrpcService<tonic::body::Body, Future: Send> + Send,
+    T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,
+{
+    let path = path.parse().map_err(|_| Status::internal("the path of an RPC is malformed"))?;
+    let request = Request::new(request.into());
+    Ok(call_encoded(&mut Grpc::new(service), request, path, BytesCodec).await?.into_inner())
+}
+
 /// The future is a trait object. So those of the callers stay small, and the compiler proves only here that it is
 /// `Send`.
 fn call_encoded<T>(

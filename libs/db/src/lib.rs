@@ -20,6 +20,7 @@ mod page;
 mod pool;
 mod prune;
 mod refused;
+pub mod resource_keys;
 mod transaction;
 mod words;
 

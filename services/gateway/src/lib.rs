@@ -36,7 +36,13 @@ use crate::{
     web::language::{markup, markup_with, translate, translate_count, translate_with},
 };
 
-pub use crate::api::proto::command_json;
+/// The parts of REST that the command line shares, so that both spell fields and values alike.
+pub mod shared {
+    pub use crate::{
+        api::proto::{POOL, command_json, comment, names::of_value as enum_word, reflect},
+        http::input::unknown as describe_unknown,
+    };
+}
 
 /// Builds the gateway as a module that can run.
 ///

@@ -95,6 +95,10 @@ async fn find_for_owner(
 ) -> Result<directory::Model, Error> {
     let id = Fields::only("id", parse_id(id))?;
     require_owner(identity, caller).await?;
+    find_by_id(identity, id).await
+}
+
+async fn find_by_id(identity: &Identity, id: Uuid) -> Result<directory::Model, Error> {
     directory::Entity::find_by_id(id)
         .one(identity.database.read())
         .await?
@@ -138,7 +142,7 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
 /// Tells other services the domains of a directory after a change.
 ///
 /// Event: `identity.directory.changed.v1`.
-async fn publish_change(
+pub(crate) async fn publish_change(
     identity: &Identity,
     tx: &Transaction,
     by: &Caller,

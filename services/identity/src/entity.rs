@@ -8,6 +8,7 @@ pub(crate) mod factor;
 pub(crate) mod former_user;
 pub(crate) mod id_token_key;
 pub(crate) mod remembered_browser;
+pub(crate) mod resource_key;
 pub(crate) mod service_account;
 pub(crate) mod session;
 pub(crate) mod sign_in;

@@ -34,6 +34,7 @@ pub(crate) enum Error {
     LinkUsed,
     /// The existing account, unless it was deleted just now. The same holds for directories.
     ServiceAccountExists(Option<Uuid>),
+    ResourceKeyTaken,
     ServiceAccountNotFound,
     SessionNotFound,
     PermissionMissing(&'static str),
@@ -123,6 +124,7 @@ impl From<Error> for Status {
             Error::LinkExpired => plain(FailedPrecondition, "LINK_EXPIRED", "this link has expired; ask for a new one"),
             Error::LinkRevoked => plain(FailedPrecondition, "LINK_REVOKED", "this invitation can no longer be accepted; ask for a new one"),
             Error::LinkUsed => plain(FailedPrecondition, "LINK_USED", "this link was used before; sign in instead"),
+            Error::ResourceKeyTaken => plain(AlreadyExists, "RESOURCE_KEY_TAKEN", "another resource has this key, or this resource has another one"),
             Error::ServiceAccountExists(id) => refusal(DOMAIN, AlreadyExists, "SERVICE_ACCOUNT_EXISTS", "a service account with this name already exists; choose another name", &named("service_account_id", id), None),
             Error::ServiceAccountNotFound => plain(NotFound, "SERVICE_ACCOUNT_NOT_FOUND", "there is no such service account"),
             Error::PermissionMissing(permission) => with(PermissionDenied, "PERMISSION_MISSING", "you lack a permission at the platform", "permission", permission.to_owned()),

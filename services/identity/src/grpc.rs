@@ -3,6 +3,7 @@ mod directories;
 mod factors;
 mod links;
 mod open_id;
+mod resource_keys;
 mod sessions;
 
 use api::identity::v1::{
@@ -18,6 +19,7 @@ use api::identity::v1::{
     verification_service_server::{VerificationService, VerificationServiceServer},
     *,
 };
+use api::operations::v1::resource_key_service_server::ResourceKeyServiceServer;
 use service::Caller;
 use tonic::{Request, Response, Status, service::Routes};
 
@@ -43,6 +45,9 @@ pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
         .add_service(DirectoryServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(FactorServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(OpenIdServiceServer::new(identity.clone()).max_decoding_message_size(limit))
+        .add_service(
+            ResourceKeyServiceServer::new(identity.clone()).max_decoding_message_size(limit),
+        )
         .add_service(KeyServiceServer::new(identity).max_decoding_message_size(limit))
 }
 

@@ -29,6 +29,7 @@
 //! - `openid`: the OpenID Connect provider.
 //! - `sign_up`: self-registration.
 //! - `directories`: SSO and the LDAP search.
+//! - `resource_keys`: the keys of `usher apply`.
 //! - `owner`: the platform owner, created at the first start.
 //! - `consumers`: handlers of events.
 //! - `jobs`: periodic jobs and timers.
@@ -59,6 +60,7 @@ mod password_resets;
 mod passwords;
 mod permissions;
 mod rate_limits;
+mod resource_keys;
 mod service_accounts;
 mod sessions;
 mod sign_in;
@@ -198,6 +200,7 @@ struct Identity {
     peers: Peers,
     /// The tokens for calls to other services by their scope, each with the time of its signature.
     own_tokens: Arc<Mutex<HashMap<&'static str, (Time, Auth)>>>,
+    provisioning: Option<service_accounts::provisioning::Account>,
     /// The URL of the gateway, with which links begin.
     public_url: String,
     /// How long a browser's session lasts without use, and at most.
@@ -242,6 +245,7 @@ impl Identity {
             mfa_answers: sign_in::metrics::AnswerCounter::new(),
             peers: infra.peers(NAME)?,
             own_tokens: Arc::default(),
+            provisioning: service_accounts::provisioning::Account::of(&infra.settings),
             public_url: infra.settings.public_url.clone(),
             session_idle: infra.settings.session_idle,
             session_life: infra.settings.session_life,

@@ -100,6 +100,11 @@ fn read_user(caller: &Caller, user_id: &str) -> Result<(Uuid, bool), Error> {
     Ok((id, id == caller.subject && caller.is_person()))
 }
 
+/// Requires the operator: the platform owner or the provisioning account.
+pub(crate) async fn require_operator(identity: &Identity, caller: &Caller) -> Result<(), Error> {
+    if caller.is_provisioning() { Ok(()) } else { require_owner(identity, caller).await }
+}
+
 /// Requires the platform owner.
 pub(crate) async fn require_owner(identity: &Identity, caller: &Caller) -> Result<(), Error> {
     let user = user::Entity::find_by_id(caller.subject).one(identity.database.read()).await?;

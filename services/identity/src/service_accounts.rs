@@ -8,6 +8,7 @@ pub(crate) mod delete;
 pub(crate) mod get;
 pub(crate) mod issue_token;
 pub(crate) mod list;
+pub(crate) mod provisioning;
 pub(crate) mod rotate_secret;
 pub(crate) mod seed;
 pub(crate) mod set_scopes;
@@ -24,7 +25,7 @@ use crate::{
     domain::etag,
     entity::{service_account, session},
     error::Error,
-    permissions::require_owner,
+    permissions::{require_operator, require_owner},
 };
 
 /// The hash of a secret, which is stored in its place.
@@ -38,7 +39,10 @@ fn new_secret() -> Result<String, Error> {
 }
 
 /// Locks and returns an account that can be changed. `None` if there is no such account.
-async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<(service_account::Model, Uuid)>, Error> {
+pub(crate) async fn lock(
+    tx: &Transaction,
+    id: Uuid,
+) -> Result<Option<(service_account::Model, Uuid)>, Error> {
     let found = service_account::Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await?;
     let Some(account) = found else { return Ok(None) };
     let session = account.session_id.ok_or(Error::ServiceAccountBuiltIn)?;
@@ -73,7 +77,7 @@ async fn begin_session(
 /// Tells other services that an account was changed, and by whom.
 ///
 /// Event: `identity.service_account.changed.v1`.
-async fn publish_change(
+pub(crate) async fn publish_change(
     identity: &Identity,
     tx: &Transaction,
     account: &service_account::Model,

@@ -66,6 +66,7 @@ pub(super) async fn about_removal(
         organisation_id: application.organisation_id,
         access_url: application.access_url.clone(),
         secret_generation: application.secret_generation,
+        chosen_callback_secret: application.chosen_callback_secret.clone(),
         removed_at: change.now,
     };
     removed_application::Entity::insert(row.into_active_model())

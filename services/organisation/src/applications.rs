@@ -2,6 +2,7 @@
 
 pub(crate) mod callback;
 pub(crate) mod callback_url;
+mod chosen;
 pub(crate) mod create;
 mod effective_access;
 pub(crate) mod find_lost_access;

@@ -3,14 +3,14 @@ use std::{ops::Deref, sync::OnceLock};
 use db::idempotency::Key;
 use kernel::{Fields, Malformed, Strength, Time, Uuid, parse_id};
 use prost::Message;
-use sea_orm::DbErr;
+use sea_orm::{DbErr, EntityTrait as _};
 use service::{Caller, CallerKind};
 use tonic::{Request, Status};
 use tracing::Span;
 
 use crate::{
-    domain::rights::{GrantorKind, Rights},
-    entity::membership,
+    domain::rights::{Denied, GrantorKind, Rights},
+    entity::{membership, organisation},
     error::Error,
     grants::Grantor,
 };
@@ -54,6 +54,34 @@ const FOR_APPLICATIONS: &[&str] = &[
     "roles.list",
 ];
 
+/// What the provisioning account can do: all that a file of `usher apply` can say. Everything else is refused.
+const FOR_PROVISIONING: &[&str] = &[
+    "applications.create",
+    "applications.get",
+    "applications.grant_access",
+    "applications.list_access",
+    "applications.update",
+    "invitations.create",
+    "invitations.get",
+    // It has the scope for this only in development.
+    "invitations.get_mail",
+    "members.create",
+    "members.get",
+    "members.list",
+    "members.update",
+    "organisations.create",
+    "organisations.get",
+    "organisations.update",
+    // Other services ask this in its name. Only memberships count there, so the answer is always no.
+    "permissions.batch_check",
+    "permissions.check",
+    "resource_keys.adopt",
+    "resource_keys.list",
+    "roles.create",
+    "roles.list",
+    "roles.update",
+];
+
 /// The header in which a service account names the person that it acts for.
 const ON_BEHALF_OF: &str = "usher-on-behalf-of";
 
@@ -64,6 +92,10 @@ impl Call {
             true => Caller::or_application(&request)?,
             false => Caller::of(&request)?,
         };
+        if caller.is_provisioning() && !FOR_PROVISIONING.contains(&action) {
+            let why = "the provisioning account can only do what a file of `usher apply` can say";
+            return Err(Error::from(Denied::Provisioning(why)).into());
+        }
         let on_behalf_of = on_behalf_of(&caller, &request)?;
         let organisation = OnceLock::new();
         let call = Self {
@@ -157,6 +189,12 @@ impl Call {
         now: Time,
     ) -> Result<Rights, DbErr> {
         self.set_organisation(organisation);
+        if self.is_provisioning() {
+            let found = organisation::Entity::find_by_id(organisation).one(connection).await?;
+            let rights =
+                found.map(|it| Rights::of_provisioning(it.depth, it.archived_by.is_some()));
+            return Ok(rights.unwrap_or_default());
+        }
         let held = membership::rights(connection, self.subject, organisation, now).await?;
         Ok(self.usable(held, organisation))
     }
@@ -187,6 +225,16 @@ impl Call {
         Err(Error::SecondFactorRequired { factor })
     }
 
+    /// Refuses the provisioning account if the member is a person. It can only invite people.
+    pub(crate) fn require_to_provision(&self, is_service_account: bool) -> Result<(), Denied> {
+        let why = "the provisioning account can only change the memberships of service accounts";
+        if self.is_provisioning() && !is_service_account {
+            Err(Denied::Provisioning(why))
+        } else {
+            Ok(())
+        }
+    }
+
     /// Returns the caller as the grantor of rights to a subject. `rights` are the caller's at that organisation.
     pub(crate) fn grantor<'a>(&self, rights: &'a Rights, to: Uuid) -> Grantor<'a> {
         Grantor { kind: self.grantor_kind(), rights, to_self: to == self.subject }
@@ -194,6 +242,9 @@ impl Call {
 
     /// The kind of grantor that the caller is. An application gives no more than a service account.
     pub(crate) fn grantor_kind(&self) -> GrantorKind {
+        if self.is_provisioning() {
+            return GrantorKind::Provisioning;
+        }
         if self.is_person() { GrantorKind::Person } else { GrantorKind::ServiceAccount }
     }
 }

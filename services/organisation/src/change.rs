@@ -128,6 +128,15 @@ impl Change<'_> {
         Ok(answer)
     }
 
+    /// Commits, unless the request has `validate_only` (AIP-163). Then it only returns the answer.
+    pub(crate) async fn commit_unless<R: Message>(
+        self,
+        validate_only: bool,
+        answer: R,
+    ) -> Result<R, Error> {
+        if validate_only { Ok(answer) } else { self.commit(answer).await }
+    }
+
     /// Commits a change that Usher made by itself.
     pub(crate) async fn commit_as_usher(self) -> Result<(), DbErr> {
         self.tx.commit().await

@@ -35,6 +35,7 @@ pub(crate) enum Error {
         retry_after: Duration,
     },
     RootHasOwner,
+    ResourceKeyTaken,
     RecentSignInRequired,
     OrganisationNotFound,
     DepthExceeded {
@@ -237,6 +238,7 @@ impl Error {
                 retry_after: Some(*retry_after),
                 ..plain(ResourceExhausted, "TOO_MANY_STREAMS", "too many streams were opened; try again later")?
             }),
+            Self::ResourceKeyTaken => plain(AlreadyExists, "RESOURCE_KEY_TAKEN", "another resource has this key, or this resource has another one"),
             Self::RootHasOwner => plain(FailedPrecondition, "ROOT_HAS_OWNER", "this root has had an owner; only its members can invite now"),
             Self::RecentSignInRequired => plain(FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", "sign in again, and repeat this within five minutes"),
             Self::OrganisationNotFound => plain(NotFound, "ORGANISATION_NOT_FOUND", "there is no such organisation"),
@@ -310,6 +312,7 @@ fn of_denied(denied: &Denied) -> Option<Refusal> {
     match denied {
         Denied::Hidden => Error::OrganisationNotFound.refusal(),
         Denied::Missing(permission) => with(PermissionDenied, "PERMISSION_MISSING", "you lack a permission at this organisation", "permission", permission.as_str()),
+        Denied::Provisioning(why) => plain(PermissionDenied, "PROVISIONING_REFUSED", why),
         Denied::Archived => plain(FailedPrecondition, "ORGANISATION_ARCHIVED", "the organisation is archived; it must be restored first"),
         Denied::AboveCeiling(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "you cannot grant, change or remove permissions that you do not have at this organisation, or raise your own rights", "role", role),
         Denied::TooLong(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your own rights at this organisation are limited in time; you cannot grant rights for longer than you have them", "role", role),

@@ -10,10 +10,12 @@ mod memberships;
 mod onboarding;
 mod organisations;
 mod permissions;
+mod resource_keys;
 mod roles;
 
 use std::future::Future;
 
+use api::operations::v1::resource_key_service_server::ResourceKeyServiceServer;
 use api::organisation::v1::{
     access_request_service_server::AccessRequestServiceServer,
     application_service_server::ApplicationServiceServer, audit_service_server::AuditServiceServer,
@@ -46,6 +48,7 @@ pub(crate) fn routes(service: Organisations, limit: usize) -> Routes {
     let changes = ChangeServiceServer::new(service.clone());
     let onboarding = OnboardingServiceServer::new(service.clone());
     let roles = RoleServiceServer::new(service.clone());
+    let resource_keys = ResourceKeyServiceServer::new(service.clone());
     let audit = AuditServiceServer::new(service);
     Routes::new(organisations.max_decoding_message_size(limit))
         .add_service(memberships.max_decoding_message_size(limit))
@@ -56,6 +59,7 @@ pub(crate) fn routes(service: Organisations, limit: usize) -> Routes {
         .add_service(applications.max_decoding_message_size(limit))
         .add_service(changes.max_decoding_message_size(limit))
         .add_service(onboarding.max_decoding_message_size(limit))
+        .add_service(resource_keys.max_decoding_message_size(limit))
         .add_service(roles.max_decoding_message_size(limit))
         .add_service(permissions.max_decoding_message_size(limit))
         .add_service(audit.max_decoding_message_size(limit))
@@ -85,7 +89,9 @@ impl Organisations {
             call.add_request_id_violation(&mut fields);
             return Error::Invalid(fields).into();
         }
-        if let Some(reason) = error.missing_right() {
+        // The provisioning account sees everything. What it does not find is not hidden from it.
+        let is_absent = |reason: &&str| call.is_provisioning() && reason.ends_with("_NOT_FOUND");
+        if let Some(reason) = error.missing_right().filter(|reason| !is_absent(reason)) {
             self.note_refusal(call, reason).await;
         }
         error.into()

@@ -8,6 +8,7 @@
 //! - `people`: copies of the identity service's accounts.
 //! - `reindex`: search words and sort keys for the rows of earlier releases.
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
+//! - `resource_keys`: the keys of `usher apply`.
 //! - `feed`: the change feed, for services that keep a copy.
 //! - `access_webhooks`, `announcements`: webhooks and events about changed memberships and access.
 //! - `offers`: the steps that invitations, access requests and direct additions share.
@@ -55,6 +56,7 @@ mod people;
 mod permissions;
 mod rate_limits;
 mod reindex;
+mod resource_keys;
 mod roles;
 #[cfg(test)]
 mod testing;
@@ -82,6 +84,7 @@ use crate::{
 
 pub use applications::webhook_health::{FailingWebhook, failing_webhooks};
 pub use migration::TABLES;
+pub use organisations::logo_file::parse as parse_logo;
 
 const NAME: &str = "organisation";
 
@@ -176,7 +179,7 @@ impl Organisations {
         connection: &db::Connection,
         organisation: Uuid,
     ) -> Result<Rights, DbErr> {
-        if connection.is_transaction() {
+        if connection.is_transaction() || call.is_provisioning() {
             return call.rights(connection, organisation, self.clock.now()).await;
         }
         call.set_organisation(organisation);

@@ -13,8 +13,8 @@ use kernel::{EmailAddress, Fields, Time};
 use crate::{
     domain::{
         invitation_policy::InvitationPolicy,
-        rights::Denied,
-        role::{RoleKey, Roles},
+        rights::{Denied, GrantorKind},
+        role::{BuiltIn, RoleKey, Roles},
         validity::Validity,
     },
     entity::{
@@ -63,6 +63,12 @@ impl ResolvedOffer {
         grantor: &Grantor<'_>,
         until: Option<Time>,
     ) -> Result<Holding, Denied> {
+        let is_approver = self.roles.iter().any(|role| role.key == BuiltIn::Approver.key());
+        if is_approver && grantor.kind == GrantorKind::Provisioning {
+            return Err(Denied::Provisioning(
+                "the provisioning account cannot invite an approver; a person must do that",
+            ));
+        }
         let mut offer = Holding::new(self.roles, Validity { valid_from: None, expires_at: until });
         if let Some(found) = &self.application {
             offer = offer.with_access(found, self.access);

@@ -9,7 +9,7 @@ pub(crate) mod get_logo;
 pub(crate) mod get_overview;
 pub(crate) mod get_path;
 pub(crate) mod list;
-mod logo_file;
+pub(crate) mod logo_file;
 pub(crate) mod move_plan;
 pub(crate) mod move_to;
 pub(crate) mod policy;

@@ -207,6 +207,14 @@ impl TestService {
         self.account_for("", name, scopes)
     }
 
+    /// Returns the provisioning account.
+    pub(crate) fn provisioning(&self) -> Account {
+        let id = kernel::PROVISIONING_ID;
+        let jti = self.service.clock.new_id();
+        let claims = Claims::service(id, "provisioning".to_owned(), String::new(), None, jti);
+        self.who(id, "", self.test_infra.sign(claims))
+    }
+
     /// Returns a service account that was made for an organisation.
     pub(crate) fn account_for(&self, organisation: &str, name: &str, scopes: &str) -> Account {
         let clock = &self.service.clock;

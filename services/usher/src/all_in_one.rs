@@ -295,7 +295,7 @@ async fn secret_key(
     Ok(secret)
 }
 
-fn random_secret() -> anyhow::Result<String> {
+pub(crate) fn random_secret() -> anyhow::Result<String> {
     kernel::random_secret().context("the operating system returned no random bytes")
 }
 

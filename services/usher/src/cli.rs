@@ -1,6 +1,6 @@
 //! The commands and options of `usher`.
 
-use std::{fmt::Write as _, io::BufWriter, net::SocketAddr, path::PathBuf};
+use std::{fmt::Write as _, io::BufWriter, path::PathBuf};
 
 use clap::{Parser, Subcommand, ValueEnum};
 use service::{ProcessKind, SETTINGS};
@@ -8,8 +8,9 @@ use service::{ProcessKind, SETTINGS};
 use crate::{
     accounts::AccountsCommand,
     client::{
-        self, ApplicationsCommand, AuditCommand, DeadLettersCommand, DeliveriesCommand,
-        InvitationsCommand, OutboxCommand, SendersCommand, SuppressionsCommand, TemplatesCommand,
+        self, ApplicationsCommand, ApplyCommand, AuditCommand, DeadLettersCommand,
+        DeliveriesCommand, InvitationsCommand, OutboxCommand, SendersCommand, SuppressionsCommand,
+        TemplatesCommand,
     },
     demo,
     doctor::{self, DoctorOptions, Target},
@@ -36,23 +37,7 @@ enum Command {
     /// By default, the services use SQLite, an in-process message bus and cache, and a mailbox that you can read in a
     /// browser. The command prints its URLs and how to sign in. Data is kept in the data folder across restarts.
     /// Press Ctrl-C to stop.
-    Up {
-        /// Data folder. It is created if it does not exist.
-        #[arg(long, default_value = "usher-data")]
-        data_dir: PathBuf,
-        /// Listen address of the web pages and the REST API.
-        #[arg(long, default_value = "127.0.0.1:8080")]
-        http: SocketAddr,
-        /// First of three consecutive gRPC ports: identity, organisation, notification. 0 chooses free ports.
-        #[arg(long, default_value_t = 50051)]
-        grpc_port: u16,
-        /// Listen address of /livez, /readyz and /metrics.
-        #[arg(long, default_value = "127.0.0.1:9464")]
-        management: SocketAddr,
-        /// TOML settings file. Environment variables override it.
-        #[arg(long, env = "USHER_CONFIG")]
-        config: Option<PathBuf>,
-    },
+    Up(up::UpOptions),
     /// Walk through an invitation end to end, using a temporary folder and free ports.
     ///
     /// The demo invites a person, accepts the invitation and checks their permissions. It uses only the public HTTP
@@ -129,6 +114,18 @@ enum Command {
         options: client::Options,
         #[command(subcommand)]
         command: ApplicationsCommand,
+    },
+    /// Make the platform match a file: organisations, roles, applications, service accounts, directories and first
+    /// invitations.
+    ///
+    /// The command prints a plan and carries it out. It changes only the fields that the file names, and deletes
+    /// nothing. With USHER_PROVISIONING_SECRET or USHER_PROVISIONING_SECRET_FILE it signs in as the provisioning
+    /// account. Otherwise it needs the platform owner.
+    Apply {
+        #[command(flatten)]
+        options: client::Options,
+        #[command(flatten)]
+        command: ApplyCommand,
     },
     /// List, export and verify the audit log.
     Audit {
@@ -234,7 +231,7 @@ impl Cli {
     /// Reads a command line in which each word ends with a zero byte.
     fn of_process(words: &str) -> Option<(Target, Option<PathBuf>)> {
         match Self::try_parse_from(words.split_terminator('\0')).ok()?.command {
-            Command::Up { data_dir, config, .. } => Some((Target::Up(data_dir), config)),
+            Command::Up(options) => Some((Target::Up(options.data_dir), options.config)),
             Command::Serve { service, config } => Some((Target::Service(service.into()), config)),
             _ => None,
         }
@@ -244,9 +241,7 @@ impl Cli {
     pub async fn run(self) -> anyhow::Result<()> {
         let out = &mut std::io::stdout();
         match self.command {
-            Command::Up { data_dir, http, grpc_port, management, config } => {
-                up::up(&data_dir, http, grpc_port, management, config.as_deref()).await
-            }
+            Command::Up(options) => up::up(options).await,
             Command::Demo => demo::demo().await,
             Command::Serve { service, config } => serve::serve(service.into(), config).await,
             Command::Migrate { dry_run, data_dir, config } => {
@@ -260,6 +255,7 @@ impl Cli {
             Command::Logout { certificates } => client::logout(&certificates, out).await,
             Command::Accounts { command } => command.run().await,
             Command::Applications { options, command } => command.run(&options, out).await,
+            Command::Apply { options, command } => command.run(&options, out).await,
             Command::Audit { options, command } => {
                 command.run(&options, &mut BufWriter::new(out)).await
             }

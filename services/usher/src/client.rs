@@ -4,6 +4,7 @@
 //! service refuses a call, the command prints its documented reason.
 
 mod applications;
+mod apply;
 mod audit;
 mod certificates;
 mod credentials;
@@ -23,6 +24,7 @@ mod templates;
 
 pub use self::{
     applications::ApplicationsCommand,
+    apply::{ApplyCommand, ChangesPending},
     audit::AuditCommand,
     certificates::Certificates,
     credentials::UsageError,
@@ -37,6 +39,7 @@ pub use self::{
 };
 
 pub(crate) use self::{
+    apply::{Applier, apply_example, write_example},
     login::{login, logout},
     output::{Out, Table, json, plain},
 };

@@ -12,7 +12,7 @@ use std::{
 use anyhow::{Context as _, bail};
 
 /// The name of the file.
-const NAME: &str = "usher.lock";
+pub(crate) const NAME: &str = "usher.lock";
 
 /// Returns the management address of the last process that had the lock. It may have ended.
 pub(crate) fn last_holder(data_dir: &Path) -> Option<SocketAddr> {
@@ -86,8 +86,16 @@ pub(crate) fn lock(
 mod tests {
     use std::time::Duration;
 
+    use clap::Parser;
+
     use super::*;
-    use crate::up::up;
+    use crate::up::{UpOptions, up};
+
+    #[derive(Parser)]
+    struct Command {
+        #[command(flatten)]
+        options: UpOptions,
+    }
 
     #[tokio::test]
     async fn a_second_start_on_a_data_folder_names_the_first() {
@@ -95,8 +103,9 @@ mod tests {
         let free = "127.0.0.1:0".parse().unwrap();
         let management = "127.0.0.1:9464".parse().unwrap();
         let first = lock(folder.path(), "127.0.0.1:8080".parse().unwrap(), management).unwrap();
-        let second =
-            tokio::time::timeout(Duration::from_secs(20), up(folder.path(), free, 0, free, None));
+        let words = "up --http 127.0.0.1:0 --grpc-port 0 --management 127.0.0.1:0 --data-dir";
+        let command = Command::parse_from(words.split(' ').chain(folder.path().to_str()));
+        let second = tokio::time::timeout(Duration::from_secs(20), up(command.options));
         let refused = second.await.expect("it does not start").unwrap_err().to_string();
         let named = format!("(http://127.0.0.1:8080, process {})", process::id());
         assert!(refused.contains(&named), "{refused}");

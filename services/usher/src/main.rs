@@ -3,7 +3,7 @@ use std::{io::ErrorKind, process::ExitCode, time::Duration};
 use clap::Parser as _;
 use usher::{
     cli::Cli,
-    client::{TryAgain, UsageError},
+    client::{ChangesPending, TryAgain, UsageError},
 };
 
 fn main() -> ExitCode {
@@ -26,6 +26,7 @@ fn main() -> ExitCode {
             match error {
                 error if error.is::<TryAgain>() => ExitCode::from(75),
                 error if error.is::<UsageError>() => ExitCode::from(2),
+                error if error.is::<ChangesPending>() => ExitCode::from(3),
                 _ => ExitCode::FAILURE,
             }
         }

@@ -1,31 +1,89 @@
 //! `usher up`: runs the all-in-one process, and prints its start banner.
 
-use std::{net::SocketAddr, path::Path, time::Instant};
+use std::{
+    collections::BTreeMap,
+    io::ErrorKind,
+    net::SocketAddr,
+    path::{Path, PathBuf},
+    time::Instant,
+};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
+use clap::Args;
 use db::DatabaseUrl;
 use kernel::Clock;
 use mail::MailUrl;
 use secrecy::ExposeSecret as _;
+use serde_json::json;
 use service::{Environment, RawSettings, Settings, Telemetry};
 
 use crate::{
-    all_in_one::{self, Addresses, Running},
-    lock::lock,
+    all_in_one::{self, Addresses, Running, connectable},
+    client::{Applier, apply_example, write_example},
+    lock::{self, lock},
 };
 
-/// Runs all services in this process until a signal stops it. One process at a time can do that with a data folder.
-pub async fn up(
-    data_dir: &Path,
+/// The options of `usher up`.
+#[derive(Args)]
+pub struct UpOptions {
+    /// Data folder. It is created if it does not exist.
+    #[arg(long, default_value = "usher-data")]
+    pub(crate) data_dir: PathBuf,
+    /// Listen address of the web pages and the REST API.
+    #[arg(long, default_value = "127.0.0.1:8080")]
     http: SocketAddr,
+    /// First of three consecutive gRPC ports: identity, organisation, notification. 0 chooses free ports.
+    #[arg(long, default_value_t = 50051)]
     grpc_port: u16,
+    /// Listen address of /livez, /readyz and /metrics.
+    #[arg(long, default_value = "127.0.0.1:9464")]
     management: SocketAddr,
-    config: Option<&Path>,
-) -> anyhow::Result<()> {
+    /// TOML settings file. Environment variables override it.
+    #[arg(long, env = "USHER_CONFIG")]
+    pub(crate) config: Option<PathBuf>,
+    /// Apply this file at the start, as `usher apply` does. If that fails, Usher stops.
+    #[arg(long, value_name = "FILE")]
+    apply: Option<PathBuf>,
+    /// Fill an empty data folder with a trust, three schools, an application and people, and print whom to sign in as.
+    #[arg(long, conflicts_with = "apply")]
+    example: bool,
+    /// Write the addresses to this file as JSON, once Usher is ready and the file of --apply is applied.
+    #[arg(long, value_name = "FILE")]
+    ready_file: Option<PathBuf>,
+}
+
+/// The name of the example's file in the data folder.
+const EXAMPLE: &str = "example.toml";
+
+/// Runs all services in this process until a signal stops it. One process at a time can do that with a data folder.
+pub async fn up(options: UpOptions) -> anyhow::Result<()> {
+    let UpOptions { ref data_dir, http, grpc_port, management, .. } = options;
     let begun = Instant::now();
+    // The example's passwords are public, so they must not get into real data.
+    let mut files = std::fs::read_dir(data_dir).into_iter().flatten().flatten();
+    let is_empty = files.all(|file| file.file_name() == lock::NAME);
+    ensure!(
+        !options.example || is_empty || data_dir.join(EXAMPLE).exists(),
+        "--example needs an empty data folder, and {} has data: choose another --data-dir",
+        data_dir.display()
+    );
     all_in_one::create_private(data_dir).with_context(|| data_dir.display().to_string())?;
     let _lock = lock(data_dir, http, management)?;
-    let mut raw = RawSettings::load(config)?;
+    if let Some(path) = &options.ready_file {
+        remove_ready_file(path)?;
+    }
+    let mut raw = RawSettings::load(options.config.as_deref())?;
+    if options.example {
+        let is_local = ["database_url", "smtp_url"].iter().all(|name| raw.text(name).is_empty());
+        ensure!(
+            is_local,
+            "--example needs the embedded database and mailbox: unset database_url and smtp_url"
+        );
+        write_example(&data_dir.join(EXAMPLE))?;
+    }
+    if options.example || options.apply.is_some() {
+        raw.set_default("provisioning_secret", all_in_one::random_secret()?);
+    }
     // Fewer log lines keep the printed addresses visible. USHER_LOG_FILTER=info shows every call.
     raw.set_default("log_filter", "warn");
     let port = |offset: u16| if grpc_port == 0 { 0 } else { grpc_port.saturating_add(offset) };
@@ -44,12 +102,64 @@ pub async fn up(
         println!("  --data-dir and database.\n");
     }
     running.ready().await?;
+    if let Err(error) = Box::pin(provision(&options, &running, &settings)).await {
+        running.stop().await?;
+        return Err(error);
+    }
     let place = place_of_data(&settings.database_url, data_dir);
     println!("Usher is ready after {} ms; its data is in {place}\n", begun.elapsed().as_millis());
     println!("{}\n\nStop with Ctrl-C.", address_banner(&running, &settings));
     let outcome = running.join().await;
     telemetry.stop();
     outcome
+}
+
+/// Applies the file of the options, and then writes the ready file.
+async fn provision(
+    options: &UpOptions,
+    running: &Running,
+    settings: &Settings,
+) -> anyhow::Result<()> {
+    let url = &settings.public_url;
+    let grpc = running.addresses.grpc.map(|address| format!("http://{address}"));
+    let mut ids = BTreeMap::new();
+    if let Some(secret) = settings.provisioning_secret.clone() {
+        let mut applier = Applier::new(grpc.each_ref().map(String::as_str), secret)?;
+        if let Some(path) = &options.apply {
+            let variables = |name: &str| match name {
+                "USHER_PUBLIC_URL" => Some(url.clone()),
+                name => std::env::var(name).ok(),
+            };
+            ids = applier.apply(path, &variables, &mut std::io::stdout()).await?;
+            println!();
+        } else if options.example {
+            ids = apply_example(&mut applier, &options.data_dir.join(EXAMPLE), settings).await?;
+        }
+    }
+    let Some(path) = &options.ready_file else { return Ok(()) };
+    let [identity, organisation, notification] = grpc;
+    let ready = json!({
+        "url": url,
+        "grpc": { "identity": identity, "organisation": organisation, "notification": notification },
+        "management": format!("http://{}", connectable(running.addresses.management)),
+        "owner_email": running.owner.email,
+        "ids": ids,
+    });
+    // A reader must never see half of it.
+    let draft = path.with_added_extension("part");
+    let written =
+        std::fs::write(&draft, format!("{ready:#}\n")).and_then(|()| std::fs::rename(&draft, path));
+    written.with_context(|| path.display().to_string())
+}
+
+/// Removes the ready file of an earlier start.
+fn remove_ready_file(path: &Path) -> anyhow::Result<()> {
+    match std::fs::remove_file(path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            Err(error).context(path.display().to_string())
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Returns the lines that say where and how to sign in. Passkeys work only at the public URL.

@@ -11,11 +11,11 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors",
         "users", "email_changes", "password_resets", "verifications", "service_accounts", "device_logins", "openid",
-        "sign_up", "directories", "owner", "consumers", "jobs", "grpc",
+        "sign_up", "directories", "resource_keys", "owner", "consumers", "jobs", "grpc",
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "people", "reindex", "call", "audit",
-        "change", "feed", "access_webhooks", "announcements", "offers", "permissions", "access_requests",
+        "change", "resource_keys", "feed", "access_webhooks", "announcements", "offers", "permissions", "access_requests",
         "applications", "roles", "memberships", "invitations", "invitation_imports", "application_access",
         "organisations", "onboarding", "consumers", "grpc",
     ]),

@@ -604,6 +604,7 @@ impl Platform {
             name: name.to_owned(),
             scopes: scopes.iter().map(|scope| (*scope).to_owned()).collect(),
             organisation_id: String::new(),
+            ..Default::default()
         };
         let created = accounts.create_service_account(with_token(owner.token(), request)).await;
         let CreateServiceAccountResponse { service_account, secret } =

@@ -123,6 +123,11 @@ impl Caller {
         }
     }
 
+    /// Returns true if the caller is the provisioning account, which acts for the operator.
+    pub fn is_provisioning(&self) -> bool {
+        self.subject == kernel::PROVISIONING_ID
+    }
+
     /// Returns true if the caller is a person, and not an application that acts for them.
     pub fn is_person(&self) -> bool {
         self.acts_only_in.is_none() && matches!(self.kind, CallerKind::Person { .. })

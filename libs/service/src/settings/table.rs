@@ -223,6 +223,9 @@ settings! {
     owner_password: Option<SecretString> = |it| it.optional(parse_password);
         secret("15 to 128 characters", "", &[Identity]),
         "Password of the platform owner. Without it, Usher generates one and prints it once";
+    provisioning_secret: Option<SecretString> = |it| it.optional(parse_secret);
+        secret("at least 32 characters", "", &[Identity]),
+        "Secret of the provisioning account, with which `usher apply` needs no person. It is as powerful as the owner's password. Without it, there is no such account";
     log_format: LogFormat = |it| it.parse(parse_log_format);
         plain("pretty or json", "pretty", ALL),
         "Log format: human-readable text or JSON";

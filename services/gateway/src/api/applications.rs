@@ -143,7 +143,10 @@ fn about_update() -> Operation {
     Operation::new("updateApplication", "Change an application", 200)
         .idempotent()
         .conditional()
-        .body(Field::all::<CreateApplicationRequest>(&["organisation_id", "public"]))
+        .body(Field::shared::<CreateApplicationRequest, Application>(&[
+            "organisation_id",
+            "public",
+        ]))
         .body([Field::etag()])
         .answers::<Application>()
         .with_etag()

@@ -50,6 +50,7 @@ fn about_create() -> Operation {
     Operation::new("createDirectory", "Create a directory (SSO or LDAP)", 201)
         .idempotent()
         .body(Field::some::<Directory>(&["issuer"]))
+        .body(Field::all::<CreateDirectoryRequest>(&["directory"]))
         .body(changeable())
         .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])
         .body_example(json!({"display_name": "Staff", "issuer": "https://id.example.com/realms/staff", "client_id": "usher", "client_secret": "SECRET", "domains": ["example.com"]}))

@@ -110,7 +110,10 @@ fn about_update() -> Operation {
     Operation::new("updateOrganisation", "Change an organisation, archive it, or restore it", 200)
         .idempotent()
         .conditional()
-        .body(Field::all::<CreateOrganisationRequest>(&["parent_id", "sign_in_policy"]))
+        .body(Field::shared::<CreateOrganisationRequest, Organisation>(&[
+            "parent_id",
+            "sign_in_policy",
+        ]))
         .body(Field::some::<Organisation>(&[
             "appearance",
             "help_text",

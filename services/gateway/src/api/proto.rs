@@ -1,7 +1,7 @@
 //! The messages of `proto/` as JSON. A new field of a message appears in REST and in its document by itself.
 
 mod json;
-pub(super) mod names;
+pub(crate) mod names;
 pub(super) mod schema;
 
 use std::sync::LazyLock;
@@ -13,7 +13,8 @@ use prost_reflect::{
 
 pub(super) use json::Json;
 
-static POOL: LazyLock<DescriptorPool> =
+/// The descriptors of all messages and services.
+pub static POOL: LazyLock<DescriptorPool> =
     LazyLock::new(|| DescriptorPool::decode(api::DESCRIPTORS).unwrap_or_default());
 
 /// Returns the descriptor of a generated message.
@@ -23,7 +24,7 @@ pub(super) fn descriptor<T: Name>() -> MessageDescriptor {
 }
 
 /// Copies a generated message into one whose fields can be listed.
-pub(super) fn reflect<T: Name>(message: &T) -> DynamicMessage {
+pub fn reflect<T: Name>(message: &T) -> DynamicMessage {
     let copy = DynamicMessage::decode(descriptor::<T>(), message.encode_to_vec().as_slice());
     copy.unwrap_or_else(|_| unreachable!("a message fits its own descriptor"))
 }
@@ -39,7 +40,7 @@ pub(super) fn is_time(field: &FieldDescriptor) -> bool {
 }
 
 /// Returns the comment above a message or a field, which `path` names in its file.
-pub(super) fn comment(file: &FileDescriptor, path: &[i32]) -> Option<String> {
+pub fn comment(file: &FileDescriptor, path: &[i32]) -> Option<String> {
     let locations = &file.file_descriptor_proto().source_code_info.as_ref()?.location;
     let text = locations.iter().find(|it| it.path == path)?.leading_comments.as_ref()?;
     let paragraphs =

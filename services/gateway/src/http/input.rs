@@ -51,7 +51,7 @@ pub(crate) fn is_identifier(name: &str) -> bool {
 const IDENTIFIER: &str = "an identifier, or leave it out";
 
 /// Describes the error for an unknown field, and suggests the most similar known name.
-fn unknown(name: &str, known: &[String]) -> String {
+pub fn unknown(name: &str, known: &[String]) -> String {
     let plain = |name: &str| name.to_lowercase().replace(['_', '-'], "");
     let likeness = |it: &&String| strsim::jaro_winkler(&plain(name), &plain(it));
     let nearest = known.iter().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));

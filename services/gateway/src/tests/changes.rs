@@ -83,6 +83,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
         invitation_policy: Some(policy.clone()),
         external_id: "136742".to_owned(),
         sign_in_policy: None,
+        ..Default::default()
     };
     assert_eq!(double.last_request::<CreateOrganisationRequest>(), expected);
 
@@ -99,6 +100,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
         }),
         update_mask: mask(&["display_name", "invitation_policy.approval_required"]),
         request_id: KEY.to_owned(),
+        ..Default::default()
     };
     assert_eq!(double.last_request::<UpdateOrganisationRequest>(), expected);
     change(&double, "PATCH", "/api/organisations/o1", "", r#"{"invitation_policy":null}"#).await;
@@ -277,6 +279,7 @@ async fn an_invitation_passes_on_every_field_of_the_sources() {
         }),
         life: Some(prost_types::Duration { seconds: 7_200, nanos: 0 }),
         request_id: KEY.to_owned(),
+        ..Default::default()
     };
     assert_eq!(double.last_request::<CreateInvitationRequest>(), expected);
 
@@ -360,6 +363,7 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         id_token_claims: true,
         jwt_access_tokens: true,
         api_application_id: "a2".to_owned(),
+        ..Default::default()
     };
     assert_eq!(double.last_request::<CreateApplicationRequest>(), expected);
     change(&double, "PATCH", "/api/applications/a1", "3", r#"{"redirect_urls":[]}"#).await;

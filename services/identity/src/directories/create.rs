@@ -1,7 +1,8 @@
 use api::identity::v1::{CreateDirectoryRequest, CreateDirectoryResponse};
-use kernel::{Fields, Mask};
+use kernel::{Fields, Mask, parse_key};
 use sea_orm::{
-    ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, sea_query::OnConflict,
+    ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, QuerySelect,
+    sea_query::{LockType, OnConflict},
 };
 use service::Caller;
 
@@ -11,13 +12,13 @@ use super::{
 };
 use crate::{
     Identity,
-    entity::{directory, user},
+    entity::{directory, resource_key, user},
     error::Error,
     idempotency::RequestKey,
-    permissions::require_owner,
+    permissions::require_operator,
 };
 
-/// Creates a directory. Only the platform owner may do this, because it can sign in to every account at its domains.
+/// Creates a directory. Only the operator may do this, because it can sign in to every account at its domains.
 ///
 /// The directory is not called: it may learn of Usher only afterwards. Event: `identity.directory.changed.v1`.
 pub(crate) async fn create(
@@ -27,9 +28,10 @@ pub(crate) async fn create(
 ) -> Result<CreateDirectoryResponse, Error> {
     let mut fields = Fields::default();
     let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
-    let CreateDirectoryRequest { directory, request_id: _ } = request;
+    let CreateDirectoryRequest { directory, request_id: _, resource_key } = request;
+    let resource_key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
     let wanted = directory.unwrap_or_default();
-    require_owner(identity, caller).await?;
+    require_operator(identity, caller).await?;
     let row = directory::Model {
         id: identity.clock.new_id(),
         version: 1,
@@ -50,7 +52,10 @@ pub(crate) async fn create(
         return Ok(first);
     }
     // There is one owner, so this lock lets one call count at a time.
-    user::lock(&tx, caller.subject).await?;
+    let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
+    owner.lock(LockType::Update).one(&*tx).await?;
+    let id = settings.row.id;
+    resource_key::claim(&tx, resource_key::DIRECTORY, resource_key.as_deref(), id).await?;
     if directory::Entity::find().count(&*tx).await? >= MAX_DIRECTORIES {
         return Err(Error::TooManyDirectories);
     }

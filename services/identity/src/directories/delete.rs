@@ -33,6 +33,7 @@ pub(crate) async fn delete(
         .end_directory_sessions(&tx, &Vec::from_iter(people.iter().map(|it| it.id)))
         .await?;
     directory::Entity::delete_by_id(id).exec(&*tx).await?;
+    db::resource_keys::release(&tx, id).await?;
     row.version += 1;
     publish_change(identity, &tx, caller, &row, &[], Vec::new()).await?;
     tx.commit().await?;

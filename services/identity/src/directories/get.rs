@@ -1,17 +1,20 @@
 use api::identity::v1::{GetDirectoryRequest, GetDirectoryResponse};
+use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::{describe, find_for_owner};
-use crate::{Identity, entity::directory_domain, error::Error};
+use super::{describe, find_by_id};
+use crate::{Identity, entity::directory_domain, error::Error, permissions::require_operator};
 
-/// Returns a directory to the platform owner, without its secrets.
+/// Returns a directory to the operator, without its secrets.
 pub(crate) async fn get(
     identity: &Identity,
     caller: &Caller,
     request: GetDirectoryRequest,
 ) -> Result<GetDirectoryResponse, Error> {
     let GetDirectoryRequest { id } = request;
-    let row = find_for_owner(identity, caller, &id).await?;
+    let id = Fields::only("id", parse_id(&id))?;
+    require_operator(identity, caller).await?;
+    let row = find_by_id(identity, id).await?;
     let domains = directory_domain::of(identity.database.read(), row.id).await?;
     Ok(GetDirectoryResponse { directory: Some(describe(identity, row, domains)) })
 }

@@ -12,7 +12,7 @@ use crate::{
         directory_domain,
     },
     error::Error,
-    permissions::require_owner,
+    permissions::require_operator,
 };
 
 /// Lists the directories for the platform owner. Without a page size, one page holds them all, as it was released.
@@ -26,7 +26,7 @@ pub(crate) async fn list(
     let mut fields = Fields::default();
     let page = PageRequest::parse(&mut fields, page_size, &page_token);
     let page = page.ok_or(Error::Invalid(fields))?;
-    require_owner(identity, caller).await?;
+    require_operator(identity, caller).await?;
     let database = identity.database.read();
     let rows = page.apply(directory::Entity::find(), None::<Column>, Column::Id);
     let page = page.cut(rows.all(database).await?, |row| row.id);

@@ -57,7 +57,11 @@ async fn update(
         .owner()
         .await
         .directories()
-        .update_directory(UpdateDirectoryRequest { directory: Some(directory), update_mask })
+        .update_directory(UpdateDirectoryRequest {
+            directory: Some(directory),
+            update_mask,
+            ..Default::default()
+        })
         .await;
     Ok(updated?.into_inner().directory.unwrap())
 }
@@ -117,7 +121,11 @@ async fn a_retry_gets_the_directory_that_was_created(test_infra: TestInfra) {
             domains: vec!["staff.example".to_owned()],
             ..Default::default()
         });
-        let request = CreateDirectoryRequest { directory, request_id: request_id.clone() };
+        let request = CreateDirectoryRequest {
+            directory,
+            request_id: request_id.clone(),
+            ..Default::default()
+        };
         owner.directories().create_directory(request).await.map(tonic::Response::into_inner)
     };
     let first = create("a secret").await.unwrap();

@@ -11,10 +11,10 @@ use crate::{
     Identity,
     entity::{directory, directory_domain},
     error::Error,
-    permissions::require_owner,
+    permissions::require_operator,
 };
 
-/// Changes the fields of a directory that the mask names. Only the platform owner may do this.
+/// Changes the fields of a directory that the mask names. Only the operator may do this.
 ///
 /// The issuer stays, because the subjects of the linked accounts belong to it. Event: `identity.directory.changed.v1`.
 pub(crate) async fn update(
@@ -22,13 +22,13 @@ pub(crate) async fn update(
     caller: &Caller,
     request: UpdateDirectoryRequest,
 ) -> Result<UpdateDirectoryResponse, Error> {
-    let UpdateDirectoryRequest { directory, update_mask } = request;
+    let UpdateDirectoryRequest { directory, update_mask, validate_only } = request;
     let wanted = directory.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("directory.id", parse_id(&wanted.id));
     let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &CHANGEABLE);
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
-    require_owner(identity, caller).await?;
+    require_operator(identity, caller).await?;
 
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
@@ -45,7 +45,9 @@ pub(crate) async fn update(
     settings.save_domains(&tx).await?;
     let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;
-    tx.commit().await?;
+    if !validate_only {
+        tx.commit().await?;
+    }
     Ok(UpdateDirectoryResponse {
         directory: Some(describe(identity, settings.row, settings.domains)),
     })

@@ -42,3 +42,12 @@ ALTER TABLE directories ADD COLUMN trial_failure text NOT NULL DEFAULT '';
 -- Altered tables stay locked while the index is built: about a second for a million users.
 ALTER TABLE user_words ADD COLUMN is_stale boolean NOT NULL DEFAULT true;
 CREATE INDEX user_words_stale ON user_words (user_id) WHERE is_stale;
+
+-- The keys by which `usher apply` finds what it has created or adopted.
+CREATE TABLE resource_keys (
+    kind text NOT NULL,
+    key text NOT NULL,
+    resource_id uuid NOT NULL,
+    PRIMARY KEY (kind, key)
+);
+CREATE UNIQUE INDEX resource_keys_resource ON resource_keys (resource_id);

@@ -2,18 +2,21 @@ use api::identity::v1::{
     CreateServiceAccountRequest, CreateServiceAccountResponse, ServiceAccountChange,
     ServiceAccountChanged,
 };
-use kernel::{Fields, Malformed, parse_id};
+use kernel::{Fields, Malformed, parse_chosen_secret, parse_id, parse_key};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
 use service::Caller;
 use tonic::Code;
 
-use super::{begin_session, change_event, hash, new_secret, publish_event, require_owner};
+use super::{begin_session, change_event, hash, new_secret, publish_event, require_operator};
 use crate::{
-    Identity, domain::scope, entity::service_account, error::Error, users::organisation_path,
+    Identity,
+    domain::scope,
+    entity::{resource_key, service_account},
+    error::Error,
+    users::organisation_path,
 };
 
-/// Creates a service account and returns its secret, which is shown only once. Only the platform owner may do
-/// this.
+/// Creates a service account and returns its secret, which is shown only once. Only the operator may do this.
 ///
 /// An account for one organisation has no scopes that hold on the whole platform.
 pub(crate) async fn create(
@@ -21,17 +24,20 @@ pub(crate) async fn create(
     caller: &Caller,
     request: CreateServiceAccountRequest,
 ) -> Result<CreateServiceAccountResponse, Error> {
-    let CreateServiceAccountRequest { name, scopes, organisation_id } = request;
+    let CreateServiceAccountRequest { name, scopes, organisation_id, resource_key, secret } =
+        request;
     let mut fields = Fields::default();
     let name = fields.read("name", scope::parse_account_name(&name));
     let organisation = fields.read_optional("organisation_id", &organisation_id, parse_id);
     let scopes = scope::read_all(&mut fields, &scopes, !organisation_id.is_empty());
+    let key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
+    let secret = fields.read_optional("secret", &secret, parse_chosen_secret).flatten();
     let (Some(name), Some(organisation_id), true) =
         (name, organisation, fields.violations().is_empty())
     else {
         return Err(Error::Invalid(fields));
     };
-    require_owner(identity, caller).await?;
+    require_operator(identity, caller).await?;
     if let Some(id) = organisation_id {
         organisation_path(identity, id).await.map_err(|error| match error {
             Error::Peer(status) if status.code() == Code::NotFound => {
@@ -41,8 +47,10 @@ pub(crate) async fn create(
         })?;
     }
 
-    let (id, secret) = (identity.clock.new_id(), new_secret()?);
+    let id = identity.clock.new_id();
+    let secret = secret.map_or_else(new_secret, Ok)?;
     let tx = identity.database.begin().await?;
+    resource_key::claim(&tx, resource_key::SERVICE_ACCOUNT, key.as_deref(), id).await?;
     let account = service_account::Model {
         id,
         name,

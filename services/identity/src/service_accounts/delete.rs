@@ -25,6 +25,7 @@ pub(crate) async fn delete(
     let tx = identity.database.begin().await?;
     if let Some((account, session)) = lock(&tx, id).await? {
         service_account::Entity::delete_by_id(id).exec(&*tx).await?;
+        db::resource_keys::release(&tx, id).await?;
         session::end(&tx, session, identity.clock.now()).await?;
         publish_change(identity, &tx, &account, ServiceAccountChange::Deleted, caller).await?;
         tx.commit().await?;

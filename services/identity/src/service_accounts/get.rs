@@ -3,11 +3,10 @@ use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
 
-use super::require_owner;
+use super::require_operator;
 use crate::{Identity, entity::service_account, error::Error, permissions::require_scope_or};
 
-/// Returns one service account by id, without its secret. Needs the scope `users.read`, or the platform
-/// owner.
+/// Returns one service account by id, without its secret. Needs the scope `users.read`, or the operator.
 ///
 /// The same scope covers users and service accounts, because both tell who made a call.
 pub(crate) async fn get(
@@ -17,7 +16,7 @@ pub(crate) async fn get(
 ) -> Result<GetServiceAccountResponse, Error> {
     let GetServiceAccountRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    require_scope_or(caller, "users.read", require_owner(identity, caller)).await?;
+    require_scope_or(caller, "users.read", require_operator(identity, caller)).await?;
     let account = service_account::Entity::find_by_id(id).one(identity.database.read()).await?;
     let account = account.ok_or(Error::ServiceAccountNotFound)?;
     Ok(GetServiceAccountResponse { service_account: Some(account.into()) })

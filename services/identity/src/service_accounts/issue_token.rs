@@ -12,12 +12,18 @@ pub(crate) async fn issue_token(
 ) -> Result<IssueServiceTokenResponse, Error> {
     let IssueServiceTokenRequest { name, secret } = request;
     let name = scope::parse_account_name(&name).map_err(|_| Error::ServiceCredentialsInvalid)?;
-    let account = service_account::of_name(&name).one(identity.database.read()).await?;
     let now = identity.clock.now();
-    let account = account.filter(|account| account.accepts(&hash(&secret), now));
-    let account = account.ok_or(Error::ServiceCredentialsInvalid)?;
     let jti = identity.clock.new_id();
-    let claims = Claims::service(account.id, account.name, account.scopes, account.session_id, jti);
+    let provisioning = identity.provisioning.as_ref();
+    let claims = match provisioning.and_then(|account| account.claims(&name, &secret, jti)) {
+        Some(claims) => claims,
+        None => {
+            let account = service_account::of_name(&name).one(identity.database.read()).await?;
+            let account = account.filter(|account| account.accepts(&hash(&secret), now));
+            let account = account.ok_or(Error::ServiceCredentialsInvalid)?;
+            Claims::service(account.id, account.name, account.scopes, account.session_id, jti)
+        }
+    };
     let access_token = identity.signer.sign(claims, now);
     Ok(IssueServiceTokenResponse {
         access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,

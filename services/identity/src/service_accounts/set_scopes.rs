@@ -6,7 +6,7 @@ use kernel::{Fields, parse_id};
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use service::Caller;
 
-use super::{begin_session, change_event, lock_unchanged, publish_event, require_owner};
+use super::{begin_session, change_event, lock_unchanged, publish_event, require_operator};
 use crate::{
     Identity,
     domain::scope,
@@ -17,7 +17,7 @@ use crate::{
     error::Error,
 };
 
-/// Replaces the scopes of a service account. Only the platform owner may do this.
+/// Replaces the scopes of a service account. Only the operator may do this.
 ///
 /// Tokens carry their scopes, so removing one ends all tokens of the account. Adding one interrupts no client.
 ///
@@ -30,7 +30,7 @@ pub(crate) async fn set_scopes(
 ) -> Result<SetServiceAccountScopesResponse, Error> {
     let SetServiceAccountScopesRequest { id, scopes, etag } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    require_owner(identity, caller).await?;
+    require_operator(identity, caller).await?;
 
     let tx = identity.database.begin().await?;
     let (before, session) = lock_unchanged(&tx, id, &etag).await?;

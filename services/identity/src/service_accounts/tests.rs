@@ -34,6 +34,7 @@ async fn create(owner: &Caller, name: &str) -> (String, String) {
         name: name.to_owned(),
         scopes: vec!["users.read".to_owned()],
         organisation_id: String::new(),
+        ..Default::default()
     };
     let answer = owner.service_accounts().create_service_account(request).await.unwrap();
     let CreateServiceAccountResponse { service_account, secret } = answer.into_inner();
@@ -269,6 +270,7 @@ async fn the_account_of_an_organisation_has_no_rights_on_the_platform(test_infra
             name: "school".to_owned(),
             scopes: vec![scope.to_owned()],
             organisation_id: organisation.clone(),
+            ..Default::default()
         };
         owner.service_accounts().create_service_account(request).await
     };
@@ -301,6 +303,7 @@ async fn an_account_belongs_to_an_organisation_that_exists(test_infra: TestInfra
         name: "portal".to_owned(),
         scopes: Vec::new(),
         organisation_id: Uuid::from_u128(9).to_string(),
+        ..Default::default()
     };
     let refused = owner(&fixture).await.service_accounts().create_service_account(request).await;
     assert_eq!(violations(refused), ["organisation_id"]);

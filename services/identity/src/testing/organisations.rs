@@ -242,7 +242,10 @@ impl OrganisationService for FakeOrganisations {
             display_name: "ABC".to_owned(),
             ..Default::default()
         };
-        Ok(Response::new(GetOrganisationResponse { organisation: Some(organisation) }))
+        Ok(Response::new(GetOrganisationResponse {
+            organisation: Some(organisation),
+            ..Default::default()
+        }))
     }
 
     async fn get_appearance(

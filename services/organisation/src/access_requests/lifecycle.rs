@@ -9,7 +9,7 @@ use sea_orm::{
 };
 use service::Event;
 
-use super::approvers::find_approvers;
+use super::approvers::{Approvers, find_approvers};
 use crate::{
     audit::write::Record,
     change::Change,
@@ -76,13 +76,13 @@ impl NewAccessRequest {
         }
     }
 
-    /// Returns true if somebody could decide on the request.
-    pub(crate) async fn is_decidable(
+    /// Returns the people who could decide on the request.
+    pub(crate) async fn approvers(
         &self,
         connection: &db::Connection,
         now: Time,
-    ) -> Result<bool, DbErr> {
-        Ok(!find_approvers(connection, &self.clone().row(now), now).await?.people.is_empty())
+    ) -> Result<Approvers, DbErr> {
+        find_approvers(connection, &self.clone().row(now), now).await
     }
 }
 

@@ -21,6 +21,7 @@ pub(crate) struct Endpoint {
     url: CallbackUrl,
     /// The value from which the application's callback secret is derived.
     seed: Sealed,
+    chosen_secret: Option<Vec<u8>>,
     /// The organisation of the application.
     organisation: Uuid,
 }
@@ -36,6 +37,7 @@ impl Endpoint {
         Ok(Self {
             url,
             seed: application.callback_seed(),
+            chosen_secret: application.chosen_callback_secret.clone(),
             organisation: application.organisation_id,
         })
     }
@@ -45,6 +47,7 @@ impl Endpoint {
         Ok(Self {
             url: parse(&removed.access_url)?,
             seed: Sealed { id: removed.id, generation: removed.secret_generation },
+            chosen_secret: removed.chosen_callback_secret.clone(),
             organisation: removed.organisation_id,
         })
     }
@@ -80,6 +83,8 @@ pub(crate) async fn send(
     let signed = format!("{}.{sent_at}.{body}", message.id);
     // The application knows one of the keys: the first, or another if its secret is older than the service's key.
     let keys = service.callback_key.secrets(endpoint.seed);
+    let chosen = endpoint.chosen_secret.as_deref();
+    let keys = keys.map(|key| application::signing_key(key, endpoint.seed, chosen));
     let signatures: Vec<_> = keys.map(|key| sign(&key, &signed)).collect();
     let headers = [
         ("webhook-id", message.id.to_string()),

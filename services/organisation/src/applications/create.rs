@@ -1,14 +1,17 @@
 use api::organisation::v1::{
     Application, ApplicationChanged, CreateApplicationRequest, CreateApplicationResponse,
 };
-use kernel::{Fields, Mask, Time, Uuid, parse_id};
+use kernel::{Fields, Mask, Sealed, Time, Uuid, parse_id};
 use sea_orm::{
-    ActiveValue::Set, ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, TryIntoModel as _,
+    ActiveValue::Set, ColumnTrait as _, DbErr, EntityTrait as _, IntoActiveModel as _,
+    TryIntoModel as _,
 };
 use service::Event;
 
 use super::{
-    OWN_API, lock_api, new_client_secret, require_api, require_callable,
+    OWN_API,
+    chosen::{Chosen, NEVER_USED},
+    lock_api, new_client_secret, require_api, require_callable,
     settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
@@ -16,6 +19,7 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    change::Change,
     domain::{
         client_scope,
         permission::{Permission, Permissions},
@@ -23,6 +27,7 @@ use crate::{
     },
     entity::{application, feed_queue, organisation, role},
     error::Error,
+    resource_keys,
 };
 
 /// Creates an application with its default role.
@@ -31,7 +36,7 @@ use crate::{
 /// marks it invitable.
 ///
 /// It gets a callback secret, and a client secret unless it is public. Only the first answer contains them:
-/// they are not stored, and a repeated request returns none.
+/// they are not stored, and a repeated request returns none. The operator can choose them, and the client ID.
 ///
 /// Needs `applications.manage` at the organisation, and at the platform for the scope `api` and for registration.
 /// Event: `organisation.application.created.v1`.
@@ -43,15 +48,23 @@ pub(crate) async fn create(
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&request.organisation_id));
     let public = request.public;
+    let resource_key = resource_keys::read(&mut fields, &request.resource_key);
+    let chosen = Chosen::read(&mut fields, &request);
     let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
     check_access_host(&mut fields, "access_url", &settings.row, None);
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())
     else {
+        // The operator gets all wrong fields in one answer.
+        let now = service.clock.now();
+        if matches!(chosen.is_available(service.database.read(), call, now).await, Ok(false)) {
+            fields.reject("client_id", NEVER_USED);
+        }
         return Err(Error::Invalid(fields));
     };
     require_callable(&service.webhooks, &settings.row, None)?;
-    let client_secret = if public { None } else { Some(new_client_secret()?) };
+    let client_secret = chosen.client_secret.clone().map_or_else(new_client_secret, Ok)?;
+    let client_secret = (!public).then_some(client_secret);
 
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
@@ -62,14 +75,22 @@ pub(crate) async fn create(
     if !lock_api(&change, &settings.row, organisation).await? {
         return Err(Fields::rejected("api_application_id", OWN_API).into());
     }
-    let id = service.clock.new_id();
     let now = change.now;
+    let id = chosen.client_id.unwrap_or_else(|| service.clock.new_id());
+    let kind = resource_keys::APPLICATION;
+    resource_keys::claim(&change, call, kind, resource_key.as_deref(), id).await?;
+    if !chosen.is_available(&change, call, now).await? {
+        return Err(Fields::rejected("client_id", NEVER_USED).into());
+    }
+    let pad = service.callback_key.secret(Sealed { id, generation: 1 });
+    let encrypted = chosen.callback_secret.map(|secret| application::xor(pad, &secret).to_vec());
     let default = default_role_row(service.clock.new_id(), id, &key, now);
     let created = application::ActiveModel {
         id: Set(id),
         organisation_id: Set(organisation),
         default_role_id: Set(default.id),
         secret_generation: Set(1),
+        chosen_callback_secret: Set(encrypted),
         is_public: Set(public),
         client_secret_hash: Set(client_secret.as_deref().map(application::hash_client_secret)),
         earlier_client_secret_hash: Set(None),
@@ -82,10 +103,7 @@ pub(crate) async fn create(
     };
     let created = created.try_into_model()?;
     let key = default.key.clone();
-    let insert = role::Entity::insert(default.into_active_model());
-    insert.exec_without_returning(change.connection()).await?;
-    let insert = application::Entity::insert(created.clone().into_active_model());
-    insert.exec_without_returning(change.connection()).await?;
+    insert(&change, &created, default).await?;
     feed_queue::add_applications(&change, application::Column::Id.eq(id)).await?;
     feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
     let event = ApplicationChanged {
@@ -105,12 +123,33 @@ pub(crate) async fn create(
     Ok(CreateApplicationResponse { application, callback_secret, client_secret })
 }
 
+/// Inserts an application with its default role. A concurrent call may have taken a chosen client ID.
+async fn insert(
+    change: &Change<'_>,
+    created: &application::Model,
+    default: role::Model,
+) -> Result<(), Error> {
+    let taken = |error: DbErr| match db::is_unique_violation(&error) {
+        true => Error::from(Fields::rejected("client_id", NEVER_USED)),
+        false => error.into(),
+    };
+    let insert = role::Entity::insert(default.into_active_model());
+    insert.exec_without_returning(change.connection()).await.map_err(taken)?;
+    let insert = application::Entity::insert(created.clone().into_active_model());
+    insert.exec_without_returning(change.connection()).await.map_err(taken)?;
+    Ok(())
+}
+
 /// Returns the settings of a request, with the defaults for those that are empty.
 fn with_defaults(request: CreateApplicationRequest) -> Application {
     let CreateApplicationRequest {
         organisation_id: _,
         request_id: _,
         public: _,
+        resource_key: _,
+        client_id: _,
+        client_secret: _,
+        callback_secret: _,
         display_name,
         redirect_urls,
         callback_hosts,

@@ -53,6 +53,7 @@ pub(crate) async fn remove(
     feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
     feed_queue::add_applications(&change, Application::Id.eq(id)).await?;
     application::Entity::delete_by_id(id).exec(change.connection()).await?;
+    db::resource_keys::release(&change, id).await?;
     role::Entity::delete_many()
         .filter(role::Column::OwnerId.eq(id))
         .filter(role::Column::IsApplicationRole.eq(true))

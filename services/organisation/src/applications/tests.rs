@@ -100,5 +100,6 @@ fn renaming(application: &str, name: &str) -> UpdateApplicationRequest {
         }),
         update_mask: Some(FieldMask { paths: vec!["display_name".to_owned()] }),
         request_id: String::new(),
+        ..Default::default()
     }
 }

@@ -34,7 +34,8 @@ pub(crate) async fn update(
     call: &Call,
     request: UpdateApplicationRequest,
 ) -> Result<UpdateApplicationResponse, Error> {
-    let UpdateApplicationRequest { application, update_mask, request_id: _ } = request;
+    let UpdateApplicationRequest { application, update_mask, request_id: _, validate_only } =
+        request;
     let mut fields = Fields::default();
     let application = application.unwrap_or_default();
     let id = fields.read("application.id", parse_id(&application.id));
@@ -117,5 +118,5 @@ pub(crate) async fn update(
     change.record(record.detail(mask.to_string()).settings(&found, &changed)).await?;
     let default = role::by_id(&change, [changed.default_role_id]).await?.to_string();
     let application = Some(changed.into_proto(default, change.now));
-    change.commit(UpdateApplicationResponse { application }).await
+    change.commit_unless(validate_only, UpdateApplicationResponse { application }).await
 }

@@ -126,7 +126,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
         DirectoryChanged::decode(message.payload.as_slice()).ok()?;
     let (id, actor) = parse_ids(&directory_id, &actor_id).ok()?;
     let action = RemoteAction {
-        actor: (actor, ActorKind::Person),
+        actor: (actor, actor_kind(actor == kernel::PROVISIONING_ID)),
         action: match version {
             1 => "directories.create",
             _ if domains.is_empty() => "directories.delete",
@@ -189,6 +189,7 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
         ServiceAccountChange::Disabled => "service_accounts.disable",
         ServiceAccountChange::Enabled => "service_accounts.enable",
         ServiceAccountChange::Scopes => "service_accounts.set_scopes",
+        ServiceAccountChange::Adopted => "resource_keys.adopt",
         ServiceAccountChange::Deleted => ACCOUNT_DELETED,
     };
     let scopes = [("added_scopes", &event.added_scopes), ("removed_scopes", &event.removed_scopes)];
@@ -199,7 +200,7 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
     };
     let (account, actor) = parse_ids(&event.service_account_id, &event.actor_id).ok()?;
     Some(RemoteAction {
-        actor: (actor, ActorKind::Person),
+        actor: (actor, actor_kind(actor == kernel::PROVISIONING_ID)),
         action,
         at: message.time,
         organisation,

@@ -35,6 +35,8 @@ pub(crate) struct HeldRole {
 pub(crate) enum GrantorKind {
     Person,
     ServiceAccount,
+    /// The provisioning account. It counts as the operator, so it is the one service account that grants any role.
+    Provisioning,
 }
 
 /// The reason why something is not allowed.
@@ -51,6 +53,8 @@ pub(crate) enum Denied {
     /// The grantor has the permissions of the role with this key, but would give them for longer than they
     /// last.
     TooLong(String),
+    /// The provisioning account may not do this, for the reason in the text.
+    Provisioning(&'static str),
     /// Only a person may grant the role with this key, or mark it as invitable.
     NotInvitable(String),
     /// Only a person may grant the role of an application with this key.
@@ -84,6 +88,13 @@ impl Rights {
     pub(crate) fn of(permissions: Permissions) -> Self {
         let held = HeldRole { distance: 0, role: Uuid::nil(), permissions, until: None };
         Self { held: vec![held], ..Self::default() }
+    }
+
+    /// Returns the rights of the provisioning account at an organisation of this depth: those of the platform owner.
+    pub(crate) fn of_provisioning(depth: i32, archived: bool) -> Self {
+        let role = BuiltIn::Owner.id();
+        let held = HeldRole { distance: depth, role, permissions: Permissions::all(), until: None };
+        Self { held: vec![held], archived, ..Self::default() }
     }
 
     /// All permissions of the subject at the organisation.

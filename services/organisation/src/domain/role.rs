@@ -7,9 +7,6 @@ use super::permission::{Permission::*, Permissions};
 /// Roles that one request names for a membership, an invitation or application access.
 const MAX_ROLES: usize = 20;
 
-/// Characters of a role's key.
-const MAX_KEY_LENGTH: usize = 64;
-
 /// A role: a named set of permissions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Role {
@@ -194,12 +191,9 @@ pub(crate) struct RoleKey(String);
 
 impl RoleKey {
     pub(crate) fn parse(text: &str) -> Result<Self, Malformed> {
-        let fits = (1..=MAX_KEY_LENGTH).contains(&text.len())
-            && text.starts_with(|c: char| c.is_ascii_alphabetic())
-            && text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_');
         let expected =
             Malformed("a role's key: a letter, then letters, digits, hyphens and underscores");
-        if fits { Ok(Self(text.to_owned())) } else { Err(expected) }
+        kernel::parse_key(text).map(Self).map_err(|_| expected)
     }
 
     /// Reads stored keys, which are separated by spaces.

@@ -27,6 +27,8 @@ pub(crate) struct Model {
     pub assign_on_invite: bool,
     /// The number of the current callback secret, from 1. The secret is derived from it and never stored.
     pub secret_generation: i32,
+    /// The first callback secret, if the operator has chosen it. The derived one is its one-time pad.
+    pub chosen_callback_secret: Option<Vec<u8>>,
     /// True if the application cannot keep a secret. Then it has no client secret.
     pub is_public: bool,
     /// True if everybody with an account can sign in.
@@ -175,7 +177,8 @@ impl Model {
 
     /// Derives the key that a new callback secret contains. `key` is the service's callback key.
     pub(crate) fn callback_key(&self, key: &SealKey) -> [u8; 32] {
-        key.secret(self.callback_seed())
+        let seed = self.callback_seed();
+        signing_key(key.secret(seed), seed, self.chosen_callback_secret.as_deref())
     }
 
     /// Returns the value from which the callback secret is derived.
@@ -229,6 +232,17 @@ impl Model {
                 .unwrap_or_default(),
         }
     }
+}
+
+/// Returns the key that signs callbacks: the derived one, or the chosen one until the first rotation.
+pub(crate) fn signing_key(derived: [u8; 32], seed: Sealed, chosen: Option<&[u8]>) -> [u8; 32] {
+    chosen.filter(|_| seed.generation == 1).map_or(derived, |chosen| xor(derived, chosen))
+}
+
+/// Encrypts or decrypts a chosen callback secret. A pad is used only once, because no client ID is used twice.
+pub(crate) fn xor(mut pad: [u8; 32], secret: &[u8]) -> [u8; 32] {
+    pad.iter_mut().zip(secret).for_each(|(byte, other)| *byte ^= other);
+    pad
 }
 
 /// The hash of a client secret, which is stored in its place.

@@ -312,7 +312,7 @@ impl From<GrantorKind> for InviterKind {
     fn from(grantor_kind: GrantorKind) -> Self {
         match grantor_kind {
             GrantorKind::Person => Self::Person,
-            GrantorKind::ServiceAccount => Self::ServiceAccount,
+            GrantorKind::ServiceAccount | GrantorKind::Provisioning => Self::ServiceAccount,
         }
     }
 }

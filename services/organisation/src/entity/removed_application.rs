@@ -14,6 +14,7 @@ pub(crate) struct Model {
     pub access_url: String,
     /// The number from which the callback secret is derived.
     pub secret_generation: i32,
+    pub chosen_callback_secret: Option<Vec<u8>>,
     pub removed_at: DateTimeUtc,
 }
 

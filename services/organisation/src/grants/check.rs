@@ -48,12 +48,28 @@ impl Grantor<'_> {
         Grantor { kind: GrantorKind::Person, rights: &ALL, to_self: false }
     }
 
+    /// Returns the provisioning account as the grantor of its invitations. It has no membership to lose.
+    pub(crate) fn of_provisioning() -> Grantor<'static> {
+        static FROM_ABOVE: LazyLock<Rights> =
+            LazyLock::new(|| Rights::of_provisioning(i32::MAX, false));
+        Grantor { kind: GrantorKind::Provisioning, rights: &FROM_ABOVE, to_self: false }
+    }
+
     /// Requires that the grantor may grant all of an offer.
     ///
     /// [`Rights::require_to_give`] has the rule for its roles. Access to an application needs `applications.grant`.
     /// Without that at the application's own organisation or above, only roles that are given below can be granted.
     /// Access for oneself needs `applications.manage` there.
     pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
+        let is_at_platform = || !self.rights.allow_from(1, Permission::OrganisationsRead);
+        if self.kind == GrantorKind::Provisioning
+            && offer.roles.contains(BuiltIn::Owner.id())
+            && is_at_platform()
+        {
+            return Err(Denied::Provisioning(
+                "the provisioning account cannot make owners of the platform",
+            ));
+        }
         self.rights.require_to_give(&offer.roles, self.kind, offer.validity.expires_at)?;
         offer.access.iter().try_for_each(|(id, access)| self.require_access(*id, access))
     }

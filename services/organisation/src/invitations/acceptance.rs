@@ -87,6 +87,9 @@ pub(crate) async fn evaluate(
 
 /// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
 pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
+    if offer.inviter_id == kernel::PROVISIONING_ID {
+        return Grantor::of_provisioning();
+    }
     Grantor {
         kind: offer.inviter_kind.into(),
         rights,

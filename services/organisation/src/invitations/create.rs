@@ -3,13 +3,16 @@ mod batch;
 use std::sync::Arc;
 
 use api::organisation::v1::{CreateInvitationRequest, CreateInvitationResponse, Invitation};
+use kernel::Fields;
 use tokio::sync::OnceCell;
 
 use super::{
     draft::{Destinations, Draft},
     store::create_one,
 };
-use crate::{Organisations, call::Call, error::Error, offers::limits::ExceededLimit};
+use crate::{
+    Organisations, call::Call, error::Error, offers::limits::ExceededLimit, resource_keys,
+};
 
 /// Invites an address into an organisation.
 ///
@@ -33,11 +36,21 @@ pub(crate) async fn create(
 async fn run_one(service: &Organisations, request: &CreateCall) -> Outcome {
     let call = &request.call;
     let draft = request.read(service, &mut Destinations::default()).await?;
+    let mut fields = Fields::default();
+    let key = resource_keys::read(&mut fields, &request.resource_key);
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
+    if key.is_some() {
+        resource_keys::require_operator(service.database.read(), call, service.clock.now()).await?;
+    }
     service.require_within_limits(call, request.count(service, &draft).await).await?;
     let account = draft.create_account(service).await?;
 
     let change = service.begin(call).await?;
     let created = create_one(service, &change, call, draft, account).await?;
+    resource_keys::claim(&change, call, resource_keys::INVITATION, key.as_deref(), created.id)
+        .await?;
     let invitation = created.into_proto(change.now);
     change.commit(CreateInvitationResponse { invitation: Some(invitation) }).await
 }
@@ -50,15 +63,16 @@ pub(crate) struct CreateCall {
     call: Arc<Call>,
     invitation: Arc<Invitation>,
     life: Option<prost_types::Duration>,
+    resource_key: String,
     /// The result of the rate limits. A call that runs alone after its batch is not counted again.
     exceeded: Arc<OnceCell<Option<ExceededLimit>>>,
 }
 
 impl CreateCall {
     fn new(call: Arc<Call>, request: CreateInvitationRequest) -> Self {
-        let CreateInvitationRequest { invitation, life, request_id: _ } = request;
+        let CreateInvitationRequest { invitation, life, request_id: _, resource_key } = request;
         let invitation = Arc::new(invitation.unwrap_or_default());
-        Self { call, invitation, life, exceeded: Arc::default() }
+        Self { call, invitation, life, resource_key, exceeded: Arc::default() }
     }
 
     /// Parses and authorises the invitation.

@@ -73,7 +73,10 @@ pub(crate) async fn is_first_approver(
     }
     let deadlines = Deadlines { remind_at: now, due_at: now, expires_at: now };
     let request = access_request(Uuid::nil(), found, roles, deadlines);
-    Ok(!request.is_decidable(connection, now).await?)
+    let approvers = request.approvers(connection, now).await?;
+    // The provisioning account counts as the operator, so the platform has agreed already.
+    let is_from_platform = found.inviter_id == kernel::PROVISIONING_ID;
+    Ok(approvers.people.is_empty() || approvers.none_near && is_from_platform)
 }
 
 fn access_request(

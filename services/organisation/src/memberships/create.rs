@@ -62,6 +62,7 @@ pub(crate) async fn create(
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::MembersCreate)?;
+    call.require_to_provision(is_service_account)?;
     let roles = match keys {
         Some(keys) => find_roles(service, organisation, &keys, &mut fields).await?,
         None => None,

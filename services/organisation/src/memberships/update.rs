@@ -68,6 +68,7 @@ pub(crate) async fn update(
     let member = Member::lock(&change, subject, organisation).await?;
     let member = &member.ok_or(Error::MembershipNotFound)?;
     let found = member.row();
+    call.require_to_provision(found.is_service_account)?;
     let before = &member.holding().roles;
     let after = after.unwrap_or_else(|| before.clone());
     let validity = Validity {

@@ -19,6 +19,7 @@ CREATE TABLE removed_applications (
     organisation_id uuid NOT NULL,
     access_url text NOT NULL,
     secret_generation integer NOT NULL,
+    chosen_callback_secret bytea,
     removed_at timestamptz NOT NULL
 );
 
@@ -121,3 +122,15 @@ CREATE TABLE onboardings (
     invitation_id uuid NOT NULL,
     has_had_owner boolean NOT NULL
 );
+
+-- The keys by which `usher apply` finds what it has created or adopted.
+CREATE TABLE resource_keys (
+    kind text NOT NULL,
+    key text NOT NULL,
+    resource_id uuid NOT NULL,
+    PRIMARY KEY (kind, key)
+);
+CREATE UNIQUE INDEX resource_keys_resource ON resource_keys (resource_id);
+
+-- A chosen webhook signing secret, encrypted with the first derived one.
+ALTER TABLE applications ADD COLUMN chosen_callback_secret bytea;

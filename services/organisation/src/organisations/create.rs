@@ -14,13 +14,13 @@ use crate::{
     entity::organisation::{self, PLATFORM},
     error::Error,
     grants::{Grant, NewMember},
-    people,
+    people, resource_keys,
 };
 
 /// Creates a root organisation, or a sub-organisation of a parent.
 ///
 /// Needs `organisations.create` at the parent. For a root, the caller needs it at the platform and without an
-/// end. The creator of a root becomes its owner. A sub-organisation needs no owner of its own, because rights
+/// end. The creator of a root becomes its owner, except for the provisioning account. A sub-organisation needs no owner of its own, because rights
 /// are inherited from its parent. Its external identifier needs `organisations.update` at the root, unless the
 /// root delegates them. Event: `organisation.organisation.created.v1`.
 pub(crate) async fn create(
@@ -35,6 +35,7 @@ pub(crate) async fn create(
         invitation_policy,
         external_id,
         sign_in_policy,
+        resource_key,
     } = request;
     let mut fields = Fields::default();
     let new = NewOrganisation::read(
@@ -44,6 +45,7 @@ pub(crate) async fn create(
         invitation_policy,
         sign_in_policy,
     );
+    let key = resource_keys::read(&mut fields, &resource_key);
     let parent = fields.read_optional("parent_id", &parent_id, parse_id);
     // To callers the platform is not an organisation.
     if parent == Some(Some(PLATFORM)) {
@@ -69,8 +71,9 @@ pub(crate) async fn create(
     }
     let rights = rights.at_child();
     let id = service.clock.new_id();
+    resource_keys::claim(&change, call, resource_keys::ORGANISATION, key.as_deref(), id).await?;
     new.insert(service, &change, call, id, parent, &rights).await?;
-    if parent == PLATFORM {
+    if parent == PLATFORM && !call.is_provisioning() {
         make_owner(service, call, &change, id).await?;
     }
     let answer = find_proto(&change, id, &rights).await?;

@@ -42,7 +42,10 @@ pub(crate) async fn get(
         let mut platform = row.clone().into_proto(Vec::new());
         platform.effective_appearance.clone_from(&platform.appearance);
         add_sign_in_policy(database, &mut platform, &row, &rights).await?;
-        return Ok(GetOrganisationResponse { organisation: Some(platform) });
+        return Ok(GetOrganisationResponse {
+            organisation: Some(platform),
+            max_depth: service.max_depth,
+        });
     }
 
     let mut chain = organisation::chain_with_platform(database, id).await?;
@@ -65,7 +68,7 @@ pub(crate) async fn get(
     add_sign_in_policy(database, &mut organisation, &chain[0], &rights).await?;
     let policy = effective_policy(database, chain, service.link_lifetime).await?;
     organisation.effective_invitation_policy = Some(policy);
-    Ok(GetOrganisationResponse { organisation: Some(organisation) })
+    Ok(GetOrganisationResponse { organisation: Some(organisation), max_depth: service.max_depth })
 }
 
 /// Adds the sign-in policies that an organisation inherits, and those that apply there.

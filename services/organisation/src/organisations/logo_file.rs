@@ -20,7 +20,7 @@ const CONVERTED_HEIGHT: usize = 192;
 const DAMAGED: Malformed = Malformed("a picture in the format PNG or JPEG");
 
 /// Returns a whole PNG or JPEG picture as a PNG file. SVG is refused, because it can contain scripts.
-pub(super) fn parse(file: Vec<u8>) -> Result<Vec<u8>, Malformed> {
+pub fn parse(file: Vec<u8>) -> Result<Vec<u8>, Malformed> {
     if file.starts_with(&[0xff, 0xd8]) {
         return read_jpeg(&file)?.to_small_png().map_err(|_| DAMAGED);
     }

@@ -66,7 +66,8 @@ pub(crate) async fn update(
     call: &Call,
     request: UpdateOrganisationRequest,
 ) -> Result<UpdateOrganisationResponse, Error> {
-    let UpdateOrganisationRequest { organisation, update_mask, request_id: _ } = request;
+    let UpdateOrganisationRequest { organisation, update_mask, request_id: _, validate_only } =
+        request;
     // Callers cannot set the other fields.
     let Organisation {
         id,
@@ -160,7 +161,9 @@ pub(crate) async fn update(
         PLATFORM => organisation::platform(&change).await?,
         _ => find_proto(&change, id, &rights).await?,
     };
-    change.commit(UpdateOrganisationResponse { organisation: Some(answer) }).await
+    change
+        .commit_unless(validate_only, UpdateOrganisationResponse { organisation: Some(answer) })
+        .await
 }
 
 /// Reads the fields of the appearance that the mask names, each with its column.

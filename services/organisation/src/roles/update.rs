@@ -35,7 +35,7 @@ pub(crate) async fn update(
     call: &Call,
     request: UpdateRoleRequest,
 ) -> Result<UpdateRoleResponse, Error> {
-    let UpdateRoleRequest { role, update_mask, request_id: _ } = request;
+    let UpdateRoleRequest { role, update_mask, request_id: _, validate_only } = request;
     let role = role.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("role.id", parse_id(&role.id));
@@ -70,7 +70,8 @@ pub(crate) async fn update(
         && requested.invitable
         && gains(&found.role, &requested)
     {
-        return Err(Denied::NotInvitable(requested.key).into());
+        let application = requested.owner_id;
+        return Err(Denied::ApplicationRoleNotInvitable { key: requested.key, application }.into());
     }
     let before = found.role.version;
     if !db::etag_matches(&role.etag, before) {
@@ -107,7 +108,7 @@ pub(crate) async fn update(
     }
     change.record(record(&found, &changed)).await?;
     let answer = VisibleRole { role: changed, ..found }.into_proto();
-    change.commit(UpdateRoleResponse { role: Some(answer) }).await
+    change.commit_unless(validate_only, UpdateRoleResponse { role: Some(answer) }).await
 }
 
 /// Returns true if an application's role gets a permission that it did not have.

@@ -20,6 +20,7 @@ pub(crate) fn application_row(
         default_role_id: default_role,
         assign_on_invite: false,
         secret_generation: 1,
+        chosen_callback_secret: None,
         is_public: false,
         is_open: false,
         is_organisation_needed: false,

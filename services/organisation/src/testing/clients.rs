@@ -1,3 +1,4 @@
+use api::operations::v1::resource_key_service_client::ResourceKeyServiceClient;
 use api::organisation::v1::{
     access_request_service_client::AccessRequestServiceClient,
     application_service_client::ApplicationServiceClient, audit_service_client::AuditServiceClient,
@@ -53,6 +54,10 @@ impl Account {
 
     pub(crate) fn onboarding(&self) -> OnboardingServiceClient<Connection> {
         OnboardingServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn resource_keys(&self) -> ResourceKeyServiceClient<Connection> {
+        ResourceKeyServiceClient::new(self.connection.clone())
     }
 
     pub(crate) fn audit(&self) -> AuditServiceClient<Connection> {

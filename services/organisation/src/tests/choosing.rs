@@ -1,6 +1,6 @@
 use super::{
     life::{Disagreement, Life},
-    model::{Hours, Membership, OWNER, PEOPLE, Role, Roles, State},
+    model::{Hours, Membership, OWNER, PEOPLE, PROVISIONING, Role, Roles, State},
     steps::{Aim, Deed, Step, Topic},
 };
 use crate::domain::permission::Permission;
@@ -150,6 +150,7 @@ impl Life {
             let can = |it: &(_, _, _, Roles)| model.can_invite(it.0, it.1, it.2, &it.3);
             let chosen = step.choose(self.candidates(step), may, can);
             let Some((by, node, person, roles)) = chosen else { return Ok(false) };
+            let by = if by == OWNER && step.instead.is_some() { PROVISIONING } else { by };
             return self.invite(by, node, person, roles).await;
         }
         let may = |&(by, index): &(usize, usize)| {

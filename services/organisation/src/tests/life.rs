@@ -7,7 +7,7 @@ use testkit::{TestInfra, eventually};
 use tonic::Status;
 
 use super::{
-    model::{Hours, MAX_DEPTH, Membership, Model, OWNER, PEOPLE, Role, Roles},
+    model::{Hours, MAX_DEPTH, Membership, Model, OWNER, PEOPLE, PROVISIONING, Role, Roles},
     steps::{Deed, Step},
 };
 use crate::{
@@ -72,6 +72,9 @@ impl Life {
             self.fixture.grant(self.who(person), at, &held).await;
             let new = Membership { roles, suspended: false, from: None, until: None };
             self.model.memberships.insert((person, node), new);
+        }
+        for role in [Role::BuiltIn(BuiltIn::Approver), Role::Custom(custom)] {
+            self.invite(PROVISIONING, 2, 3, Roles::from([role])).await?;
         }
         Ok(())
     }
@@ -165,9 +168,10 @@ impl Drop for Life {
     }
 }
 
-/// Returns all people with new access tokens.
+/// Returns all people and the provisioning account, with new access tokens.
 fn with_tokens(fixture: &TestService) -> Vec<Account> {
-    (0..PEOPLE).map(|person| fixture.person(&email(person))).collect()
+    let people = (0..PEOPLE).map(|person| fixture.person(&email(person)));
+    people.chain([fixture.provisioning()]).collect()
 }
 
 pub(super) fn email(person: usize) -> String {

@@ -18,6 +18,9 @@ use crate::domain::{
 /// The platform owner. People are numbers, and this is the first.
 pub(super) const OWNER: usize = 0;
 pub(super) const PEOPLE: usize = 5;
+/// The provisioning account, which is the one exception: it has the owner's rights without any membership, and gives
+/// roles that are not invitable. Its invitations never give `approver`.
+pub(super) const PROVISIONING: usize = PEOPLE;
 pub(super) const MAX_DEPTH: usize = 4;
 /// How long an invitation can be accepted.
 const LINK_LIFE: Hours = 48;
@@ -128,7 +131,7 @@ impl Model {
     /// Returns the permissions that a person has now and keeps at least until a time. `None` means without an
     /// end.
     fn held_until(&self, person: usize, node: usize, until: Option<Hours>) -> Permissions {
-        if person == OWNER {
+        if person == OWNER || person == PROVISIONING {
             return Permissions::all();
         }
         let lasts = |end: Option<Hours>| end.is_none_or(|end| until.is_some_and(|it| it <= end));
@@ -155,6 +158,7 @@ impl Model {
     /// Checks the grant ceiling for giving roles: the person also needs the permissions for as long.
     fn can_give(&self, person: usize, node: usize, roles: &Roles, until: Option<Hours>) -> bool {
         self.covers(person, node, roles)
+            && !(person == PROVISIONING && roles.contains(&Role::BuiltIn(BuiltIn::Approver)))
             && self.all_of(roles).is_subset_of(self.held_until(person, node, until))
     }
 

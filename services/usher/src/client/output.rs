@@ -73,7 +73,7 @@ pub(super) fn json_line(out: Out<'_>, value: &impl Serialize) -> io::Result<()> 
 
 /// Prints messages as JSON, with the fields that REST shows.
 pub(super) fn json_list(out: Out<'_>, messages: &[impl prost::Name]) -> io::Result<()> {
-    json(out, &messages.iter().map(gateway::command_json).collect::<Vec<_>>())
+    json(out, &messages.iter().map(gateway::shared::command_json).collect::<Vec<_>>())
 }
 
 /// Prints a value as indented JSON.

@@ -79,6 +79,23 @@ impl Session {
         Ok(InterceptedService::new(self.organisation.clone(), bearer))
     }
 
+    /// Returns a connection to the identity service, and signs in if necessary.
+    pub(super) async fn identity(&mut self) -> anyhow::Result<Connection> {
+        let bearer = self.bearer().await?;
+        Ok(InterceptedService::new(self.identity.clone(), bearer))
+    }
+
+    /// Returns another caller's session on the same connections.
+    pub(super) fn with(&self, credentials: Credentials) -> Self {
+        Self {
+            identity: self.identity.clone(),
+            organisation: self.organisation.clone(),
+            notification: self.notification.clone(),
+            credentials,
+            tokens: None,
+        }
+    }
+
     /// Returns a connection to the notification service, and signs in if necessary.
     pub(super) async fn notification(&mut self) -> anyhow::Result<Connection> {
         let bearer = self.bearer().await?;

@@ -73,13 +73,14 @@ type Named = (String, SecretString);
 /// Returns the secrets that Usher itself has chosen, or asks the operator to choose.
 fn keys(settings: &Settings) -> Vec<Named> {
     let Settings { secret_key, earlier_secret_keys, service_secret, .. } = settings;
-    let Settings { service_secrets, owner_password, .. } = settings;
+    let Settings { service_secrets, owner_password, provisioning_secret, .. } = settings;
     let named = |name: &str, secret: &SecretString| (name.to_owned(), secret.clone());
     let mut keys = vec![named("secret_key", secret_key), named("service_secret", service_secret)];
     keys.extend(earlier_secret_keys.iter().map(|key| named("earlier_secret_keys", key)));
     let account = |(name, secret): &Named| named(&format!("{name} in service_secrets"), secret);
     keys.extend(service_secrets.iter().map(account));
     keys.extend(owner_password.iter().map(|password| named("owner_password", password)));
+    keys.extend(provisioning_secret.iter().map(|secret| named("provisioning_secret", secret)));
     // The others are not those of this process.
     keys.retain(|(_, secret)| !secret.expose_secret().is_empty());
     keys

@@ -40,6 +40,7 @@ const CLI_INTRODUCTION: &str = "\
 | 0 | Success |
 | 1 | The command or one of its checks failed |
 | 2 | Invalid arguments, or not signed in |
+| 3 | `usher apply --dry-run` has found something to change |
 | 75 | `usher deliveries bounce` failed, and the mail server should retry |";
 
 /// The heading of the options that all client commands share.

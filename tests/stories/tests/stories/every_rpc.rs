@@ -4,6 +4,7 @@
 
 mod conventions;
 mod help_desk;
+mod provisioning;
 
 use api::identity::v1::{ExchangeAccessTokenRequest, open_id_service_client::OpenIdServiceClient};
 use bytes::Bytes;
@@ -347,6 +348,10 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "application_id" if ["CreateRole", "ListRoles"].contains(&method.name()) => "",
         // A key that one call has used would refuse all others, whatever the caller's rights.
         "request_id" | "after" => "",
+        // Only the operator may choose these.
+        "resource_key" | "secret" | "callback_secret" => "",
+        "client_id" | "client_secret" if method.name() == "CreateApplication" => "",
+        "kind" if method.name() == "AdoptResource" => "organisation",
         field if field == "id" || field.ends_with("_id") => invitation,
         // A code goes either to a mail address or to a phone.
         "phone" if method.name().ends_with("VerificationCode") => "",
@@ -447,6 +452,7 @@ async fn call(
     let channel: Channel = match package.as_str() {
         "usher.identity.v1" => platform.identity(),
         "usher.organisation.v1" => platform.organisation(),
+        _ if method.parent_service().name() == "ResourceKeyService" => platform.organisation(),
         _ => platform.notification(),
     };
     let request = match token {

@@ -2,6 +2,7 @@
 
 mod acceptance;
 mod application_people;
+mod apply;
 mod backup;
 mod certificates;
 mod command;

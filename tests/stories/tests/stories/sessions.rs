@@ -238,6 +238,7 @@ async fn only_the_platform_owner_creates_service_accounts(platform: Platform) {
         organisation_id: String::new(),
         name: name.to_owned(),
         scopes: vec![scope.to_owned()],
+        ..Default::default()
     };
     for (client, name, scope, code) in [
         (&ada, "another", "permissions.check", Code::PermissionDenied),

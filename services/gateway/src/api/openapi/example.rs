@@ -2,16 +2,20 @@
 
 use serde_json::{Map, Value, json};
 
+/// The optional fields of requests that only the operator chooses. Nobody must copy a secret from an example.
+const CHOSEN: [&str; 5] =
+    ["resource_key", "client_id", "client_secret", "callback_secret", "secret"];
+
 /// Adds an example to every request and response body that has none.
 pub(super) fn complete(document: &mut Value) {
     let schemas = document["components"]["schemas"].clone();
     let Some(paths) = document["paths"].as_object_mut() else { return };
     let operations = paths.values_mut().filter_map(Value::as_object_mut).flat_map(Map::values_mut);
     for operation in operations {
-        fill(&mut operation["requestBody"], &schemas);
+        fill(&mut operation["requestBody"], &schemas, &CHOSEN);
         let responses = operation["responses"].as_object_mut();
         for response in responses.into_iter().flat_map(Map::values_mut) {
-            fill(response, &schemas);
+            fill(response, &schemas, &[]);
         }
         if operation["requestBody"].is_null()
             && let Some(operation) = operation.as_object_mut()
@@ -21,11 +25,18 @@ pub(super) fn complete(document: &mut Value) {
     }
 }
 
-fn fill(holder: &mut Value, schemas: &Value) {
+fn fill(holder: &mut Value, schemas: &Value, left_out: &[&str]) {
     let contents = holder.get_mut("content").and_then(Value::as_object_mut);
     for content in contents.into_iter().flat_map(Map::values_mut) {
         if content.get("example").is_none() {
-            content["example"] = example("", &content["schema"], schemas);
+            let mut generated = example("", &content["schema"], schemas);
+            let required = content["schema"]["required"].as_array().cloned().unwrap_or_default();
+            if let Some(members) = generated.as_object_mut() {
+                members.retain(|name, _| {
+                    !left_out.contains(&name.as_str()) || required.contains(&json!(name))
+                });
+            }
+            content["example"] = generated;
         }
     }
 }

@@ -49,6 +49,16 @@ impl Field {
         request.fields().filter(is_wanted).map(Self::of).collect()
     }
 
+    /// Returns the fields of a creating request, except these and those that its resource does not have.
+    pub fn shared<R: Name, M: Name>(except: &[&str]) -> Vec<Self> {
+        let resource = proto::descriptor::<M>();
+        let is_shared =
+            |field: &FieldDescriptor| resource.get_field_by_name(field.name()).is_some();
+        let mut fields = Self::all::<R>(except);
+        fields.retain(|it| it.proto.as_ref().is_some_and(is_shared));
+        fields
+    }
+
     /// Returns these fields of a message.
     pub fn some<M: Name>(names: &[&str]) -> Vec<Self> {
         let message = proto::descriptor::<M>();

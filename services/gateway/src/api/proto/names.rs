@@ -57,7 +57,7 @@ pub(crate) fn of_message(message: &MessageDescriptor) -> &str {
 }
 
 /// Returns the word for a value: `MEMBERSHIP_STATE_ACTIVE` becomes `active`. Most enums have none for zero.
-pub(crate) fn of_value(value: &EnumValueDescriptor) -> Option<String> {
+pub fn of_value(value: &EnumValueDescriptor) -> Option<String> {
     let enumeration = value.parent_enum();
     match (enumeration.name(), value.number()) {
         ("ExistingAccountPolicy", 0) => Some("inherit".to_owned()),

@@ -177,6 +177,7 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
                 organisation: Some(organisation),
                 update_mask: Some(FieldMask { paths }),
                 request_id,
+                ..Default::default()
             };
             organisations.update_organisation(request).await?;
         }

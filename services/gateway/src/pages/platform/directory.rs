@@ -209,6 +209,7 @@ async fn save(
         let request = UpdateDirectoryRequest {
             directory: Some(typed),
             update_mask: Some(FieldMask { paths }),
+            ..Default::default()
         };
         directories.update_directory(request).await?.into_inner().directory
     };

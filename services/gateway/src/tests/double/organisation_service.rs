@@ -95,8 +95,7 @@ answering!(OrganisationService as services {
                 let archived = state.is_archived;
                 let is_allowed = !state.denies && !archived;
                 Organisation { archived, may_move: is_allowed, may_set_external_id: is_allowed, ..it }
-            }),
-        };
+            }), ..Default::default() };
     list_organisations(ListOrganisationsRequest) -> ListOrganisationsResponse =
         ListOrganisationsResponse {
             organisations: services.repeat(organisation()),

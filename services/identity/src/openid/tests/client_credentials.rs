@@ -18,6 +18,7 @@ async fn create_account(scene: &Scene) -> IssueTokensRequest {
         name: "nightly".to_owned(),
         scopes: vec!["users.read".to_owned()],
         organisation_id: String::new(),
+        ..Default::default()
     };
     let created = scene.person().await.service_accounts().create_service_account(request).await;
     let created = created.unwrap().into_inner();

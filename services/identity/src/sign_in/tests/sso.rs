@@ -73,6 +73,7 @@ async fn a_factor_of_the_directory_counts_only_if_the_owner_trusts_it(test_infra
     let request = UpdateDirectoryRequest {
         directory: Some(Directory { trusts_mfa: true, ..stored }),
         update_mask,
+        ..Default::default()
     };
     owner.directories().update_directory(request).await.unwrap();
     assert_eq!(fixture.sign_in_at(&issuer, staff()).await.tokens, None);

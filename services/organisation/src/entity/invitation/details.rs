@@ -11,7 +11,7 @@ pub(crate) struct InvitationDetails {
     pub invitation: Model,
     pub organisation_name: String,
     /// The name of the inviter, who may be a service account. If `people` does not contain the inviter, it is
-    /// the name of the organisation.
+    /// empty for a service account, and otherwise the name of the organisation.
     pub inviter_name: String,
     /// Empty for a service account, and if the inviter's account is suspended or erased.
     pub inviter_email: String,
@@ -46,9 +46,11 @@ impl InvitationDetails {
             }
             let inviter = inviters.get(&invitation.inviter_id);
             all.push(Self {
-                inviter_name: inviter
-                    .map_or(&organisation.display_name, |it| &it.display_name)
-                    .clone(),
+                inviter_name: match (inviter, invitation.inviter_kind) {
+                    (Some(inviter), _) => inviter.display_name.clone(),
+                    (None, super::InviterKind::ServiceAccount) => String::new(),
+                    (None, super::InviterKind::Person) => organisation.display_name.clone(),
+                },
                 inviter_email: inviter
                     .filter(|it| !it.is_suspended)
                     .map(|it| it.email.clone())

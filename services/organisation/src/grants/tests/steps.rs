@@ -379,6 +379,7 @@ async fn change_organisation(by: &Account, step: &Step, now: &Snapshot) -> Strin
                         organisation,
                         update_mask,
                         request_id,
+                        ..Default::default()
                     })
                     .await,
             )
@@ -391,8 +392,12 @@ async fn change_organisation(by: &Account, step: &Step, now: &Snapshot) -> Strin
             );
             let permissions = HELPER.into_iter().chain([more]).map(str::to_owned).collect();
             let role = Some(Role { id: helper.id.to_string(), permissions, ..Default::default() });
-            let request =
-                UpdateRoleRequest { role, update_mask: mask(&["permissions"]), request_id };
+            let request = UpdateRoleRequest {
+                role,
+                update_mask: mask(&["permissions"]),
+                request_id,
+                ..Default::default()
+            };
             reason(by.roles().update_role(request).await)
         }
         // An archived organisation refuses most calls. So it is restored with the next step of this kind.

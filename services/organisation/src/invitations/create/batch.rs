@@ -62,9 +62,10 @@ impl CreateCall {
     /// Returns true if the invitation can be stored with others.
     ///
     /// The hash of a random password would keep them waiting. So would a call above a limit, which must look for its
-    /// first answer. A malformed `request_id` gets its error alone.
+    /// first answer. A malformed `request_id` gets its error alone, and a resource key is claimed alone.
     async fn can_share(&self, service: &Organisations, draft: &Draft) -> bool {
         !draft.refuses_accounts
+            && self.resource_key.is_empty()
             && self.call.request_key().is_ok()
             && self.count(service, draft).await.is_none()
     }

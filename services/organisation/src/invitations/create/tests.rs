@@ -99,6 +99,7 @@ async fn one_answer_names_every_wrong_field_and_unknown_role(test_infra: TestInf
         }),
         life: Some(prost_types::Duration { seconds: 3_599, nanos: 0 }),
         request_id: "7".to_owned(),
+        ..Default::default()
     };
     let mut named = violations(owner.invitations().create_invitation(wrong).await);
     named.sort();

@@ -59,6 +59,7 @@ impl Scene {
             application: Some(Application { id, open, registration, ..Default::default() }),
             update_mask: Some(FieldMask { paths: super::keys(paths) }),
             request_id: String::new(),
+            ..Default::default()
         };
         self.fixture
             .platform_owner()

@@ -35,6 +35,7 @@ pub(crate) async fn set_policy(by: &Account, id: &str, policy: SignInPolicy) -> 
         organisation: Some(organisation),
         update_mask: Some(FieldMask { paths }),
         request_id: String::new(),
+        ..Default::default()
     };
     reason(by.organisations().update_organisation(request).await)
 }

@@ -45,7 +45,7 @@ pub(super) fn one(
     if output == Output::Json {
         return Ok(json(
             out,
-            &WithSecrets { application: gateway::command_json(&application), secrets },
+            &WithSecrets { application: gateway::shared::command_json(&application), secrets },
         )?);
     }
     let registration = match application.registration() {

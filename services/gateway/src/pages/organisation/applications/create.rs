@@ -98,6 +98,7 @@ pub(super) async fn create(
         id_token_claims: typed.id_token_claims,
         jwt_access_tokens: typed.jwt_access_tokens,
         api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+        ..Default::default()
     };
     let rejection =
         match form.submit(gateway.applications(person.clone()).create_application(request)).await {

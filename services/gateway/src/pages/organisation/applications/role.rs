@@ -128,6 +128,13 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
         paths.push("given_below".to_owned());
     }
     let update_mask = Some(FieldMask { paths });
-    roles.update_role(UpdateRoleRequest { role: Some(role), update_mask, request_id }).await?;
+    roles
+        .update_role(UpdateRoleRequest {
+            role: Some(role),
+            update_mask,
+            request_id,
+            ..Default::default()
+        })
+        .await?;
     Ok(())
 }

@@ -359,5 +359,6 @@ fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplication
         }),
         update_mask: Some(FieldMask { paths }),
         request_id: String::new(),
+        ..Default::default()
     }
 }

@@ -22,6 +22,7 @@ impl Names {
     pub fn actor(&self, record: &AuditRecord) -> Part {
         let unnamed = match record.actor_kind() {
             ActorKind::Usher => return plain("Usher".to_owned()),
+            _ if record.actor_id == kernel::PROVISIONING_ID.to_string() => "history-provisioning",
             ActorKind::ServiceAccount => "history-service-account",
             ActorKind::Person | ActorKind::Unspecified => "history-somebody",
         };

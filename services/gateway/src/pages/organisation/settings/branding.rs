@@ -163,6 +163,7 @@ async fn apply(
         }),
         update_mask: Some(FieldMask { paths }),
         request_id: String::new(),
+        ..Default::default()
     };
     Ok(organisations.update_organisation(request).await.map(drop)?)
 }

@@ -92,8 +92,12 @@ pub(super) async fn change(
             roles.create_role(request).await.map(drop)
         } else {
             let update_mask = Some(FieldMask { paths: vec!["permissions".to_owned()] });
-            let request =
-                UpdateRoleRequest { role: Some(user), update_mask, request_id: String::new() };
+            let request = UpdateRoleRequest {
+                role: Some(user),
+                update_mask,
+                request_id: String::new(),
+                ..Default::default()
+            };
             roles.update_role(request).await.map(drop)
         }
     };

@@ -289,6 +289,7 @@ pub(super) async fn change(
         organisation: Some(organisation),
         update_mask: Some(FieldMask { paths: vec!["invitation_policy".to_owned()] }),
         request_id: String::new(),
+        ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
     let Err(rejection) = form.submit(organisations.update_organisation(request)).await else {

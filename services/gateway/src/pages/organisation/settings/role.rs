@@ -190,7 +190,8 @@ async fn apply(
         let mut paths = ["permissions", "invitable"].map(str::to_owned).to_vec();
         paths.extend(is_renamed.then(|| "display_name".to_owned()));
         let update_mask = Some(FieldMask { paths });
-        let request = UpdateRoleRequest { role: Some(role), update_mask, request_id };
+        let request =
+            UpdateRoleRequest { role: Some(role), update_mask, request_id, ..Default::default() };
         roles.update_role(request).await?;
     }
     Ok(())

@@ -174,6 +174,7 @@ pub(super) async fn change(
         }),
         update_mask: Some(FieldMask { paths }),
         request_id: String::new(),
+        ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
     let Err(rejection) = form.submit(organisations.update_organisation(request)).await else {

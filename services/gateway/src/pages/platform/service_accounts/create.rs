@@ -73,6 +73,7 @@ pub(in crate::pages::platform) async fn create(
             name: typed.name.clone(),
             scopes: typed.scopes.iter().map(|scope| (*scope).to_owned()).collect(),
             organisation_id: found.ok_or(errors)?,
+            ..Default::default()
         };
         let answer =
             gateway.service_accounts(person.clone()).create_service_account(request).await?;

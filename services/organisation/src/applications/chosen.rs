@@ -1,0 +1,72 @@
+//! The client ID and the secrets that the operator can choose for a new application.
+
+use api::organisation::v1::CreateApplicationRequest;
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_id};
+use sea_orm::entity::prelude::*;
+
+use crate::{
+    call::Call,
+    entity::{application, audit_record, organisation, person},
+    error::Error,
+    resource_keys::require_operator,
+};
+
+/// The rule for a client ID. The tokens and webhooks of a removed application must not pass for those of a new one.
+pub(super) const NEVER_USED: Malformed =
+    Malformed("a UUID that Usher has never used, not even for a removed application");
+
+/// The greatest identifier that is reserved, for the platform, built-in roles and the provisioning account.
+const LAST_RESERVED_ID: Uuid = Uuid::from_u128(0xffff);
+
+/// The chosen values. Each is `None` if Usher generates it.
+pub(super) struct Chosen {
+    pub client_id: Option<Uuid>,
+    pub client_secret: Option<String>,
+    pub callback_secret: Option<[u8; 32]>,
+}
+
+impl Chosen {
+    pub(super) fn read(fields: &mut Fields, request: &CreateApplicationRequest) -> Self {
+        let CreateApplicationRequest { client_id, client_secret, callback_secret, .. } = request;
+        if request.public && !client_secret.is_empty() {
+            fields.reject("client_secret", "a public application has no client secret");
+        }
+        Self {
+            client_id: fields.read_optional("client_id", client_id, parse_id).flatten(),
+            client_secret: fields
+                .read_optional("client_secret", client_secret, parse_chosen_secret)
+                .flatten(),
+            callback_secret: fields
+                .read_optional("callback_secret", callback_secret, parse_callback_secret)
+                .flatten(),
+        }
+    }
+
+    /// Requires the operator if anything is chosen. Returns false if the client ID has been used.
+    pub(super) async fn is_available(
+        &self,
+        connection: &db::Connection,
+        call: &Call,
+        now: Time,
+    ) -> Result<bool, Error> {
+        let has_secret = self.client_secret.is_some() || self.callback_secret.is_some();
+        if self.client_id.is_some() || has_secret {
+            require_operator(connection, call, now).await?;
+        }
+        let Some(id) = self.client_id else { return Ok(true) };
+        // The audit log is never pruned, so it also knows what earlier releases have removed.
+        let records = audit_record::Entity::find().filter(audit_record::Column::TargetId.eq(id));
+        Ok(id > LAST_RESERVED_ID
+            && records.one(connection).await?.is_none()
+            && application::Entity::find_by_id(id).one(connection).await?.is_none()
+            && organisation::Entity::find_by_id(id).one(connection).await?.is_none()
+            && person::Entity::find_by_id(id).one(connection).await?.is_none())
+    }
+}
+
+fn parse_callback_secret(text: &str) -> Result<[u8; 32], Malformed> {
+    let bytes = text.strip_prefix("whsec_").and_then(|it| STANDARD.decode(it).ok());
+    let expected = Malformed("whsec_ and 32 bytes in base64, as from `openssl rand -base64 32`");
+    bytes.and_then(|it| it.try_into().ok()).ok_or(expected)
+}

@@ -1,0 +1,111 @@
+//! The keys by which `usher apply` finds organisations, applications and invitations. Only the operator may use them.
+
+#[cfg(test)]
+mod tests;
+
+use api::operations::v1::{
+    AdoptResourceRequest, AdoptResourceResponse, ListResourceKeysRequest, ListResourceKeysResponse,
+};
+use db::{PageRequest, resource_keys::Claim};
+use kernel::{Fields, Time, Uuid, parse_key};
+use sea_orm::EntityTrait as _;
+
+use crate::{
+    Organisations,
+    audit::write::Record,
+    call::Call,
+    change::Change,
+    domain::role::BuiltIn,
+    entity::{
+        application, invitation,
+        organisation::{self, PLATFORM},
+    },
+    error::Error,
+};
+
+pub(crate) const ORGANISATION: &str = "organisation";
+pub(crate) const APPLICATION: &str = "application";
+pub(crate) const INVITATION: &str = "invitation";
+
+/// Requires the operator: the provisioning account, or a person with the role `owner` at the platform.
+pub(crate) async fn require_operator(
+    connection: &db::Connection,
+    call: &Call,
+    now: Time,
+) -> Result<(), Error> {
+    let rights = call.rights(connection, PLATFORM, now).await?;
+    let is_owner = rights.held.iter().any(|held| held.role == BuiltIn::Owner.id());
+    if is_owner && (call.is_person() || call.is_provisioning()) {
+        Ok(())
+    } else {
+        Err(Error::ScopeMissing("platform owner"))
+    }
+}
+
+/// Reads the field `resource_key` of a request. `None` if it is empty or malformed.
+pub(crate) fn read(fields: &mut Fields, text: &str) -> Option<String> {
+    fields.read_optional("resource_key", text, parse_key).flatten()
+}
+
+/// Gives a resource the key of its request, if there is one. Returns true if the resource did not have it before.
+pub(crate) async fn claim(
+    change: &Change<'_>,
+    call: &Call,
+    kind: &str,
+    key: Option<&str>,
+    id: Uuid,
+) -> Result<bool, Error> {
+    let Some(key) = key else { return Ok(false) };
+    require_operator(change, call, change.now).await?;
+    match db::resource_keys::claim(change, kind, key, id).await? {
+        Claim::Taken => Err(Error::ResourceKeyTaken),
+        claim => Ok(claim == Claim::New),
+    }
+}
+
+/// Lists the keys.
+pub(crate) async fn list(
+    service: &Organisations,
+    call: &Call,
+    request: ListResourceKeysRequest,
+) -> Result<ListResourceKeysResponse, Error> {
+    let ListResourceKeysRequest { page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let page = PageRequest::parse(&mut fields, page_size, &page_token).ok_or(fields)?;
+    let database = service.database.read();
+    require_operator(database, call, service.clock.now()).await?;
+    Ok(service::list_resource_keys(database, &page).await?)
+}
+
+/// Gives an existing organisation, application or invitation a key.
+pub(crate) async fn adopt(
+    service: &Organisations,
+    call: &Call,
+    request: AdoptResourceRequest,
+) -> Result<AdoptResourceResponse, Error> {
+    let kinds = [ORGANISATION, APPLICATION, INVITATION];
+    let (kind, key, id) = service::parse_adoption(request, &kinds)?;
+    let change = service.begin(call).await?;
+    require_operator(&change, call, change.now).await?;
+    let connection = change.connection();
+    let place = match kind {
+        ORGANISATION => {
+            organisation::require_not_platform(id)?;
+            let found = organisation::Entity::find_by_id(id).one(connection).await?;
+            found.ok_or(Error::OrganisationNotFound)?.id
+        }
+        APPLICATION => {
+            application::lock_against_removal(&change, id).await?;
+            let found = application::Entity::find_by_id(id).one(connection).await?;
+            found.ok_or(Error::ApplicationNotFound)?.organisation_id
+        }
+        _ => {
+            let found = invitation::Entity::find_by_id(id).one(connection).await?;
+            found.ok_or(Error::InvitationNotFound)?.organisation_id
+        }
+    };
+    if claim(&change, call, kind, Some(&key), id).await? {
+        change.record(Record::of(kind, id, place)).await?;
+    }
+    change.commit(AdoptResourceResponse {}).await
+}

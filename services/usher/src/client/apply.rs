@@ -1,0 +1,171 @@
+//! `usher apply`: makes the platform match a file.
+//!
+//! | File | Content |
+//! |---|---|
+//! | `kind`, `field`, `schema` | what a file can say, from the descriptors of the proto |
+//! | `file`, `value` | reads a file, and notes all its errors with their lines |
+//! | `remote`, `message`, `request` | the calls, and their messages |
+//! | `check`, `preflight`, `difference`, `plan` | compares a file with the platform, and changes nothing |
+//! | `reconcile`, `people` | carries a plan out |
+//! | `example` | the data of `usher up --example` |
+
+mod check;
+mod difference;
+mod example;
+mod field;
+mod file;
+mod kind;
+mod message;
+mod people;
+mod plan;
+mod preflight;
+mod reconcile;
+mod remote;
+mod request;
+mod schema;
+#[cfg(test)]
+mod tests;
+mod value;
+
+use std::{
+    collections::BTreeMap,
+    fmt,
+    path::{Path, PathBuf},
+};
+
+use anyhow::{Context as _, anyhow, bail};
+use clap::Args;
+use kernel::PROVISIONING_NAME;
+use secrecy::SecretString;
+
+pub(crate) use self::example::{apply_example, write_example};
+use self::{file::File, plan::Plan, remote::Remote, value::Variables};
+use super::{
+    Certificates, Options, Output,
+    credentials::Credentials,
+    output::{Out, json},
+    session::Session,
+};
+
+/// The arguments of `usher apply`.
+#[derive(Args, Debug)]
+pub struct ApplyCommand {
+    /// TOML file that describes the set-up.
+    #[arg(required_unless_present = "schema")]
+    file: Option<PathBuf>,
+    /// Print the plan without changing anything. Exits with 3 if something would change.
+    #[arg(long)]
+    dry_run: bool,
+    /// Print the JSON Schema of the file, for editors.
+    #[arg(long, conflicts_with_all = ["file", "dry_run"])]
+    schema: bool,
+}
+
+/// The result of a dry run that has found something to change. The command exits with 3.
+#[derive(Debug)]
+pub struct ChangesPending;
+
+impl fmt::Display for ChangesPending {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the platform differs from the file; this dry run has changed nothing")
+    }
+}
+
+impl std::error::Error for ChangesPending {}
+
+impl ApplyCommand {
+    /// Runs the command.
+    pub async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
+        let Some(path) = &self.file else { return Ok(json(out, &schema::schema())?) };
+        let variable = |name: &str| std::env::var(name).ok();
+        let file = File::read(path, &variable)?;
+        let session = session(options).await.map_err(|error| file.explain(error))?;
+        let mut applier = Applier(Remote::new(session));
+        let plan = applier.run(&file, self.dry_run, options.output, out).await;
+        applier.0.session.sign_out().await;
+        if plan?.has_changes() && self.dry_run { Err(ChangesPending.into()) } else { Ok(()) }
+    }
+}
+
+/// Returns the session of the provisioning account if its secret is set, unless the options name another caller.
+async fn session(options: &Options) -> anyhow::Result<Session> {
+    let variable = |name: &str| std::env::var(name).ok().filter(|it| !it.is_empty());
+    let has_caller = options.email.is_some() || options.account.is_some();
+    let secret =
+        match (variable("USHER_PROVISIONING_SECRET"), variable("USHER_PROVISIONING_SECRET_FILE")) {
+            _ if has_caller => None,
+            (None, Some(file)) => {
+                Some(std::fs::read_to_string(&file).context(file)?.trim().to_owned())
+            }
+            (secret, _) => secret,
+        };
+    let Some(secret) = secret else {
+        let session = Session::of(options);
+        return if has_caller {
+            session
+        } else {
+            session.context("USHER_PROVISIONING_SECRET is not set")
+        };
+    };
+    let urls = [&*options.identity, &options.server, &options.notification];
+    let mut session = Session::new(urls, provisioning(secret.into()), &options.certificates)?;
+    session.identity().await.with_context(|| {
+        let url = &options.identity;
+        format!("cannot sign in at {url} with USHER_PROVISIONING_SECRET, which that service must have too")
+    })?;
+    Ok(session)
+}
+
+fn provisioning(secret: SecretString) -> Credentials {
+    Credentials::Account { name: PROVISIONING_NAME.to_owned(), secret }
+}
+
+/// Applies files to one platform.
+pub(crate) struct Applier(Remote);
+
+impl Applier {
+    /// Connects as the provisioning account, to the URLs of identity, organisation and notification.
+    pub(crate) fn new(urls: [&str; 3], secret: SecretString) -> anyhow::Result<Self> {
+        let session = Session::new(urls, provisioning(secret), &Certificates::default())?;
+        Ok(Self(Remote::new(session)))
+    }
+
+    /// Applies a file, and prints its plan. Returns the identifiers of its resources by name.
+    pub(crate) async fn apply(
+        &mut self,
+        path: &Path,
+        variables: Variables<'_>,
+        out: Out<'_>,
+    ) -> anyhow::Result<BTreeMap<String, String>> {
+        let plan = self.run(&File::read(path, variables)?, false, Output::Table, out).await?;
+        let ids = plan.steps.into_iter().filter_map(|step| Some((step.name, step.id?)));
+        Ok(ids.collect())
+    }
+
+    async fn run(
+        &mut self,
+        file: &File,
+        is_dry_run: bool,
+        output: Output,
+        out: Out<'_>,
+    ) -> anyhow::Result<Plan> {
+        let remote = &mut self.0;
+        let mut plan = remote.plan(file).await.map_err(|error| file.explain(error))?;
+        if !plan.problems.is_empty() {
+            bail!("{}\nNothing was changed.", plan.problems.describe(&file.path));
+        }
+        if output == Output::Table {
+            // A closed output is no success here, because the work is still to come.
+            plan.print(out).map_err(|error| anyhow!("the plan cannot be printed: {error}"))?;
+        }
+        if !is_dry_run {
+            remote.reconcile(file, &mut plan).await?;
+        }
+        if output == Output::Json {
+            json(out, &serde_json::json!({ "resources": plan.steps }))?;
+        } else if !is_dry_run && plan.has_changes() {
+            writeln!(out, "Applied.")?;
+        }
+        Ok(plan)
+    }
+}

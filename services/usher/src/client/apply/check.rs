@@ -1,0 +1,163 @@
+//! Checks how the entries of a file fit together. No RPC can do that before they exist.
+
+use std::collections::{BTreeMap, btree_map};
+
+use api::organisation::v1::ApplicationRegistration;
+use gateway::shared::describe_unknown;
+use kernel::{EmailAddress, MailDomain};
+use prost_reflect::Value;
+
+use super::{
+    file::{Entry, File, Given, Problems},
+    kind::{Kind, PLATFORM},
+};
+
+/// The fields of the platform that can be changed.
+const OF_PLATFORM: [&str; 5] =
+    ["display_name", "appearance", "help_text", "sign_in_policy", "logo"];
+
+/// Notes the errors that show without the platform.
+pub(super) fn check_file(file: &File, problems: &mut Problems) {
+    let mut seen = BTreeMap::new();
+    for entry in &file.entries {
+        check_references(file, entry, problems);
+        check_place(file, entry, problems);
+        for (path, value) in unique_values(file, entry) {
+            match seen.entry((entry.kind.key_kind(), path, value)) {
+                btree_map::Entry::Vacant(new) => drop(new.insert(entry)),
+                btree_map::Entry::Occupied(first) => {
+                    problems.at(entry, path, format!("is the same as in {}", first.get().name));
+                }
+            }
+        }
+    }
+}
+
+fn check_references(file: &File, entry: &Entry, problems: &mut Problems) {
+    for setting in &entry.settings {
+        let Given::Reference { kind, keys, .. } = &setting.given else { continue };
+        let is_staff = *kind == Kind::Organisation
+            && matches!(entry.kind, Kind::Membership | Kind::Invitation | Kind::Person);
+        for key in keys {
+            let is_platform = *kind == Kind::Organisation && key == PLATFORM;
+            if is_platform && !is_staff {
+                problems.at(entry, &setting.path, "expected an organisation, not the platform");
+            } else if !is_platform && file.find(*kind, key).is_none() {
+                let known = file.entries.iter().filter(|it| it.kind == *kind).take(100);
+                let known: Vec<_> = known.map(|it| it.key().to_owned()).collect();
+                let text = format!("{}.{key} {}", kind.section(), describe_unknown(key, &known));
+                problems.at(entry, &setting.path, text);
+            }
+        }
+    }
+}
+
+/// Checks that an entry has what its kind needs, and stands where it can.
+fn check_place(file: &File, entry: &Entry, problems: &mut Problems) {
+    let has_parent = |key: &str| file.chain(key).len() > 1;
+    let organisation = entry.text("organisation_id").unwrap_or_default();
+    match entry.kind {
+        Kind::Organisation if entry.is_platform() => {
+            for setting in &entry.settings {
+                if !OF_PLATFORM.iter().any(|name| setting.path.starts_with(name)) {
+                    let text = format!("the platform has only {}", OF_PLATFORM.join(", "));
+                    problems.at(entry, &setting.path, text);
+                }
+            }
+        }
+        Kind::Organisation => {
+            if file.chain(entry.key()).iter().skip(1).any(|it| it.key() == entry.key()) {
+                problems.at(entry, "parent_id", "an organisation cannot stand below itself");
+            }
+            if has_parent(entry.key()) && entry.setting("delegates_external_ids").is_some() {
+                problems.at(entry, "delegates_external_ids", "only a root has this setting");
+            }
+        }
+        Kind::Role if has_parent(organisation) => {
+            problems.at(entry, "", "only a root has roles; its sub-organisations share them");
+        }
+        Kind::Role if ["owner", "admin", "support"].contains(&&*entry.key().to_lowercase()) => {
+            problems.at(entry, "", "this built-in role cannot be changed");
+        }
+        Kind::Membership | Kind::Access if entry.texts("roles").is_empty() => {
+            problems.at(entry, "roles", "expected at least one role");
+        }
+        Kind::Application | Kind::Invitation | Kind::Person if organisation.is_empty() => {
+            problems.at(entry, "organisation", "expected the key of an organisation");
+        }
+        _ => {}
+    }
+    let is_open =
+        matches!(entry.setting("open").map(|it| &it.given), Some(Given::Value(Value::Bool(true))));
+    let registration = entry.setting("registration").map(|it| &it.given);
+    let nobody = ApplicationRegistration::Nobody as i32;
+    if !is_open
+        && matches!(registration, Some(Given::Value(Value::EnumNumber(it))) if *it != nobody)
+    {
+        problems.at(
+            entry,
+            "registration",
+            "expected nobody, unless the application has open = true",
+        );
+    }
+    let api = entry.text("api_application_id").and_then(|key| file.find(Kind::Application, key));
+    if api.is_some_and(|api| api.text("organisation_id") != Some(organisation)) {
+        problems.at(
+            entry,
+            "api_application_id",
+            "expected an application of the same organisation",
+        );
+    }
+    let has_role = |key: &str| entry.texts("roles").iter().any(|it| it.eq_ignore_ascii_case(key));
+    if entry.kind != Kind::Access && organisation == PLATFORM && has_role("owner") {
+        problems.at(entry, "roles", "a file cannot make an owner of the platform");
+    }
+    let is_invitation = matches!(entry.kind, Kind::Invitation | Kind::Person);
+    if is_invitation && has_role("approver") {
+        problems.at(entry, "roles", "a file cannot invite an approver; a person must do that");
+    }
+}
+
+/// Checks the address of a new invitation against the domains that the file allows.
+pub(super) fn check_domain(file: &File, entry: &Entry, problems: &mut Problems) {
+    let Some(Ok(email)) = entry.text("email").map(EmailAddress::parse) else { return };
+    let is_its =
+        |domain: &&str| MailDomain::parse(domain).is_ok_and(|it| it.as_str() == email.domain());
+    for above in file.chain(entry.text("organisation_id").unwrap_or_default()) {
+        let allowed = above.texts("invitation_policy.allowed_domains");
+        if !allowed.is_empty() && !allowed.iter().any(is_its) {
+            problems.at(entry, "email", format!("has a domain that {} does not allow", above.name));
+        }
+    }
+}
+
+/// Returns the values that no other entry of the kind may have, each with its path.
+fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
+    let mut values = Vec::new();
+    let mut add = |path: &'static str, scope: &str, value: Option<&str>| {
+        values.extend(value.map(|value| (path, format!("{scope} {value}"))));
+    };
+    let id = entry.text(entry.kind.id_field()).map(str::to_lowercase);
+    add(entry.kind.id_field(), "", id.as_deref());
+    match entry.kind {
+        Kind::Organisation => {
+            let root = file.chain(entry.key()).pop().map_or("", Entry::key);
+            add("external_id", root, entry.text("external_id"));
+        }
+        Kind::Role | Kind::ApplicationRole => add("", "", Some(&entry.name.to_lowercase())),
+        Kind::ServiceAccount => add("name", "", entry.text("name").or(Some(entry.key()))),
+        Kind::Directory => {
+            add("issuer", "", entry.text("issuer"));
+            for domain in entry.texts("domains") {
+                add("domains", "", Some(&domain.to_lowercase()));
+            }
+        }
+        Kind::Invitation | Kind::Person => {
+            add("", "", Some(entry.key()));
+            let email = entry.text("email").map(str::to_lowercase);
+            add("email", entry.text("organisation_id").unwrap_or_default(), email.as_deref());
+        }
+        _ => {}
+    }
+    values
+}

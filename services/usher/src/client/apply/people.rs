@@ -1,0 +1,120 @@
+//! People with passwords, for development and tests. They enrol and accept their invitations as real people do.
+
+use anyhow::Context as _;
+use api::{
+    identity::v1::{EnrolUserRequest, RevokeCurrentSessionRequest},
+    organisation::v1::{
+        AcceptInvitationRequest, GetInvitationMailRequest, Invitation, InvitationState,
+    },
+};
+use prost_reflect::DynamicMessage;
+use secrecy::{ExposeSecret as _, SecretString};
+use tonic::Code;
+
+use super::{
+    file::{Entry, Given, Problems},
+    kind::Kind,
+    message::text,
+    remote::{Remote, has_code, has_reason},
+};
+use crate::client::credentials::Credentials;
+
+fn password(entry: &Entry) -> Option<&SecretString> {
+    match &entry.setting("password")?.given {
+        Given::Secret(password) => Some(password),
+        _ => None,
+    }
+}
+
+fn pending(entry: &Entry, invitation: &DynamicMessage) -> Option<Invitation> {
+    let invitation =
+        invitation.transcode_to::<Invitation>().ok().filter(|_| entry.kind == Kind::Person);
+    invitation.filter(|it| it.state() == InvitationState::Pending)
+}
+
+fn enrolment(entry: &Entry, link_token: String, name: &str) -> EnrolUserRequest {
+    EnrolUserRequest {
+        link_token,
+        display_name: if name.is_empty() { entry.key() } else { name }.to_owned(),
+        password: password(entry).map_or("", |it| it.expose_secret()).to_owned(),
+        locale: entry.text("locale").unwrap_or_default().to_owned(),
+        ..Default::default()
+    }
+}
+
+impl Remote {
+    /// Notes why a person cannot enrol. Returns true if an earlier run has left their invitation pending.
+    pub async fn check_person(
+        &mut self,
+        entry: &Entry,
+        invitation: Option<&DynamicMessage>,
+        problems: &mut Problems,
+    ) -> anyhow::Result<bool> {
+        if entry.kind != Kind::Person || invitation.is_some_and(|it| pending(entry, it).is_none()) {
+            return Ok(false);
+        }
+        // The provisioning account can read the links of invitations only in development.
+        let nothing = kernel::Uuid::nil().to_string();
+        if self
+            .link_token(nothing, 1)
+            .await
+            .is_err_and(|it| has_code(&it, &[Code::PermissionDenied]))
+        {
+            let text = "people with passwords need the provisioning account, and USHER_ENVIRONMENT=development";
+            problems.add(entry.line, Kind::Person.section(), text);
+        }
+        let request = enrolment(entry, String::new(), "");
+        let about = ["email", "display_name"].map(|path| entry.text(path).unwrap_or_default());
+        let is_guessable = kernel::is_guessable(&request.password, &about);
+        if let Err(error) = self.send(request).await {
+            problems.refused(entry, error, "link_token")?;
+        }
+        if is_guessable {
+            problems.at(entry, "password", "is too easy to guess");
+        }
+        Ok(invitation.is_some())
+    }
+
+    /// Lets a person enrol and accept their invitation, if it is pending.
+    pub async fn finish_person(
+        &mut self,
+        entry: &Entry,
+        invitation: &DynamicMessage,
+    ) -> anyhow::Result<()> {
+        let Some(Invitation { id, issue, email, display_name, .. }) = pending(entry, invitation)
+        else {
+            return Ok(());
+        };
+        let token = self.link_token(id.clone(), issue).await?;
+        if token.is_empty() {
+            return Ok(());
+        }
+        let credentials = match self.send(enrolment(entry, token, &display_name)).await {
+            Ok(enrolled) => Credentials::Token(text(&enrolled, "tokens.access_token").into()),
+            // Another run may have accepted the invitation since.
+            Err(error)
+                if has_reason(&error, "ALREADY_ENROLLED") || has_reason(&error, "LINK_INVALID") =>
+            {
+                Credentials::Person {
+                    email,
+                    password: password(entry).context("no password")?.clone(),
+                }
+            }
+            Err(error) => return Err(error),
+        };
+        let mut person = Self::new(self.session.with(credentials));
+        person.send(AcceptInvitationRequest { id, ..Default::default() }).await?;
+        person.send(RevokeCurrentSessionRequest::default()).await.map(drop)
+    }
+
+    /// Returns the token in the link of an invitation. It is empty if the invitation is no longer pending.
+    pub async fn link_token(
+        &mut self,
+        invitation_id: String,
+        issue: i32,
+    ) -> anyhow::Result<String> {
+        let mail =
+            self.send(GetInvitationMailRequest { invitation_id, issue, expired: false }).await?;
+        Ok(text(&mail, "link").rsplit('/').next().unwrap_or_default().to_owned())
+    }
+}

@@ -1,0 +1,229 @@
+//! The plan: what a file would change, or all its errors. Making it changes nothing.
+
+use std::{collections::BTreeSet, io};
+
+use kernel::parse_id;
+use prost_reflect::{DynamicMessage, Value};
+use serde::Serialize;
+use serde_json::json;
+
+use super::{
+    check::check_file,
+    difference::{FIXED, is_edited},
+    file::{Entry, File, Given, Problems, Setting},
+    kind::Kind,
+    message::{descriptor, get, show, text},
+    remote::Remote,
+};
+use crate::client::{Out, plain};
+
+/// Plans that `usher apply` makes while their errors keep changing, because another run is at work.
+const MAX_PLANS: usize = 5;
+
+/// One step for each entry of a file, in the same order. They are incomplete if there are problems.
+pub(super) struct Plan {
+    pub steps: Vec<Step>,
+    pub problems: Problems,
+}
+
+#[derive(Serialize)]
+pub(super) struct Step {
+    pub name: String,
+    pub action: Action,
+    /// `None` for a resource that has no identifier, or none yet.
+    pub id: Option<String>,
+    changes: Vec<Change>,
+    /// What the file says, but a run does not apply.
+    note: Option<&'static str>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Action {
+    Create,
+    /// An existing resource gets its key, and may change.
+    Adopt,
+    Change,
+    Unchanged,
+}
+
+#[derive(Serialize)]
+struct Change {
+    field: String,
+    old: serde_json::Value,
+    new: serde_json::Value,
+}
+
+impl Plan {
+    pub fn has_changes(&self) -> bool {
+        self.steps.iter().any(|step| step.action != Action::Unchanged)
+    }
+
+    pub fn print(&self, out: Out<'_>) -> io::Result<()> {
+        for Step { name, action, changes, note, .. } in &self.steps {
+            writeln!(out, "{:10}{name}", format!("{action:?}").to_lowercase())?;
+            for Change { field, old, new } in changes {
+                let line = match action {
+                    Action::Create => format!("{field} = {new}"),
+                    _ => format!("{field}: {old} -> {new}"),
+                };
+                writeln!(out, "{:12}{}", "", plain(&line))?;
+            }
+            if let Some(note) = note {
+                writeln!(out, "{:12}note: {note}", "")?;
+            }
+        }
+        let [create, adopt, change, unchanged] =
+            [Action::Create, Action::Adopt, Action::Change, Action::Unchanged]
+                .map(|action| self.steps.iter().filter(|it| it.action == action).count());
+        writeln!(
+            out,
+            "Plan: {create} to create, {adopt} to adopt, {change} to change, {unchanged} unchanged."
+        )
+    }
+}
+
+impl Remote {
+    /// Compares a file with the platform.
+    pub async fn plan(&mut self, file: &File) -> anyhow::Result<Plan> {
+        let mut plan = self.plan_once(file).await?;
+        for _ in 1..MAX_PLANS {
+            if plan.problems.is_empty() {
+                break;
+            }
+            let earlier = std::mem::replace(&mut plan, self.plan_once(file).await?);
+            if earlier.problems == plan.problems {
+                break;
+            }
+        }
+        Ok(plan)
+    }
+
+    async fn plan_once(&mut self, file: &File) -> anyhow::Result<Plan> {
+        self.read_keys().await?;
+        let mut problems = file.problems.clone();
+        check_file(file, &mut problems);
+        let mut adopted = BTreeSet::new();
+        for entry in &file.entries {
+            if self.find_adopted(entry, &mut problems).await? {
+                adopted.insert(&entry.name);
+            }
+        }
+        let mut steps = Vec::new();
+        for entry in &file.entries {
+            match self.step(file, entry, &mut problems).await {
+                Ok(step) if adopted.contains(&entry.name) => {
+                    let has_secret =
+                        entry.settings.iter().any(|it| matches!(it.given, Given::Secret(_)));
+                    let note =
+                        has_secret.then_some("it keeps its secrets; those of the file are not set");
+                    steps.push(Step { action: Action::Adopt, note: note.or(step.note), ..step });
+                }
+                Ok(step) => steps.push(step),
+                Err(error) => problems.refused(entry, error, "")?,
+            }
+        }
+        Ok(Plan { steps, problems })
+    }
+
+    /// Returns true if an entry gives the identifier of a resource that has no key yet. It then counts as having one.
+    async fn find_adopted(
+        &mut self,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<bool> {
+        let path = entry.kind.id_field();
+        let Some(Ok(id)) = entry.text(path).map(parse_id) else { return Ok(false) };
+        let id = id.to_string();
+        let problem = match (self.id(entry.kind, entry.key()), self.key_of(&id).map(str::to_owned))
+        {
+            (Some(bound), _) if bound == id => return Ok(false),
+            (Some(bound), _) => format!("cannot be changed: this key belongs to {bound}"),
+            (None, Some(key)) => format!("this identifier has the key {key} already"),
+            (None, None) if self.get(entry.kind, id.clone()).await?.is_some() => {
+                self.bind(entry.kind, entry.key(), id);
+                return Ok(true);
+            }
+            (None, None) if entry.kind == Kind::Application => return Ok(false),
+            (None, None) => "nothing of this kind has this identifier".to_owned(),
+        };
+        problems.at(entry, path, problem);
+        Ok(false)
+    }
+
+    async fn step(
+        &mut self,
+        file: &File,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<Step> {
+        let current = self.read(entry).await?;
+        if current.is_none() || entry.kind.update().is_some() {
+            self.check_roles(file, entry, problems).await?;
+        }
+        let is_unfinished = self.check_person(entry, current.as_ref(), problems).await?;
+        let name = entry.name.clone();
+        let Some(current) = current else {
+            self.check_new(file, entry, problems).await?;
+            let shown = entry.settings.iter().filter(|it| !it.name.is_empty() && it.path != "id");
+            let changes = shown.map(|it| self.change(entry, it, None)).collect();
+            return Ok(Step { name, action: Action::Create, id: None, changes, note: None });
+        };
+        let found = self.compare(entry, &current).await?;
+        for setting in found.iter().filter(|it| FIXED.contains(&it.path.as_str())) {
+            let old = self.change(entry, setting, Some(&current)).old;
+            problems.at(entry, &setting.path, format!("is {old}, and a file cannot change that"));
+        }
+        if entry.kind == Kind::ServiceAccount && !found.is_empty() {
+            self.check_fields(entry, problems).await?;
+        }
+        let found = self.confirm(entry, &current, found).await?;
+        let mut changes: Vec<_> =
+            found.iter().map(|it| self.change(entry, it, Some(&current))).collect();
+        if is_unfinished {
+            changes.push(Change {
+                field: "status".to_owned(),
+                old: json!("pending"),
+                new: json!("accepted"),
+            });
+        }
+        let action = if changes.is_empty() { Action::Unchanged } else { Action::Change };
+        let id = Some(text(&current, "id")).filter(|it| !it.is_empty());
+        let is_edited = entry.kind.update().is_none() && is_edited(entry, &current);
+        let note = is_edited
+            .then_some("the invitation has another address or other roles, and is never changed");
+        Ok(Step { name, action, id, changes, note })
+    }
+
+    fn change(&self, entry: &Entry, setting: &Setting, current: Option<&DynamicMessage>) -> Change {
+        let empty = DynamicMessage::new(descriptor(entry.kind.message().0));
+        let found = get(current.unwrap_or(&empty), &setting.path);
+        let (mut old, new) = match (&setting.given, found) {
+            (Given::Value(new), Some((field, old))) => {
+                (json!(old.map(|it| show(&field, &it))), show(&field, new))
+            }
+            (Given::Reference { keys, is_list, .. }, Some((_, Some(old)))) => {
+                let ids = old.as_list().unwrap_or(std::slice::from_ref(&old)).iter();
+                let old: Vec<_> =
+                    ids.filter_map(Value::as_str).map(|id| self.key_of(id).unwrap_or(id)).collect();
+                if *is_list {
+                    (json!(old), json!(keys))
+                } else {
+                    (json!(old.concat()), json!(keys.concat()))
+                }
+            }
+            (Given::Logo(png), _) => {
+                let has_logo = current.is_some_and(|it| !text(it, "appearance.logo_id").is_empty());
+                (
+                    json!(has_logo.then_some("(another image)")),
+                    json!(format!("({} bytes)", png.len())),
+                )
+            }
+            _ => (json!(null), json!("(secret)")),
+        };
+        if current.is_none() {
+            old = json!(null);
+        }
+        Change { field: setting.name.clone(), old, new }
+    }
+}

@@ -1,0 +1,202 @@
+//! Checks the entries of a file against the platform, before anything changes.
+
+use api::{
+    identity::v1::{ListDirectoriesRequest, ListServiceAccountsRequest},
+    organisation::v1::{GetOrganisationRequest, GetOrganisationResponse, ListMembershipsRequest},
+};
+use gateway::shared::describe_unknown;
+use kernel::Uuid;
+
+use super::{
+    check::check_domain,
+    file::{Entry, File, Problems},
+    kind::Kind,
+    message::text,
+    remote::Remote,
+};
+
+/// The roles of a root that does not exist yet.
+const BUILT_IN_ROLES: [&str; 4] = ["owner", "admin", "approver", "user"];
+
+impl Remote {
+    /// Notes the errors of a new resource that depend on the platform.
+    pub async fn check_new(
+        &mut self,
+        file: &File,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<()> {
+        self.check_fields(entry, problems).await?;
+        self.check_application(file, entry, problems);
+        check_domain(file, entry, problems);
+        let (path, value, all) = match entry.kind {
+            Kind::Organisation => return self.check_depth(file, entry, problems).await,
+            Kind::Invitation | Kind::Person => return self.check_invitee(entry, problems).await,
+            Kind::ServiceAccount => {
+                let all = self.list(ListServiceAccountsRequest::default()).await?;
+                ("name", entry.text("name").or(Some(entry.key())), all)
+            }
+            Kind::Directory => {
+                let all = self.list(ListDirectoriesRequest::default()).await?;
+                ("issuer", entry.text("issuer"), all)
+            }
+            _ => return Ok(()),
+        };
+        if let Some(other) = all.iter().find(|it| Some(&*text(it, path)) == value) {
+            let id = text(other, "id");
+            problems.at(
+                entry,
+                "",
+                format!("one with this {path} exists; to adopt it, set id = \"{id}\""),
+            );
+        }
+        Ok(())
+    }
+
+    /// Notes the malformed fields of an entry.
+    pub async fn check_fields(
+        &mut self,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<()> {
+        for (request, spoilt) in self.spoilt_requests(entry) {
+            if let Err(error) = self.call(&request).await {
+                problems.refused(entry, error, spoilt)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Notes an application that does not stand above a new tree. The file may show only a part of an existing one.
+    fn check_application(&self, file: &File, entry: &Entry, problems: &mut Problems) {
+        let application =
+            entry.text("application_id").and_then(|key| file.find(Kind::Application, key));
+        let Some(owner) = application.and_then(|it| it.text("organisation_id")) else { return };
+        let chain = file.chain(entry.text("organisation_id").unwrap_or_default());
+        let is_new = chain.last().is_some_and(|top| self.id(top.kind, top.key()).is_none());
+        if is_new && chain.iter().all(|it| it.key() != owner) {
+            problems.at(
+                entry,
+                "application_id",
+                "expected an application of this organisation, or of one above it",
+            );
+        }
+    }
+
+    /// Notes a person whom somebody else has brought into the organisation.
+    async fn check_invitee(
+        &mut self,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<()> {
+        let organisation =
+            entry.text("organisation_id").and_then(|key| self.id(Kind::Organisation, key));
+        let email = entry.text("email").and_then(|it| kernel::EmailAddress::parse(it).ok());
+        let (Some(organisation_id), Some(email)) = (organisation, email) else { return Ok(()) };
+        let request = ListMembershipsRequest {
+            organisation_id,
+            query: email.to_string(),
+            ..Default::default()
+        };
+        let members = self.list(request).await?;
+        let Some(member) = members.iter().find(|it| text(it, "email") == email.as_str()) else {
+            return Ok(());
+        };
+        let problem = match text(member, "invitation_id") {
+            id if id.is_empty() => {
+                "is a member already; remove this table, or leave the address empty".to_owned()
+            }
+            id => format!("has a pending invitation; to adopt it, set id = \"{id}\""),
+        };
+        problems.at(entry, "email", problem);
+        Ok(())
+    }
+
+    async fn check_depth(
+        &mut self,
+        file: &File,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<()> {
+        let chain = file.chain(entry.key());
+        let new = chain.iter().take_while(|it| self.id(it.kind, it.key()).is_none()).count();
+        let above = chain.get(new).and_then(|it| self.id(it.kind, it.key()));
+        let id = above.clone().unwrap_or(Uuid::nil().to_string());
+        let found: GetOrganisationResponse =
+            self.send(GetOrganisationRequest { id }).await?.transcode_to()?;
+        let path = found.organisation.map_or(0, |it| it.path.len());
+        let depth = new + above.map_or(0, |_| path + 1);
+        let limit = found.max_depth;
+        if depth > usize::try_from(limit)? {
+            let text = format!("would be at tier {depth}, but USHER_ORGANISATION_DEPTH is {limit}");
+            problems.at(entry, "parent_id", text);
+        }
+        Ok(())
+    }
+
+    /// Notes the roles that an entry names, and that neither exist nor stand in the file.
+    pub async fn check_roles(
+        &mut self,
+        file: &File,
+        entry: &Entry,
+        problems: &mut Problems,
+    ) -> anyhow::Result<()> {
+        let organisation = entry.text("organisation_id");
+        let application = entry.text("application_id");
+        let named = match entry.kind {
+            Kind::Organisation => {
+                vec![("invitation_policy.default_role", Kind::Role, Some(entry.key()))]
+            }
+            Kind::Application => vec![("default_role", Kind::ApplicationRole, Some(entry.key()))],
+            Kind::Access => vec![("roles", Kind::ApplicationRole, application)],
+            _ => vec![
+                ("roles", Kind::Role, organisation),
+                ("application_roles", Kind::ApplicationRole, application),
+            ],
+        };
+        for (path, kind, owner) in named.into_iter().filter(|it| !entry.texts(it.0).is_empty()) {
+            let known = match owner {
+                Some(owner) => self.known_roles(file, kind, owner).await?,
+                None => Vec::new(),
+            };
+            let is_unknown = |key: &&str| !known.iter().any(|it| it.eq_ignore_ascii_case(key));
+            let unknown = entry.texts(path).into_iter().filter(is_unknown);
+            let unknown: Vec<_> = unknown
+                .map(|key| format!("the role {key} {}", describe_unknown(key, &known)))
+                .collect();
+            if !unknown.is_empty() {
+                problems.at(entry, path, unknown.join("; "));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the keys of the roles that an organisation or an application will have.
+    async fn known_roles(
+        &mut self,
+        file: &File,
+        kind: Kind,
+        owner: &str,
+    ) -> anyhow::Result<Vec<String>> {
+        let (owner_kind, owners, initial) = if kind == Kind::Role {
+            let above = file.chain(owner).into_iter().skip(1).map(Entry::key);
+            (
+                Kind::Organisation,
+                [owner].into_iter().chain(above).collect(),
+                BUILT_IN_ROLES.to_vec(),
+            )
+        } else {
+            let default =
+                file.find(Kind::Application, owner).and_then(|it| it.text("default_role"));
+            (Kind::Application, vec![owner], vec![default.unwrap_or("user")])
+        };
+        let mut known: Vec<_> = match owners.iter().find_map(|key| self.id(owner_kind, key)) {
+            Some(id) => self.roles(kind, id).await?.iter().map(|it| text(it, "key")).collect(),
+            None => initial.into_iter().map(str::to_owned).collect(),
+        };
+        let own =
+            file.entries.iter().filter(|it| it.kind == kind && owners.contains(&&*it.keys[0]));
+        known.extend(own.map(|it| it.key().to_owned()));
+        Ok(known)
+    }
+}

@@ -1,0 +1,157 @@
+use std::path::Path;
+
+use proptest::prelude::*;
+use testkit::docs::assert_generated;
+
+use super::{check::check_file, file::File, kind::Kind, schema::schema};
+
+fn variables(name: &str) -> Option<String> {
+    let known =
+        [("HOST", "shop.example"), ("SHOP_SECRET", "hunter2"), ("USHER_CACHE_URL", "redis://x")];
+    known.iter().find(|(it, _)| *it == name).map(|(_, value)| (*value).to_owned())
+}
+
+fn parse(text: &str) -> anyhow::Result<File> {
+    File::parse(Path::new("f.toml"), text, &variables)
+}
+
+/// Returns the errors of a file, without the line that counts them.
+fn errors(text: &str) -> Vec<String> {
+    let described = match parse(text) {
+        Ok(file) => {
+            let mut problems = file.problems.clone();
+            check_file(&file, &mut problems);
+            problems.describe(&file.path)
+        }
+        Err(error) => error.to_string(),
+    };
+    described.lines().skip(1).map(str::to_owned).collect()
+}
+
+#[test]
+fn the_schema_reference_is_up_to_date() {
+    assert_generated("reference/apply.schema.json", &format!("{:#}\n", schema()));
+}
+
+#[test]
+fn all_errors_are_named_with_their_lines_and_the_nearest_key() {
+    let found = errors(
+        r#"[organisations.acme]
+dispaly_name = "Acme"
+invitation_policy = { life_hours = "soon" }
+sign_in_policy.sign_in_factor = "strng"
+[organisations.office]
+parent = "acmee"
+[applications.shop]
+organisation = "acme"
+redirect_urls = "https://shop.example/"
+[aplications.other]
+"#,
+    );
+    assert_eq!(
+        found,
+        [
+            "f.toml:2: organisations.acme.dispaly_name: is not known here: did you mean display_name?",
+            "f.toml:3: organisations.acme.invitation_policy.life_hours: expected a whole number",
+            "f.toml:4: organisations.acme.sign_in_policy.sign_in_factor: \"strng\" is not known here: did you mean strong?",
+            "f.toml:6: organisations.office.parent: organisations.acmee is not known here: did you mean acme?",
+            "f.toml:9: applications.shop.redirect_urls: expected a list in brackets",
+            "f.toml:10: aplications: is not known here: did you mean applications?",
+        ]
+    );
+}
+
+#[test]
+fn entries_that_do_not_fit_together_are_refused() {
+    let root = "[organisations.a]\n[organisations.b]\nparent = 'a'\n";
+    let invited = "organisation = 'a'\nemail = 'ada@example.com'";
+    for (more, expected) in [
+        ("[organisations.c]\nparent = 'c'", "below itself"),
+        ("[organisations.b.roles.clerk]", "only a root has roles"),
+        ("[organisations.a.roles.Admin]", "built-in role"),
+        ("[organisations.a.roles.clerk]\n[organisations.a.roles.Clerk]", "is the same as in"),
+        ("[organisations.platform]\nexternal_id = 'x'", "the platform has only"),
+        ("[organisations.c]\nparent = 'platform'", "not the platform"),
+        ("[organisations.c]\nid = '7'", "expected a UUID"),
+        ("[organisations.'no key']", "expected a key"),
+        ("[applications.shop]\norganisation = 'a'\nregistration = 'everybody'", "open = true"),
+        (
+            "[service_accounts.robot.memberships.platform]\nroles = ['owner']",
+            "owner of the platform",
+        ),
+        (
+            "[directories.a]\ndomains = ['a.example']\n[directories.b]\ndomains = ['A.example']",
+            "the same",
+        ),
+        ("[applications.shop]", "the key of an organisation"),
+        ("[service_accounts.robot.memberships.a]", "at least one role"),
+        (&format!("[invitations.ada]\n{invited}\nroles = ['Approver']"), "an approver"),
+        (
+            &format!("[invitations.ada]\n{invited}\n[invitations.again]\n{invited}"),
+            "is the same as in",
+        ),
+    ] {
+        let found = errors(&format!("{root}{more}"));
+        assert!(found.len() == 1 && found[0].contains(expected), "{more}: {found:?}");
+    }
+}
+
+#[test]
+fn no_secret_stands_in_a_file_or_gets_into_an_error() {
+    for line in [
+        "secret = 'hunter2'",
+        "secret = hunter2",
+        "secret = { env = 'hunter2' }",
+        "secret = { env = 'USHER_CACHE_URL' }",
+        "name = '${SHOP_SECRET}'",
+        "name = '${USHER_CACHE_URL}'",
+    ] {
+        let found = errors(&format!("[service_accounts.robot]\n{line}"));
+        assert!(found.len() == 1 && found[0].starts_with("f.toml:2:"), "{line}: {found:?}");
+        assert!(!found[0].contains("hunter2") && !found[0].contains("redis"), "{found:?}");
+    }
+}
+
+#[test]
+fn variables_are_replaced_in_texts() {
+    let text = |value: &str| {
+        let file = parse(&format!("[organisations.a]\nhelp_text = '{value}'")).unwrap();
+        file.entries[0].text("help_text").map(str::to_owned)
+    };
+    assert_eq!(text("https://${HOST}/${PATH:-back}").unwrap(), "https://shop.example/back");
+    assert_eq!(text("$5, $${HOST} and {HOST}").unwrap(), "$5, ${HOST} and {HOST}");
+    assert_eq!(errors("[organisations.a]\nhelp_text = '${PATH}'").len(), 1);
+}
+
+#[test]
+fn parents_come_before_their_children_wherever_they_stand() {
+    let file = parse(
+        "[applications.shop]\n[organisations.c]\nparent = 'b'\n[organisations.b]\nparent = 'z'\n\
+         [organisations.z]\n[organisations.platform]",
+    );
+    let keys: Vec<_> = file.unwrap().entries.iter().map(|it| it.key().to_owned()).collect();
+    assert_eq!(keys, ["platform", "z", "b", "c", "shop"]);
+}
+
+#[test]
+fn a_file_can_set_no_field_that_usher_sets() {
+    for kind in Kind::TOP {
+        let names: Vec<_> = kind.fields().into_iter().map(|it| it.name).collect();
+        let is_ushers = |name: &&String| name.ends_with("created_at") || name.starts_with("may_");
+        assert_eq!(names.iter().find(is_ushers), None, "{kind:?}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 100, rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..Default::default() })]
+
+    #[test]
+    fn a_damaged_file_gets_errors_with_lines_that_it_has(at in 0..3000_usize, text in "[a-z=.${}\\[\\]\"\n é]{0,6}") {
+        let mut file = include_str!("example.toml").to_owned();
+        file.insert_str(at.min(file.len()), &text);
+        for error in errors(&file) {
+            let line: usize = error.split(':').nth(1).unwrap().parse().unwrap();
+            prop_assert!((1..=file.lines().count() + 1).contains(&line), "{error}");
+        }
+    }
+}

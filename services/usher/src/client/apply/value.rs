@@ -1,0 +1,157 @@
+//! Reads the values of a file: texts with variables, lists, times and secrets.
+
+use std::{io::Read as _, path::Path};
+
+use gateway::shared::{describe_unknown, enum_word, reflect};
+use prost_reflect::{FieldDescriptor, Kind as Type, Value};
+use secrecy::SecretString;
+use toml::de::DeValue;
+
+/// Size of a logo or a secret that a file of `usher apply` names.
+const MAX_NAMED_FILE_BYTES: u64 = 50_000;
+
+/// Returns the value of an environment variable.
+pub(super) type Variables<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+/// The surroundings of a file. Errors say what was expected, and never contain a secret.
+pub(super) struct Source<'a> {
+    pub variables: Variables<'a>,
+    /// The folder at which relative paths begin.
+    pub folder: &'a Path,
+}
+
+impl Source<'_> {
+    /// Reads the value of a field of the proto.
+    pub fn value(&self, field: &FieldDescriptor, value: &DeValue<'_>) -> Result<Value, String> {
+        match field.is_list() {
+            true => list(value, |item| self.scalar(field, item)).map(Value::List),
+            false => self.scalar(field, value),
+        }
+    }
+
+    fn scalar(&self, field: &FieldDescriptor, value: &DeValue<'_>) -> Result<Value, String> {
+        // A variable is always a text, so texts count as booleans and numbers too.
+        let text = value.is_str().then(|| self.text(value)).transpose()?;
+        match field.kind() {
+            Type::String => self.text(value).map(Value::String),
+            Type::Bool => {
+                let flag = value.as_bool().or_else(|| text?.parse().ok());
+                flag.map(Value::Bool).ok_or("expected true or false".to_owned())
+            }
+            Type::Int32 => {
+                let number = match value.as_integer() {
+                    Some(number) => i32::from_str_radix(number.as_str(), number.radix()).ok(),
+                    None => text.and_then(|it| it.parse().ok()),
+                };
+                number.map(Value::I32).ok_or("expected a whole number".to_owned())
+            }
+            Type::Enum(values) => {
+                let text = self.text(value)?;
+                let found = values.values().find(|it| enum_word(it).as_ref() == Some(&text));
+                found.map(|it| Value::EnumNumber(it.number())).ok_or_else(|| {
+                    let words: Vec<_> = values.values().filter_map(|it| enum_word(&it)).collect();
+                    format!("{text:?} {}", describe_unknown(&text, &words))
+                })
+            }
+            Type::Message(message) if message.name() == "Timestamp" => {
+                let text = text.or(value.as_datetime().map(ToString::to_string));
+                let time = chrono::DateTime::parse_from_rfc3339(&text.unwrap_or_default());
+                let time = time.map_err(|_| "expected a time such as 2030-09-01T08:00:00Z")?;
+                Ok(Value::Message(reflect(&api::timestamp(time.to_utc()))))
+            }
+            _ => Err("cannot be set by a file".to_owned()),
+        }
+    }
+
+    /// Reads a text, and replaces `${NAME}` and `${NAME:-default}`. `$${` stands for `${`.
+    pub fn text(&self, value: &DeValue<'_>) -> Result<String, String> {
+        let mut rest = value.as_str().ok_or("expected a text in quotes")?;
+        let mut text = String::new();
+        while let Some((before, after)) = rest.split_once("${") {
+            if let Some(before) = before.strip_suffix('$') {
+                text.extend([before, "${"]);
+                rest = after;
+                continue;
+            }
+            let (inside, after) =
+                after.split_once('}').ok_or("expected ${NAME}, or $${ for the text ${")?;
+            text.extend([before, &self.variable(inside)?]);
+            rest = after;
+        }
+        Ok(text + rest)
+    }
+
+    fn variable(&self, inside: &str) -> Result<String, String> {
+        let (name, default) =
+            inside.split_once(":-").map_or((inside, None), |(name, it)| (name, Some(it)));
+        let is_word = |it: char| it.is_ascii_alphanumeric() || it == '_';
+        if name.is_empty() || !name.chars().all(is_word) {
+            return Err("expected ${NAME} or ${NAME:-default}".to_owned());
+        }
+        // Plans show these values. Usher's own settings include passwords in URLs.
+        let upper = name.to_ascii_uppercase();
+        let is_secret = upper.split('_').any(|it| ["SECRET", "PASSWORD", "TOKEN"].contains(&it));
+        if is_secret || upper.starts_with("USHER_") && name != "USHER_PUBLIC_URL" {
+            return Err(format!("the variable {name} may hold a secret, which a plan would show"));
+        }
+        let value = (self.variables)(name).filter(|it| !it.is_empty());
+        value.or(default.map(str::to_owned)).ok_or(format!("the variable {name} is not set"))
+    }
+
+    /// Reads `{ env = "NAME" }` or `{ file = "PATH" }`.
+    pub fn secret(&self, value: &DeValue<'_>) -> Result<SecretString, String> {
+        const EXPECTED: &str =
+            r#"expected { env = "NAME" } or { file = "PATH" }; a secret never stands in this file"#;
+        let table = value.as_table().filter(|it| it.len() == 1);
+        let (source, name) = table.and_then(|it| it.iter().next()).ok_or(EXPECTED)?;
+        let name = self.text(name.get_ref())?;
+        let secret = match &**source.get_ref() {
+            "env" if name.starts_with("USHER_") => {
+                return Err("expected a variable whose name does not begin with USHER_".to_owned());
+            }
+            "env" => (self.variables)(&name).unwrap_or_default(),
+            "file" => String::from_utf8(self.file(&name)?).map_err(|_| "expected a text file")?,
+            _ => return Err(EXPECTED.to_owned()),
+        };
+        // Somebody may have written the secret in place of the name, so only a usual name is repeated.
+        let is_name = name.contains('_') && !name.contains(char::is_lowercase);
+        match secret.trim_end_matches(['\r', '\n']) {
+            "" if is_name => Err(format!("{name} is not set, or is empty")),
+            "" => Err("the variable is not set, or the secret is empty".to_owned()),
+            secret => Ok(secret.into()),
+        }
+    }
+
+    /// Reads a logo. Other formats are converted, so they could not be compared with what is stored.
+    pub fn logo(&self, value: &DeValue<'_>) -> Result<Vec<u8>, String> {
+        let png = self.file(&self.text(value)?)?;
+        if !png.starts_with(b"\x89PNG") {
+            return Err("expected a PNG file".to_owned());
+        }
+        organisation::parse_logo(png).map_err(|it| it.to_string())
+    }
+
+    fn file(&self, path: &str) -> Result<Vec<u8>, String> {
+        read_at_most(&self.folder.join(path), MAX_NAMED_FILE_BYTES)
+    }
+}
+
+/// Reads a list.
+pub(super) fn list<T>(
+    value: &DeValue<'_>,
+    read: impl Fn(&DeValue<'_>) -> Result<T, String>,
+) -> Result<Vec<T>, String> {
+    let items = value.as_array().ok_or("expected a list in brackets")?;
+    items.iter().map(|item| read(item.get_ref())).collect()
+}
+
+/// Reads a file that has at most this many bytes.
+pub(super) fn read_at_most(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
+    let mut bytes = Vec::new();
+    let read = std::fs::File::open(path).and_then(|it| it.take(limit + 1).read_to_end(&mut bytes));
+    match read {
+        Ok(length) if length as u64 <= limit => Ok(bytes),
+        Ok(_) => Err(format!("{}: expected at most {limit} bytes", path.display())),
+        Err(error) => Err(format!("{}: {error}", path.display())),
+    }
+}
