@@ -46,6 +46,11 @@ pub(crate) fn browser() -> Result<Variables> {
     ])
 }
 
+/// Returns pytest, which runs an example of the manual.
+pub(crate) fn pytest() -> Result<Variables> {
+    Ok(vec![("USHER_TEST_PYTEST", from_pypi("pytest", "9.2.0")?)])
+}
+
 /// Returns the further clients of OpenID Connect, which take long to install.
 pub(crate) fn clients() -> Result<Variables> {
     let python_folders = [

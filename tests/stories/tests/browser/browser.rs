@@ -374,6 +374,17 @@ impl Browser {
         assert_eq!(found, Value::Array(Vec::new()), "{name}: {found:#}");
     }
 
+    /// Returns a picture of the light page in a computer's window of this height.
+    pub async fn picture(&self, height: u32) -> Vec<u8> {
+        let size = json!({ "width": WIDTHS[1], "height": height, "deviceScaleFactor": 1, "mobile": false });
+        self.tell("Emulation.setDeviceMetricsOverride", size).await;
+        let feature = json!({ "name": "prefers-color-scheme", "value": "light" });
+        self.tell("Emulation.setEmulatedMedia", json!({ "features": [feature] })).await;
+        let picture = self.client.screenshot().await.expect("a picture");
+        self.widen().await;
+        picture
+    }
+
     /// Returns a picture of the page, however long it is.
     async fn whole_page(&self) -> Vec<u8> {
         let size = self.tell("Page.getLayoutMetrics", json!({})).await["cssContentSize"].clone();

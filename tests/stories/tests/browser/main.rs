@@ -21,6 +21,7 @@ mod look;
 mod members;
 mod openid;
 mod pages;
+mod pictures;
 mod portals;
 mod registered;
 mod requests;

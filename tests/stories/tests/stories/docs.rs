@@ -1,14 +1,18 @@
-//! The manual: its links, its tutorial, and the reference pages that are generated from the code.
+//! The manual: its links, its examples, and the reference pages that are generated from the code.
 
+mod apply;
 mod change_feed;
 mod limits;
 mod links;
 mod reference;
+mod testing;
 mod tutorial;
 
 use std::{fs, path::Path};
 
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+use serde_json::Value;
+use stories::Process;
 
 /// The line below the title of a generated page.
 const GENERATED: &str = "This page is generated from the code. `UPDATE_DOCS=1 cargo xtask test -- reference` rewrites it.";
@@ -46,4 +50,17 @@ fn code_blocks(page: &str) -> Vec<(String, String)> {
         _ => None,
     });
     blocks.collect()
+}
+
+/// Starts `usher up` on free ports. Returns it once it is ready, with the content of its ready file.
+async fn up(folder: &Path, options: &[&str], variables: &[(&str, &str)]) -> (Process, Value) {
+    let free = ["--http", "127.0.0.1:0", "--grpc-port", "0", "--management", "127.0.0.1:0"];
+    let arguments = [&["up", "--ready-file", "ready.json"], &free[..], options].concat();
+    let mut process = Process::start(folder, "up", &arguments, variables);
+    let ready = testkit::eventually("Usher is ready", || {
+        process.expect_running();
+        std::future::ready(fs::read(folder.join("ready.json")).ok())
+    })
+    .await;
+    (process, serde_json::from_slice(&ready).expect("JSON"))
 }

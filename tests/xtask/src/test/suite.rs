@@ -47,6 +47,7 @@ impl Suite {
     /// Installs the tools that the tests of `stories` in this suite need.
     pub(super) fn tools(self) -> Result<Variables> {
         let mut variables = tools::browser()?;
+        variables.extend(tools::pytest()?);
         if matches!(self, Self::Clients | Self::All) {
             variables.extend(tools::clients()?);
         }

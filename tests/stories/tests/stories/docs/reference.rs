@@ -57,13 +57,21 @@ async fn the_permissions_page_and_the_openapi_document_are_current() {
     assert_generated("reference/openapi.json", &format!("{document:#}\n"));
 
     let root = owner.create_organisation("Northfield Trust", None).await;
-    let roles = owner.get(&format!("/api/organisations/{root}/roles")).await.expect(200);
+    let mut roles = Vec::new();
+    for id in [root, kernel::Uuid::nil().to_string()] {
+        let found = owner.get(&format!("/api/organisations/{id}/roles")).await.expect(200);
+        roles.extend(found["roles"].as_array().unwrap().iter().cloned());
+    }
+    // Some roles can be granted both at a root and at the platform.
+    roles.sort_by(|a, b| a["id"].as_str().cmp(&b["id"].as_str()));
+    roles.dedup_by(|a, b| a["id"] == b["id"]);
     let permissions = owner.get("/api/permissions").await.expect(200);
     let page = format!(
         "# Permissions and scopes\n\n{GENERATED}\n\n\
          ## Permissions\n\n\
          A permission comes with a role, and applies at an organisation and below it. \
-         [Concepts](../concepts.md) explains roles and the grant ceiling.\n\n\
+         [Concepts](../concepts.md) explains roles and the grant ceiling. \
+         The roles `support` and `helpdesk` exist only at the platform, `approver` and `user` only below it.\n\n\
          | Permission | Allows | Built-in roles |\n|---|---|---|\n{}\n\
          ## Scopes of service accounts\n\n\
          A scope applies to the whole platform. [OpenID Connect](../integrate/openid-connect.md) has the scopes of \
@@ -73,19 +81,19 @@ async fn the_permissions_page_and_the_openapi_document_are_current() {
          These RPCs have their credential in the request, or need none. So do health checks and reflection. All \
          others need an access token.\n\n\
          | Service | RPCs |\n|---|---|\n{}",
-        permission_rows(&permissions["permissions"], &roles["roles"]),
+        permission_rows(&permissions["permissions"], &roles),
         scope_rows(),
         public_rows(),
     );
     assert_generated("reference/permissions-and-scopes.md", &page);
 }
 
-fn permission_rows(permissions: &Value, roles: &Value) -> String {
+fn permission_rows(permissions: &Value, roles: &[Value]) -> String {
     let text = |value: &Value| value.as_str().expect("a text").to_owned();
     let rows = permissions.as_array().unwrap().iter().map(|permission| {
         let has =
             |role: &&Value| role["permissions"].as_array().unwrap().contains(&permission["key"]);
-        let holders = roles.as_array().unwrap().iter().filter(has);
+        let holders = roles.iter().filter(has);
         let holders: Vec<_> = holders.map(|role| format!("`{}`", text(&role["key"]))).collect();
         let key = text(&permission["key"]);
         let description = text(&permission["description"]);

@@ -1,9 +1,9 @@
 //! Runs the commands of the tutorial as they stand.
 
-use stories::Platform;
+use stories::Client;
 use tokio::process::Command;
 
-use super::code_blocks;
+use super::{code_blocks, up};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
@@ -13,11 +13,11 @@ async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
     // The test starts the same program itself, on free ports.
     let (_, password) =
         start.split_once("USHER_OWNER_EMAIL=owner@example.com USHER_OWNER_PASSWORD='").unwrap();
-    let password = password.strip_suffix("' cargo run -- up\n").unwrap();
-    let platform =
-        Platform::up(&[("USHER_OWNER_PASSWORD", password), ("USHER_SMTP_URL", "mailbox:mailbox")])
-            .await;
-    let client = platform.anonymous();
+    let password = password.strip_suffix("' cargo run -- up --example\n").unwrap();
+    let owner = [("USHER_OWNER_EMAIL", "owner@example.com"), ("USHER_OWNER_PASSWORD", password)];
+    let folder = tempfile::tempdir().unwrap();
+    let (_usher, ready) = up(folder.path(), &["--example"], &owner).await;
+    let client = Client::anonymous(ready["url"].as_str().unwrap());
 
     let text_of = |is_command: bool| -> String {
         let chosen = blocks.iter().filter(|(language, _)| (language == "sh") == is_command);

@@ -1,0 +1,30 @@
+//! Runs the manual's pytest example as it stands.
+
+use std::{env, fs};
+
+use tokio::process::Command;
+
+use super::{code_blocks, read};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_pytest_example_passes() {
+    let folder = tempfile::tempdir().unwrap();
+    // Each file begins with its name, as a comment.
+    for (_, text) in code_blocks(&read("docs/integrate/testing.md")) {
+        if let Some(name) = text.lines().next().and_then(|line| line.strip_prefix("# ")) {
+            fs::write(folder.path().join(name), &text).unwrap();
+        }
+    }
+    let mut path = vec![stories::binary().parent().unwrap().to_owned()];
+    path.extend(env::split_paths(&env::var_os("PATH").unwrap()));
+    let packages = env::var_os("USHER_TEST_PYTEST").expect("`cargo xtask test` provides pytest");
+
+    let mut pytest = Command::new("python3");
+    pytest.args(["-m", "pytest", "--basetemp", "temporary"]).current_dir(folder.path());
+    pytest.env("PATH", env::join_paths(path).unwrap()).env("PYTHONPATH", packages);
+    pytest.env("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1").env("no_proxy", "*");
+    let ran = pytest.output().await.unwrap();
+
+    let printed = [ran.stdout, ran.stderr].concat();
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&printed));
+}
