@@ -345,8 +345,12 @@ async fn a_chosen_webhook_secret_signs_until_it_is_rotated(mut test_infra: TestI
     let rotation = RotateCallbackSecretRequest { id: id.clone(), ..Default::default() };
     let rotated =
         tenant.applications().rotate_callback_secret(rotation).await.unwrap().into_inner();
+    // Usher 0.2.0 knows no chosen secrets. If it rotates one, it shows the derived secret.
+    let seed = kernel::Sealed { id: id.parse().unwrap(), generation: 2 };
+    let derived = fixture.service.callback_key.secret(seed);
+    assert_eq!(rotated.callback_secret, format!("whsec_{}", STANDARD.encode(derived)));
     remove(id).await;
-    assert!(is_signed_with(1, &STANDARD.decode(&rotated.callback_secret[6..]).unwrap()).await);
+    assert!(is_signed_with(1, &derived).await);
 }
 
 async fn an_update_that_is_only_validated_changes_nothing(test_infra: TestInfra) {
