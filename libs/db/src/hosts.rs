@@ -37,7 +37,9 @@ impl Hosts {
             let options: PgConnectOptions = without_session_attrs(url).parse().ok()?;
             let options =
                 options.disable_statement_logging().statement_cache_capacity(PREPARED_STATEMENTS);
-            Some(options.application_name(&format!("usher-{service}")).options([
+            // Releases up to 0.2.0 name no version, which is how `migration::require_none_older` finds them.
+            let name = format!("usher-{service} {}", env!("CARGO_PKG_VERSION"));
+            Some(options.application_name(&name).options([
                 ("search_path", service),
                 ("default_transaction_isolation", "read committed"),
                 ("statement_timeout", format!("{}s", STATEMENT_TIMEOUT.as_secs()).as_str()),

@@ -20,6 +20,7 @@
 mod backup;
 mod format_0;
 mod login;
+mod older;
 mod outcome;
 mod run;
 mod stored;
@@ -29,6 +30,7 @@ use std::pin::Pin;
 use sea_orm::DbErr;
 
 use crate::Engine;
+pub use older::{lock_out_older, require_none_older};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 

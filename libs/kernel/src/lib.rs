@@ -37,7 +37,9 @@ pub use name::{DisplayName, full_name, is_blank, is_cjk_name, misleads, visible}
 pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
 pub use phone::{Country, parse_phone, parse_phone_in, parse_stored_phone};
-pub use provisioning::{PROVISIONING_ID, PROVISIONING_NAME, parse_chosen_secret, parse_key};
+pub use provisioning::{
+    PROVISIONING_ID, PROVISIONING_NAME, is_reserved_id, parse_chosen_secret, parse_key,
+};
 pub use scopes::{CLIENT_SCOPES, SCOPES};
 pub use search::{SearchTerm, fold, last_name_key, search_terms, words};
 pub use strength::Strength;

@@ -16,6 +16,11 @@ const MAX_KEY_LENGTH: usize = 64;
 /// Characters of a secret that an operator chooses for an application or a service account.
 const MAX_SECRET_LENGTH: usize = 256;
 
+/// Returns true for the identifiers that Usher keeps for itself, such as [`PROVISIONING_ID`].
+pub fn is_reserved_id(id: Uuid) -> bool {
+    id.as_u128() <= 0xffff
+}
+
 /// Parses the key of a role or a resource: a letter, then up to 63 letters, digits, hyphens and underscores.
 pub fn parse_key(text: &str) -> Result<String, Malformed> {
     let fits = text.len() <= MAX_KEY_LENGTH

@@ -26,6 +26,7 @@ mod settings;
 mod status;
 mod typing;
 mod unsubscribe;
+mod unverified;
 
 use axum::{
     Router,

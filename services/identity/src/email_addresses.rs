@@ -2,13 +2,30 @@
 
 use api::identity::v1::UserChange;
 use db::Transaction;
-use kernel::{EmailAddress, Time, Uuid};
+use kernel::{EmailAddress, Time, Uuid, parse_id};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _,
     sea_query::{Expr, LockType},
 };
 
 use crate::{Identity, entity::user, error::Error, events::publish_change};
+
+/// The top-level domain that never has a mailbox (RFC 2606).
+const INVALID: &str = ".invalid";
+
+/// Returns an address without a mailbox, for an account that has lost its own.
+///
+/// Inviters know the identifier. The random part keeps them from taking the address with an invitation beforehand.
+pub(crate) fn placeholder(user: Uuid) -> String {
+    format!("{user}@{:08x}{INVALID}", rand::random::<u32>())
+}
+
+/// Returns true for a [`placeholder`], to which no email may be sent.
+pub(crate) fn is_placeholder(email: &str) -> bool {
+    email.split_once('@').is_some_and(|(user, domain)| {
+        parse_id(user).is_ok() && domain.strip_suffix(INVALID).is_some_and(|it| it.len() == 8)
+    })
+}
 
 /// Stores the addresses of a user, the dispute about them, and whether the person must choose a new password. The
 /// row must be locked.

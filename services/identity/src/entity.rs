@@ -7,6 +7,8 @@ pub(crate) mod directory_domain;
 pub(crate) mod factor;
 pub(crate) mod former_user;
 pub(crate) mod id_token_key;
+pub(crate) mod import_key;
+pub(crate) mod imported_person;
 pub(crate) mod remembered_browser;
 pub(crate) mod resource_key;
 pub(crate) mod service_account;

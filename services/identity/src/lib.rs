@@ -30,6 +30,7 @@
 //! - `sign_up`: self-registration.
 //! - `directories`: SSO and the LDAP search.
 //! - `resource_keys`: the keys of `usher apply`.
+//! - `user_transfer`: `usher users import` and `export`.
 //! - `owner`: the platform owner, created at the first start.
 //! - `consumers`: handlers of events.
 //! - `jobs`: periodic jobs and timers.
@@ -66,6 +67,7 @@ mod sessions;
 mod sign_in;
 mod sign_in_history;
 mod sign_up;
+mod user_transfer;
 mod users;
 mod verifications;
 
@@ -77,6 +79,7 @@ pub use factors::check::{MfaHealth, check_mfa};
 pub use factors::reset_at_once::reset_factors_at_once;
 pub use owner::create::Owner;
 pub use password_resets::recover::recover;
+pub use user_transfer::{exporter::Exporter, importer::Importer};
 
 use std::{
     collections::HashMap,
@@ -290,6 +293,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     let identity = Identity::open(infra, database.clone())?;
     service_accounts::seed::seed(&identity, &infra.settings.service_secrets).await?;
     let owner = owner::create::create(&identity, &infra.settings).await?;
+    user_transfer::key::prepare(infra, &database).await?;
     let hashing = identity.hashing.clone();
     Gauge::read(
         "usher_passwords_waiting",
@@ -299,7 +303,10 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     let mut module = Module::new(NAME);
     module.jobs = jobs::periodic(&identity);
     module.timers = jobs::timers(&identity);
-    module.measurements = vec![sign_in::metrics::measurement(identity.clone())];
+    module.measurements = vec![
+        sign_in::metrics::measurement(identity.clone()),
+        passwords::metrics::measurement(database.clone()),
+    ];
     module.consumers = vec![
         consumers::consumer(identity.clone()),
         consumers::lost_access::consumer(identity.clone()),

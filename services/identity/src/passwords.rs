@@ -2,4 +2,6 @@
 
 pub(crate) mod current;
 pub(crate) mod hashing;
+pub(crate) mod imported;
 pub(crate) mod lockout;
+pub(crate) mod metrics;

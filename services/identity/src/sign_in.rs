@@ -29,6 +29,7 @@ pub(crate) mod send_code;
 pub(crate) mod step_up;
 #[cfg(test)]
 mod tests;
+mod unverified;
 mod view;
 
 pub(crate) use self::{

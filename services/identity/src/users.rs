@@ -2,6 +2,7 @@
 
 pub(crate) mod activation;
 pub(crate) mod change_password;
+mod code_host;
 pub(crate) mod confirm_name;
 pub(crate) mod create_invited;
 pub(crate) mod disposal;

@@ -1,6 +1,6 @@
 use std::{collections::BTreeSet, fmt};
 
-use anyhow::{Context as _, anyhow};
+use anyhow::{Context as _, anyhow, ensure};
 use api::organisation::v1::{
     GetApplicationRequest, GetPersonAccessRequest, GetPersonAccessResponse,
     ListApplicationAccessRequest, application_service_client::ApplicationServiceClient,
@@ -19,6 +19,8 @@ const FORBIDDEN: &str = r#"<>&"$%!#?§;*~/\|^=[]{}()"#;
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct DesiredUser {
     pub profile: Profile,
+    /// True if the person has access, but Usher names no address. They get no user, and a present one only loses rights.
+    pub lacks_address: bool,
     /// The external identifiers of the person's organisations.
     pub groups: BTreeSet<String>,
     /// The claim `roles`. A role of Keycloak counts in all groups, so a role at one organisation below gives none.
@@ -27,8 +29,18 @@ pub(crate) struct DesiredUser {
 
 impl DesiredUser {
     fn add(&mut self, page: GetPersonAccessResponse) {
-        // Only a service account has no email address. It never signs in, so it gets no user.
-        if page.email.is_empty() {
+        for access in page.organisations {
+            // With a slash, the group could have the path of a group further down.
+            self.groups.extend(
+                Some(access.organisation_external_id)
+                    .filter(|id| !id.is_empty() && !id.contains('/')),
+            );
+        }
+        self.roles = page.roles.into_iter().collect();
+        // A service account has no address, and an unverified one is withheld. Neither can sign in.
+        self.lacks_address = page.email.is_empty();
+        if self.lacks_address {
+            self.profile = Profile::default();
             return;
         }
         let name: String = page.display_name.replace(|c| FORBIDDEN.contains(c), " ");
@@ -43,14 +55,6 @@ impl DesiredUser {
             first_name: first.to_owned(),
             last_name: last.to_owned(),
         };
-        for access in page.organisations {
-            // With a slash, the group could have the path of a group further down.
-            self.groups.extend(
-                Some(access.organisation_external_id)
-                    .filter(|id| !id.is_empty() && !id.contains('/')),
-            );
-        }
-        self.roles = page.roles.into_iter().collect();
     }
 }
 
@@ -90,7 +94,7 @@ impl Usher {
             application_id: self.application.to_string(),
             user_id: person.to_string(),
             page_size: 1000,
-            page_token: String::new(),
+            ..Default::default()
         };
         let mut desired = DesiredUser::default();
         loop {
@@ -101,6 +105,7 @@ impl Usher {
                 }
                 Err(status) => return Err(explain(status)),
             };
+            require_identifier(&page)?;
             request.page_token.clone_from(&page.next_page_token);
             desired.add(page);
             if request.page_token.is_empty() {
@@ -152,6 +157,14 @@ impl Usher {
     }
 }
 
+/// Refuses a person whose `sub` is not their identifier. Keycloak would not find the linked user when they sign in.
+fn require_identifier(page: &GetPersonAccessResponse) -> anyhow::Result<()> {
+    // Usher 0.2.0 names no subject.
+    let is_identifier = page.subject.is_empty() || page.subject == page.user_id;
+    ensure!(is_identifier, "keycloak_application must not have a subject_source");
+    Ok(())
+}
+
 fn has_reason(status: &Status, reason: &str) -> bool {
     status.get_details_error_info().is_some_and(|info| info.reason == reason)
 }
@@ -194,14 +207,27 @@ mod tests {
     }
 
     #[test]
-    fn a_service_account_gets_no_user() {
+    fn a_service_account_or_an_unverified_address_gets_no_user() {
         let mut desired = DesiredUser::default();
         desired.add(GetPersonAccessResponse {
             display_name: "nightly-export".to_owned(),
             roles: vec!["user".to_owned()],
             ..Default::default()
         });
-        assert_eq!(desired, DesiredUser::default());
+        assert!(desired.lacks_address && desired.roles.contains("user"));
+        assert!(!crate::plan::needs_user(&[], &desired));
+    }
+
+    #[test]
+    fn a_person_with_a_former_subject_is_not_linked_by_their_identifier() {
+        for (subject, is_linked) in [("", true), ("7", true), ("auth0|1", false)] {
+            let page = GetPersonAccessResponse {
+                user_id: "7".to_owned(),
+                subject: subject.to_owned(),
+                ..Default::default()
+            };
+            assert_eq!(require_identifier(&page).is_ok(), is_linked, "{subject}");
+        }
     }
 
     #[test]

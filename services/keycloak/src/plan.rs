@@ -78,6 +78,7 @@ pub(crate) fn plan<'a>(actual: &'a Actual<'a>, desired: &'a DesiredUser) -> Plan
     let is_linked = own.is_some_and(|own| linked.iter().any(|user| user.id == own.user.id));
     let target = if is_linked { desired } else { &NO_ACCESS };
     let check = || match own {
+        _ if desired.lacks_address => Ok(()),
         None if !desired.profile.enabled && linked.iter().any(|it| it.profile.enabled) => {
             bail!("an unmanaged Keycloak user is linked to a person without access: disable it")
         }
@@ -107,12 +108,15 @@ fn changes<'a>(
     let surplus = scope.roles.iter().filter(|it| !lacking_roles.contains(it) && !is_desired(it));
     let mut changes: Vec<_> =
         lost.into_iter().map(Change::RemoveGroup).chain(surplus.map(Change::RemoveRole)).collect();
-    let loses_access = user.profile.enabled && !desired.profile.enabled;
+    let loses_access = user.profile.enabled && !desired.profile.enabled && !desired.lacks_address;
     if !changes.is_empty() || loses_access {
         // Before: after a crash, the retry could find nothing to remove, and would leave the sessions.
         changes.insert(0, Change::EndSessions);
         // After: the person may have signed in meanwhile.
         changes.push(Change::EndSessions);
+    }
+    if desired.lacks_address {
+        return changes;
     }
     let missing = desired.groups.iter().filter(|name| !kept.iter().any(|it| it.name == **name));
     changes.extend(missing.map(|name| Change::AddGroup(name)));

@@ -65,6 +65,7 @@ pub(super) async fn about_removal(
         id,
         organisation_id: application.organisation_id,
         access_url: application.access_url.clone(),
+        subject_source: application.subject_source.clone(),
         secret_generation: application.secret_generation,
         chosen_callback_secret: application.chosen_callback_secret.clone(),
         removed_at: change.now,

@@ -75,6 +75,28 @@ async fn require_api(
     if rights.allow(Permission::ApplicationsManage) { Ok(()) } else { Err(Error::ApiReserved) }
 }
 
+/// Checks that the caller may change the `subject_source` of an application, if `row` does that.
+///
+/// A source reveals the identifiers that people had in another system. So this needs `applications.manage` at the
+/// platform.
+async fn require_subject_source(
+    service: &Organisations,
+    call: &Call,
+    change: &Change<'_>,
+    before: &str,
+    row: &application::ActiveModel,
+) -> Result<(), Error> {
+    if row.subject_source.try_as_ref().is_none_or(|after| after == before) {
+        return Ok(());
+    }
+    let rights = service.rights(call, change, PLATFORM).await?;
+    if rights.allow(Permission::ApplicationsManage) {
+        Ok(())
+    } else {
+        Err(Error::SubjectSourceReserved)
+    }
+}
+
 /// Checks that the caller may let more people create an account, if a change does that. Ends the registration of an
 /// application that stops being open.
 ///

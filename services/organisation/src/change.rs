@@ -112,6 +112,15 @@ impl Change<'_> {
         insert(&self.tx, vec![self.usher_row_for(action, record)]).await
     }
 
+    /// Writes any number of records, each with an action of Usher.
+    pub(crate) async fn record_all_as_usher(
+        &self,
+        records: Vec<(&'static str, Record)>,
+    ) -> Result<(), DbErr> {
+        let rows = records.into_iter().map(|(action, it)| self.usher_row_for(action, it).into());
+        db::insert_all::<audit_record::ActiveModel>(&self.tx, rows.collect()).await.map(drop)
+    }
+
     fn usher_row_for(&self, action: &'static str, record: Record) -> audit_record::Model {
         let action = action.to_owned();
         audit_record::Model { action, ..usher_row(self.service, record, self.now) }

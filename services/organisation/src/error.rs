@@ -116,6 +116,7 @@ pub(crate) enum Error {
     ApplicationPublic,
     ApiReserved,
     RegistrationReserved,
+    SubjectSourceReserved,
     CallbackNotRegistered,
     AddressForbidden {
         host: String,
@@ -291,6 +292,7 @@ impl Error {
             Self::ApplicationPublic => plain(FailedPrecondition, "APPLICATION_PUBLIC", "a public application has no client secret"),
             Self::ApiReserved => plain(PermissionDenied, "API_RESERVED", "only somebody who manages the applications of the whole platform can allow the scope api"),
             Self::RegistrationReserved => plain(PermissionDenied, "REGISTRATION_RESERVED", "letting everybody create an account needs the permission applications.manage at the platform"),
+            Self::SubjectSourceReserved => plain(PermissionDenied, "SUBJECT_SOURCE_RESERVED", "changing subject_source needs the permission applications.manage at the platform"),
             Self::CallbackNotRegistered => plain(PermissionDenied, "CALLBACK_NOT_REGISTERED", "the application has not registered the callback's host"),
             Self::AddressForbidden { host, why } => with(FailedPrecondition, "ADDRESS_FORBIDDEN", why, "host", host),
             Self::AccessRequestNotFound => plain(NotFound, "ACCESS_REQUEST_NOT_FOUND", "there is no such access request"),

@@ -9,6 +9,7 @@
 //! also adds its rows to the change feed.
 
 pub(crate) mod bookkeeping;
+mod bulk;
 mod check;
 mod holding;
 mod member;

@@ -21,6 +21,7 @@
 //! - `application_access`: the roles of members and invitees in applications.
 //! - `organisations`: the tree, its policies and branding.
 //! - `onboarding`: a service account creates a root, and invites its first owner.
+//! - `user_transfer`: `usher users import` and `export`.
 //! - `consumers`, `grpc`: the entry points for events and RPCs.
 //!
 //! A use case takes a `Call`. It writes in a `Change`: one transaction with its events, its records in the
@@ -62,6 +63,7 @@ mod roles;
 mod testing;
 #[cfg(test)]
 mod tests;
+mod user_transfer;
 
 use std::sync::{
     Arc,
@@ -85,6 +87,7 @@ use crate::{
 pub use applications::webhook_health::{FailingWebhook, failing_webhooks};
 pub use migration::TABLES;
 pub use organisations::logo_file::parse as parse_logo;
+pub use user_transfer::{exporter::Exporter, importer::Importer};
 
 const NAME: &str = "organisation";
 
@@ -243,7 +246,8 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module
 }
 
-/// Deletes the changes, removals, removed applications, webhook results and idempotency keys that nothing needs any more.
+/// Deletes the changes, removals, removed applications, webhook results, former subjects and idempotency keys that
+/// nothing needs any more.
 fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
     Arc::new(move || {
         let database = database.clone();
@@ -254,6 +258,7 @@ fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
             entity::removed_application::prune(database.write(), now).await?;
             entity::webhook_endpoint::prune(database.write(), now).await?;
             entity::failed_callback::prune(&database, now).await?;
+            entity::former_subject::prune(&database, now).await?;
             db::idempotency::prune(&database, now - db::idempotency::KEY_RETENTION).await
         })
     })

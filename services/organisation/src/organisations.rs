@@ -2,7 +2,7 @@
 
 pub(crate) mod archive;
 pub(crate) mod create;
-mod external_id;
+pub(crate) mod external_id;
 pub(crate) mod get;
 pub(crate) mod get_appearance;
 pub(crate) mod get_logo;

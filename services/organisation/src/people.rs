@@ -110,6 +110,7 @@ pub(crate) async fn remember(
         observed_since: NotSet,
         has_mfa: NotSet,
         sign_in_as_of: NotSet,
+        is_email_unverified: NotSet,
     };
     let upsert = OnConflict::column(Column::UserId)
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])

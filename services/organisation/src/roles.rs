@@ -1,11 +1,12 @@
 //! Roles: named sets of permissions. Custom roles belong to a root organisation or to an application.
 
 pub(crate) mod create;
-mod definition;
+pub(crate) mod definition;
 pub(crate) mod delete;
 pub(crate) mod get;
 pub(crate) mod list;
 pub(crate) mod list_permissions;
+pub(crate) mod store;
 pub(crate) mod update;
 pub(crate) mod usage;
 
@@ -109,15 +110,19 @@ pub(crate) async fn default_role(
     default_role_of(connection, &chain).await.map(Ok)
 }
 
+/// Returns the key of the [`default_role`] of the first organisation of a chain. A root can have a `user` of its own.
+pub(crate) fn default_key(chain: &[organisation::Model]) -> &str {
+    let mut keys = chain.iter().map(|node| &*node.default_role);
+    keys.find(|key| !key.is_empty()).unwrap_or(BuiltIn::User.key())
+}
+
 /// Returns the [`default_role`] of the first organisation of a [`organisation::chain`].
 pub(crate) async fn default_role_of(
     connection: &db::Connection,
     chain: &[organisation::Model],
 ) -> Result<Roles, DbErr> {
     let Some(organisation) = chain.first() else { return Ok(BuiltIn::User.into()) };
-    let mut keys = chain.iter().map(|node| &*node.default_role);
-    // A root can have a `user` of its own.
-    let key = keys.find(|key| !key.is_empty()).unwrap_or(BuiltIn::User.key());
+    let key = default_key(chain);
     // The role exists, because a default role can be deleted only with a replacement.
     let among = role::assignable_at(organisation.id);
     let found = role::find_stored(connection, among, key).await?;

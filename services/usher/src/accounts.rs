@@ -1,13 +1,10 @@
 //! `usher accounts`: account recovery and MFA reset.
 
-use std::{net::SocketAddr, path::PathBuf};
+use std::net::SocketAddr;
 
 use clap::{Args, Subcommand};
-use db::DatabaseUrl;
-use kernel::Clock;
-use service::{Infra, ProcessKind, RawSettings, Settings};
 
-use crate::{VERSION, all_in_one};
+use crate::{all_in_one, direct::Databases};
 
 /// The commands about accounts that work on the database, without running services.
 #[derive(Subcommand)]
@@ -29,39 +26,20 @@ pub enum AccountsCommand {
 pub struct Account {
     /// Email address of the account.
     address: String,
-    /// Data folder of `usher up`. Without it, the settings of the identity service apply. If `usher up` runs with
-    /// database_url, set it here too.
-    #[arg(long)]
-    data_dir: Option<PathBuf>,
+    #[command(flatten)]
+    databases: Databases,
     /// Listen address of the pages, as in `usher up --http`.
     #[arg(long, requires = "data_dir", default_value = "127.0.0.1:8080")]
     http: SocketAddr,
-    /// TOML settings file. Environment variables override it.
-    #[arg(long, env = "USHER_CONFIG")]
-    config: Option<PathBuf>,
 }
 
 impl AccountsCommand {
     /// Runs the command.
     pub async fn run(self) -> anyhow::Result<()> {
         let (Self::Recover(account) | Self::ResetFactors(account)) = &self;
-        let Account { address, data_dir, http, config } = account;
-        let mut raw = RawSettings::load(config.as_deref())?;
-        let settings = match data_dir {
-            Some(folder) if folder.is_dir() => {
-                raw.set_default("public_url", format!("http://{}", all_in_one::connectable(*http)));
-                let settings = all_in_one::embedded(folder, raw, false).await?;
-                if settings.database_url != DatabaseUrl::Sqlite(folder.clone()) {
-                    // `usher up` also takes only the secret key from the folder then.
-                    let folder = folder.display();
-                    eprintln!("Using the database in database_url, not {folder}.");
-                }
-                settings
-            }
-            Some(folder) => anyhow::bail!("{}: no such folder", folder.display()),
-            None => Settings::parse(&raw, ProcessKind::Identity)?,
-        };
-        let infra = Infra::open(settings, Clock::System, VERSION)?;
+        let Account { address, databases, http } = account;
+        let public_url = format!("http://{}", all_in_one::connectable(*http));
+        let infra = databases.open(Some(public_url)).await?;
         match self {
             Self::Recover(_) => println!("{}", identity::recover(&infra, address).await?),
             Self::ResetFactors(_) => {

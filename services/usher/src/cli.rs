@@ -17,6 +17,7 @@ use crate::{
     manual, migrate, serve,
     status::{self, StatusOptions},
     up,
+    users::UsersCommand,
 };
 
 /// Invitations, multi-tenant RBAC, SSO and OpenID Connect for your applications.
@@ -107,6 +108,11 @@ enum Command {
     Accounts {
         #[command(subcommand)]
         command: AccountsCommand,
+    },
+    /// Import people from another system with their passwords, or export them, directly in the database.
+    Users {
+        #[command(subcommand)]
+        command: UsersCommand,
     },
     /// Register applications (OpenID Connect clients), and grant members access to them.
     Applications {
@@ -254,6 +260,7 @@ impl Cli {
             }
             Command::Logout { certificates } => client::logout(&certificates, out).await,
             Command::Accounts { command } => command.run().await,
+            Command::Users { command } => command.run().await,
             Command::Applications { options, command } => command.run(&options, out).await,
             Command::Apply { options, command } => command.run(&options, out).await,
             Command::Audit { options, command } => {

@@ -7,6 +7,7 @@ pub mod all_in_one;
 pub mod cli;
 pub mod client;
 pub mod demo;
+mod direct;
 mod doctor;
 mod example;
 mod lock;
@@ -15,6 +16,7 @@ pub mod migrate;
 pub mod serve;
 mod status;
 pub mod up;
+mod users;
 
 /// The version of this program, with the commit that it was built from, such as `0.2.0+1a2b3c4`.
 pub const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "+", env!("BUILD_COMMIT"));

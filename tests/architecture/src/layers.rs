@@ -11,13 +11,13 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors",
         "users", "email_changes", "password_resets", "verifications", "service_accounts", "device_logins", "openid",
-        "sign_up", "directories", "resource_keys", "owner", "consumers", "jobs", "grpc",
+        "sign_up", "directories", "resource_keys", "user_transfer", "owner", "consumers", "jobs", "grpc",
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "people", "reindex", "call", "audit",
         "change", "resource_keys", "feed", "access_webhooks", "announcements", "offers", "permissions", "access_requests",
         "applications", "roles", "memberships", "invitations", "invitation_imports", "application_access",
-        "organisations", "onboarding", "consumers", "grpc",
+        "organisations", "onboarding", "user_transfer", "consumers", "grpc",
     ]),
 ];
 

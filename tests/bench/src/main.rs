@@ -17,6 +17,7 @@ mod sign_in;
 mod test_service;
 mod timing;
 mod tokens;
+mod user_import;
 mod user_info;
 
 /// `cargo xtask` prints this text, too.
@@ -34,6 +35,8 @@ async fn main() -> anyhow::Result<()> {
         ["delivery"] => return delivery::measure().await,
         ["sign-in"] => return sign_in::measure().await,
         ["tokens"] => return tokens::measure().await,
+        ["import"] => return user_import::measure(100_000).await,
+        ["import", "--people", number] => return user_import::measure(number.parse()?).await,
         ["userinfo"] => return user_info::measure().await,
         ["scale", "--members", number] | ["--members", number] => number.parse()?,
         _ => {

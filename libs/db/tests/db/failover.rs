@@ -80,7 +80,7 @@ async fn a_connection_that_the_server_has_closed_is_replaced() {
     database.ping().await.unwrap();
     let other = test_infra.infra.database("other").await.unwrap();
     let close = "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
-        WHERE datname = current_database() AND application_name = 'usher-test'";
+        WHERE datname = current_database() AND application_name LIKE 'usher-test %'";
     other.read().execute_unprepared(close).await.unwrap();
     // The first call may notice that the connection is gone.
     let _ = database.ping().await;

@@ -64,6 +64,11 @@ pub(super) fn routes() -> Routes<Gateway> {
             get_person_access,
             about_get_person_access(),
         )
+        .get(
+            "/api/applications/{application_id}/access",
+            find_person_access,
+            about_find_person_access(),
+        )
         .get("/api/me/applications", list_own, about_list_own())
         .tagged("applications")
 }
@@ -85,6 +90,7 @@ fn about_create() -> Operation {
         .with_etag()
         .with_location("/api/applications/{id}")
         .refuses(403, &["PERMISSION_MISSING", "API_RESERVED", "REGISTRATION_RESERVED"])
+        .refuses(403, &["SUBJECT_SOURCE_RESERVED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED", "ADDRESS_FORBIDDEN"])
 }
@@ -151,6 +157,7 @@ fn about_update() -> Operation {
         .answers::<Application>()
         .with_etag()
         .refuses(403, &["PERMISSION_MISSING", "API_RESERVED", "REGISTRATION_RESERVED"])
+        .refuses(403, &["SUBJECT_SOURCE_RESERVED"])
         .refuses(404, &["APPLICATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED", "ADDRESS_FORBIDDEN"])
 }
@@ -265,7 +272,26 @@ async fn get_person_access(mut call: Call) -> Reply {
 
 fn about_get_person_access() -> Operation {
     Operation::new("getPersonAccess", "Get the access of a person at all their organisations", 200)
+        .query(Field::all::<GetPersonAccessRequest>(&["application_id", "user_id", "subject"]))
+        .answers::<GetPersonAccessResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND", "ACCESS_NOT_FOUND"])
+}
+
+/// `GET /api/applications/{application_id}/access?subject=…`: returns the claims of the person who has this `sub`.
+///
+/// A subject can contain slashes, which some proxies decode in a path.
+async fn find_person_access(mut call: Call) -> Reply {
+    let response = service(&call).get_person_access(call.request()?).await;
+    // Without a subject, the RPC asks for its alternative, which this route does not have.
+    call.renames.push(("user_id".to_owned(), "subject".to_owned()));
+    call.answer(response)
+}
+
+fn about_find_person_access() -> Operation {
+    Operation::new("findPersonAccess", "Get the access of a person by their claim sub", 200)
         .query(Field::all::<GetPersonAccessRequest>(&["application_id", "user_id"]))
+        .required(&["subject"])
         .answers::<GetPersonAccessResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["APPLICATION_NOT_FOUND", "ACCESS_NOT_FOUND"])

@@ -214,6 +214,7 @@ pub(super) const APPLICATION: &[Row] = &[
     ("display_name", "display_name", "application-wrong-name"),
     ("ETAG_MISMATCH", "changed", "application-changed"),
     ("REGISTRATION_RESERVED", "registration", "problem-forbidden"),
+    ("subject_source", "subject_source", "application-subject-source-wrong"),
 ];
 
 /// A role of an application.

@@ -327,6 +327,17 @@ async fn an_access_request_is_created_and_decided() {
 }
 
 #[tokio::test]
+async fn an_application_finds_a_person_by_a_former_subject() {
+    let double = Double::start().await;
+    for (query, subject) in [("auth0%7C123", "auth0|123"), ("f:x:y/z", "f:x:y/z")] {
+        let path = format!("/api/applications/a1/access?subject={query}");
+        assert_eq!(change(&double, "GET", &path, "", "").await.status, StatusCode::OK);
+        let request = double.last_request::<GetPersonAccessRequest>();
+        assert_eq!([request.application_id, request.subject, request.user_id], ["a1", subject, ""]);
+    }
+}
+
+#[tokio::test]
 async fn an_application_is_created_and_changed_and_members_get_access() {
     let double = Double::start().await;
     let body = r#"{"display_name":"Timetable","redirect_urls":["https://t.example/x"],
@@ -336,7 +347,7 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         "access_url":"https://t.example/access",
         "backchannel_logout_url":"https://t.example/out","scopes":["email"],
         "for_organisations_below":false,"id_token_claims":true,"jwt_access_tokens":true,
-        "api_application_id":"a2"}"#;
+        "api_application_id":"a2","subject_source":"auth0"}"#;
     let answer = change(&double, "POST", "/api/organisations/o1/applications", "", body).await;
     assert_eq!((answer.status, answer.header("etag")), (StatusCode::CREATED, "\"3\""));
     assert_eq!(answer.json()["callback_secret"], "whsec_x");
@@ -363,6 +374,7 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         id_token_claims: true,
         jwt_access_tokens: true,
         api_application_id: "a2".to_owned(),
+        subject_source: "auth0".to_owned(),
         ..Default::default()
     };
     assert_eq!(double.last_request::<CreateApplicationRequest>(), expected);

@@ -127,6 +127,9 @@ struct State {
     authorisation: identity::AuthoriseResponse,
     logout: identity::CheckLogoutResponse,
     person: Person,
+    challenge: identity::FactorChallenge,
+    /// The member in lists and on their page, instead of Grace.
+    member: Option<organisation::Membership>,
 }
 
 /// What staff read about a person.
@@ -286,6 +289,14 @@ impl Double {
         change(&mut self.world.0.lock().unwrap().person);
     }
 
+    pub fn challenge_is(&self, challenge: identity::FactorChallenge) {
+        self.world.0.lock().unwrap().challenge = challenge;
+    }
+
+    pub fn member_is(&self, member: organisation::Membership) {
+        self.world.0.lock().unwrap().member = Some(member);
+    }
+
     pub fn invitation_is(&self, state: InvitationState) {
         self.world.0.lock().unwrap().invitation.state = state.into();
     }
@@ -428,6 +439,14 @@ impl FakeServices {
     fn access_request(&self) -> Option<AccessRequest> {
         let request = self.0.lock().unwrap().access_request.clone();
         Some(AccessRequest { role_display_names: request.roles.clone(), ..request })
+    }
+
+    fn challenge(&self) -> Option<identity::FactorChallenge> {
+        Some(self.0.lock().unwrap().challenge.clone())
+    }
+
+    fn member(&self) -> Option<organisation::Membership> {
+        self.0.lock().unwrap().member.clone()
     }
 
     fn person(&self) -> Person {

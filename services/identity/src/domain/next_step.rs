@@ -41,7 +41,7 @@ pub(crate) struct StepFacts {
     pub requires_phone: bool,
     /// True if codes go by SMS, so that the number must be confirmed.
     pub uses_sms: bool,
-    /// True if an SSO sign-in must prove the mailbox before it is linked to the account.
+    /// True if a code must prove the mailbox first: the address is unverified, or SSO is about to link the account.
     pub needs_mailbox: bool,
     pub has_password: bool,
     pub has_strong_factor: bool,

@@ -1,6 +1,6 @@
 use api::identity::v1::{AccountMail, ReplaceEmailRequest, ReplaceEmailResponse, UserChange};
 use kernel::{Duration, EmailAddress, Fields, Malformed, parse_id};
-use sea_orm::{ColumnTrait as _, ExprTrait as _};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _, IntoActiveModel as _};
 use service::Caller;
 
 use crate::{
@@ -24,7 +24,8 @@ const REPLACEMENT_OBJECTION_TIMEOUT: Duration = Duration::hours(24);
 /// Begins to give another address to a person who has lost their password and their mailbox.
 ///
 /// Whoever controls the new address gets the account. So only the platform owner can do this, with their own password.
-/// The present address can object for 24 hours. After that, [`super::replace_due`] makes the change.
+/// The present address can object for 24 hours. After that, [`super::replace_due`] makes the change. An
+/// unverified address cannot, because its mailbox may be a stranger's.
 ///
 /// Events: `identity.account.mail.v1`, `identity.user.changed.v1`.
 pub(crate) async fn replace(
@@ -73,7 +74,12 @@ pub(crate) async fn replace(
         expires_at: now + REPLACEMENT_OBJECTION_TIMEOUT,
         ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
     };
-    send(identity, &tx, objection, AccountMail::EmailReplaced).await?;
+    if user.is_email_unverified {
+        let due = ticket::Model { expires_at: now, ..objection };
+        ticket::Entity::insert(due.into_active_model()).exec_without_returning(&*tx).await?;
+    } else {
+        send(identity, &tx, objection, AccountMail::EmailReplaced).await?;
+    }
     publish_names(
         identity,
         &tx,

@@ -18,7 +18,8 @@ use crate::{
 
 /// Returns the timer that gives accounts the address which the platform owner has named, if nobody has objected.
 ///
-/// All sessions end. The new address gets a password reset link, and the earlier one a link to undo the change.
+/// All sessions end. The new address gets a password reset link. The earlier one gets a link to undo the change, unless
+/// it was unverified.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) fn timer(identity: Identity) -> Timer {
@@ -78,12 +79,17 @@ async fn change(
     set_addresses(tx, &after, now).await?;
     ticket::end_all(tx, user.id, now).await?;
     send_password_link(identity, tx, &after).await?;
-    let undo = ticket::Model {
-        user_id: Some(user.id),
-        ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
-    };
-    send(identity, tx, undo, AccountMail::EmailReplaced).await?;
-    let fields = vec!["email".to_owned(), "email_replacement".to_owned()];
+    let mut fields = vec!["email".to_owned(), "email_replacement".to_owned()];
+    if user.is_email_unverified {
+        // The mailbox may be a stranger's. An undo link would give them the account with all that it gains meanwhile.
+        fields.push("unverified_email".to_owned());
+    } else {
+        let undo = ticket::Model {
+            user_id: Some(user.id),
+            ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
+        };
+        send(identity, tx, undo, AccountMail::EmailReplaced).await?;
+    }
     publish_names(identity, tx, UserChange::Email, user.id, fields, None).await?;
     Ok(identity.end_sessions(tx, user.id, None).await?)
 }

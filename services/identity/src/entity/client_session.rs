@@ -1,6 +1,8 @@
 use db::{Database, Transaction};
 use kernel::{Duration, Time};
-use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Expr,
+};
 use service::ACCESS_TOKEN_SECONDS;
 
 use super::session;
@@ -18,6 +20,8 @@ pub(crate) struct Model {
     /// If the person signs in again at the same browser, `session_id` changes, and this does not ([`hand_over`]).
     pub sid: Uuid,
     pub user_id: Uuid,
+    /// The person's former subject in the application's source, when the code was issued. May be empty.
+    pub former_subject: String,
     pub application_id: Uuid,
     /// The name that the application had at the sign-in.
     pub application_name: String,
@@ -84,7 +88,18 @@ impl Related<super::session::Entity> for Entity {
 
 impl ActiveModelBehavior for ActiveModel {}
 
+/// Returns the `sub` of a person: their former subject, or their identifier if that is empty.
+pub(crate) fn subject(user: Uuid, former_subject: &str) -> String {
+    if former_subject.is_empty() { user.to_string() } else { former_subject.to_owned() }
+}
+
 impl Model {
+    /// Returns the `sub` by which the application knows the person. A refresh must not change it (OpenID Connect
+    /// Core, 12.2).
+    pub(crate) fn subject(&self) -> String {
+        subject(self.user_id, &self.former_subject)
+    }
+
     /// Returns the end of an access token or an ID token that is issued now.
     pub(crate) fn token_end(&self, now: Time) -> Time {
         let usual = now + Duration::seconds(ACCESS_TOKEN_SECONDS);
@@ -136,27 +151,44 @@ pub(crate) async fn advance(database: &Database, next: &Model) -> Result<bool, D
 
 /// Returns the `sid` for a new sign-in to an application. `None` if it needs a new one.
 ///
-/// A logout token ends all sign-ins with its `sid`. So a sign-in shares none with one for another organisation, or
-/// with one whose access was lost.
+/// A logout token ends all sign-ins with its `sid`. So a sign-in shares none with one for another organisation,
+/// with one that has another `sub`, or with one whose access was lost.
 pub(crate) async fn find_sid(
     connection: &db::Connection,
     session: &session::Model,
     application: Uuid,
     organisation: Option<Uuid>,
+    former_subject: &str,
 ) -> Result<Option<Uuid>, DbErr> {
     let earlier = Entity::find()
         .select_only()
-        .columns([Column::Sid, Column::OrganisationId, Column::AccessLostAt])
+        .columns([Column::Sid, Column::OrganisationId, Column::FormerSubject, Column::AccessLostAt])
         .distinct()
         .filter(Column::SessionId.eq(session.id))
         .filter(Column::SignedInAt.eq(session.signed_in_at()))
         .filter(Column::ApplicationId.eq(application));
-    let earlier: Vec<(Uuid, Option<Uuid>, Option<Time>)> =
+    let earlier: Vec<(Uuid, Option<Uuid>, String, Option<Time>)> =
         earlier.into_tuple().all(connection).await?;
     let is_lost =
-        |sid: Uuid| earlier.iter().any(|(other, _, lost_at)| *other == sid && lost_at.is_some());
-    let same = earlier.iter().find(|(sid, at, _)| *at == organisation && !is_lost(*sid));
+        |sid: Uuid| earlier.iter().any(|(other, .., lost_at)| *other == sid && lost_at.is_some());
+    let same = earlier.iter().find(|(sid, at, subject, _)| {
+        *at == organisation && subject == former_subject && !is_lost(*sid)
+    });
     Ok(if earlier.is_empty() { Some(session.id) } else { same.map(|(sid, ..)| *sid) })
+}
+
+/// Finds the newest sign-in that an application knows by this `sid`.
+pub(crate) async fn find_by_sid(
+    connection: &db::Connection,
+    sid: Uuid,
+    application: Uuid,
+) -> Result<Option<Model>, DbErr> {
+    Entity::find()
+        .filter(Column::Sid.eq(sid))
+        .filter(Column::ApplicationId.eq(application))
+        .order_by_desc(Column::CreatedAt)
+        .one(connection)
+        .await
 }
 
 /// Returns true if an application knows a session by this `sid`.

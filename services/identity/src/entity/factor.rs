@@ -2,6 +2,9 @@ use api::identity::v1::FactorKind;
 use sea_orm::{QueryOrder, entity::prelude::*};
 use serde::{Deserialize, Serialize};
 
+/// Passkeys and authenticator apps of one person.
+pub(crate) const MAX_FACTORS: usize = 20;
+
 /// A passkey, an authenticator app or a recovery code. Lock the user's row before changing one.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel, Serialize, Deserialize)]
 #[sea_orm(table_name = "factors")]

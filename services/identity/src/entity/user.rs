@@ -74,6 +74,8 @@ pub(crate) struct Model {
     pub last_sign_in_at: Option<DateTimeUtc>,
     /// The number of times that the lockouts were lifted. Each time resets the counts of wrong passwords.
     pub unlocks: i32,
+    /// True for an imported account until a challenge has proved its mailbox. Until then it has no session.
+    pub is_email_unverified: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -249,6 +251,7 @@ pub(crate) fn of_any_email(email: &EmailAddress) -> Select<Entity> {
 pub(crate) async fn remove(tx: &Transaction, user: &Model, now: Time) -> Result<(), DbErr> {
     let former = former_user::Model { id: user.id, created_at: user.created_at, removed_at: now };
     former_user::Entity::insert(former.into_active_model()).exec_without_returning(&**tx).await?;
+    super::imported_person::clear(tx, user.id).await?;
     Entity::delete_by_id(user.id).exec(&**tx).await?;
     Ok(())
 }
@@ -285,6 +288,7 @@ impl From<Model> for proto::User {
             recovery_email: user.recovery_email,
             must_change_password: user.must_change_password,
             is_platform_owner: user.is_platform_owner,
+            email_unverified: user.is_email_unverified,
         }
     }
 }

@@ -51,3 +51,28 @@ CREATE TABLE resource_keys (
     PRIMARY KEY (kind, key)
 );
 CREATE UNIQUE INDEX resource_keys_resource ON resource_keys (resource_id);
+
+-- True for an imported account whose person has not confirmed their address.
+ALTER TABLE users ADD COLUMN is_email_unverified boolean NOT NULL DEFAULT false;
+-- For the count of imported password hashes.
+CREATE INDEX users_imported_hashes ON users (id) WHERE substr(password_hash, 1, 9) = 'imported:';
+
+-- The people whom an import has handled. A row outlives its user, so that a second run does not bring them back.
+CREATE TABLE imported_people (
+    subject_hash bytea NOT NULL PRIMARY KEY,
+    source text NOT NULL,
+    user_id uuid NOT NULL,
+    email_hash bytea NOT NULL,
+    account_hash bytea NOT NULL,
+    written_at timestamptz
+);
+CREATE UNIQUE INDEX imported_people_user ON imported_people (user_id, source);
+
+-- The encrypted key of those hashes, and a row that proves the secret key.
+CREATE TABLE import_keys (
+    id uuid NOT NULL PRIMARY KEY,
+    key bytea NOT NULL
+);
+
+-- The `sub` by which the application knows the person. Empty if it is their identifier.
+ALTER TABLE client_sessions ADD COLUMN former_subject text NOT NULL DEFAULT '';

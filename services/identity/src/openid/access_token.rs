@@ -21,6 +21,8 @@ pub(super) struct AccessToken {
     pub sealed: Sealed,
     /// The application that a JWT is for. `None` for an opaque token.
     pub audience: Option<Uuid>,
+    /// The `sub` of a JWT. `None` for an opaque token.
+    pub subject: Option<String>,
 }
 
 /// Writes an access token that is valid for ten minutes.
@@ -39,6 +41,10 @@ pub(super) fn write(
     }
     let audience = parse_id(&client.application.api_application_id).unwrap_or(client.id);
     let mut claims = jwt::claims_of(identity, session);
+    if audience != client.id {
+        // The API may know the person from another source.
+        claims["sub"] = json!(client_session::subject(session.user_id, &client.api_former_subject));
+    }
     claims["aud"] = json!(audience.to_string());
     claims["client_id"] = json!(client.id.to_string());
     claims["jti"] = json!(identity.clock.new_id().to_string());
@@ -51,12 +57,13 @@ pub(super) fn write(
 /// Reads a person's access token of either form. `None` for all other texts, also for a service account's token.
 pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<AccessToken>, Error> {
     if let Some(sealed) = identity.openid.access_tokens.open(token) {
-        return Ok(Some(AccessToken { sealed, audience: None }));
+        return Ok(Some(AccessToken { sealed, audience: None, subject: None }));
     }
     Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
         let (id, generation) = claims["grant"].as_str()?.split_once('.')?;
         let sealed = Sealed { id: parse_id(id).ok()?, generation: generation.parse().ok()? };
-        Some(AccessToken { sealed, audience: Some(parse_id(claims["aud"].as_str()?).ok()?) })
+        let audience = Some(parse_id(claims["aud"].as_str()?).ok()?);
+        Some(AccessToken { sealed, audience, subject: Some(claims["sub"].as_str()?.to_owned()) })
     }))
 }
 

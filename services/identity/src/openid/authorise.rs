@@ -71,7 +71,7 @@ async fn next_step(
     client_request: GetClientRequest,
     wanted: Parameters,
 ) -> Result<Next, Error> {
-    let session = match find_session(identity, person, &wanted).await? {
+    let session = match find_session(identity, person, client, &wanted).await? {
         Ok(session) => session,
         Err(sign_in) => return Ok(sign_in),
     };
@@ -109,6 +109,7 @@ async fn next_step(
 async fn find_session(
     identity: &Identity,
     person: Option<&Caller>,
+    client: &Client,
     wanted: &Parameters,
 ) -> Result<Result<session::Model, Next>, Error> {
     let sign_in = |again: bool| {
@@ -133,7 +134,7 @@ async fn find_session(
     if is_too_old || wanted.max_age.is_some() && session.has_unknown_age() {
         return sign_in(true);
     }
-    if !is_expected(identity, session.user_id, wanted).await? {
+    if !is_expected(identity, client, session.user_id, wanted).await? {
         let other = refusal("login_required", "another person has signed in");
         return if is_new { Ok(Err(Next::Error(other))) } else { sign_in(true) };
     }
@@ -144,15 +145,25 @@ async fn find_session(
 ///
 /// It names the person with `id_token_hint`, or with `sub` in `claims`. An ID token can be so old that its
 /// key is gone. Then any person may sign in, but not without a page.
-async fn is_expected(identity: &Identity, user: Uuid, wanted: &Parameters) -> Result<bool, Error> {
-    if wanted.subject.as_ref().is_some_and(|subject| *subject != user.to_string()) {
+async fn is_expected(
+    identity: &Identity,
+    client: &Client,
+    user: Uuid,
+    wanted: &Parameters,
+) -> Result<bool, Error> {
+    let subject = client.subject(user);
+    if wanted.subject.as_ref().is_some_and(|named| *named != subject) {
         return Ok(false);
     }
     if wanted.id_token_hint.is_empty() {
         return Ok(true);
     }
     let hint = id_token::read(identity, &wanted.id_token_hint).await?;
-    Ok(hint.map_or(!wanted.is_silent, |hint| hint.user == user))
+    // In the source of another application, the same former subject can be somebody else's.
+    Ok(hint.map_or(!wanted.is_silent, |hint| {
+        hint.subject == user.to_string()
+            || hint.subject == subject && hint.client_id == client.application.id
+    }))
 }
 
 /// Returns the answer for a person who has no access to the application, on behalf of the organisation that the
@@ -212,12 +223,15 @@ async fn admit(
         return Ok(wanted.ask(page, "consent_required", "the person must agree"));
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
-    let sid = client_session::find_sid(database, &session, client.id, organisation_id).await?;
+    let former = &client.former_subject;
+    let sid =
+        client_session::find_sid(database, &session, client.id, organisation_id, former).await?;
     let row = client_session::Model {
         id,
         session_id: session.id,
         sid: sid.unwrap_or(id),
         user_id: session.user_id,
+        former_subject: former.clone(),
         application_id: client.id,
         application_name: client.application.display_name.clone(),
         organisation_id,

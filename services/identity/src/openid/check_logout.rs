@@ -6,10 +6,7 @@ use kernel::{Fields, Malformed};
 use sea_orm::entity::prelude::*;
 use service::Caller;
 
-use super::{
-    client,
-    id_token::{self, Hint},
-};
+use super::{client, id_token};
 use crate::{
     Identity,
     domain::redirect,
@@ -63,7 +60,7 @@ pub(crate) async fn check_logout(
             !client_session::has_sid(identity.database.read(), session, hint.session).await?
         }
         (Some(hint), None) if end_session => {
-            end_session_of(identity, &hint).await?;
+            end_session_of(identity, client.id, hint.session).await?;
             false
         }
         (hint, _) => hint.is_none(),
@@ -75,16 +72,19 @@ pub(crate) async fn check_logout(
     })
 }
 
-/// Ends the session that the application knows by the `sid` of the hint. The person may have signed in again since.
+/// Ends the session that the application knows by this `sid`. The person may have signed in again since.
 ///
 /// An application to which they have lost their access ends nothing. Some sign out here when they get a logout token.
-async fn end_session_of(identity: &Identity, hint: &Hint) -> Result<(), DbErr> {
+async fn end_session_of(identity: &Identity, application: Uuid, sid: Uuid) -> Result<(), DbErr> {
+    // The `sub` of the hint can be a former subject, so the sign-in names the user.
+    let sign_in = client_session::find_by_sid(identity.database.read(), sid, application).await?;
+    let Some(sign_in) = sign_in else { return Ok(()) };
     let tx = identity.database.begin().await?;
     // A new sign-in takes this lock, too, before it takes over from the session.
-    user::lock(&tx, hint.user).await?;
+    user::lock(&tx, sign_in.user_id).await?;
     let known = client_session::Entity::find()
-        .filter(Column::Sid.eq(hint.session))
-        .filter(Column::UserId.eq(hint.user))
+        .filter(Column::Sid.eq(sid))
+        .filter(Column::UserId.eq(sign_in.user_id))
         .filter(Column::AccessLostAt.is_null())
         .inner_join(session::Entity)
         .filter(session::Column::RevokedAt.is_null());

@@ -95,7 +95,7 @@ pub(super) fn of_person(
         && session.has_scope("profile")
         && session.has_scope("email");
     GetUserInfoResponse {
-        sub: user.id.to_string(),
+        sub: session.subject(),
         phone_number_verified: may_know("phone_number") && user.is_phone_confirmed(),
         name: text("name", user.display_name),
         locale: text("locale", user.locale),

@@ -31,6 +31,10 @@ pub(super) struct Client {
     pub roles: Vec<String>,
     /// The policy for the person's sign-in.
     pub policy: Policy,
+    /// The person's former subject in the application's source. May be empty.
+    pub former_subject: String,
+    /// Their former subject in the source of the application in `api_application_id`. May be empty.
+    pub api_former_subject: String,
     is_authenticated: bool,
 }
 
@@ -55,6 +59,8 @@ pub(super) async fn find(
         sign_in_policy,
         has_more_access,
         root_id,
+        former_subject,
+        api_former_subject,
     } = answer;
     let policy = sign_in_policy.unwrap_or_default().into();
     let application = application.unwrap_or_default();
@@ -70,6 +76,8 @@ pub(super) async fn find(
         has_more_access,
         roles,
         policy,
+        former_subject,
+        api_former_subject,
         is_authenticated: authenticated,
     }))
 }
@@ -133,6 +141,11 @@ pub(super) async fn authenticate(
 }
 
 impl Client {
+    /// Returns the `sub` that a new sign-in would have. `user` must be the person whose access was read.
+    pub(super) fn subject(&self, user: Uuid) -> String {
+        client_session::subject(user, &self.former_subject)
+    }
+
     /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
     ///
     /// `access` must be that of the sign-in, as [`find_of`] returns it.

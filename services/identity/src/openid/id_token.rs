@@ -65,7 +65,8 @@ fn add_person(token: &mut Value, person: GetUserInfoResponse) {
 /// The contents of an ID token that an application has sent back.
 pub(super) struct Hint {
     pub client_id: String,
-    pub user: Uuid,
+    /// The `sub`. A former subject names a person only together with the application.
+    pub subject: String,
     /// The session in which the application signed the person in.
     pub session: Uuid,
 }
@@ -73,8 +74,8 @@ pub(super) struct Hint {
 /// Reads an ID token that Usher has signed, even if it has expired. `None` for all other texts.
 pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<Hint>, Error> {
     Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
-        let id = |name: &str| parse_id(claims[name].as_str()?).ok();
         let client_id = claims["aud"].as_str()?.to_owned();
-        Some(Hint { client_id, user: id("sub")?, session: id("sid")? })
+        let subject = claims["sub"].as_str()?.to_owned();
+        Some(Hint { client_id, subject, session: parse_id(claims["sid"].as_str()?).ok()? })
     }))
 }

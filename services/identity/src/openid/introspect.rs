@@ -35,6 +35,7 @@ pub(crate) async fn introspect(
     }
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
+    let subject = access.as_ref().and_then(|it| it.subject.clone());
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
     let id = parse_id(&client_id).ok();
     let is_own = |it: &Grant| Some(audience.unwrap_or(it.session.application_id)) == id;
@@ -77,7 +78,7 @@ pub(crate) async fn introspect(
     };
     let mut answer = IntrospectTokenResponse {
         active: true,
-        sub: session.user_id.to_string(),
+        sub: subject.unwrap_or_else(|| session.subject()),
         scope: session.scope.clone(),
         issued_at: issued_at.map(api::timestamp),
         expires_at: Some(api::timestamp(expires_at)),

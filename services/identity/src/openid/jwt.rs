@@ -14,7 +14,7 @@ pub(super) fn claims_of(identity: &Identity, session: &client_session::Model) ->
     let methods = Methods::read(&session.methods).for_applications();
     let mut claims = json!({
         "iss": identity.public_url,
-        "sub": session.user_id.to_string(),
+        "sub": session.subject(),
         "iat": now.timestamp(),
         "exp": session.token_end(now).timestamp(),
         "auth_time": session.signed_in_at.timestamp(),

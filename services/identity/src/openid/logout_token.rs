@@ -1,10 +1,14 @@
 use api::{identity::v1::ApplicationLogoutDue, organisation::v1::GetClientRequest};
-use kernel::{Duration, Uuid};
+use kernel::{Duration, Uuid, parse_id};
 use serde_json::json;
 use url::Url;
 
 use super::{client, jwt, keys};
-use crate::{Identity, entity::id_token_key::Algorithm, error::Error};
+use crate::{
+    Identity,
+    entity::{client_session, id_token_key::Algorithm},
+    error::Error,
+};
 
 /// Lifetime of a back-channel logout token. Each delivery attempt has a new one.
 const LOGOUT_TOKEN_LIFETIME: Duration = Duration::minutes(2);
@@ -34,12 +38,13 @@ pub(crate) async fn write(
     target: &LogoutTarget,
     logout: ApplicationLogoutDue,
 ) -> Result<String, Error> {
-    let ApplicationLogoutDue { session_id, user_id, application_id } = logout;
+    let subject = find_subject(identity, &logout).await?;
+    let ApplicationLogoutDue { session_id, user_id: _, application_id } = logout;
     let key = keys::signing(identity, target.algorithm).await?;
     let now = identity.clock.now().timestamp();
     let claims = json!({
         "iss": identity.public_url,
-        "sub": user_id,
+        "sub": subject,
         "aud": application_id,
         "iat": now,
         "exp": now + LOGOUT_TOKEN_LIFETIME.num_seconds(),
@@ -48,4 +53,21 @@ pub(crate) async fn write(
         "events": { "http://schemas.openid.net/event/backchannel-logout": {} },
     });
     jwt::sign(&key, "logout+jwt", claims)
+}
+
+/// Returns the `sub` of the sign-in that has ended. Events hold no personal data, so they have no former subject.
+async fn find_subject(identity: &Identity, logout: &ApplicationLogoutDue) -> Result<String, Error> {
+    if let (Ok(sid), Ok(id)) = (parse_id(&logout.session_id), parse_id(&logout.application_id))
+        && let Some(row) = client_session::find_by_sid(identity.database.read(), sid, id).await?
+    {
+        return Ok(row.subject());
+    }
+    // The sign-in was pruned. The organisation service keeps former subjects for longer, also after an erasure.
+    let request = GetClientRequest {
+        client_id: logout.application_id.clone(),
+        user_id: logout.user_id.clone(),
+        ..Default::default()
+    };
+    let former = client::find(identity, request).await?.map(|client| client.former_subject);
+    Ok(former.filter(|it| !it.is_empty()).unwrap_or_else(|| logout.user_id.clone()))
 }

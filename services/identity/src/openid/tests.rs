@@ -4,6 +4,7 @@ mod authorise;
 mod back_channel;
 mod batches;
 mod client_credentials;
+mod former_subjects;
 mod keys;
 mod logout;
 mod tokens;
@@ -72,6 +73,12 @@ impl Scene {
     /// Changes the portal.
     fn change(&self, change: impl FnOnce(&mut FakeClient)) {
         change(self.fixture.organisations().clients.get_mut(PORTAL).unwrap());
+    }
+
+    /// Sets the former subject that every person has for an application.
+    fn set_former_subject(&self, application: &str, subject: &str) {
+        let mut state = self.fixture.organisations();
+        state.former_subjects.insert(application.to_owned(), subject.to_owned());
     }
 
     /// The person, with a new access token.

@@ -12,13 +12,14 @@ use crate::{
         user,
     },
     links::link_token,
+    sign_in::reset_link,
 };
 
 /// Returns a link with which a person can choose a new password, for an operator who has access to the
 /// database.
 ///
 /// It is for a lone administrator who has forgotten the password, while no email can be sent. The service need not run.
-/// The link works once, for an hour.
+/// The link works once, for an hour. It replaces neither a factor, nor the emailed code for an unverified address.
 ///
 /// If two addresses want the account, the one that is named gets it. The account is separated from its directory.
 pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
@@ -54,6 +55,7 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
     user::separate(&tx, user::Column::Id.eq(user.id), now).await?;
     let link = ticket::Model {
         user_id: Some(user.id),
+        state: reset_link::PRINTED.to_owned(),
         ..ticket::Model::new(id, Purpose::Password, email.into(), now)
     };
     ticket::Entity::insert(link.into_active_model()).exec_without_returning(&*tx).await?;

@@ -22,7 +22,7 @@ use crate::{
 /// up in the same transaction. That also ends all sessions and all other password reset links. The account must still
 /// be active and have the address that the link was sent to. No other address may want it
 /// ([`crate::email_changes::disputes`]). If the person needs a second factor, nothing changes before its challenge is
-/// done.
+/// done. The link also verifies an unverified address.
 ///
 /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the email about it.
 pub(crate) async fn reset_password(

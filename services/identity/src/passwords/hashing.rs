@@ -5,7 +5,7 @@
 //! do not: on a busy machine, a hash would then take seconds.
 //!
 //! The threads also share the memory for hashing. With new memory each time, the allocator would keep 19 MiB for
-//! every thread that it has seen.
+//! every thread that it has seen. A larger imported hash takes a permit for each 19 MiB, and frees its memory.
 //!
 //! Networks take turns. However many passwords one network sends, another network waits only for the few that are being
 //! hashed.
@@ -31,6 +31,7 @@ use kernel::{Fields, is_guessable, normalise_password};
 use secrecy::{ExposeSecret as _, SecretString};
 use tokio::sync::{Semaphore, oneshot};
 
+use super::imported::ImportedHash;
 use crate::{
     device::network::ClientNetwork,
     domain::password::{NewPassword, PasswordError},
@@ -54,7 +55,13 @@ pub(crate) struct Hashing {
 }
 
 /// The memory in which one password is hashed.
-type Memory = Vec<Block>;
+pub(super) type Memory = Vec<Block>;
+
+/// The memory of Usher's own hash, for which one permit stands. A block has 1 KiB.
+const PERMIT_KIB: usize = 19 * 1_024;
+
+/// The size from which glibc always gives freed memory back to the system.
+const UNMAPPED_KIB: usize = 32 * 1_024;
 
 /// The number of places in the queue for each permit.
 const PLACES_PER_PERMIT: usize = 32;
@@ -153,13 +160,18 @@ impl Hashing {
     /// password whose normal form differs is tried in both forms.
     ///
     /// Without a hash it takes as long and returns false, so that the time does not reveal which accounts
-    /// exist.
+    /// exist. A wrong password never takes less against an imported hash: it takes that hash's time in addition.
     pub(crate) async fn verify(
         &self,
         from: ClientNetwork,
         password: SecretString,
         hash: Option<String>,
     ) -> Result<bool, Error> {
+        if let Some(imported) = hash.as_deref().and_then(ImportedHash::from_stored) {
+            let kib = imported.memory_kib();
+            let work = move |memory: &mut Memory| verify_imported(memory, password, &imported);
+            return self.run_with_memory(from, kib, work).await;
+        }
         self.run(from, move |memory| {
             let stored = hash.as_deref().and_then(|hash| PasswordHash::new(hash).ok());
             let mut matches = |password: &SecretString| match &stored {
@@ -181,13 +193,28 @@ impl Hashing {
         from: ClientNetwork,
         work: impl FnOnce(&mut Memory) -> T + Send + 'static,
     ) -> Result<T, Error> {
+        self.run_with_memory(from, PERMIT_KIB, work).await
+    }
+
+    /// Runs work that needs this much memory, with a permit and a turn of its network for each 19 MiB.
+    ///
+    /// Work that needs more than all permits runs alone. The semaphores serve in order and one waiter at a time, so
+    /// large work neither starves nor deadlocks.
+    async fn run_with_memory<T: Send + 'static>(
+        &self,
+        from: ClientNetwork,
+        kib: usize,
+        work: impl FnOnce(&mut Memory) -> T + Send + 'static,
+    ) -> Result<T, Error> {
         #[cfg(test)]
         self.hashed.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
         let limits = self.limits_of(from);
         let _own_place = limits.places.try_acquire().map_err(|_| self.busy())?;
         let _place = self.queue.try_acquire().map_err(|_| self.busy())?;
-        let _turn = limits.turns.acquire().await.map_err(|_| self.busy())?;
-        let permit = self.permits.clone().acquire_owned().await.map_err(|_| self.busy())?;
+        let count = kib.div_ceil(PERMIT_KIB).clamp(1, self.size) as u32;
+        let _turn = limits.turns.acquire_many(count).await.map_err(|_| self.busy())?;
+        let permit =
+            self.permits.clone().acquire_many_owned(count).await.map_err(|_| self.busy())?;
         let memories = self.memories.clone();
         let is_flood = self.waiting() > self.size * FLOOD_PER_PERMIT;
         let (sender, result) = oneshot::channel();
@@ -206,6 +233,23 @@ impl Hashing {
         hashing.map_err(|error| Error::Internal(error.to_string()))?;
         result.await.map_err(|_| Error::Internal("hashing has panicked".to_owned()))
     }
+}
+
+/// Returns true if the password has this imported hash.
+///
+/// Other systems hash a password as it was typed. An export of Usher has hashes of the normal form.
+fn verify_imported(memory: &mut Memory, typed: SecretString, imported: &ImportedHash) -> bool {
+    let normal = normalise(&typed);
+    let is_normal = normal.expose_secret() == typed.expose_secret();
+    let forms = if is_normal { vec![typed] } else { vec![typed, normal] };
+    if forms.iter().any(|form| imported.matches(memory, form)) {
+        return true;
+    }
+    // The work for an unknown address. Without it, a cheap hash would reveal its account by a fast answer.
+    for form in &forms {
+        let _ = hash(memory, form);
+    }
+    false
 }
 
 fn normalise(password: &SecretString) -> SecretString {
@@ -256,14 +300,25 @@ fn is_match(
     Ok(compute(memory, &argon2, password, salt, expected.len())? == *expected)
 }
 
-fn compute(
-    memory: &mut Memory,
+/// Computes an Argon2 hash. The shared memory keeps its size: a hash that needs more gets memory of its own.
+pub(super) fn compute(
+    shared: &mut Memory,
     argon2: &Argon2<'_>,
     password: &SecretString,
-    salt: &Salt,
+    salt: &[u8],
     length: usize,
 ) -> password_hash::Result<Output> {
-    memory.resize(argon2.params().block_count(), Block::new());
+    let blocks = argon2.params().block_count();
+    let usual = self::argon2().params().block_count();
+    let mut own = Memory::new();
+    let memory = if blocks > usual {
+        // The spare capacity is never touched, so it takes no memory.
+        own.reserve_exact(blocks.max(UNMAPPED_KIB));
+        &mut own
+    } else {
+        shared
+    };
+    memory.resize(blocks.max(usual), Block::new());
     let mut hash = [0; Output::MAX_LENGTH];
     let hash = hash.get_mut(..length).ok_or(password_hash::Error::OutputSize)?;
     let password = password.expose_secret().as_bytes();
@@ -271,11 +326,13 @@ fn compute(
     Ok(Output::new(hash)?)
 }
 
-/// Returns true if a hash was not made with today's algorithm and parameters.
+/// Returns true if a hash was not made with today's algorithm, version and parameters, as no imported one was.
 pub(crate) fn is_outdated(hash: &str) -> bool {
     let Ok(hash) = PasswordHash::new(hash) else { return true };
     let current = argon2();
     hash.algorithm != Algorithm::Argon2id.ident()
+        || hash.version != Some(Version::V0x13.into())
+        || hash.hash.map(|it| it.len()) != Some(Params::DEFAULT_OUTPUT_LEN)
         || !Params::try_from(&hash).is_ok_and(|params| {
             let wanted = current.params();
             (params.m_cost(), params.t_cost(), params.p_cost())
@@ -285,7 +342,7 @@ pub(crate) fn is_outdated(hash: &str) -> bool {
 
 fn argon2() -> Argon2<'static> {
     // Most tests are not about the cost of a hash, and switch it off. A release build cannot.
-    let memory = if fault::is_off("hash-cost") { Params::MIN_M_COST } else { 19 * 1024 };
+    let memory = if fault::is_off("hash-cost") { Params::MIN_M_COST } else { PERMIT_KIB as u32 };
     let params = Params::new(memory, 2, 1, None)
         .unwrap_or_else(|_| unreachable!("these parameters are in range"));
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
@@ -378,6 +435,61 @@ mod tests {
             assert!(!verify(password, None).await);
         }
         assert_eq!(hashing.memories.lock().unwrap().len(), 1);
+    }
+
+    /// A stored hash with these parameters, which no password has.
+    fn imported(function: &str) -> Option<String> {
+        Some(format!("imported:${function}$c29tZXNhbHQ${}", "A".repeat(43)))
+    }
+
+    #[tokio::test]
+    async fn an_imported_hash_takes_permits_and_turns_for_its_memory() {
+        for (function, expected) in [
+            ("pbkdf2$i=1", 1),
+            ("argon2id$v=19$m=19456,t=1,p=1", 1),
+            ("argon2id$v=19$m=19460,t=1,p=1", 2),
+            ("scrypt$ln=15,r=8,p=1", 2),
+            ("scrypt$ln=16,r=8,p=1", 4),
+            ("argon2id$v=19$m=131072,t=1,p=1", 5),
+        ] {
+            let hashing = Hashing::new(5);
+            let from = ClientNetwork::PLATFORM;
+            let all = hashing.permits.acquire_many(5).await.unwrap();
+            let mut verify = Box::pin(hashing.verify(from, "a mare".into(), imported(function)));
+            assert!(futures::poll!(&mut verify).is_pending());
+            assert_eq!(5 - hashing.limits_of(from).turns.available_permits(), expected);
+            // The waiting call gets its permits now. It is not polled again, so nothing is hashed.
+            drop(all);
+            assert_eq!(5 - hashing.permits.available_permits(), expected, "{function}");
+            drop(verify);
+            assert_eq!(hashing.permits.available_permits(), 5);
+        }
+    }
+
+    #[tokio::test]
+    async fn imported_hashes_leave_the_shared_memory_at_its_size() {
+        let hashing = Hashing::new(1);
+        for function in ["argon2id$v=19$m=12288,t=1,p=1", "argon2id$v=19$m=20480,t=1,p=1"] {
+            let verify =
+                || hashing.verify(ClientNetwork::PLATFORM, "a mare".into(), imported(function));
+            let (first, second) = tokio::join!(verify(), verify());
+            assert!(!first.unwrap() && !second.unwrap());
+            let sizes: Vec<_> =
+                hashing.memories.lock().unwrap().iter().map(Vec::capacity).collect();
+            assert_eq!(sizes, [argon2().params().block_count()], "{function}");
+        }
+    }
+
+    #[test]
+    fn t18_a_wrong_password_for_a_cheap_imported_hash_costs_an_own_hash_too() {
+        let stored = "imported:$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW";
+        let imported = ImportedHash::from_stored(stored).unwrap();
+        // bcrypt does not use this memory, so it shows whether Argon2 has run.
+        let mut memory = Memory::new();
+        assert!(verify_imported(&mut memory, "U*U".into(), &imported));
+        assert!(memory.is_empty());
+        assert!(!verify_imported(&mut memory, "U*V".into(), &imported));
+        assert_eq!(memory.len(), argon2().params().block_count());
     }
 
     #[test]

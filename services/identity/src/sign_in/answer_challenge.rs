@@ -8,7 +8,7 @@ use sea_orm::{
     ActiveModelTrait, ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr,
 };
 
-use super::{Challenge, PHONE_REQUIRED, Policy, codes, view::describe};
+use super::{Challenge, PHONE_REQUIRED, Policy, codes, unverified, view::describe};
 use crate::{
     Identity,
     authenticators::{passkey, recovery_codes, totp},
@@ -29,7 +29,7 @@ use crate::{
 /// The user's row is locked meanwhile. So of many simultaneous calls with one code, one succeeds. A new number or
 /// factor stays in the challenge until that is completed.
 ///
-/// Event: `identity.account.mail.v1`, if a recovery code is used.
+/// Events: `identity.account.mail.v1` if a recovery code is used, and `identity.user.changed.v1` for a new account.
 pub(crate) async fn answer_challenge(
     identity: &Identity,
     device: Device,
@@ -128,6 +128,9 @@ async fn apply(
             let used = factor::Model { last_used_at: Some(now), ..used };
             used.into_active_model().reset_all().update(&**tx).await?;
             challenge.progress.prove(Method::Passkey, now);
+        }
+        (step, Answer::NewAccount(true)) if unverified::offers_new_account(challenge, step) => {
+            unverified::continue_with_new_account(identity, tx, challenge).await?;
         }
         (Step::Phone | Step::ConfirmPhone, Answer::Phone(phone)) => {
             if phone.is_empty() && challenge.progress.policy.requires_phone {

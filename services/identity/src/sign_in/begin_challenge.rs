@@ -8,9 +8,6 @@ use service::Caller;
 use super::{step_up, view::describe};
 use crate::{Identity, domain::next_step::Goal, entity::factor, error::Error};
 
-/// Passkeys and authenticator apps of one person.
-const MAX_FACTORS: usize = 20;
-
 /// Begins a challenge for the caller's session: to strengthen it, to add a factor or to change the phone number.
 ///
 /// The methods that the session has proved in the last five minutes are not asked again.
@@ -37,7 +34,7 @@ pub(crate) async fn begin_challenge(
     if goal == Goal::AddFactor {
         // A new factor ends all other challenges, so no race can exceed the limit.
         let present = factor::of_user(identity.database.read(), caller.subject).await?;
-        if present.iter().filter_map(factor::Model::api_kind).count() >= MAX_FACTORS {
+        if present.iter().filter_map(factor::Model::api_kind).count() >= factor::MAX_FACTORS {
             return Err(Error::TooManyFactors);
         }
     }

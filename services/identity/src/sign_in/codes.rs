@@ -98,6 +98,10 @@ pub(super) async fn use_code(
         _ => use_sent_code(identity, tx, challenge, step, code).await?,
     };
     let user = &mut challenge.user;
+    if method.is_some() && matches!(step, Step::Code(_)) && user.has_strong_factor() {
+        // The count stays. Otherwise each emailed code would give the mailbox new guesses at the app's code.
+        return Ok(method);
+    }
     if method.is_none() || user.wrong_codes > 0 {
         user.wrong_codes = if method.is_some() { 0 } else { user.wrong_codes.saturating_add(1) };
         user.codes_paused_until = lockout_after(user.wrong_codes).map(|lockout| now + lockout);

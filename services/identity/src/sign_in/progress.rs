@@ -23,6 +23,12 @@ pub(crate) struct ChallengeProgress {
     pub methods: Methods,
     /// Stands for [`Method::ResetLink`], which Usher 0.2.0 cannot read in `methods`.
     pub is_by_reset_link: bool,
+    /// The ticket of the password reset link with which the challenge of an unverified account began.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub link_id: Option<Uuid>,
+    /// True if that link was emailed to the account's address, and so stands for a code.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_link_emailed: bool,
     /// The time of the last proof. `None` if a remembered browser stands for it.
     pub proved_at: Option<Time>,
     /// The tickets of the codes that were sent for the present step.
@@ -90,7 +96,8 @@ impl ChallengeProgress {
             required: self.policy.strength,
             requires_phone: self.policy.requires_phone,
             uses_sms: self.policy.uses_sms(identity),
-            needs_mailbox: self.federated_login.as_ref().is_some_and(|it| it.needs_code),
+            needs_mailbox: user.is_email_unverified && !self.is_link_emailed
+                || self.federated_login.as_ref().is_some_and(|it| it.needs_code),
             has_password: user.has_password,
             has_strong_factor: user.has_strong_factor(),
             has_phone: !user.phone.is_empty(),

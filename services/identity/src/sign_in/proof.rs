@@ -3,7 +3,7 @@ use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, ChallengeProgress, Policy};
+use super::{Challenge, ChallengeProgress, Policy, unverified};
 use crate::{
     Identity,
     authenticators::changes::{self, Change},
@@ -60,7 +60,7 @@ pub(crate) struct Authenticated {
 
 /// Authenticates a person if their challenge lacks no step. Then it is used up, and its new factor or number is stored.
 ///
-/// The user's row must be locked.
+/// That also verifies an unverified address. The user's row must be locked.
 ///
 /// Errors: [`Error::SecondFactorRequired`], after the transaction was committed with the challenge. So call this before
 /// any change that must wait for the factor. [`Error::DirectoryRequired`] for any other way into a directory's account.
@@ -87,6 +87,7 @@ pub(crate) async fn authenticate(
         return Err(Error::ChallengeInvalid);
     }
     let is_new = challenge.user.status == user::Status::Invited;
+    unverified::verify(identity, &tx, &mut challenge).await?;
     let mut ended = store_factors(identity, &tx, &mut challenge).await?;
     let ChallengeProgress {
         goal, mut methods, is_by_reset_link, proved_at, federated_login, ..

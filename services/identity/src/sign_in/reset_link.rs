@@ -10,6 +10,9 @@ use crate::{
     sessions::methods::Method,
 };
 
+/// The `state` of a link that the operator has printed. It was not emailed, so it verifies no address.
+pub(crate) const PRINTED: &str = "printed";
+
 /// Locks the user of a password reset link, and begins the challenge that comes before it.
 ///
 /// Errors: the link was used, the account no longer has its address, or it cannot sign in.
@@ -29,6 +32,13 @@ pub(crate) async fn lock(
         return Err(Error::LinkInvalid);
     }
     let mut progress = ChallengeProgress::of_link(policy, &user, &link.address, now);
+    if user.is_email_unverified {
+        progress.link_id = Some(link.id);
+        progress.is_link_emailed = link.state != PRINTED && link.address == user.email;
+        if !progress.is_link_emailed {
+            progress.methods.remove(Method::Email);
+        }
+    }
     progress.is_by_reset_link = progress.methods.has(Method::Email);
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale = link.locale;

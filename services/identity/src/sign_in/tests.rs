@@ -25,6 +25,7 @@ mod factor_resets;
 mod passkeys;
 mod recent;
 mod sso;
+mod unverified;
 
 const ORIGIN: &str = "https://id.example.com";
 const PHONE: &str = "+442079460000";

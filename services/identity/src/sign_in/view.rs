@@ -1,7 +1,7 @@
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 use kernel::Strength;
 
-use super::{Challenge, Policy, codes};
+use super::{Challenge, Policy, codes, unverified};
 use crate::{
     Identity,
     appearance::appearance,
@@ -28,6 +28,8 @@ pub(super) async fn describe(
         phone_required: progress.policy.requires_phone,
         used_recovery_code: progress.recovery_codes_left.is_some(),
         recovery_codes_left: progress.recovery_codes_left.unwrap_or_default(),
+        email_unverified: user.is_email_unverified,
+        offers_new_account: unverified::offers_new_account(challenge, step),
         demanded_by: demanded_by(identity, challenge, step).await.unwrap_or_default(),
         ..Default::default()
     };

@@ -39,6 +39,8 @@ pub(crate) struct Organisations {
     pub unused: HashMap<String, UnusedUser>,
     /// The applications that sign people in, by identifier.
     pub clients: HashMap<String, FakeClient>,
+    /// The former subject that every person has for an application, by its identifier.
+    pub former_subjects: HashMap<String, String>,
     /// How often somebody has asked for one of them.
     pub client_lookups: usize,
     /// True if the service is of a release without `BatchGetClients`.
@@ -65,7 +67,13 @@ impl Organisations {
             let is_there = organisation_id.is_empty() || organisation_id == access.organisation_id;
             is_there && !user_id.is_empty()
         };
+        let former = |application: &str| {
+            let subject = self.former_subjects.get(application).filter(|_| !user_id.is_empty());
+            subject.cloned().unwrap_or_default()
+        };
         Some(GetClientResponse {
+            former_subject: former(&client_id),
+            api_former_subject: former(&client.application.api_application_id),
             sign_in_policy: Some(self.sign_in_policy),
             application: Some(client.application),
             authenticated: client_secret == client.secret,

@@ -5,10 +5,11 @@ use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
 
-use super::{disposal, organisation_path};
+use super::{code_host, disposal, organisation_path};
 use crate::{
     Identity,
     appearance::appearance,
+    email_addresses::is_placeholder,
     entity::{
         session,
         ticket::{self, Purpose},
@@ -60,21 +61,12 @@ pub(crate) async fn get_mail(
         }
     };
     let superseded = GetAccountMailResponse { superseded: true, ..Default::default() };
+    let contents = contents.filter(|it| !is_placeholder(&it.recipient_email));
     let mut contents = contents.unwrap_or(superseded);
     if !contents.recipient_phone.is_empty() {
-        contents.code_host = code_host(identity, &contents.application_id).await;
+        contents.code_host = code_host::find(identity, &contents.application_id).await;
     }
     Ok(contents)
-}
-
-/// Returns the host on which a code is entered: that of the application that asked for it, or else this site's.
-async fn code_host(identity: &Identity, application: &str) -> String {
-    let host = |url: &str| Some(url::Url::parse(url).ok()?.host_str()?.to_owned());
-    let own = match application {
-        "" => None,
-        id => host(&appearance(identity, id).await.application_url),
-    };
-    own.or_else(|| host(&identity.public_url)).unwrap_or_default()
 }
 
 type Contents = Result<Option<GetAccountMailResponse>, Error>;
@@ -199,8 +191,11 @@ async fn sign_in_code(identity: &Identity, id: Uuid) -> Contents {
         .one(identity.database.read())
         .await?;
     let Some(user) = user else { return Ok(None) };
-    let variables =
+    let mut variables =
         vec![("code", code_of(identity, code.id)), ("expires_at", stamp(code.expires_at))];
+    if user.is_email_unverified && code.address == user.email {
+        variables.push(("confirms_address", "yes".to_owned()));
+    }
     let mut contents = to_address(code, user, "sign-in-code", variables);
     if is_phone(&contents.recipient_email) {
         contents.recipient_phone = std::mem::take(&mut contents.recipient_email);

@@ -47,6 +47,7 @@ fn desired(words: &str) -> DesiredUser {
     let all = || words.split_whitespace();
     DesiredUser {
         profile: profile(words),
+        lacks_address: !words.is_empty() && !words.contains('@'),
         groups: all().filter_map(|word| word.strip_prefix("/trusts/")).map(Into::into).collect(),
         roles: all().filter(|word| !word.contains(['/', '@'])).map(Into::into).collect(),
     }
@@ -104,6 +105,17 @@ fn a_user_is_created_only_for_a_person_with_access_and_no_linked_user() {
 fn a_user_in_sync_needs_no_change() {
     check(&[["", "", ""], ["ada@x /trusts/a user", "ada@x /trusts/a user", ""]]);
     assert_eq!(planned(&[], None, ""), "");
+}
+
+#[test]
+fn a_person_with_an_unverified_address_only_loses_rights() {
+    check(&[
+        ["ada@x /trusts/a user", "/trusts/a /trusts/b user admin", ""],
+        ["ada@x /trusts/a user admin", "/trusts/a user", "logout -admin logout"],
+        ["", "/trusts/a user", ""],
+    ]);
+    let actual = Actual { scope: &scope(&[]), linked: vec![user("foreign", "ada@x")], user: None };
+    plan(&actual, &desired("user")).outcome.unwrap();
 }
 
 #[test]

@@ -91,6 +91,7 @@ async fn sync(failing: usize) -> (Vec<String>, Vec<String>, anyhow::Result<()>) 
         profile: Profile { enabled: true, ..Profile::default() },
         groups: ["new".to_owned()].into(),
         roles: ["user".to_owned()].into(),
+        ..DesiredUser::default()
     };
     let mut changed = Vec::new();
     let outcome = reconciler(&realm).apply(Uuid::nil(), &desired, &mut changed).await;

@@ -212,6 +212,7 @@ const SIGN_IN: &[Variable] = &[
     required("code", Kind::Code),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
+    optional("confirms_address", Kind::Flag),
     PLATFORM,
     ACCOUNT,
 ];

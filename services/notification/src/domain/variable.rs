@@ -192,6 +192,7 @@ const SAMPLES: &[(&str, &str)] = &[
     ("phone_changed", "yes"),
     ("codes_renewed", "yes"),
     ("code_used", "yes"),
+    ("confirms_address", "yes"),
     ("all_removed", "yes"),
     ("proposed_name", "Ada King"),
     ("new_address", "ada@new.example"),

@@ -303,6 +303,8 @@ mod tests {
                     }
                     ("undecidable", "en") => "Nobody can decide",
                     ("undecidable", _) => "Noch kann niemand",
+                    ("confirms_address", "en") => "is not confirmed yet",
+                    ("confirms_address", _) => "noch nicht bestätigt",
                     ("added", "en") => "was added",
                     ("added", _) => "hinzugefügt",
                     // The email names one change, the first one.

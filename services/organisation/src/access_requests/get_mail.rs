@@ -52,7 +52,7 @@ pub(crate) async fn get_mail(
     let at = organisation::Entity::find_by_id(found.organisation_id).one(database).await?;
     let ids: Vec<_> = [recipient].into_iter().chain(found.decided_by).collect();
     let people = person::of(database, &ids).await?;
-    let to = people.get(&recipient).filter(|person| !person.email.is_empty());
+    let to = people.get(&recipient).filter(|it| !it.email.is_empty() && !it.is_email_unverified);
     let is_due =
         is_due(&found, mail, now) && is_recipient(database, &found, mail, recipient, now).await?;
     let (Some(at), Some(to), true) = (at, to, is_due) else {

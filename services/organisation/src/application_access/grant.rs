@@ -14,7 +14,7 @@ use crate::{
         permission::Permission,
         role::{RoleKey, Roles},
     },
-    entity::{application, application_access, organisation, person, role},
+    entity::{application, application_access, former_subject, organisation, person, role},
     error::Error,
     grants::{Holding, Member},
     invitations::edit,
@@ -70,8 +70,14 @@ pub(crate) async fn grant(
     if !application_access::etag_matches(&etag, held.map(|held| &held.roles)) {
         return Err(Error::EtagMismatch);
     }
+    // The member with an unverified address may not be the person who is invited there.
+    let is_only_invited = member.is_none()
+        || offer
+            .as_ref()
+            .is_some_and(|it| held.is_none() && it.application_id == Some(application))
+            && person::is_unverified(&change, subject).await?;
     if let Some(offer) =
-        offer.filter(|it| member.is_none() && it.application_id.is_none_or(|id| id == application))
+        offer.filter(|it| is_only_invited && it.application_id.is_none_or(|id| id == application))
     {
         let wanted = invited::offering(application, roles.keys());
         let changed = edit::apply(service, &change, call, &rights, &offer, wanted).await?;
@@ -106,7 +112,9 @@ pub(crate) async fn grant(
     granted::close_all(&change, subject, organisation).await?;
     let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
     let key = (subject, organisation, application);
-    let access = application_access::to_proto(key, person, roles.keys(), since);
+    let source = &found.application.subject_source;
+    let sub = former_subject::subject_of(&change, subject, source).await?;
+    let access = application_access::to_proto(key, person, sub, roles.keys(), since);
     change.commit(GrantApplicationAccessResponse { access: Some(access) }).await
 }
 

@@ -59,5 +59,7 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         invitation_id: offer.id.to_string(),
         organisation_display_name: String::new(),
         etag: String::new(),
+        // Anybody can be invited. A former subject would reveal that a stranger was in the other system.
+        subject: String::new(),
     }
 }

@@ -1,4 +1,4 @@
-use std::collections::HashMap;
+use std::{collections::HashMap, slice::from_ref};
 
 use api::organisation::v1::{
     ApplicationAccess, ListApplicationAccessRequest, ListApplicationAccessResponse,
@@ -23,6 +23,7 @@ use crate::{
     entity::{
         ancestor, application,
         application_access::{self, AccessKey, Column as Access},
+        former_subject::FormerSubjects,
         invitation::{self, Column as Invitation},
         invitation_word,
         membership::{self, Column as Membership},
@@ -191,7 +192,8 @@ impl People {
             Row::Member(place) => Some(*place),
             Row::Invited(_) => None,
         });
-        let mut held = build_protos(connection, &Vec::from_iter(places)).await?;
+        let places = Vec::from_iter(places);
+        let mut held = build_protos(connection, from_ref(&self.application), &places).await?;
         let access = page.rows.into_iter().filter_map(|(_, row)| match row {
             Row::Member(place) => held.remove(&place),
             Row::Invited(offer) => Some(invited::to_access(*offer, &assigned, now)),
@@ -243,7 +245,9 @@ impl People {
             .filter(Expr::tuple(key).in_subquery(with_access.into_query()))
             .apply_if(self.user, |rows, user| rows.filter(Membership::SubjectId.eq(user)))
             .apply_if(query, |rows, query| {
-                rows.filter(Membership::SubjectId.in_subquery(person::named(query)))
+                rows.filter(
+                    Membership::SubjectId.in_subquery(person::named_for_applications(query)),
+                )
             })
     }
 
@@ -295,7 +299,7 @@ async fn applications_of(
     let rows = page.apply(rows, None::<application::Column>, application::Column::Id);
     let page = page.cut(rows.all(connection).await?, |row| row.id);
     let places: Vec<_> = page.rows.iter().map(|row| (user, organisation, row.id)).collect();
-    let mut held = build_protos(connection, &places).await?;
+    let mut held = build_protos(connection, &page.rows, &places).await?;
     let access = places.iter().filter_map(|place| held.remove(place)).collect();
     Ok(ListApplicationAccessResponse {
         access,
@@ -304,9 +308,10 @@ async fn applications_of(
     })
 }
 
-/// Returns the access at these places, with two queries.
+/// Returns the access to these applications at these places, with two queries. Former subjects take a third.
 async fn build_protos(
     connection: &db::Connection,
+    applications: &[application::Model],
     places: &[AccessKey],
 ) -> Result<HashMap<AccessKey, ApplicationAccess>, DbErr> {
     let subjects: Vec<_> = places.iter().map(|(subject, ..)| *subject).collect();
@@ -325,9 +330,15 @@ async fn build_protos(
         *since = Ord::min(row.created_at, *since);
     }
     let people = person::of(connection, &subjects).await?;
+    let source_of =
+        |id: Uuid| applications.iter().find(|it| it.id == id).map_or("", |it| &it.subject_source);
+    let keys = Vec::from_iter(places.iter().map(|&(user, _, id)| (user, source_of(id))));
+    let former = FormerSubjects::read(connection, keys).await?;
     let convert = |(place, (mut roles, since)): (AccessKey, (Vec<String>, Time))| {
         roles.sort();
-        (place, application_access::to_proto(place, people.get(&place.0).cloned(), roles, since))
+        let person = people.get(&place.0).cloned();
+        let sub = former.subject(place.0, source_of(place.2));
+        (place, application_access::to_proto(place, person, sub, roles, since))
     };
     Ok(held.into_iter().map(convert).collect())
 }

@@ -16,9 +16,6 @@ use crate::{
 pub(super) const NEVER_USED: Malformed =
     Malformed("a UUID that Usher has never used, not even for a removed application");
 
-/// The greatest identifier that is reserved, for the platform, built-in roles and the provisioning account.
-const LAST_RESERVED_ID: Uuid = Uuid::from_u128(0xffff);
-
 /// The chosen values. Each is `None` if Usher generates it.
 pub(super) struct Chosen {
     pub client_id: Option<Uuid>,
@@ -57,7 +54,7 @@ impl Chosen {
         let Some(id) = self.client_id else { return Ok(true) };
         // The audit log is never pruned, so it also knows what earlier releases have removed.
         let records = audit_record::Entity::find().filter(audit_record::Column::TargetId.eq(id));
-        Ok(id > LAST_RESERVED_ID
+        Ok(!kernel::is_reserved_id(id)
             && records.one(connection).await?.is_none()
             && application::Entity::find_by_id(id).one(connection).await?.is_none()
             && organisation::Entity::find_by_id(id).one(connection).await?.is_none()

@@ -11,7 +11,7 @@ use service::Event;
 use super::{
     OWN_API,
     chosen::{Chosen, NEVER_USED},
-    lock_api, new_client_secret, require_api, require_callable,
+    lock_api, new_client_secret, require_api, require_callable, require_subject_source,
     settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
@@ -38,8 +38,8 @@ use crate::{
 /// It gets a callback secret, and a client secret unless it is public. Only the first answer contains them:
 /// they are not stored, and a repeated request returns none. The operator can choose them, and the client ID.
 ///
-/// Needs `applications.manage` at the organisation, and at the platform for the scope `api` and for registration.
-/// Event: `organisation.application.created.v1`.
+/// Needs `applications.manage` at the organisation, and at the platform for the scope `api`, for registration and for
+/// a `subject_source`. Event: `organisation.application.created.v1`.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Call,
@@ -71,6 +71,7 @@ pub(crate) async fn create(
     rights.require(Permission::ApplicationsManage)?;
     organisation::require_not_platform(organisation)?;
     require_api(service, call, &change, "", settings.row.scopes.as_ref()).await?;
+    require_subject_source(service, call, &change, "", &settings.row).await?;
     settle_registration(service, call, &change, &mut settings.row, None, "registration").await?;
     if !lock_api(&change, &settings.row, organisation).await? {
         return Err(Fields::rejected("api_application_id", OWN_API).into());
@@ -168,6 +169,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         jwt_access_tokens,
         api_application_id,
         registration,
+        subject_source,
     } = request;
     if default_role.is_empty() {
         BuiltIn::User.key().clone_into(&mut default_role);
@@ -194,7 +196,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         jwt_access_tokens,
         api_application_id,
         registration,
-
+        subject_source,
         ..Default::default()
     }
 }

@@ -5,7 +5,11 @@ use api::organisation::v1::{
     GetClientResponse,
 };
 use kernel::{Fields, Time, parse_id};
-use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{
+    ExprTrait as _, FromQueryResult, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, Query},
+};
 use service::batch;
 
 use super::{
@@ -18,6 +22,7 @@ use crate::{
     domain::sign_in_policy::SignInPolicy,
     entity::{
         application,
+        former_subject::FormerSubjects,
         organisation::{self, Column as Organisation, PLATFORM},
         role,
         sign_in_policy::{self, Demands},
@@ -30,8 +35,8 @@ const MAX_ORGANISATIONS: usize = 1000;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
-/// It usually makes only three queries, because every token of an application waits for them. Needs the scope
-/// `clients.read`.
+/// It usually makes only three queries, because every token of an application waits for them. Former subjects take a
+/// fourth. Needs the scope `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
     call: &Call,
@@ -59,6 +64,8 @@ pub(crate) async fn get_client(
     let access = effective_access::access_at(database, application, user, first).await?;
     let demands = sign_in_policy::of_person(database, user, now).await?;
     client.add_person(&mut answer, access, &demands, query.only_at);
+    let subjects = FormerSubjects::read(database, client.subject_keys(user).into()).await?;
+    client.add_subjects(&mut answer, user, &subjects);
     Ok(answer)
 }
 
@@ -81,6 +88,9 @@ pub(crate) async fn get_clients(
         sign_in_policy::of_people(database, pairs.iter().map(|(user, _)| *user), now),
     )?;
     let Some(access) = access else { return Ok(BatchGetClientsResponse::default()) };
+    let keys = pairs.iter().filter_map(|(user, id)| Some(clients.get(id)?.subject_keys(*user)));
+    let keys = Vec::from_iter(keys.flatten());
+    let subjects = FormerSubjects::read(database, keys).await?;
     let respond = |query: ClientQuery| {
         let client = clients.get(&query.application)?;
         let mut answer = client.describe(&query.secret, now);
@@ -89,6 +99,7 @@ pub(crate) async fn get_clients(
             let none = Demands::default();
             let demands = demands.get(&user).unwrap_or(&none);
             client.add_person(&mut answer, access, demands, query.only_at);
+            client.add_subjects(&mut answer, user, &subjects);
         }
         Some(answer)
     };
@@ -128,21 +139,38 @@ struct Client {
     application: application::Model,
     default_role: Option<role::Model>,
     root_id: String,
+    /// The `subject_source` of the application that JWT access tokens are for, if that is named.
+    api_source: String,
 }
 
 async fn find_clients(
     connection: &db::Connection,
     ids: impl IntoIterator<Item = Uuid>,
 ) -> Result<HashMap<Uuid, Client>, DbErr> {
-    let rows = db::by_keys::<application::Entity, _>(connection, &[application::Column::Id], ids)
+    use application::Column::{ApiApplicationId, Id, SubjectSource};
+    #[derive(FromQueryResult)]
+    struct Row {
+        #[sea_orm(nested)]
+        application: application::Model,
+        api_source: Option<String>,
+    }
+    let api_source = Query::select()
+        .column(("api", SubjectSource))
+        .from_as(application::Entity, "api")
+        .and_where(Expr::col(("api", Id)).eq(ApiApplicationId.into_expr()))
+        .take();
+    let rows = db::by_keys::<application::Entity, _>(connection, &[Id], ids)
+        .column_as(Expr::from(api_source), "api_source")
         .find_also_related(role::Entity)
-        .find_also_related(organisation::Entity);
+        .find_also_related(organisation::Entity)
+        .into_model::<Row, role::Model, organisation::Model>();
     let mut clients = HashMap::new();
-    for (mut application, default_role, owner) in rows.all(connection).await? {
+    for (Row { mut application, api_source }, default_role, owner) in rows.all(connection).await? {
+        let api_source = api_source.unwrap_or_default();
         let root_id = owner.as_ref().map(|owner| owner.root_id.to_string()).unwrap_or_default();
         // Nobody signs in to an application whose organisation is archived.
         application.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
-        clients.insert(application.id, Client { application, default_role, root_id });
+        clients.insert(application.id, Client { application, default_role, root_id, api_source });
     }
     Ok(clients)
 }
@@ -158,6 +186,18 @@ impl Client {
             root_id: self.root_id.clone(),
             ..Default::default()
         }
+    }
+
+    /// Returns the former subjects that [`Self::add_subjects`] needs.
+    fn subject_keys(&self, user: Uuid) -> [(Uuid, &str); 2] {
+        [(user, &self.application.subject_source), (user, &self.api_source)]
+    }
+
+    /// Adds a person's former subjects, also if they have no access: an open application signs them in.
+    fn add_subjects(&self, answer: &mut GetClientResponse, user: Uuid, subjects: &FormerSubjects) {
+        let source = &self.application.subject_source;
+        answer.former_subject = subjects.get(user, source).unwrap_or_default();
+        answer.api_former_subject = subjects.get(user, &self.api_source).unwrap_or_default();
     }
 
     /// Adds a person's access, roles and policy. `access` must include any at the application's own organisation.

@@ -1,6 +1,6 @@
 use api::organisation::v1::{GetPersonAccessRequest, GetPersonAccessResponse};
 use db::PageRequest;
-use kernel::{Fields, parse_id};
+use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 
 use super::{effective_access, find_visible_to, is_removed};
@@ -8,9 +8,15 @@ use crate::{
     Organisations,
     call::Call,
     domain::{permission::Permission, rights::Denied},
-    entity::{application, organisation::Column, person, role, sign_in_policy},
+    entity::{application, former_subject, organisation::Column, person, role, sign_in_policy},
     error::Error,
 };
+
+/// The way in which a request names a person.
+enum Named {
+    Id(Uuid),
+    Subject(String),
+}
 
 /// Returns the claims that a token of an application would have for a person, one page of organisations at a time.
 ///
@@ -20,12 +26,16 @@ pub(crate) async fn get_person_access(
     call: &Call,
     request: GetPersonAccessRequest,
 ) -> Result<GetPersonAccessResponse, Error> {
-    let GetPersonAccessRequest { application_id, user_id, page_size, page_token } = request;
+    let GetPersonAccessRequest { application_id, user_id, page_size, page_token, subject } =
+        request;
     let mut fields = Fields::default();
     let application = fields.read("application_id", parse_id(&application_id));
-    let user = fields.read("user_id", parse_id(&user_id));
+    let named = match subject.is_empty() {
+        true => fields.read("user_id", parse_id(&user_id).map(Named::Id)),
+        false => fields.read("subject", parse_subject(subject, &user_id)),
+    };
     let page = PageRequest::parse_large(&mut fields, page_size, &page_token);
-    let (Some(application), Some(user), Some(page)) = (application, user, page) else {
+    let (Some(application), Some(named), Some(page)) = (application, named, page) else {
         return Err(Error::Invalid(fields));
     };
 
@@ -44,6 +54,14 @@ pub(crate) async fn get_person_access(
             Denied::Missing(Permission::MembersRead).into()
         }));
     }
+    let source = &found.subject_source;
+    let user = match named {
+        Named::Id(user) => user,
+        Named::Subject(subject) => {
+            let user = former_subject::find_user(database, &subject, source).await?;
+            user.ok_or(Error::AccessNotFound)?
+        }
+    };
     let all = effective_access::organisations(&found, user, now);
     // An identifier never changes, so no organisation moves to a page that was read already.
     let at = page.apply(all.clone(), None::<Column>, Column::Id);
@@ -60,15 +78,25 @@ pub(crate) async fn get_person_access(
     let page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
     let own = effective_access::own_access(database, &found, user, now).await?;
     let person = person::Entity::find_by_id(user).one(database).await?;
+    let person = person.map(person::Model::for_applications);
     let (email, display_name) = person.map(|it| (it.email, it.display_name)).unwrap_or_default();
     Ok(GetPersonAccessResponse {
         user_id: user.to_string(),
+        subject: former_subject::subject_of(database, user, source).await?,
         email,
         display_name,
         roles: effective_access::flat_roles(&found, &own, default.as_ref()),
         organisations: page.rows,
         next_page_token: page.next_page_token,
     })
+}
+
+fn parse_subject(subject: String, user_id: &str) -> Result<Named, Malformed> {
+    if !user_id.is_empty() {
+        return Err(Malformed("either subject or user_id"));
+    }
+    transfer::parse_subject(&subject)?;
+    Ok(Named::Subject(subject))
 }
 
 #[cfg(test)]

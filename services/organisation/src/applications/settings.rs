@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use api::organisation::v1::{Application, ApplicationRegistration};
-use kernel::{DisplayName, Fields, Malformed, Mask, parse_id};
+use kernel::{DisplayName, Fields, Malformed, Mask, parse_id, parse_key};
 use sea_orm::ActiveValue::Set;
 use url::{Host, Url};
 
@@ -36,6 +36,7 @@ pub(super) const FIELDS: &[&str] = &[
     "api_application_id",
     "registration",
     "access_url",
+    "subject_source",
 ];
 
 /// Entries in one list of an application, such as its redirect URLs.
@@ -102,6 +103,10 @@ impl Settings {
             "access_url" => {
                 let url = fields.read_optional(path, &from.access_url, parse_url)?;
                 row.access_url = Set(url.unwrap_or_default());
+            }
+            "subject_source" => {
+                let source = fields.read_optional(path, &from.subject_source, parse_key)?;
+                row.subject_source = Set(source.unwrap_or_default());
             }
             "id_token_algorithm" => {
                 row.id_token_algorithm =

@@ -2,6 +2,7 @@
 
 mod access;
 mod below;
+mod former_subjects;
 mod gifts;
 mod settings;
 

@@ -8,7 +8,7 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    OWN_API, find_managed, lock_api, require_api, require_callable,
+    OWN_API, find_managed, lock_api, require_api, require_callable, require_subject_source,
     settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
@@ -27,8 +27,8 @@ use crate::{
 ///
 /// A non-empty etag must be the current one (AIP-154). The default role must be a role of the application.
 ///
-/// Needs `applications.manage` at its organisation, and at the platform to add the scope `api` or registration.
-/// Event: `organisation.application.updated.v1`.
+/// Needs `applications.manage` at its organisation, and at the platform to add the scope `api` or registration, or to
+/// change `subject_source`. Event: `organisation.application.updated.v1`.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,
@@ -68,6 +68,7 @@ pub(crate) async fn update(
     if let Some(scopes) = settings.row.scopes.try_as_ref() {
         require_api(service, call, &change, &found.scopes, scopes).await?;
     }
+    require_subject_source(service, call, &change, &found.subject_source, &settings.row).await?;
     let decides_registration = mask.has("registration") || mask.has("open");
     if decides_registration {
         let field = "application.registration";
@@ -75,7 +76,7 @@ pub(crate) async fn update(
     }
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
     // The rights that these changes need depend on the settings that were read.
-    let is_guarded = mask.has("scopes") || decides_registration;
+    let is_guarded = mask.has("scopes") || mask.has("subject_source") || decides_registration;
     let version = (!application.etag.is_empty() || is_guarded).then_some(found.version);
     let update = application::Entity::update_many()
         .set(settings.row)
@@ -100,7 +101,9 @@ pub(crate) async fn update(
         // The default role is given below, unless it says otherwise.
         feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
     }
-    if changed.for_organisations_below != found.for_organisations_below {
+    let is_access_changed = changed.for_organisations_below != found.for_organisations_below
+        || changed.subject_source != found.subject_source;
+    if is_access_changed {
         feed_queue::add_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
     }
     let event = ApplicationChanged {
@@ -110,7 +113,7 @@ pub(crate) async fn update(
     change.publish([Event::optional("organisation.application.updated.v1", id, &event)]).await?;
     if changed.access_url != found.access_url
         || changed.default_role_id != found.default_role_id
-        || changed.for_organisations_below != found.for_organisations_below
+        || is_access_changed
     {
         access_webhooks::about_application(&change, id).await?;
     }

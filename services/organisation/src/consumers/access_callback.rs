@@ -9,7 +9,7 @@ use service::{Consumer, HandlerError, Message, RootSlots};
 use crate::{
     Organisations, access_webhooks,
     applications::callback::{self, Endpoint, Summary, retry},
-    entity::{application, removed_application},
+    entity::{application, former_subject, removed_application},
 };
 
 /// Access webhooks have their own queue, so that a long comparison does not delay the callbacks of invitations.
@@ -65,7 +65,7 @@ async fn deliver(
     id: Uuid,
     event: &AccessChanged,
 ) -> Result<(), HandlerError> {
-    let Some(endpoint) = find_endpoint(service, id).await? else {
+    let Some((endpoint, source)) = find_endpoint(service, id).await? else {
         if event.is_removed {
             return Err(HandlerError::Reject(
                 "the removed application's URL is no longer kept".to_owned(),
@@ -78,6 +78,13 @@ async fn deliver(
     if !event.user_id.is_empty() {
         data["user_id"] = event.user_id.as_str().into();
     }
+    if let Ok(user) = parse_id(&event.user_id)
+        && !source.is_empty()
+    {
+        // Events hold no personal data, so each attempt reads it.
+        let subject = former_subject::subject_of(service.database.read(), user, &source).await;
+        data["subject"] = subject.map_err(retry)?.into();
+    }
     if event.is_removed {
         data["removed"] = true.into();
     }
@@ -86,17 +93,19 @@ async fn deliver(
     callback::send(service, slots, message, &endpoint, body.to_string()).await
 }
 
+/// Returns the receiver of an application's access webhooks, and its `subject_source`.
 async fn find_endpoint(
     service: &Organisations,
     id: Uuid,
-) -> Result<Option<Endpoint>, HandlerError> {
+) -> Result<Option<(Endpoint, String)>, HandlerError> {
     let database = service.database.read();
     match application::Entity::find_by_id(id).one(database).await.map_err(retry)? {
         Some(found) if found.access_url.is_empty() => Ok(None),
-        Some(found) => Endpoint::of(&found, &found.access_url).map(Some),
+        Some(found) => Ok(Some((Endpoint::of(&found, &found.access_url)?, found.subject_source))),
         None => {
             let removed = removed_application::Entity::find_by_id(id).one(database).await;
-            removed.map_err(retry)?.as_ref().map(Endpoint::of_removed).transpose()
+            let Some(removed) = removed.map_err(retry)? else { return Ok(None) };
+            Ok(Some((Endpoint::of_removed(&removed)?, removed.subject_source)))
         }
     }
 }

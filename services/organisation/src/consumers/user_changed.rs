@@ -11,7 +11,8 @@ use service::{Consumer, HandlerError, Message};
 use crate::{
     Organisations, access_webhooks,
     audit::write::{RemoteAction, record_remote_action},
-    entity::{audit_record::ActorKind, organisation::PLATFORM},
+    change::Change,
+    entity::{audit_record::ActorKind, former_subject, organisation::PLATFORM},
     memberships::changes,
     offers::settlement,
     people,
@@ -23,9 +24,18 @@ const QUEUE: Queue =
 /// The action of a person or an administrator who has erased an account.
 const ERASED: &str = "users.erase";
 
+/// The replacement of an address that was never verified.
+const CORRECTED: &str = "users.correct_email";
+
 /// The actions that can change the claims of a person.
-const CHANGE_CLAIMS: [&str; 4] =
-    ["users.update", "users.change_email", "users.suspend", "users.resume"];
+const CHANGE_CLAIMS: [&str; 6] = [
+    "users.update",
+    "users.change_email",
+    "users.verify_email",
+    CORRECTED,
+    "users.suspend",
+    "users.resume",
+];
 
 /// Returns the consumer that follows changes of accounts.
 ///
@@ -57,10 +67,13 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
         UserChange::Unspecified => return None,
         UserChange::Updated if event.fields == ["lockout"] => "users.unlock",
         UserChange::Updated if event.fields == ["password_reset"] => "users.send_password_reset",
+        UserChange::Updated if event.fields == ["email_verified"] => "users.verify_email",
         UserChange::Updated => "users.update",
         UserChange::Password => "users.change_password",
         UserChange::Suspended => "users.suspend",
         UserChange::Resumed => "users.resume",
+        UserChange::Email if !event.replaced_by_id.is_empty() => "users.release_email",
+        UserChange::Email if event.fields.iter().any(|it| it == "unverified_email") => CORRECTED,
         UserChange::Email => "users.change_email",
         UserChange::Erased => ERASED,
         UserChange::Disposed => "users.dispose",
@@ -69,6 +82,8 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     let kind = if event.by_service_account { ActorKind::ServiceAccount } else { ActorKind::Person };
     let (actor, kind) = match event.actor_id.as_str() {
         "" if event.change() == UserChange::Disposed => (Uuid::nil(), ActorKind::Usher),
+        // The reader of the mailbox has not proved that they are this user.
+        "" if !event.replaced_by_id.is_empty() => (Uuid::nil(), ActorKind::Usher),
         // Two addresses want the account, or a waiting time has ended. So nobody knows if this was the user.
         "" if event
             .fields
@@ -81,13 +96,15 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
         "" => (user, kind),
         actor => (parse_id(actor).ok()?, kind),
     };
+    let fields = event.fields.iter().take(10).map(|field| format!("field={field}"));
+    let successor = parse_id(&event.replaced_by_id).ok().map(|id| format!("replaced_by={id}"));
     let record = RemoteAction {
         actor: (actor, kind),
         action,
         at: message.time,
         organisation: PLATFORM,
         target: ("user", Some(user)),
-        details: event.fields.iter().take(10).map(|field| format!("field={field}")).collect(),
+        details: fields.chain(successor).collect(),
     };
     Some((user, record))
 }
@@ -125,9 +142,13 @@ async fn follow(
         if let Some(successor) = replaced_by {
             settlement::reassign(&change, id, successor).await?;
         }
+        if action.action == CORRECTED {
+            revoke_sent_elsewhere(&change, id, &user.email).await?;
+        }
         if user.status() == UserStatus::Disposed {
             // A membership may have begun while the account was being erased.
             changes::end_all(&change, id).await?;
+            former_subject::mark_erased(&change, id, change.now).await?;
         }
         if action.action == ERASED {
             settlement::erase_invitee(&change, id).await?;
@@ -137,8 +158,23 @@ async fn follow(
     change.commit_as_usher().await
 }
 
+/// Revokes the open invitations to a replaced, unverified address. They were meant for the reader of that mailbox.
+async fn revoke_sent_elsewhere(change: &Change<'_>, user: Uuid, email: &str) -> Result<(), DbErr> {
+    use crate::entity::invitation::{Column, Entity, State};
+    use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _};
+    let offered = Entity::find()
+        .filter(Column::InviteeId.eq(user))
+        .filter(Column::Email.ne(email))
+        .filter(Column::State.is_in([State::Pending, State::Expired]))
+        .order_by_asc(Column::Id);
+    settlement::revoke_each(change, offered.all(change.connection()).await?, "address_replaced")
+        .await
+}
+
 #[cfg(test)]
 mod tests {
+    mod unverified;
+
     use api::organisation::v1::{
         AcceptInvitationRequest, ChangesRecorded, CreateApplicationRequest, GetInvitationRequest,
         GetMembershipRequest, GrantApplicationAccessRequest, MembershipState,
@@ -358,8 +394,12 @@ mod tests {
         let id = fixture.invite(&owner, &root, "ada@example.com").await;
         let request = AcceptInvitationRequest { id: id.clone(), ..Default::default() };
         ada.invitations().accept_invitation(request).await.unwrap();
+        fixture.add_former_subject(&ada, "auth0", "auth0|1").await;
+        fixture.add_former_subject(&owner, "auth0", "auth0|2").await;
         fixture.delete_account(&ada);
         set_status(&fixture, &ada, UserStatus::Disposed, UserChange::Erased).await;
+        assert_eq!(fixture.former_subjects_after(34).await, ["auth0|1", "auth0|2"]);
+        assert_eq!(fixture.former_subjects_after(36).await, ["auth0|2"]);
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         let known =
             crate::entity::person::of(fixture.service.database.read(), &[ada.id]).await.unwrap();

@@ -59,6 +59,8 @@ pub(crate) struct Model {
     pub has_jwt_access_tokens: bool,
     /// The application that JWT access tokens are for. `None` means this one.
     pub api_application_id: Option<Uuid>,
+    /// The source whose [former subjects](super::former_subject) the application gets as `sub`. It may be empty.
+    pub subject_source: String,
     /// True if everybody can create an account on its sign-in page. Only an open application allows that.
     pub has_registration: bool,
     /// True if people of a directory can create an account. It is false while everybody can.
@@ -219,6 +221,7 @@ impl Model {
             initiate_login_url: self.initiate_login_url,
             backchannel_logout_url: self.backchannel_logout_url,
             access_url: self.access_url,
+            subject_source: self.subject_source,
             id_token_algorithm: self.id_token_algorithm.to_value(),
             scopes: self.scopes.lines().map(str::to_owned).collect(),
             earlier_client_secret_expires_at: earlier_ends_at.map(api::timestamp),

@@ -40,19 +40,22 @@ impl Related<super::role::Entity> for Entity {
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// Converts one member's access to an application to its protobuf form.
+/// Converts one member's access to an application to its protobuf form. `sub` is their name in its tokens.
 pub(crate) fn to_proto(
     (subject, organisation, application): (Uuid, Uuid, Uuid),
     person: Option<person::Model>,
+    sub: String,
     roles: Vec<String>,
     since: Time,
 ) -> proto::ApplicationAccess {
+    let person = person.map(person::Model::for_applications);
     let (email, display_name) =
         person.map(|person| (person.email, person.display_name)).unwrap_or_default();
     proto::ApplicationAccess {
         application_id: application.to_string(),
         organisation_id: organisation.to_string(),
         user_id: subject.to_string(),
+        subject: sub,
         email,
         display_name,
         etag: etag(&roles),

@@ -4,6 +4,7 @@
 //! them: before they are deleted, or cease to match.
 
 use sea_orm::{
+    ActiveValue::Set,
     JoinType, QuerySelect as _, QueryTrait, UpdateMany,
     entity::prelude::*,
     sea_query::{Func, Query, SelectStatement, UnionType},
@@ -70,6 +71,26 @@ pub(crate) async fn add_members(tx: &db::Connection, which: Expr) -> Result<(), 
         .expr(Expr::value(None::<Uuid>));
     insert(tx, OF_MEMBER, members.into_query().union(UnionType::All, held.into_query()).take())
         .await
+}
+
+/// Adds new memberships without a query. Each is a subject, an organisation, and the applications that it gives.
+pub(crate) async fn add_new_members(
+    tx: &db::Connection,
+    members: Vec<(Uuid, Uuid, Vec<Uuid>)>,
+) -> Result<(), DbErr> {
+    let mut rows = Vec::new();
+    for (subject, organisation, applications) in members {
+        let row = |kind, resource| ActiveModel {
+            kind: Set(kind),
+            organisation_id: Set(organisation),
+            subject_id: Set(Some(subject)),
+            resource_id: Set(resource),
+            ..Default::default()
+        };
+        rows.push(row(Kind::Membership, None));
+        rows.extend(applications.into_iter().map(|id| row(Kind::ApplicationAccess, Some(id))));
+    }
+    db::insert_all(tx, rows).await.map(drop)
 }
 
 pub(crate) async fn add_access(tx: &db::Connection, which: Expr) -> Result<(), DbErr> {

@@ -10,7 +10,7 @@ use sea_orm::{
     entity::prelude::*, sea_query::SelectStatement,
 };
 
-pub(crate) use self::locks::{lock_organisation, lock_roles, lock_tree};
+pub(crate) use self::locks::{lock_organisation, lock_roles, lock_roles_of_roots, lock_tree};
 use super::{ancestor, directory, sign_in_policy};
 use crate::domain::{
     invitation_policy::{InvitationPolicy, NodePolicy},

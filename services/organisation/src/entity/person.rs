@@ -31,6 +31,8 @@ pub(crate) struct Model {
     pub has_mfa: Option<bool>,
     /// The time at which `last_sign_in_on` and `has_mfa` were read. The Unix epoch if they are still to be read.
     pub sign_in_as_of: DateTimeUtc,
+    /// True for an imported person who has not confirmed their address. Applications do not get it.
+    pub is_email_unverified: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -45,6 +47,11 @@ impl Model {
     pub(crate) fn has(&self, email: &str, display_name: &str) -> bool {
         self.email == email && self.display_name == display_name
     }
+
+    /// Returns the person as applications see them. They match people by address, so they get no unverified one.
+    pub(crate) fn for_applications(self) -> Self {
+        if self.is_email_unverified { Self { email: String::new(), ..self } } else { self }
+    }
 }
 
 /// Returns people by their identifiers.
@@ -57,14 +64,19 @@ pub(crate) async fn of(
     Ok(rows.await?.into_iter().map(|row| (row.user_id, row)).collect())
 }
 
-/// Returns the identifiers of people by their addresses. It knows only people with a copy here.
+/// Returns true if a person's address is unverified. Then its mailbox may be another person's.
+pub(crate) async fn is_unverified(connection: &db::Connection, id: Uuid) -> Result<bool, DbErr> {
+    Ok(Entity::find_by_id(id).one(connection).await?.is_some_and(|it| it.is_email_unverified))
+}
+
+/// Returns people by their addresses, also by unverified ones. It knows only people with a copy here.
 pub(crate) async fn of_emails(
     connection: &db::Connection,
     emails: &[&str],
-) -> Result<HashMap<String, Uuid>, DbErr> {
+) -> Result<HashMap<String, Model>, DbErr> {
     let rows =
         Entity::find().filter(Column::Email.is_in(emails.iter().copied())).all(connection).await?;
-    Ok(rows.into_iter().map(|row| (row.email, row.user_id)).collect())
+    Ok(rows.into_iter().map(|row| (row.email.clone(), row)).collect())
 }
 
 /// Selects the people whose name has words with these beginnings. If the text has an `@`, it selects those
@@ -79,4 +91,13 @@ pub(crate) fn named(text: &str) -> SelectStatement {
         people.filter(Column::UserId.in_subquery(WORDS.owners_with(term)))
     });
     named.into_query()
+}
+
+/// Selects people like [`named`], but finds nobody by an unverified address.
+pub(crate) fn named_for_applications(text: &str) -> SelectStatement {
+    let mut people = named(text);
+    if fold(text).contains('@') {
+        people.and_where(Column::IsEmailUnverified.eq(false));
+    }
+    people
 }

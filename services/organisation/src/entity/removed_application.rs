@@ -12,6 +12,8 @@ pub(crate) struct Model {
     pub id: Uuid,
     pub organisation_id: Uuid,
     pub access_url: String,
+    /// For the webhooks about people that are still on their way.
+    pub subject_source: String,
     /// The number from which the callback secret is derived.
     pub secret_generation: i32,
     pub chosen_callback_secret: Option<Vec<u8>>,

@@ -48,6 +48,11 @@ impl Grantor<'_> {
         Grantor { kind: GrantorKind::Person, rights: &ALL, to_self: false }
     }
 
+    /// Returns the operator as the grantor of imported rights. Whoever has the database has all rights.
+    pub(crate) fn of_operator() -> Grantor<'static> {
+        Grantor { kind: GrantorKind::Person, ..Self::of_provisioning() }
+    }
+
     /// Returns the provisioning account as the grantor of its invitations. It has no membership to lose.
     pub(crate) fn of_provisioning() -> Grantor<'static> {
         static FROM_ABOVE: LazyLock<Rights> =

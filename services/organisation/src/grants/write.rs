@@ -78,12 +78,25 @@ async fn insert(
 ) -> Result<bool, DbErr> {
     // The lock waits for a change of the account, and makes the next one wait.
     let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(&**tx).await?;
-    let mut row = membership::Model {
+    let mut row = new_row(new, holding, person.as_ref(), now);
+    row.last_name_key = last_name::key_of_member(tx, &row).await?;
+    let insert = membership::Entity::insert(row.into_active_model()).on_conflict(ignore());
+    Ok(insert.exec_without_returning(&**tx).await? == 1)
+}
+
+/// Returns the row of a new membership, without the key of its last name.
+pub(super) fn new_row(
+    new: &NewMember,
+    holding: &Holding,
+    person: Option<&person::Model>,
+    now: Time,
+) -> membership::Model {
+    membership::Model {
         subject_id: new.subject,
         organisation_id: new.organisation,
         id: new.id,
         state: state_of(holding),
-        is_account_suspended: person.as_ref().is_some_and(|person| person.is_suspended),
+        is_account_suspended: person.is_some_and(|person| person.is_suspended),
         is_service_account: new.is_service_account,
         lacks_consent: new.lacks_consent,
         valid_from: holding.validity.valid_from,
@@ -94,10 +107,7 @@ async fn insert(
         version: 1,
         created_at: new.joined_at,
         updated_at: Some(now),
-    };
-    row.last_name_key = last_name::key_of_member(tx, &row).await?;
-    let insert = membership::Entity::insert(row.into_active_model()).on_conflict(ignore());
-    Ok(insert.exec_without_returning(&**tx).await? == 1)
+    }
 }
 
 async fn save(

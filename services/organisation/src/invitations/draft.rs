@@ -203,7 +203,7 @@ impl Draft {
         let pending = invitation::find_all_pending(database, &recipients, now).await?;
         let emails: Vec<_> = all.iter().map(|it| it.email.as_str()).collect();
         let known = person::of_emails(database, &emails).await?;
-        let who = |it: &Self| Some((*known.get(it.email.as_str())?, it.organisation));
+        let who = |it: &Self| Some((known.get(it.email.as_str())?.user_id, it.organisation));
         let pairs: Vec<_> = all.iter().filter_map(who).collect();
         let held = membership::roles_not_ended(database, &pairs, now).await?;
         let invitee_access = all.iter().filter_map(|it| it.access_of(who(it)?.0));
@@ -213,8 +213,11 @@ impl Draft {
             if let Some(pending) = pending.get(&it.unique_key()) {
                 return Err(Error::InvitationPending(pending.clone()));
             }
-            let Some(known) = who(it) else { return Ok(()) };
-            if it.is_access_held(known.0, &access) && it.roles.are_among(held.get(&known)) {
+            let person = known.get(it.email.as_str()).filter(|it| !it.is_email_unverified);
+            let Some(person) = person else { return Ok(()) };
+            if it.is_access_held(person.user_id, &access)
+                && it.roles.are_among(held.get(&(person.user_id, it.organisation)))
+            {
                 return Err(Error::AlreadyMember { user: None });
             }
             if it.refuses_accounts { Err(Error::AccountExists) } else { Ok(()) }

@@ -15,7 +15,7 @@ use crate::{
     entity::{
         application_access, feed_queue,
         invitation::{self, Column, State},
-        invitation_word, membership, organisation, role,
+        invitation_word, membership, organisation, person, role,
     },
     error::Error,
     invitations, people,
@@ -70,7 +70,10 @@ pub(crate) async fn apply(
     let access = application_access::held(change, place.as_slice()).await?;
     let has_access =
         place.is_none_or(|it| application_access::includes(&access, it, &application_roles));
-    if has_access && resolved.roles.are_among(held.get(&member)) {
+    if has_access
+        && resolved.roles.are_among(held.get(&member))
+        && !person::is_unverified(change, found.invitee_id).await?
+    {
         let user = rights.allow(Permission::MembersRead).then_some(found.invitee_id);
         return Err(Error::AlreadyMember { user });
     }

@@ -14,7 +14,8 @@ use crate::{Organisations, entity::invitation, error::Error};
 /// Returns the invitee of an earlier invitation.
 ///
 /// A person with an account stays the invitee, even if they have another address now. An account that has
-/// never been used may have been removed since. Then the identity service creates another one.
+/// never been used may have been removed since, and an unverified one may have lost the address. Then the invitee is
+/// the account that has the address now, which the identity service creates if necessary.
 pub(crate) async fn find_or_create_invitee(
     service: &Organisations,
     earlier: &invitation::Model,
@@ -26,6 +27,7 @@ pub(crate) async fn find_or_create_invitee(
         Err(status) if status.code() == Code::NotFound => None,
         Err(status) => return Err(peer_error(status)),
     };
+    let user = user.filter(|user| !user.email_unverified);
     if user.is_some_and(|user| [UserStatus::Active, UserStatus::Suspended].contains(&user.status()))
     {
         return Ok(earlier.invitee_id);

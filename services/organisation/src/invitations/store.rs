@@ -110,10 +110,14 @@ async fn build<'a>(
                 ));
             }
         };
-        if draft.is_access_held(pair.0, &access) && draft.roles.are_among(held.get(&pair)) {
+        // The member with an unverified address may not be the person who reads its mailbox.
+        if !account.email_unverified
+            && draft.is_access_held(pair.0, &access)
+            && draft.roles.are_among(held.get(&pair))
+        {
             return Err(Error::AlreadyMember { user: draft.may_read_members.then_some(pair.0) });
         }
-        let is_refused = has_account && draft.refuses_accounts;
+        let is_refused = has_account && !account.email_unverified && draft.refuses_accounts;
         let row = draft.row(service, pair.0, change.now);
         Ok(NewInvitation { call, row, is_refused })
     };

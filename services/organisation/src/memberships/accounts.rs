@@ -15,6 +15,7 @@ use crate::{Organisations, entity::organisation, error::Error};
 pub(crate) struct Account {
     pub email: String,
     pub display_name: String,
+    pub is_email_unverified: bool,
     /// The organisation that a service account was made for.
     made_for: String,
     /// The time of the newest change of a person's account. A later suspension must still count.
@@ -72,6 +73,7 @@ pub(crate) async fn account_of(
             is_linked: !user.directory_id.is_empty(),
             password_since: user.password_since.as_ref().and_then(api::time),
             email: user.email,
+            is_email_unverified: user.email_unverified,
             display_name: user.display_name,
             sign_up: user.sign_up,
             made_for: String::new(),

@@ -75,6 +75,7 @@ pub(crate) async fn create(
         return Err(Denied::AboveCeiling(roles.to_string()).into());
     }
     require_no_membership(service, call, subject, organisation).await?;
+    let read_at = service.clock.now();
     let account = if is_service_account {
         let account = account_of(service, subject, true).await?;
         require_bound_above(service, &account, organisation).await?;
@@ -119,6 +120,9 @@ pub(crate) async fn create(
     let name = &account.display_name;
     let as_of = account.as_of.unwrap_or(change.now);
     people::remember(&change, subject, email, name, as_of, change.now).await?;
+    if account.is_email_unverified {
+        people::sign_in::store_verification(&change, subject, true, read_at).await?;
+    }
     if !grant.write(&change, change.now).await? {
         return Err(Error::AlreadyMember { user: Some(subject) });
     }

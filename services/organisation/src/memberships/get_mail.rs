@@ -14,8 +14,8 @@ use crate::{
 /// Returns the content of the email to a person who was added to an organisation, or whose accepted invitation was
 /// sent again.
 ///
-/// If the membership has ended or is suspended, the answer is `superseded`, and the mailer sends no email. The
-/// language is the one of the newest accepted invitation that names a language.
+/// If the membership has ended or is suspended, or the address is unverified, the answer is `superseded`, and the
+/// mailer sends no email. The language is the one of the newest accepted invitation that names a language.
 ///
 /// Needs the scope `members.mail`.
 pub(crate) async fn get_mail(
@@ -40,6 +40,7 @@ pub(crate) async fn get_mail(
     let organisation = organisation::Entity::find_by_id(at).one(database).await?;
     let membership = view::find_proto(database, member, at, now)
         .await?
+        .filter(|it| !it.email_unverified)
         .filter(|it| matches!(it.state(), MembershipState::Active | MembershipState::NotYetValid));
     let (Some(organisation), Some(membership)) = (organisation, membership) else {
         return Ok(GetMembershipMailResponse { superseded: true, ..Default::default() });

@@ -44,6 +44,7 @@ pub(crate) async fn build_protos(
             organisation_id: row.organisation_id.to_string(),
             user_id: row.subject_id.to_string(),
             email: person.map(|person| person.email.clone()).unwrap_or_default(),
+            email_unverified: person.is_some_and(|person| person.is_email_unverified),
             display_name: person.map(|person| person.display_name.clone()).unwrap_or_default(),
             roles: roles.iter().map(|role| role.key.clone()).collect(),
             role_display_names: roles.into_iter().map(|role| role.display_name).collect(),

@@ -134,3 +134,31 @@ CREATE UNIQUE INDEX resource_keys_resource ON resource_keys (resource_id);
 
 -- A chosen webhook signing secret, encrypted with the first derived one.
 ALTER TABLE applications ADD COLUMN chosen_callback_secret bytea;
+
+-- True for an imported person who has not confirmed their address.
+ALTER TABLE people ADD COLUMN is_email_unverified boolean NOT NULL DEFAULT false;
+
+-- The `sub` that imported people had in other systems, and the system whose values an application gets.
+CREATE TABLE former_subjects (
+    subject text NOT NULL,
+    source text NOT NULL,
+    user_id uuid NOT NULL,
+    erased_at timestamptz,
+    PRIMARY KEY (subject, source)
+);
+CREATE UNIQUE INDEX former_subjects_user ON former_subjects (user_id, source);
+CREATE INDEX former_subjects_erased ON former_subjects (erased_at) WHERE erased_at IS NOT NULL;
+ALTER TABLE applications ADD COLUMN subject_source text NOT NULL DEFAULT '';
+ALTER TABLE removed_applications ADD COLUMN subject_source text NOT NULL DEFAULT '';
+-- What imports have granted and defined, so that a second run does not bring back what was removed since.
+CREATE TABLE imported_memberships (
+    subject_id uuid NOT NULL,
+    organisation_id uuid NOT NULL,
+    roles text NOT NULL,
+    PRIMARY KEY (subject_id, organisation_id)
+);
+CREATE TABLE imported_roles (
+    owner_id uuid NOT NULL,
+    folded_key text NOT NULL,
+    PRIMARY KEY (owner_id, folded_key)
+);

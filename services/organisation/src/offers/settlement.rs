@@ -16,7 +16,7 @@ use crate::{
         ancestor, application_access, feed_queue,
         invitation::{self, Column, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, membership,
-        organisation, role,
+        organisation, person, role,
     },
 };
 
@@ -274,7 +274,7 @@ async fn erase_import_rows(
         .map(|_| ())
 }
 
-/// Gives the pending invitations of a removed account to the user who now has its address.
+/// Gives the pending invitations of an account to the user who now has its address.
 pub(crate) async fn reassign(
     tx: &db::Transaction,
     invitee: Uuid,
@@ -314,8 +314,8 @@ pub(crate) async fn lock_offered_below(
 /// Accepts the pending invitations of a user that offer nothing new.
 ///
 /// An invitation offers nothing new if the user already has its roles and access to its application. An
-/// expired invitation is revoked instead, and also if the user has joined since. Event:
-/// `organisation.invitation.settled.v1`.
+/// expired invitation is revoked instead, and also if the user has joined since. Those to an unverified address stay,
+/// because they may be meant for another person. Event: `organisation.invitation.settled.v1`.
 pub(crate) async fn settle_offered(
     change: &Change<'_>,
     subject: Uuid,
@@ -327,6 +327,9 @@ pub(crate) async fn settle_offered(
         .filter(Column::State.is_in([State::Pending, State::Expired]))
         .all(change.connection())
         .await?;
+    if open.is_empty() || person::is_unverified(change, subject).await? {
+        return Ok(());
+    }
     for offered in open {
         if offered.state_at(change.now) == State::Expired {
             let member = membership::find_not_ended(change, subject, organisation, change.now);

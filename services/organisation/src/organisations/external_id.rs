@@ -15,7 +15,7 @@ use crate::{
 const MAX_EXTERNAL_ID_LENGTH: usize = 64;
 
 /// Parses an external identifier. It may be empty.
-pub(super) fn parse(text: &str) -> Result<String, Malformed> {
+pub(crate) fn parse(text: &str) -> Result<String, Malformed> {
     let fits =
         text.len() <= MAX_EXTERNAL_ID_LENGTH && text.bytes().all(|byte| byte.is_ascii_graphic());
     let expected = Malformed("at most 64 visible ASCII characters, without spaces");

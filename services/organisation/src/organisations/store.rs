@@ -1,7 +1,7 @@
 //! Stores a new organisation.
 
 use api::organisation::v1::{self as proto, OrganisationChanged};
-use kernel::{DisplayName, Fields, fold};
+use kernel::{DisplayName, Fields, Time, fold};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
@@ -85,17 +85,7 @@ impl NewOrganisation {
         }
         let default_role = default_role(change, parent, &policy, POLICY).await?;
         let default_role = default_role.map_err(Error::Invalid)?;
-        let now = change.now;
         let created = organisation::Model {
-            id,
-            parent_id: Some(parent),
-            depth,
-            root_id: if is_root { id } else { above.root_id },
-            search_name: fold(&display_name).into_bytes(),
-            display_name,
-            external_id,
-            delegates_external_ids: false,
-            archived_by: None,
             allowed_domains: policy.allowed_domains.unwrap_or_default(),
             approval_required: policy.approval_required.unwrap_or_default(),
             default_role,
@@ -103,30 +93,10 @@ impl NewOrganisation {
             life_hours: policy.life_hours.unwrap_or_default(),
             required_fields: policy.required_fields.unwrap_or_default(),
             reply_to_inviter: policy.reply_to_inviter.unwrap_or_default(),
-            sign_in_factor: INHERIT,
-            is_factor_exception: false,
-            phone_number: INHERIT,
-            is_phone_exception: false,
-            password_accounts: INHERIT,
-            is_password_exception: false,
-            minimum_factor: INHERIT,
-            minimum_phone: INHERIT,
-            minimum_passwords: INHERIT,
-            help_text: String::new(),
-            colour: String::new(),
-            time_zone: String::new(),
-            logo_id: None,
-            version: 1,
-            created_at: now,
-            updated_at: now,
+            ..new_row(id, &above, display_name, external_id, change.now)
         };
+        write(change, &created).await?;
 
-        organisation::Entity::insert(created.clone().into_active_model())
-            .exec_without_returning(change.connection())
-            .await
-            .map_err(|error| external_id::write_error(error, &created.external_id))?;
-        ancestor::insert(change, id, parent).await?;
-        created.write_words(change).await?;
         let sign_in = sign_in.plan(change, call, &created, rights).await?;
         if !sign_in.columns.is_empty() {
             let mut update = organisation::Entity::update_many().filter(Column::Id.eq(id));
@@ -135,12 +105,66 @@ impl NewOrganisation {
             }
             update.exec(change.connection()).await?;
         }
-        feed_queue::add_organisations(change, Column::Id.eq(id)).await?;
-        let event = OrganisationChanged { organisation_id: id.to_string() };
-        change
-            .publish([Event::optional("organisation.organisation.created.v1", id, &event)])
-            .await?;
         let record = Record::of("organisation", id, id);
         Ok(change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?)
     }
+}
+
+/// Returns a new organisation that inherits all its settings.
+pub(crate) fn new_row(
+    id: Uuid,
+    parent: &organisation::Model,
+    display_name: String,
+    external_id: String,
+    now: Time,
+) -> organisation::Model {
+    organisation::Model {
+        id,
+        parent_id: Some(parent.id),
+        depth: parent.depth + 1,
+        root_id: if parent.id == PLATFORM { id } else { parent.root_id },
+        search_name: fold(&display_name).into_bytes(),
+        display_name,
+        external_id,
+        delegates_external_ids: false,
+        archived_by: None,
+        allowed_domains: String::new(),
+        approval_required: false,
+        default_role: String::new(),
+        existing_account: ExistingAccount::Inherit,
+        life_hours: 0,
+        required_fields: String::new(),
+        reply_to_inviter: false,
+        sign_in_factor: INHERIT,
+        is_factor_exception: false,
+        phone_number: INHERIT,
+        is_phone_exception: false,
+        password_accounts: INHERIT,
+        is_password_exception: false,
+        minimum_factor: INHERIT,
+        minimum_phone: INHERIT,
+        minimum_passwords: INHERIT,
+        help_text: String::new(),
+        colour: String::new(),
+        time_zone: String::new(),
+        logo_id: None,
+        version: 1,
+        created_at: now,
+        updated_at: now,
+    }
+}
+
+/// Stores the row of a new organisation. The tree must be locked. Event: `organisation.organisation.created.v1`.
+pub(crate) async fn write(change: &Change<'_>, created: &organisation::Model) -> Result<(), Error> {
+    let id = created.id;
+    organisation::Entity::insert(created.clone().into_active_model())
+        .exec_without_returning(change.connection())
+        .await
+        .map_err(|error| external_id::write_error(error, &created.external_id))?;
+    ancestor::insert(change, id, created.parent_id.unwrap_or(PLATFORM)).await?;
+    created.write_words(change).await?;
+    feed_queue::add_organisations(change, Column::Id.eq(id)).await?;
+    let event = OrganisationChanged { organisation_id: id.to_string() };
+    let event = Event::optional("organisation.organisation.created.v1", id, &event);
+    Ok(change.publish([event]).await?)
 }

@@ -1,4 +1,4 @@
-//! Copies the day of a person's last sign-in, and whether they have MFA.
+//! Copies the day of a person's last sign-in, whether they have MFA, and whether their address is verified.
 //!
 //! Events keep the copies current. A timer reads those of new people and of earlier releases, and repairs what a
 //! lost event has left behind.
@@ -18,6 +18,7 @@ use tonic::Status;
 use crate::{
     Organisations,
     entity::person::{Column, Entity},
+    grants::bookkeeping,
 };
 
 /// Time after which a member's last sign-in and MFA status are read again, even without an event.
@@ -76,7 +77,10 @@ pub(crate) async fn store(
 ) -> Result<(), DbErr> {
     let is_enrolled = matches!(user.status(), UserStatus::Active | UserStatus::Suspended);
     let has_mfa = user.has_mfa.filter(|_| is_enrolled);
-    // An identity service of an earlier release tells neither, so the timer asks again.
+    if has_mfa.is_some() {
+        store_verification(tx, id, user.email_unverified, read_at).await?;
+    }
+    // An identity service of an earlier release tells nothing of this, so the timer asks again.
     let as_of = if is_enrolled && has_mfa.is_none() { Time::UNIX_EPOCH } else { read_at };
     let signed_in_at = user.last_sign_in_at.as_ref().and_then(api::time).filter(|_| is_enrolled);
     let observed_since = match has_mfa {
@@ -95,6 +99,23 @@ pub(crate) async fn store(
         .filter(Column::UserId.eq(id))
         .filter(Column::SignInAsOf.lte(read_at));
     update.exec(tx).await.map(drop)
+}
+
+/// Updates whether an address is unverified, unless the copy is newer. `read_at` is a time before the account was read.
+pub(crate) async fn store_verification(
+    tx: &db::Connection,
+    id: Uuid,
+    is_unverified: bool,
+    read_at: Time,
+) -> Result<(), DbErr> {
+    let update = Entity::update_many()
+        .col_expr(Column::IsEmailUnverified, Expr::value(is_unverified))
+        .filter(Column::UserId.eq(id))
+        .filter(Column::IsEmailUnverified.ne(is_unverified))
+        .filter(Column::SignInAsOf.lte(read_at));
+    let Some(changed) = update.exec_with_returning(tx).await?.pop() else { return Ok(()) };
+    // As after a new address, the memberships count as changed and enter the feed.
+    bookkeeping::copy_name(tx, id, &changed.display_name, read_at).await
 }
 
 /// Returns the start of the day in UTC. No more is stored, so that no filter can tell the hour.

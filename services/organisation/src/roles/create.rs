@@ -1,29 +1,19 @@
-use api::organisation::v1::{CreateRoleRequest, CreateRoleResponse, Role, RoleChanged};
+use api::organisation::v1::{CreateRoleRequest, CreateRoleResponse, Role};
 use kernel::{DisplayName, Fields, Malformed, Mask, Uuid, parse_id};
-use sea_orm::{
-    ColumnTrait as _, DbErr, EntityTrait as _, IntoActiveModel as _, QueryFilter as _,
-    sea_query::OnConflict,
-};
-use service::Event;
+use sea_orm::{DbErr, EntityTrait as _};
 
-use super::definition;
+use super::{definition, store};
 use crate::{
     Organisations, applications,
-    audit::write::Record,
     call::Call,
     change::Change,
-    domain::{
-        permission::Permission,
-        rights::Rights,
-        role::{BuiltIn, RoleKey},
-    },
+    domain::{permission::Permission, rights::Rights, role::RoleKey},
     entity::{
-        feed_queue,
         organisation::{self, PLATFORM},
         role,
     },
     error::Error,
-    grants::{Grantor, Replacement},
+    grants::Grantor,
 };
 
 /// The owner of a new role.
@@ -86,37 +76,9 @@ pub(crate) async fn create(
     // The root cannot become a sub-organisation before the role is committed.
     organisation::lock_tree(&change, false).await?;
     let (rights, organisation, owner_id) = authorise(service, call, &change, owner).await?;
-    let now = change.now;
-    let key = match (owner, BuiltIn::replaced_by(&key.folded())) {
-        // Invitations name the built-in role by its key, so its replacement has exactly the same one.
-        (Owner::Root(_), Some(replaced)) => replaced.key().to_owned(),
-        _ => key.as_str().to_owned(),
-    };
-    let created = role::Model {
-        owner_id,
-        folded_key: key.to_ascii_lowercase(),
-        display_name: name.map_or_else(|| key.clone(), String::from),
-        key,
-        created_at: now,
-        updated_at: now,
-        ..created
-    };
-    let replaced = created.replaces().map(BuiltIn::role);
+    let created = store::named(created, owner_id, &key, name, change.now);
     let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
-    let replacement = grantor.define(replaced.as_ref(), created.role())?;
-    insert(&change, &created, replacement).await?;
-    feed_queue::add_roles(&change, role::Column::Id.eq(created.id)).await?;
-    let event = RoleChanged { role_id: created.id.to_string() };
-    change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
-    let record = Record::of("role", created.id, organisation)
-        .detail(format!("key={}", created.key))
-        .detail(format!("permissions={}", created.permission_keys()))
-        .detail(format!("invitable={invitable}"));
-    let record = match given_below {
-        Some(given_below) => record.detail(format!("given_below={given_below}")),
-        None => record,
-    };
-    change.record(record).await?;
+    store::write(&change, &grantor, &created, organisation).await?;
     change.commit(CreateRoleResponse { role: Some(created.into_proto()) }).await
 }
 
@@ -180,33 +142,4 @@ async fn authorise(
             Ok((rights, organisation, id))
         }
     }
-}
-
-/// Inserts a role. If it replaces a built-in one, everybody in the tree with that role gets the new one.
-async fn insert(
-    change: &Change<'_>,
-    created: &role::Model,
-    replacement: Option<Replacement>,
-) -> Result<(), Error> {
-    if !created.is_application_role && BuiltIn::reserves(&created.folded_key) {
-        let built_in = BuiltIn::ALL.into_iter().find(|it| it.key() == created.folded_key);
-        return Err(Error::RoleExists { id: built_in.map(BuiltIn::id) });
-    }
-    if created.replaces().is_some() {
-        organisation::lock_roles(change, created.owner_id, true).await?;
-    }
-    let exists = OnConflict::new().do_nothing().to_owned();
-    let insert = role::Entity::insert(created.clone().into_active_model()).on_conflict(exists);
-    if insert.exec_without_returning(change.connection()).await? != 1 {
-        let existing = role::Entity::find()
-            .filter(role::Column::OwnerId.eq(created.owner_id))
-            .filter(role::Column::FoldedKey.eq(&created.folded_key));
-        let id = existing.one(change.connection()).await?.map(|role| role.id);
-        return Err(Error::RoleExists { id });
-    }
-    if let Some(replacement) = replacement {
-        // Invitations, requests and defaults name the role by its key, which stays the same.
-        replacement.write_below(change, created.owner_id, change.now).await?;
-    }
-    Ok(())
 }

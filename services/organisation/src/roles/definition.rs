@@ -10,7 +10,7 @@ use crate::{
 ///
 /// It sets the fields of `row` that the mask names. The permissions of an application's role are its own words,
 /// all others are Usher's. Violations have `prefix` before the name of their field.
-pub(super) fn read(
+pub(crate) fn read(
     fields: &mut Fields,
     prefix: &str,
     mask: &Mask,

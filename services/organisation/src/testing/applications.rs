@@ -1,8 +1,12 @@
-use kernel::{Time, Uuid};
+use kernel::{Duration, Time, Uuid};
+use sea_orm::{EntityTrait as _, IntoActiveModel as _, QueryOrder as _};
 use service::Claims;
 
 use super::{Account, TestService};
-use crate::entity::application::{IdTokenAlgorithm, Model};
+use crate::entity::{
+    application::{IdTokenAlgorithm, Model},
+    former_subject,
+};
 
 /// Returns the row of an application without a name, URLs and client secret.
 pub(crate) fn application_row(
@@ -37,6 +41,7 @@ pub(crate) fn application_row(
         has_id_token_claims: false,
         has_jwt_access_tokens: false,
         api_application_id: None,
+        subject_source: String::new(),
         has_registration: false,
         has_directory_registration: false,
         registration_closed_at: None,
@@ -50,6 +55,26 @@ pub(crate) fn application_row(
 pub(crate) const ACTING: Uuid = Uuid::from_u128(7);
 
 impl TestService {
+    /// Gives a person a former subject, as an import does.
+    pub(crate) async fn add_former_subject(&self, who: &Account, source: &str, subject: &str) {
+        let row = former_subject::Model {
+            subject: subject.to_owned(),
+            source: source.to_owned(),
+            user_id: who.id,
+            erased_at: None,
+        };
+        let insert = former_subject::Entity::insert(row.into_active_model());
+        insert.exec_without_returning(self.service.database.write()).await.unwrap();
+    }
+
+    /// Prunes the former subjects as if these days had passed, and returns those that are left.
+    pub(crate) async fn former_subjects_after(&self, days: i64) -> Vec<String> {
+        let database = &self.service.database;
+        former_subject::prune(database, self.now() + Duration::days(days)).await.unwrap();
+        let rows = former_subject::Entity::find().order_by_asc(former_subject::Column::Subject);
+        rows.all(database.read()).await.unwrap().into_iter().map(|row| row.subject).collect()
+    }
+
     /// Returns an application that acts for a person in one organisation.
     pub(crate) fn application_for(&self, who: &Account, organisation: &str) -> Account {
         let (email, at) = (who.email.clone(), organisation.parse().unwrap());

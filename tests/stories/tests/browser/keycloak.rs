@@ -2,10 +2,12 @@
 
 use std::{
     fs,
+    path::PathBuf,
     process::{Command, Stdio},
     time::Duration,
 };
 
+use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};
 use stories::{Client, Platform, free_address};
 use tempfile::TempDir;
@@ -20,6 +22,7 @@ use crate::{
     directory::{DEVELOPMENT, GRACE, Provider, flow_2, go_on, staff},
 };
 
+mod moving_in;
 mod saml;
 mod sync;
 
@@ -28,7 +31,8 @@ const SECRET: &str = "the secret of Usher at this Keycloak";
 /// A private Keycloak with the realm `staff`. It ends when this is dropped.
 struct Keycloak {
     issuer: String,
-    _process: Child,
+    process: Child,
+    script: PathBuf,
     _folder: TempDir,
 }
 
@@ -53,8 +57,9 @@ impl Keycloak {
             fs::write(home.join(file), realm.to_string()).expect("a file");
         }
         let (host, port) = address.split_once(':').expect("a port");
+        let script = home.join("bin/kc.sh");
         let mut process = tokio::process::Command::new("bash")
-            .arg(home.join("bin/kc.sh"))
+            .arg(&script)
             .args(["start-dev", "--import-realm", "--http-host", host, "--http-port", port])
             .stdin(Stdio::null())
             .kill_on_drop(true)
@@ -71,7 +76,25 @@ impl Keycloak {
         timeout(Duration::from_secs(300), ready)
             .await
             .expect("Keycloak starts within five minutes");
-        Self { issuer, _process: process, _folder: folder }
+        Self { issuer, process, script, _folder: folder }
+    }
+
+    /// Stops Keycloak, and returns a folder with its own export of the realm `staff`.
+    async fn export(mut self) -> TempDir {
+        let id = self.process.id().and_then(|id| Pid::from_raw(i32::try_from(id).ok()?));
+        // SIGKILL could lose the last writes to its database.
+        kill_process(id.expect("Keycloak runs"), Signal::TERM).expect("a signal");
+        self.process.wait().await.expect("its end");
+        let folder = tempfile::tempdir().expect("a folder");
+        let exported = tokio::process::Command::new("bash")
+            .arg(&self.script)
+            .args(["export", "--realm", "staff", "--dir"])
+            .arg(folder.path())
+            .stdin(Stdio::null())
+            .kill_on_drop(true)
+            .status();
+        assert!(exported.await.expect("Keycloak").success());
+        folder
     }
 
     async fn by_hand(&self) -> Client {

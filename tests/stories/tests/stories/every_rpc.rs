@@ -372,7 +372,9 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "order_by" => "created_at",
         "paths" if method.name() == "UpdateServiceAccount" => "disabled",
         "paths" => "display_name",
-        "access_url" => "",
+        "access_url" | "subject_source" => "",
+        // A person is named either by identifier or by subject.
+        "subject" if method.name() == "GetPersonAccess" => "",
         "initiate_login_url" | "backchannel_logout_url" => "https://shop.example/login",
         "id_token_algorithm" => "RS256",
         _ => "A plausible text",

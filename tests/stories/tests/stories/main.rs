@@ -33,4 +33,5 @@ mod t09_mails;
 mod telemetry;
 mod templates;
 mod three_tiers;
+mod user_transfer;
 mod ways_on;

@@ -108,6 +108,7 @@ fn text(name: &str) -> &'static str {
         "initiate_login_url" => "https://timetable.example.com/login",
         "access_url" => "https://hooks.example.com/access",
         "backchannel_logout_url" => "https://timetable.example.com/logout",
+        "subject_source" => "auth0",
         "id_token_algorithm" => "RS256",
         "callback_url" => "https://example.com/callback",
         "callback_secret" => "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwxxxxxxxxxxx=",

@@ -168,6 +168,8 @@ struct ApplicationForm {
     jwt_access_tokens: bool,
     /// The application that JWT access tokens are for; empty for this one. `None` if the form does not say it.
     api_application_id: Option<String>,
+    /// `None` if the form does not have the field.
+    subject_source: Option<String>,
     /// What the application may ask people for. Only the settings have this field.
     scopes: Vec<String>,
 }
@@ -205,6 +207,7 @@ impl ApplicationForm {
             id_token_claims: is_ticked("id_token_claims"),
             jwt_access_tokens: is_ticked("jwt_access_tokens"),
             api_application_id: form.texts("api_application_id").next().map(str::to_owned),
+            subject_source: form.texts("subject_source").next().map(|it| it.trim().to_owned()),
             scopes: form.texts("scopes").map(str::to_owned).collect(),
         }
     }
@@ -227,6 +230,7 @@ impl ApplicationForm {
             id_token_claims: application.id_token_claims,
             jwt_access_tokens: application.jwt_access_tokens,
             api_application_id: Some(application.api_application_id.clone()),
+            subject_source: Some(application.subject_source.clone()),
             scopes: application.scopes.clone(),
         }
     }
@@ -252,6 +256,10 @@ impl ApplicationForm {
 
     fn access_url(&self) -> &str {
         self.access_url.as_deref().unwrap_or_default()
+    }
+
+    fn subject_source(&self) -> &str {
+        self.subject_source.as_deref().unwrap_or_default()
     }
 
     fn has_api(&self, application: &Application) -> bool {

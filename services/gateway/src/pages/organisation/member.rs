@@ -137,6 +137,9 @@ impl Member {
         let organisation = &self.tabs.organisation;
         let policy = organisation.effective_sign_in_policy.unwrap_or_default();
         let mut diagnoses = self.profile.diagnoses(&self.tabs);
+        if self.member.email_unverified {
+            diagnoses.push(Diagnosis::of_unverified(&self.member.email));
+        }
         if policy.sign_in_factor() == SignInFactor::Strong && self.member.has_mfa == Some(false) {
             diagnoses.push(Diagnosis::new("shield", "diagnosis-mfa", &[]));
         }

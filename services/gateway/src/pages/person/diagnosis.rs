@@ -52,6 +52,15 @@ impl Diagnosis {
         }
     }
 
+    /// Explains an unverified address. One under `.invalid` stands for an address that went to a new account.
+    pub fn of_unverified(email: &str) -> Self {
+        let message = match email.ends_with(".invalid") {
+            true => "diagnosis-address-released",
+            false => "diagnosis-address-unverified",
+        };
+        Self::new("mail", message, &[])
+    }
+
     /// Adds a sentence without variables, if it applies.
     pub fn advice(mut self, applies: bool, message: &str) -> Self {
         if let Some(advice) = find_message(message).filter(|_| applies) {

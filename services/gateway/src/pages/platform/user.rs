@@ -147,6 +147,9 @@ impl OneUser {
                     .link(self.tabs.may(OWNER_ALONE), "user-open-directory", &directory),
             );
         }
+        if self.user.email_unverified {
+            diagnoses.push(Diagnosis::of_unverified(&self.user.email));
+        }
         if sign_in.lacks_required_mfa {
             diagnoses.push(Diagnosis::new("shield", "diagnosis-mfa", &[]));
         }

@@ -113,6 +113,7 @@ fn typed_answer(form: &Form) -> Option<Answer> {
         "password" => Answer::Password(text("password")),
         "code" => Answer::Code(text("code")),
         "phone" => Answer::Phone(form.text("phone").trim().to_owned()),
+        "new-account" => Answer::NewAccount(true),
         _ => return None,
     })
 }

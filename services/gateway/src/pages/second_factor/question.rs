@@ -71,8 +71,15 @@ impl Question {
         self.challenge.code_sent && self.challenge.by_phone
     }
 
+    /// Returns true if the step is the emailed code for an unverified address.
+    fn confirms_address(&self) -> bool {
+        let challenge = &self.challenge;
+        challenge.email_unverified && challenge.step() == FactorStep::Code && !challenge.by_phone
+    }
+
     fn heading(&self) -> String {
         translate(match self.challenge.step() {
+            FactorStep::Code if self.confirms_address() => "factor-confirm-address",
             FactorStep::Code => "factor-code",
             FactorStep::Phone => "factor-phone",
             FactorStep::ConfirmPhone => "factor-confirm-phone",

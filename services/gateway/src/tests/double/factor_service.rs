@@ -9,7 +9,7 @@ answering!(FactorService as services {
     begin_factor_challenge(BeginFactorChallengeRequest) -> BeginFactorChallengeResponse =
         BeginFactorChallengeResponse { challenge: Some(Default::default()) };
     get_factor_challenge(GetFactorChallengeRequest) -> GetFactorChallengeResponse =
-        GetFactorChallengeResponse { challenge: Some(Default::default()) };
+        GetFactorChallengeResponse { challenge: services.challenge() };
     send_factor_code(SendFactorCodeRequest) -> SendFactorCodeResponse =
         SendFactorCodeResponse { challenge: Some(Default::default()) };
     answer_factor_challenge(AnswerFactorChallengeRequest) -> AnswerFactorChallengeResponse =

@@ -126,7 +126,7 @@ answering!(MembershipService as services {
         CreateMembershipResponse { membership: membership() };
     get_membership(GetMembershipRequest) -> GetMembershipResponse =
         GetMembershipResponse {
-            membership: membership(),
+            membership: services.member().or_else(membership),
             allowed_changes: Some(AllowedMembershipChanges {
                 roles_to_give: ["teacher", "owner"].map(str::to_owned).to_vec(),
                 may_set_end: true,
@@ -140,7 +140,7 @@ answering!(MembershipService as services {
             memberships: vec![Membership {
                 last_sign_in_date: "2024-05-28".to_owned(),
                 has_mfa: Some(false),
-                ..membership().unwrap_or_default()
+                ..services.member().or_else(membership).unwrap_or_default()
             }],
             next_page_token: next(),
             total_size: 12,

@@ -19,7 +19,7 @@ testkit::on_both_databases!(
 );
 
 /// The error for the application, or an empty text.
-async fn error(scene: &Scene, request: AuthoriseRequest) -> String {
+pub(super) async fn error(scene: &Scene, request: AuthoriseRequest) -> String {
     match scene.next(request).await {
         Next::Error(AuthorisationError { error, description }) => {
             assert!(description.bytes().all(|b| b.is_ascii() && !b"\"\\".contains(&b)));

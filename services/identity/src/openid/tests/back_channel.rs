@@ -24,6 +24,7 @@ testkit::on_both_databases!(
     an_application_learns_every_end_of_a_session,
     a_logout_token_is_signed_and_is_no_id_token,
     an_application_that_fails_is_told_again_and_holds_up_no_other,
+    a_logout_token_has_the_former_subject_of_its_sign_in,
     a_repeated_event_causes_one_logout_token,
     a_loss_of_access_is_found_on_a_later_page_and_told_once,
 );
@@ -71,6 +72,7 @@ async fn an_application_learns_every_end_of_a_session(test_infra: TestInfra) {
         .exec(database.write());
     plain.await.unwrap();
     let id = user::Entity::find().one(database.read()).await.unwrap().unwrap().id.to_string();
+    scene.set_former_subject(PORTAL, "auth0|1");
     let new_password = "an old grey mare";
     let (mut password, mut ended) = (OWNER.1, Vec::new());
     for ending in ["sign-out", "elsewhere", "manager", "suspended", "expired", "password", "erased"]
@@ -121,6 +123,7 @@ async fn an_application_learns_every_end_of_a_session(test_infra: TestInfra) {
         let claims = claims(&scene, &portal, ended.len()).await;
         let told: Vec<_> = claims.iter().map(|claims| claims["sid"].clone()).collect();
         assert_eq!(told, ended, "{ending}");
+        assert!(claims.iter().all(|claims| claims["sub"] == "auth0|1"), "{ending}");
     }
 }
 
@@ -151,6 +154,27 @@ async fn a_logout_token_is_signed_and_is_no_id_token(test_infra: TestInfra) {
     let hint = CheckLogoutRequest { id_token_hint: token.to_owned(), ..Default::default() };
     let refused = scene.fixture.open_id().check_logout(hint).await;
     assert_eq!(violations(refused), ["id_token_hint"]);
+}
+
+async fn a_logout_token_has_the_former_subject_of_its_sign_in(test_infra: TestInfra) {
+    let (scene, portal) = set(test_infra, &[]).await;
+    let mut signed_in = Vec::new();
+    for subject in ["auth0|1", "42"] {
+        scene.set_former_subject(PORTAL, subject);
+        signed_in.push(scene.verify(&scene.sign_in("openid").await.id_token).await);
+    }
+    sign_out(&scene).await;
+    let told = claims(&scene, &portal, 2).await;
+    for token in &signed_in {
+        assert!(told.iter().any(|it| it["sid"] == token["sid"] && it["sub"] == token["sub"]));
+    }
+
+    // A dead letter is replayed after its sign-in was pruned.
+    let pruned = (scene.fixture.new_id(), scene.fixture.new_id(), PORTAL.parse().unwrap());
+    let tx = scene.fixture.database.begin().await.unwrap();
+    scene.identity.announce_logouts(&tx, &[pruned]).await.unwrap();
+    tx.commit().await.unwrap();
+    assert_eq!(claims(&scene, &portal, 3).await[2]["sub"], "42");
 }
 
 async fn an_application_that_fails_is_told_again_and_holds_up_no_other(test_infra: TestInfra) {

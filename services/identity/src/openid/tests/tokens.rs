@@ -39,7 +39,11 @@ testkit::on_both_databases!(
 
 const OFFLINE: &str = "openid offline_access";
 
-async fn introspect(scene: &Scene, client: &str, token: &str) -> IntrospectTokenResponse {
+pub(super) async fn introspect(
+    scene: &Scene,
+    client: &str,
+    token: &str,
+) -> IntrospectTokenResponse {
     let request = IntrospectTokenRequest {
         client_id: client.to_owned(),
         client_secret: format!("the secret of {client}"),

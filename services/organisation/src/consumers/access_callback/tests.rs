@@ -1,4 +1,5 @@
 mod failures;
+mod former_subjects;
 
 use std::sync::Arc;
 

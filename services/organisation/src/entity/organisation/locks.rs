@@ -66,3 +66,14 @@ pub(crate) async fn lock_tree(tx: &db::Transaction, exclusive: bool) -> Result<(
     let lock = if exclusive { LockType::Update } else { LockType::Share };
     Entity::find_by_id(PLATFORM).lock(lock).one(&**tx).await.map(|_| ())
 }
+
+/// Shares the locks of [`lock_roles`] for many roots. The tree must be locked, so that they stay roots.
+pub(crate) async fn lock_roles_of_roots(
+    tx: &db::Transaction,
+    roots: Vec<Uuid>,
+) -> Result<(), DbErr> {
+    let rows = ancestor::Entity::find()
+        .filter(ancestor::Column::OrganisationId.is_in(roots))
+        .filter(ancestor::Column::Distance.eq(0));
+    rows.lock(LockType::Share).all(&**tx).await.map(drop)
+}

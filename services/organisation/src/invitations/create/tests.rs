@@ -243,6 +243,10 @@ async fn an_existing_account_is_refused_if_the_policy_says_so(test_infra: TestIn
         let answer = invite(&owner, &child, email, &["user"]).await;
         assert_eq!(reason(answer), "ACCOUNT_EXISTS", "{email}");
     }
+    // An account that has not verified the address may be a stranger's.
+    let imported = fixture.person("di@example.com");
+    fixture.change_account(&imported, |user| user.email_unverified = true);
+    invite(&owner, &child, "di@example.com", &["user"]).await.unwrap();
     let invited = invite(&owner, &child, "cyd@example.com", &["user"]).await.unwrap();
     // A pending invitation has its own error, even if the invitee has an account by now.
     for _ in 0..2 {

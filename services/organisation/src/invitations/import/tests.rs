@@ -161,6 +161,8 @@ async fn counts(fixture: &TestService) -> Vec<u64> {
     {
         E::find().count(connection).await.unwrap()
     }
+    // Sealing the feed publishes events.
+    fixture.seal_feed().await;
     fixture.wait_for_relay().await;
     let database = fixture.service.database.read();
     vec![

@@ -77,6 +77,7 @@ pub(super) fn one(
         ("ID token claims", yes_or_no(application.id_token_claims).to_owned()),
         ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
         ("API application", application.api_application_id),
+        ("subject source", application.subject_source),
         ("registration", registration.to_owned()),
         ("old secret expires", format_time(application.earlier_client_secret_expires_at)),
         ("created", format_time(application.created_at)),

@@ -51,6 +51,9 @@ pub struct Settings {
     /// Audience of JWT access tokens: an application of the same organisation. Empty means this application.
     #[arg(long, value_name = "ID")]
     api_application: Option<String>,
+    /// Source of an import. Users who have a former subject there get it as their `sub`. Empty means none.
+    #[arg(long, value_name = "NAME")]
+    subject_source: Option<String>,
     /// Who can sign up on the sign-in page. `directory` (SSO users) and `everybody` require an open application.
     #[arg(long, value_parser = ["nobody", "directory", "everybody"])]
     registration: Option<String>,
@@ -124,6 +127,7 @@ impl NewApplication {
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
             jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
             api_application_id: settings.api_application.unwrap_or_default(),
+            subject_source: settings.subject_source.unwrap_or_default(),
             registration: registration(settings.registration.as_deref()).into(),
             public: self.public,
             open: self.open,
@@ -157,6 +161,7 @@ impl Changes {
             ("id_token_claims", settings.id_token_claims.is_some()),
             ("jwt_access_tokens", settings.jwt_access_tokens.is_some()),
             ("api_application_id", settings.api_application.is_some()),
+            ("subject_source", settings.subject_source.is_some()),
             ("registration", settings.registration.is_some()),
             ("open", self.open.is_some()),
             ("organisation_needed", self.organisation_needed.is_some()),
@@ -185,6 +190,7 @@ impl Changes {
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
             jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
             api_application_id: settings.api_application.unwrap_or_default(),
+            subject_source: settings.subject_source.unwrap_or_default(),
             registration: registration(settings.registration.as_deref()).into(),
             open: self.open.unwrap_or_default(),
             organisation_needed: self.organisation_needed.unwrap_or_default(),

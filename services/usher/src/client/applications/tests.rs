@@ -61,7 +61,7 @@ async fn an_owner_registers_an_application_and_gives_access_to_it() {
     let url = "https://payroll.example.com/callback";
     let words = format!(
         "create --organisation {root} --name Payroll --redirect-url {url} --scope email \
-         --default-role clerk --for-organisations-below false"
+         --default-role clerk --for-organisations-below false --subject-source auth0"
     );
     let created = run(&mut session, &words).await;
     let id = created["id"].as_str().unwrap();
@@ -74,6 +74,9 @@ async fn an_owner_registers_an_application_and_gives_access_to_it() {
     let words = format!("update {id} --open true --scope email --scope phone --etag v1");
     let updated = run(&mut session, &words).await;
     assert_eq!((&updated["open"], &updated["redirect_urls"]), (&json!(true), &json!([url])));
+    assert_eq!(updated["subject_source"], "auth0");
+    let cleared = run(&mut session, &format!("update {id} --subject-source=")).await;
+    assert_eq!(cleared["subject_source"], "");
     let rotated = run(&mut session, &format!("rotate-secret {id} --overlap 7d")).await;
     assert_ne!(rotated["client_secret"], created["client_secret"]);
     assert_ne!(rotated["earlier_client_secret_expires_at"], "", "{rotated}");

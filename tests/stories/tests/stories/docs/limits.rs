@@ -15,7 +15,7 @@ const SECTIONS: [(&str, &[&str]); 9] = [
     ("Accounts, sign-in and MFA", &["services/identity"]),
     ("Organisations, invitations and applications", &["services/organisation"]),
     ("Email, SMS and templates", &["services/notification", "services/mailer", "libs/mail"]),
-    ("Imported files", &["libs/sheet"]),
+    ("Imported files", &["libs/sheet", "libs/transfer"]),
     ("Pages and REST", &["services/gateway"]),
     ("Keycloak sync", &["services/keycloak"]),
     ("Command line and status", &["services/usher", "libs/status"]),

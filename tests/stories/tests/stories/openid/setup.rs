@@ -86,13 +86,21 @@ async fn the_form_saves_the_settings_for_tokens() {
         listed.iter().find(|it| it["display_name"] == "Shop").expect("the shop").clone()
     };
     let settings = format!("{}/settings", text(&stored().await["id"]));
+    let source = async |source: &str| {
+        let api = [("api_application_id", &*api.id), ("subject_source", source)];
+        submit(&settings, &[&name[..], &ticks, &api].concat()).await
+    };
+    assert!(source("auth 0").await.page.contains("Enter a letter, then"));
+    assert_eq!(source("auth0").await.status, 303);
     // The form of an earlier version does not have the fields, and must not clear them.
     assert_eq!(submit(&settings, &name).await.status, 303);
     let shop = stored().await;
     assert_eq!([&shop["id_token_claims"], &shop["jwt_access_tokens"]], [true, true]);
     assert_eq!(shop["api_application_id"], api.id);
+    assert_eq!(shop["subject_source"], "auth0");
     let page = scene.open(&format!("{applications}/{settings}")).await.body;
     assert!(page.contains(&format!("<option value=\"{}\" selected>", api.id)), "{page}");
+    assert!(page.contains("value=\"auth0\""), "{page}");
     submit(&settings, &[&name[..], &[("api_application_id", "")]].concat()).await;
     let shop = stored().await;
     assert_eq!([&shop["id_token_claims"], &shop["jwt_access_tokens"]], [false, false]);

@@ -34,7 +34,7 @@ const API: &str = "api";
 struct Settings {
     place: ApplicationTabs,
     typed: ApplicationForm,
-    /// True if the person may let the application use Usher's API, and let everybody create an account.
+    /// True if the person may allow Usher's API, let everybody create an account, and set the source of subjects.
     manages_all: bool,
     roles: Vec<Role>,
     /// The applications that can be its API.
@@ -123,11 +123,12 @@ impl Settings {
         if is_changed {
             self.add_changes(&typed, &default_role);
         }
-        // A form of an earlier version does not have this field.
+        // A form of an earlier version does not have these fields.
+        let subject_source = typed.subject_source.clone().or(self.typed.subject_source.take());
         let for_organisations_below =
             typed.for_organisations_below.or(self.typed.for_organisations_below);
         Ok(Self {
-            typed: ApplicationForm { for_organisations_below, ..typed },
+            typed: ApplicationForm { for_organisations_below, subject_source, ..typed },
             default_role,
             ..self
         })
@@ -205,6 +206,10 @@ impl Settings {
                 tick("application-jwt", typed.jwt_access_tokens, stored.jwt_access_tokens),
             ),
             ("api_application_id", is_api_changed.then(|| now(&api))),
+            (
+                "subject_source",
+                typed.subject_source.as_ref().and_then(|it| text(it, stored.subject_source())),
+            ),
             ("registration", is_registration_changed.then(|| now(&registration))),
             ("scopes", are_scopes_changed.then(|| now(&scopes.join(", ")))),
             (
@@ -327,6 +332,9 @@ fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplication
     if typed.access_url.is_some() {
         fields.push("access_url");
     }
+    if typed.subject_source.is_some() {
+        fields.push("subject_source");
+    }
     if typed.api_application_id.is_some() {
         fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
     }
@@ -352,6 +360,7 @@ fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplication
             id_token_claims: typed.id_token_claims,
             jwt_access_tokens: typed.jwt_access_tokens,
             api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+            subject_source: typed.subject_source().to_owned(),
             registration: typed.registration().into(),
             scopes: typed.scopes.clone(),
             etag: form.text("etag").to_owned(),

@@ -74,6 +74,7 @@ fn message(record: &AuditRecord) -> &'static str {
         ("membership", _) if noun != "members" => "history-left",
         ("application_access", _) if noun != "applications" => "history-access",
         ("invitation", _) if detail(record, "reason") == "joined" => "history-invitation-joined",
+        ("invitation", "users.correct_email") => "history-invitation-misdirected",
         ("invitation", _) if noun != "invitations" && was_accepted => "history-needless",
         ("invitation", "invitations.accept") => "history-needless",
         ("invitation", "invitations.correct_email") if detail(record, "state") == "revoked" => {

@@ -13,8 +13,8 @@ use crate::http::clients::Gateway;
 
 /// Grants a member the role that the form offers, because a member needs no invitation for that. Returns the member.
 ///
-/// `None` if an invitation must do it: the person is no active member, or the service refuses the change. An
-/// invitation also offers an application to which the member has no access yet, if that cannot be granted.
+/// `None` if an invitation must do it: no active member has verified the address, or the service refuses the change.
+/// An invitation also offers an application to which the member has no access yet, if that cannot be granted.
 pub(super) async fn give_at_once(
     gateway: &Gateway,
     person: &Auth,
@@ -32,7 +32,8 @@ pub(super) async fn give_at_once(
     };
     let mut memberships = gateway.memberships(person.clone());
     let found = memberships.list_memberships(request).await.ok()?.into_inner().memberships;
-    let mut member = found.into_iter().find(|it| it.email == email.as_str())?;
+    let mut member =
+        found.into_iter().find(|it| it.email == email.as_str() && !it.email_unverified)?;
     if !member.roles.contains(&typed.role) {
         member.roles.push(typed.role.clone());
         let update_mask = Some(FieldMask { paths: vec!["roles".to_owned()] });

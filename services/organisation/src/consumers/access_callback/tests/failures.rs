@@ -42,7 +42,7 @@ impl Scene {
     }
 
     /// Waits until the webhook has failed this often, and the outbox has this many events that wait for a retry.
-    async fn failure(&self, attempts: i32, waiting: u64) -> FailedCallback {
+    pub(super) async fn failure(&self, attempts: i32, waiting: u64) -> FailedCallback {
         eventually("the failure", async || {
             self.failures().await.pop().filter(|it| it.attempts == attempts)?;
             let backlog = db::outbox::backlog(&self.fixture.service.database).await.unwrap();

@@ -1,0 +1,10 @@
+//! Accounts move into and out of Usher. This is for the operator, who has the database and the secret key: no RPC
+//! reads or writes credentials.
+
+pub(crate) mod exporter;
+pub(crate) mod importer;
+pub(crate) mod key;
+mod known;
+mod matching;
+mod row;
+mod writes;

@@ -1,0 +1,96 @@
+//! Stores a new role.
+
+use api::organisation::v1::RoleChanged;
+use kernel::{DisplayName, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _,
+    sea_query::OnConflict,
+};
+use service::Event;
+
+use crate::{
+    audit::write::Record,
+    change::Change,
+    domain::role::{BuiltIn, RoleKey},
+    entity::{feed_queue, organisation, role},
+    error::Error,
+    grants::{Grantor, Replacement},
+};
+
+/// Gives the definition of a new role its owner, its key and its name.
+pub(crate) fn named(
+    defined: role::Model,
+    owner_id: Uuid,
+    key: &RoleKey,
+    name: Option<DisplayName>,
+    now: Time,
+) -> role::Model {
+    let key = match BuiltIn::replaced_by(&key.folded()) {
+        // Invitations name the built-in role by its key, so its replacement has exactly the same one.
+        Some(replaced) if !defined.is_application_role => replaced.key().to_owned(),
+        _ => key.as_str().to_owned(),
+    };
+    role::Model {
+        owner_id,
+        folded_key: key.to_ascii_lowercase(),
+        display_name: name.map_or_else(|| key.clone(), String::from),
+        key,
+        created_at: now,
+        updated_at: now,
+        ..defined
+    }
+}
+
+/// Checks the grant ceiling, and stores the role. The tree must be locked. Event: `organisation.role.created.v1`.
+pub(crate) async fn write(
+    change: &Change<'_>,
+    grantor: &Grantor<'_>,
+    created: &role::Model,
+    organisation: Uuid,
+) -> Result<(), Error> {
+    let replaced = created.replaces().map(BuiltIn::role);
+    let replacement = grantor.define(replaced.as_ref(), created.role())?;
+    insert(change, created, replacement).await?;
+    feed_queue::add_roles(change, role::Column::Id.eq(created.id)).await?;
+
+    let event = RoleChanged { role_id: created.id.to_string() };
+    change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
+    let record = Record::of("role", created.id, organisation)
+        .detail(format!("key={}", created.key))
+        .detail(format!("permissions={}", created.permission_keys()))
+        .detail(format!("invitable={}", created.invitable));
+    let record = match created.given_below {
+        Some(given_below) => record.detail(format!("given_below={given_below}")),
+        None => record,
+    };
+    Ok(change.record(record).await?)
+}
+
+/// Inserts a role. If it replaces a built-in one, everybody in the tree with that role gets the new one.
+async fn insert(
+    change: &Change<'_>,
+    created: &role::Model,
+    replacement: Option<Replacement>,
+) -> Result<(), Error> {
+    if !created.is_application_role && BuiltIn::reserves(&created.folded_key) {
+        let built_in = BuiltIn::ALL.into_iter().find(|it| it.key() == created.folded_key);
+        return Err(Error::RoleExists { id: built_in.map(BuiltIn::id) });
+    }
+    if created.replaces().is_some() {
+        organisation::lock_roles(change, created.owner_id, true).await?;
+    }
+    let exists = OnConflict::new().do_nothing().to_owned();
+    let insert = role::Entity::insert(created.clone().into_active_model()).on_conflict(exists);
+    if insert.exec_without_returning(change.connection()).await? != 1 {
+        let existing = role::Entity::find()
+            .filter(role::Column::OwnerId.eq(created.owner_id))
+            .filter(role::Column::FoldedKey.eq(&created.folded_key));
+        let id = existing.one(change.connection()).await?.map(|role| role.id);
+        return Err(Error::RoleExists { id });
+    }
+    if let Some(replacement) = replacement {
+        // Invitations, requests and defaults name the role by its key, which stays the same.
+        replacement.write_below(change, created.owner_id, change.now).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,214 @@
+//! Grants what no earlier import has granted. So a right that was removed in Usher does not return.
+//!
+//! Only the change feed announces these rights, in batches. The outbox sends the events of one organisation one after
+//! another, so an event for each person would hold up invitations.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use db::{DbErr, by_keys};
+use kernel::{Clock, Uuid};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QuerySelect as _,
+};
+use transfer::{Entry, Outcome};
+
+use super::offers::Offer;
+use crate::{
+    audit::write::Record,
+    change::Change,
+    domain::role::{Role, Roles},
+    entity::{audit_record, imported_membership, membership, organisation::PLATFORM, person},
+    error::Error,
+    grants::{Grant, Grantor, Holding, Member, NewMember},
+};
+
+/// A subject and an organisation.
+type Key = (Uuid, Uuid);
+
+/// The changes of one batch.
+#[derive(Default)]
+pub(super) struct Rights {
+    members: HashSet<Key>,
+    /// The memberships that the audit log knows, and that do not exist any more.
+    ended: HashSet<Key>,
+    imported: HashMap<Key, BTreeSet<String>>,
+    /// The keys whose entry in `imported` has grown, and whether it was stored before.
+    changed: Vec<(Key, bool)>,
+    new: Vec<Grant>,
+    extended: Vec<Grant>,
+    records: Vec<(&'static str, Record)>,
+}
+
+impl Rights {
+    /// Reads what these subjects have, or had, at these organisations.
+    pub(super) async fn read(connection: &db::Connection, keys: Vec<Key>) -> Result<Self, DbErr> {
+        use audit_record::Column as Audit;
+        let key = [membership::Column::SubjectId, membership::Column::OrganisationId];
+        let members = by_keys::<membership::Entity, _>(connection, &key, keys.clone());
+        let members = members.select_only().columns(key).into_tuple::<Key>().all(connection);
+        let members = HashSet::from_iter(members.await?);
+
+        let key =
+            [imported_membership::Column::SubjectId, imported_membership::Column::OrganisationId];
+        let rows = by_keys::<imported_membership::Entity, _>(connection, &key, keys.clone());
+        let mut imported = HashMap::new();
+        for row in rows.all(connection).await? {
+            let roles = row.roles.split_whitespace().map(str::to_owned).collect();
+            imported.insert((row.subject_id, row.organisation_id), roles);
+        }
+
+        let unknown =
+            keys.into_iter().filter(|it| !members.contains(it) && !imported.contains_key(it));
+        let subjects = Vec::from_iter(unknown.map(|(subject, _)| subject));
+        let ended = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], subjects)
+            .filter(Audit::TargetKind.eq("membership"))
+            .filter(Audit::OrganisationId.is_not_null())
+            .select_only()
+            .columns([Audit::TargetId, Audit::OrganisationId]);
+        let ended = HashSet::from_iter(ended.into_tuple::<Key>().all(connection).await?);
+        Ok(Self { members, ended, imported, ..Self::default() })
+    }
+
+    /// Plans what an offer adds, and notes on the entry what it does not.
+    pub(super) async fn add(
+        &mut self,
+        change: &Change<'_>,
+        clock: &Clock,
+        (subject, entry): (Uuid, &mut Entry),
+        offer: Offer,
+    ) -> Result<(), Error> {
+        let Offer { organisation, holding, defaults, lacks_consent } = offer;
+        let key = (subject, organisation);
+        let was_imported = self.imported.contains_key(&key);
+        let mut names = self.imported.get(&key).cloned().unwrap_or_default();
+        let offered = not_among(holding, &defaults, &mut names);
+        if self.imported.get(&key).map_or(names.is_empty(), |before| *before == names) {
+            return Ok(());
+        }
+        let mut lose = |why: &str| entry.losses.push(format!("at {organisation}, {why}"));
+        if self.members.contains(&key) {
+            let member = Member::lock(change, subject, organisation).await?;
+            let member = member.ok_or(Error::EtagMismatch)?;
+            let before = member.holding();
+            let after = before.plus(&offered);
+            let is_wider = before.validity.exceeds(offered.validity, change.now)
+                || offered.is_suspended && !before.is_suspended;
+            if after != *before && is_wider {
+                lose(
+                    "the membership in Usher lasts longer or is active, so it gets no further roles",
+                );
+                return Ok(());
+            }
+            if after != *before {
+                self.record(key, Some(before), &after);
+                self.extended.push(Grantor::of_operator().change(&member, after, change.now)?);
+                entry.outcome.note_change();
+            }
+        } else if was_imported || self.ended.contains(&key) {
+            lose("the membership has ended in Usher, and does not return");
+            return Ok(());
+        } else if offered.roles.is_empty() {
+            lose("no role is left for the membership");
+            return Ok(());
+        } else {
+            let id = clock.new_id();
+            let joined_at = change.now;
+            let is_service_account = false;
+            let new = NewMember {
+                subject,
+                organisation,
+                id,
+                is_service_account,
+                lacks_consent,
+                joined_at,
+            };
+            self.record(key, None, &offered);
+            self.new.push(Grantor::of_operator().admit(new, offered)?);
+            entry.outcome.note_change();
+        }
+        self.imported.insert(key, names);
+        self.changed.push((key, was_imported));
+        Ok(())
+    }
+
+    /// Notes in the audit log that the import has created or changed an account.
+    pub(super) fn record_account(&mut self, user: Uuid, source: &str, outcome: &Outcome) {
+        if *outcome != Outcome::Unchanged {
+            let record = Record::of("user", user, PLATFORM);
+            self.records.push(("users.import", record.detail(format!("source={source}"))));
+        }
+    }
+
+    /// Adds the records that the API would write for this change.
+    fn record(&mut self, (subject, organisation): Key, before: Option<&Holding>, after: &Holding) {
+        let record = Record::of("membership", subject, organisation);
+        let roles = format!("roles={}", after.roles);
+        match before {
+            None => self.records.push(("members.create", record.detail(roles))),
+            Some(before) if before.roles != after.roles => {
+                let record =
+                    record.detail("changed=roles").detail(format!("before={}", before.roles));
+                self.records.push(("members.update", record.detail(roles)));
+            }
+            Some(_) => {}
+        }
+        for (application, access) in &after.access {
+            if before.and_then(|it| it.access.get(application)) != Some(access) {
+                let record = Record::of("application_access", subject, organisation);
+                let details = format!("application={application}\nroles={}", access.roles);
+                self.records.push(("applications.grant_access", record.detail(details)));
+            }
+        }
+    }
+
+    /// Writes the planned changes. `people` are locked.
+    pub(super) async fn write(
+        mut self,
+        change: &Change<'_>,
+        people: &HashMap<Uuid, person::Model>,
+    ) -> Result<(), Error> {
+        if !Grant::write_new(change, &self.new, people, change.now).await? {
+            return Err(Error::EtagMismatch);
+        }
+        for grant in &self.extended {
+            change.write(grant).await?;
+        }
+        let mut rows = Vec::new();
+        for (key, was_stored) in self.changed {
+            if was_stored {
+                imported_membership::Entity::delete_by_id(key).exec(change.connection()).await?;
+            }
+            let roles = Vec::from_iter(self.imported.remove(&key).unwrap_or_default()).join(" ");
+            let row =
+                imported_membership::Model { subject_id: key.0, organisation_id: key.1, roles };
+            rows.push(row.into_active_model());
+        }
+        db::insert_all(change, rows).await?;
+        Ok(change.record_all_as_usher(self.records).await?)
+    }
+}
+
+/// Returns the roles of a holding that are not among the names, and adds their names.
+///
+/// A default role is granted once, even if another role is the default by now.
+fn not_among(
+    mut holding: Holding,
+    defaults: &[Option<Uuid>],
+    names: &mut BTreeSet<String>,
+) -> Holding {
+    let mut new = |application: Option<Uuid>, roles: &Roles| -> Roles {
+        let prefix = application.map(|id| format!("{id}/")).unwrap_or_default();
+        if defaults.contains(&application) && !names.insert(format!("{prefix}@default")) {
+            return Roles::default();
+        }
+        let is_new =
+            |role: &&Role| names.insert(format!("{prefix}{}", role.key.to_ascii_lowercase()));
+        roles.iter().filter(is_new).cloned().collect()
+    };
+    holding.roles = new(None, &holding.roles);
+    holding.access.retain(|application, access| {
+        access.roles = new(Some(*application), &access.roles);
+        !access.roles.is_empty()
+    });
+    holding
+}

@@ -1,0 +1,31 @@
+//! `usher users`: people move into and out of Usher.
+
+mod export;
+mod import;
+mod report;
+
+use clap::Subcommand;
+
+/// The commands that move people. They need the identity service's own settings, not a token.
+#[derive(Subcommand)]
+pub enum UsersCommand {
+    /// Import people with their passwords, TOTP secrets, subjects and rights. No email is sent.
+    ///
+    /// Each refused row and each loss is printed with its line, and the other rows are imported. The command exits with
+    /// 1 if a row was refused. You can stop it, and run it again: a second run adds what is new.
+    Import(import::ImportOptions),
+    /// Export organisations, roles, people and their rights as JSON Lines, in the format that `import` reads.
+    ///
+    /// Only you can read the file. The audit log records the export.
+    Export(export::ExportOptions),
+}
+
+impl UsersCommand {
+    /// Runs the command.
+    pub async fn run(self) -> anyhow::Result<()> {
+        match self {
+            Self::Import(options) => import::run(options).await,
+            Self::Export(options) => export::run(options).await,
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! `usher users import`.
+
+use std::{collections::HashSet, mem, ops::ControlFlow, path::PathBuf};
+
+use anyhow::{anyhow, bail, ensure};
+use clap::{Args, ValueEnum};
+use db::DatabaseUrl;
+use kernel::parse_key;
+use service::Infra;
+use tokio::sync::mpsc;
+use transfer::{Entry, Input, Outcome, Record, Row};
+
+use super::report::Report;
+use crate::{direct::Databases, lock};
+
+/// People, or memberships, that `usher users import` stores in one transaction.
+const MAX_BATCH: usize = 500;
+
+/// The options of `usher users import`.
+#[derive(Args)]
+pub struct ImportOptions {
+    /// File to import. For Keycloak, it can also be the folder of `kc.sh export`.
+    file: PathBuf,
+    /// A name for the system that the people come from, such as `keycloak`. Use the same name in every run, and
+    /// another one for each system.
+    #[arg(long, value_name = "NAME", value_parser = parse_key)]
+    source: String,
+    /// Format of the file. Without it, a file that ends in `.jsonl` is in Usher's format.
+    #[arg(long)]
+    format: Option<Format>,
+    /// TOML file that maps the source's roles and groups to those of Usher.
+    #[arg(long, value_name = "FILE")]
+    mapping: Option<PathBuf>,
+    /// Auth0's file of password hashes.
+    #[arg(long, value_name = "FILE")]
+    hashes: Option<PathBuf>,
+    /// Keycloak realm, if the export has several.
+    #[arg(long, value_name = "NAME")]
+    realm: Option<String>,
+    /// Print what would be refused or lost, without changing anything.
+    #[arg(long)]
+    dry_run: bool,
+    /// Import people even if one of their second factors cannot come along.
+    #[arg(long)]
+    allow_lost_factors: bool,
+    #[command(flatten)]
+    databases: Databases,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Format {
+    /// JSON Lines, as `usher users export` writes them.
+    Usher,
+    /// The output of `kc.sh export`.
+    Keycloak,
+    /// Auth0's export of users, as JSON Lines.
+    Auth0,
+    /// A table with a column of password hashes.
+    Csv,
+}
+
+pub(super) async fn run(options: ImportOptions) -> anyhow::Result<()> {
+    let is_jsonl = options.file.extension().is_some_and(|it| it == "jsonl");
+    let format = match options.format.or(is_jsonl.then_some(Format::Usher)) {
+        Some(Format::Usher) => transfer::Format::Usher,
+        Some(Format::Keycloak) => transfer::Format::Keycloak,
+        Some(Format::Auth0) => transfer::Format::Auth0,
+        Some(Format::Csv) => transfer::Format::Csv,
+        None => bail!("name the file's format with --format: usher, keycloak, auth0 or csv"),
+    };
+    let infra = options.databases.open(None).await?;
+    let mut import = Import::open(&infra, &options).await?;
+    let ImportOptions { file, mapping, hashes, realm, dry_run, .. } = options;
+    let input = Input { format, path: file, hashes, mapping, realm };
+    let (sender, rows) = mpsc::channel(MAX_BATCH);
+    let reader = tokio::task::spawn_blocking(move || {
+        transfer::read(&input, |row| match sender.blocking_send(row) {
+            Ok(()) => ControlFlow::Continue(()),
+            Err(_) => ControlFlow::Break(()),
+        })
+    });
+
+    // Even a closed output is a failure here, because the rest of the file is not imported.
+    let stopped = |error| anyhow!("the import has stopped, and you can run it again: {error:#}");
+    import.add_all(rows).await.map_err(stopped)?;
+    let Import { rights, report, .. } = import;
+    rights.finish().await.map_err(stopped)?;
+    let read = reader.await?;
+    if read.is_ok() || report.rows() > 0 {
+        report.print_summary(dry_run)?;
+    }
+    read?;
+    ensure!(report.refused == 0, "some rows are refused");
+    Ok(())
+}
+
+/// One run, with the people who wait for their transaction.
+struct Import {
+    accounts: identity::Importer,
+    rights: organisation::Importer,
+    report: Report,
+    entries: Vec<Entry>,
+    places: Vec<String>,
+    subjects: HashSet<String>,
+    memberships: usize,
+    /// The subjects whose last line with an address was refused.
+    refused: HashSet<String>,
+}
+
+impl Import {
+    async fn open(infra: &Infra, options: &ImportOptions) -> anyhow::Result<Self> {
+        if let DatabaseUrl::Sqlite(folder) = &infra.settings.database_url {
+            let mut folders = options.databases.data_dir.iter().chain([folder]);
+            let is_older = folders.any(|it| lock::is_held_by_older(it));
+            ensure!(!is_older, "Usher 0.2.0 is running on these data: upgrade it first");
+        }
+        let ImportOptions { source, dry_run, allow_lost_factors, .. } = options;
+        Ok(Self {
+            accounts: identity::Importer::open(infra, source, *dry_run, *allow_lost_factors)
+                .await?,
+            rights: organisation::Importer::open(infra, source, *dry_run).await?,
+            report: Report::default(),
+            entries: Vec::new(),
+            places: Vec::new(),
+            subjects: HashSet::new(),
+            memberships: 0,
+            refused: HashSet::new(),
+        })
+    }
+
+    async fn add_all(&mut self, mut rows: mpsc::Receiver<Row>) -> anyhow::Result<()> {
+        while let Some(Row { place, record, mut losses }) = rows.recv().await {
+            let (name, outcome) = match record {
+                Ok(Record::Person(person)) => {
+                    self.add(place, Entry { person: *person, losses, ..Entry::default() }).await?;
+                    continue;
+                }
+                Err(reason) => {
+                    // It waits with the people before it, so that the report keeps the order of the file.
+                    self.add(
+                        place,
+                        Entry { outcome: Outcome::Refused(reason), ..Entry::default() },
+                    )
+                    .await?;
+                    continue;
+                }
+                Ok(Record::Organisation(line)) => {
+                    self.flush().await?;
+                    let outcome = self.rights.organisation(&line, &mut losses).await?;
+                    (line.display_name, outcome)
+                }
+                Ok(Record::Role(line)) => {
+                    self.flush().await?;
+                    let outcome = self.rights.role(&line, &mut losses).await?;
+                    (line.key, outcome)
+                }
+            };
+            self.report.add(&place, &name, &outcome, &losses)?;
+        }
+        self.flush().await
+    }
+
+    async fn add(&mut self, place: String, mut entry: Entry) -> anyhow::Result<()> {
+        let subject = &entry.person.subject;
+        let is_full = self.entries.len().max(self.memberships) >= MAX_BATCH;
+        if is_full || !subject.is_empty() && self.subjects.contains(subject) {
+            self.flush().await?;
+        }
+        // Its memberships may be those of another person than the one who has the account.
+        if entry.person.email.is_empty() && self.refused.contains(subject) {
+            entry.outcome =
+                Outcome::Refused("an earlier line of this person was refused".to_owned());
+        }
+        self.subjects.insert(subject.clone());
+        self.memberships += entry.person.memberships.len();
+        self.entries.push(entry);
+        self.places.push(place);
+        Ok(())
+    }
+
+    /// Imports the people who wait. If it stops between the two services, the next run grants the missing rights.
+    async fn flush(&mut self) -> anyhow::Result<()> {
+        if self.entries.is_empty() {
+            return Ok(());
+        }
+        let mut entries = mem::take(&mut self.entries);
+        self.subjects.clear();
+        self.memberships = 0;
+        self.rights.check(&mut entries).await?;
+        self.accounts.import(&mut entries).await?;
+        fault::point("between-import-commits");
+        self.rights.grant(&mut entries).await?;
+        for (place, entry) in self.places.drain(..).zip(entries) {
+            self.report.add(&place, &entry.person.email, &entry.outcome, &entry.losses)?;
+            match (entry.person.email.is_empty(), entry.is_accepted()) {
+                (true, _) => false,
+                (false, true) => self.refused.remove(&entry.person.subject),
+                (false, false) => self.refused.insert(entry.person.subject),
+            };
+        }
+        Ok(())
+    }
+}
