@@ -31,6 +31,7 @@ macro_rules! on_both_buses {
         }
         mod on_rabbitmq {
             $(#[tokio::test]
+            #[ignore = "needs RabbitMQ: cargo xtask test"]
             async fn $name() {
                 let host = testkit::servers::rabbitmq().await;
                 super::$name(super::open(&super::BusUrl::RabbitMq(host.url.clone()))).await;
@@ -437,6 +438,7 @@ async fn a_stopping_consumer_finishes_the_message_that_it_has_begun(bus: Bus) {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn on_rabbitmq_a_queue_with_other_arguments_is_reported() {
     let host = servers::rabbitmq().await;
     let url = host.url.clone();
@@ -461,6 +463,7 @@ async fn on_rabbitmq_a_queue_with_other_arguments_is_reported() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn on_rabbitmq_a_foreign_message_becomes_a_dead_letter_unchanged() {
     let host = servers::rabbitmq().await;
     let url = host.url.clone();
@@ -481,6 +484,7 @@ async fn on_rabbitmq_a_foreign_message_becomes_a_dead_letter_unchanged() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn on_rabbitmq_a_message_that_crashes_its_consumer_becomes_a_dead_letter() {
     let host = servers::rabbitmq().await;
     let url = host.url.clone();
@@ -510,6 +514,7 @@ async fn on_rabbitmq_a_message_that_crashes_its_consumer_becomes_a_dead_letter()
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn on_rabbitmq_a_refused_login_differs_from_an_absent_broker() {
     let host = servers::rabbitmq().await;
     let log_in = async |url: &str| open(&BusUrl::RabbitMq(url.to_owned())).log_in().await;
@@ -524,6 +529,7 @@ async fn on_rabbitmq_a_refused_login_differs_from_an_absent_broker() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn on_rabbitmq_any_node_of_the_url_is_used() {
     let host = servers::rabbitmq().await;
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
@@ -543,6 +549,7 @@ async fn on_rabbitmq_any_node_of_the_url_is_used() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn on_rabbitmq_a_node_that_confirms_nothing_is_left_for_the_next() {
     let host = servers::rabbitmq().await;
     let (first, _) = testkit::proxy::Proxy::before(&host.url).await;

@@ -22,6 +22,7 @@ macro_rules! on_both_caches {
         }
         mod on_redis {
             $(#[tokio::test]
+            #[ignore = "needs Redis: cargo xtask test"]
             async fn $name() {
                 let url = super::CacheUrl::Redis(testkit::servers::redis());
                 super::$name(super::Cache::open(&url, None).unwrap()).await;
@@ -138,6 +139,7 @@ async fn fifty_concurrent_counts_add_up_to_fifty(cache: Cache) {
 }
 
 #[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
 async fn a_refused_login_differs_from_an_absent_server() {
     let url = testkit::servers::redis();
     let log_in = async |url: &str| open(url, None).log_in().await;
@@ -153,6 +155,7 @@ async fn a_refused_login_differs_from_an_absent_server() {
 }
 
 #[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
 async fn a_certificate_needs_the_ca_that_has_signed_it() {
     let url = testkit::servers::redis_with_tls();
     let log_in = async |authority| open(&url, authority).log_in().await;
@@ -164,6 +167,7 @@ async fn a_certificate_needs_the_ca_that_has_signed_it() {
 }
 
 #[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
 async fn a_cluster_works_with_one_shard_but_not_with_two() {
     let (_process, url) = start_cluster();
     let cache = open(&url, None);

@@ -33,22 +33,43 @@ pub use wait::{eventually, settled};
 
 /// Declares each test twice: once on SQLite and once on PostgreSQL.
 ///
+/// The test on PostgreSQL is marked as needing it. `#[long]` before a name makes both tests long, and
+/// `#[long_on_sqlite]` only that one. `with SQLITE, POSTGRES;` first names other functions that make the argument.
+///
 /// Each test runs on two threads, so that concurrent calls really compete.
 #[macro_export]
 macro_rules! on_both_databases {
-    ($($name:ident),* $(,)?) => {
+    (with $sqlite:path, $postgres:path; $($(#[$length:ident])? $name:ident),* $(,)?) => {
         mod on_sqlite {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name($crate::TestInfra::sqlite().await).await;
-            })*
+            $($crate::on_both_databases!(@sqlite [$($length)?] $name $sqlite);)*
         }
         mod on_postgres {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name($crate::TestInfra::postgres().await).await;
-            })*
+            $($crate::on_both_databases!(@postgres [$($length)?] $name $postgres);)*
         }
+    };
+    (@sqlite [] $($test:tt)*) => {
+        $crate::on_both_databases!(@test $($test)*);
+    };
+    (@sqlite [$length:ident] $($test:tt)*) => {
+        $crate::on_both_databases!(@test #[ignore = "long: cargo xtask test --all"] $($test)*);
+    };
+    (@postgres [long] $($test:tt)*) => {
+        $crate::on_both_databases!(@test #[ignore = "long, needs PostgreSQL: cargo xtask test --all"] $($test)*);
+    };
+    (@postgres [$(long_on_sqlite)?] $($test:tt)*) => {
+        $crate::on_both_databases!(@test #[ignore = "needs PostgreSQL: cargo xtask test"] $($test)*);
+    };
+    (@test $(#[$mark:meta])? $name:ident $start:path) => {
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        $(#[$mark])?
+        async fn $name() {
+            super::$name($start().await).await;
+        }
+    };
+    ($($(#[$length:ident])? $name:ident),* $(,)?) => {
+        $crate::on_both_databases!(
+            with $crate::TestInfra::sqlite, $crate::TestInfra::postgres; $($(#[$length])? $name),*
+        );
     };
 }
 

@@ -42,11 +42,13 @@ const FOCI: [[Topic; 2]; 4] = [
 ];
 
 #[test]
+#[ignore = "long: cargo xtask test --all"]
 fn random_lives_match_the_model_on_sqlite() {
     live_all(0..16, TestInfra::sqlite);
 }
 
 #[test]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 fn random_lives_match_the_model_on_postgres() {
     live_all(16..26, TestInfra::postgres);
 }

@@ -224,6 +224,7 @@ mod tests {
 
     /// The population is written with SQL, which no compiler compares with the tables.
     #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "needs PostgreSQL: cargo xtask test"]
     async fn a_population_fits_the_tables() {
         let (fixture, _) = TestService::start(false, &[]).await.unwrap();
         let population = fixture.populate(1, 100).await.unwrap();
@@ -235,6 +236,7 @@ mod tests {
 
     /// Each list runs often enough for PostgreSQL to keep a generic plan, if it may.
     #[tokio::test(flavor = "multi_thread")]
+    #[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
     async fn lists_read_little_of_a_large_organisation() {
         let (fixture, plans) = TestService::start(true, &[]).await.unwrap();
         // Statistics from all rows are the same in every run, and so are the plans.

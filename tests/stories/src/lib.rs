@@ -19,20 +19,13 @@ pub use scim_client::ScimClient;
 pub use subscribing::Subscribing;
 
 /// Runs each test twice: with all services in one process on SQLite, and the same on PostgreSQL.
+///
+/// It takes the marks of [`testkit::on_both_databases`].
 #[macro_export]
 macro_rules! on_both_databases {
-    ($($name:ident),* $(,)?) => {
-        mod on_sqlite {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name($crate::Platform::on_sqlite().await).await;
-            })*
-        }
-        mod on_postgres {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name($crate::Platform::on_postgres().await).await;
-            })*
-        }
+    ($($tests:tt)*) => {
+        testkit::on_both_databases!(
+            with $crate::Platform::on_sqlite, $crate::Platform::on_postgres; $($tests)*
+        );
     };
 }

@@ -49,6 +49,7 @@ impl Deliveries {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_slow_message_does_not_block_other_messages_after_a_reconnect() {
     let host = broker().await;
     let url = host.url.clone();
@@ -107,6 +108,7 @@ async fn a_slow_message_does_not_block_other_messages_after_a_reconnect() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn the_limit_of_a_queue_holds_across_all_connections() {
     let host = broker().await;
     let url = host.url.clone();
@@ -155,6 +157,7 @@ async fn the_limit_of_a_queue_holds_across_all_connections() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_handler_that_panics_ends_its_consumer() {
     let host = broker().await;
     let bus = bus(&host.url);
@@ -169,6 +172,7 @@ async fn a_handler_that_panics_ends_its_consumer() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn confirmed_messages_count_even_if_the_rest_of_their_batch_is_late() {
     let host = broker().await;
     let url = host.url.clone();
@@ -209,6 +213,7 @@ async fn confirmed_messages_count_even_if_the_rest_of_their_batch_is_late() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_blocked_broker_is_unavailable_and_gets_no_more_connections() {
     let host = broker().await;
     let url = host.url.clone();
@@ -252,6 +257,7 @@ async fn a_blocked_broker_is_unavailable_and_gets_no_more_connections() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_retry_that_the_broker_does_not_accept_delays_no_other_message() {
     let host = broker().await;
     let url = host.url.clone();
@@ -286,6 +292,7 @@ async fn a_retry_that_the_broker_does_not_accept_delays_no_other_message() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_refused_message_is_held_while_its_delay_queue_is_missing() {
     let host = broker().await;
     let url = host.url.clone();
@@ -315,6 +322,7 @@ async fn a_refused_message_is_held_while_its_delay_queue_is_missing() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_dead_letter_is_held_while_it_cannot_be_stored() {
     let host = broker().await;
     let bus = bus(&host.url);
@@ -339,6 +347,7 @@ async fn a_dead_letter_is_held_while_it_cannot_be_stored() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_dead_letter_outlives_the_delivery_limit_of_its_queue() {
     let host = broker().await;
     let (_, vhost) = host.url.rsplit_once('/').unwrap();
@@ -387,6 +396,7 @@ async fn a_dead_letter_outlives_the_delivery_limit_of_its_queue() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn only_a_broker_with_a_trusted_ca_gets_messages_over_tls() {
     let host = broker().await;
     let url = BusUrl::RabbitMq(host.url_with_tls.clone());
@@ -408,6 +418,7 @@ async fn only_a_broker_with_a_trusted_ca_gets_messages_over_tls() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn every_exchange_and_queue_with_other_arguments_is_reported() {
     for name in ["usher.dead-letters", "test.left.retry.50ms", "usher.events"] {
         let host = broker().await;
@@ -442,6 +453,7 @@ async fn every_exchange_and_queue_with_other_arguments_is_reported() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn every_queue_has_the_arguments_that_prevent_message_loss() {
     let host = broker().await;
     let url = host.url.clone();
@@ -504,6 +516,7 @@ async fn management(method: &str, path: &str, body: &str) -> String {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn the_depth_of_a_queue_includes_its_refused_messages() {
     let host = broker().await;
     let long = RetrySteps(vec![Duration::from_secs(600)]);
@@ -521,6 +534,7 @@ async fn the_depth_of_a_queue_includes_its_refused_messages() {
 }
 
 #[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn a_message_waits_as_long_as_its_consumer_asks() {
     let host = broker().await;
     let open = |minutes: &[u64]| {

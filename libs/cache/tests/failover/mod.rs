@@ -6,6 +6,7 @@ use testkit::{OwnRedis, eventually, proxy::Proxy};
 use super::{LONG, open};
 
 #[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
 async fn a_demoted_or_silent_primary_is_left_for_the_new_one() {
     let [first, second, third] =
         <[_; 3]>::from(tokio::join!(OwnRedis::start(""), OwnRedis::start(""), OwnRedis::start("")));
@@ -25,6 +26,7 @@ async fn a_demoted_or_silent_primary_is_left_for_the_new_one() {
 }
 
 #[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
 async fn only_rate_limits_count_in_memory_while_redis_refuses_writes() {
     let redis = OwnRedis::start("").await;
     let cache = open(&redis.url(), None);
@@ -47,6 +49,7 @@ async fn only_rate_limits_count_in_memory_while_redis_refuses_writes() {
 }
 
 #[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
 async fn sentinel_names_the_primary_before_and_after_a_failover() {
     let login = "requirepass s@cret\nmasterauth s@cret\nrepl-diskless-sync-delay 0";
     let primary = OwnRedis::start(login).await;

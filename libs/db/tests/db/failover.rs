@@ -24,6 +24,7 @@ async fn fill(database: &Database) -> [i32; 3] {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn an_unanswered_statement_retires_the_older_connections() {
     let server = postgres().await;
     let mut scenes = Vec::new();
@@ -47,6 +48,7 @@ async fn an_unanswered_statement_retires_the_older_connections() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_full_pool_or_a_statement_timeout_retires_nothing() {
     let server = postgres().await;
     let database = connect(&server.url(), 3).await;
@@ -61,6 +63,7 @@ async fn a_full_pool_or_a_statement_timeout_retires_nothing() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn of_several_hosts_only_a_writable_one_is_used() {
     let server = postgres().await;
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
@@ -74,6 +77,7 @@ async fn of_several_hosts_only_a_writable_one_is_used() {
 
 /// When another server takes over, all connections close in this way.
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_connection_that_the_server_has_closed_is_replaced() {
     let test_infra = TestInfra::postgres().await;
     let database = test_infra.infra.database("test").await.unwrap();
@@ -89,6 +93,7 @@ async fn a_connection_that_the_server_has_closed_is_replaced() {
 
 /// A name can lead to another server while connections to the old one stay open.
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn after_a_failover_writes_go_to_the_new_primary() {
     let test_infra = TestInfra::postgres().await;
     test_infra.tables("CREATE TABLE notes (id integer)").await.close().await;

@@ -32,6 +32,7 @@ async fn each_row_with_a_whole_key_is_found_once(test_infra: TestInfra) {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn many_keys_do_not_make_postgres_read_a_young_table() {
     let test_infra = TestInfra::postgres().await;
     let database = test_infra.tables("").await;
@@ -46,6 +47,7 @@ async fn many_keys_do_not_make_postgres_read_a_young_table() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn one_plan_serves_any_number_of_keys() {
     let test_infra = TestInfra::postgres().await;
     let database = test_infra.tables("").await;

@@ -20,6 +20,7 @@ async fn log_in(url: &str) -> Result<(), MigrationError> {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_certificate_needs_the_ca_that_has_signed_it() {
     let server = postgres().await;
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../testkit/certificates");
@@ -39,6 +40,7 @@ async fn a_certificate_needs_the_ca_that_has_signed_it() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_login_that_cannot_succeed_says_what_to_do() {
     let server = postgres().await;
     let url = server.url();
@@ -55,6 +57,7 @@ async fn a_login_that_cannot_succeed_says_what_to_do() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_migration_tells_a_user_who_may_not_create_schemas() {
     let server = postgres().await;
     let url = server.url();
@@ -69,6 +72,7 @@ async fn a_migration_tells_a_user_who_may_not_create_schemas() {
 
 /// PgBouncer can be told to ignore the parameter that chooses the schema.
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_connection_with_the_schema_of_another_service_is_refused() {
     let server = postgres().await;
     let url = DatabaseUrl::parse(&server.url()).unwrap();

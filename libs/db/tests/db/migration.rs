@@ -279,6 +279,7 @@ async fn an_embedded_database_is_copied_before_a_step() {
 
 /// Without the time limit, everybody would wait until the long transaction has ended.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn others_go_on_while_a_step_waits_for_a_lock() {
     let test_infra = TestInfra::postgres().await;
     let database = with_a_note(&test_infra).await;
@@ -294,6 +295,7 @@ async fn others_go_on_while_a_step_waits_for_a_lock() {
 
 /// An old program may start after the migration has looked for others.
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn nobody_writes_to_tables_of_format_0_while_they_are_copied() {
     let test_infra = TestInfra::postgres().await;
     let database = with_a_note(&test_infra).await;

@@ -262,6 +262,7 @@ async fn an_event_counts_once_its_transaction_has_committed(test_infra: TestInfr
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn the_relay_leaves_later_commits_durable() {
     let test_infra = TestInfra::postgres().await;
     let database = database(&test_infra).await;

@@ -150,6 +150,7 @@ async fn sign_ins_are_erased_with_the_account(test_infra: TestInfra) {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_locked_account_holds_up_no_sign_in_of_another() {
     let fixture = TestService::set(TestInfra::postgres().await).await;
     let ada = invite(&fixture, "ada@example.com").await;

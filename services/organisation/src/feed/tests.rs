@@ -133,6 +133,7 @@ async fn a_follower_hears_of_a_departure_even_if_the_old_parent_has_left_too(
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_change_that_commits_late_is_not_skipped_on_postgres() {
     let fixture = TestService::set(TestInfra::postgres().await).await;
     let (owner, root) = fixture.root("Trust").await;

@@ -39,6 +39,7 @@ use crate::{
 const STEPS: usize = 120;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     let requested = std::env::var("USHER_TEST_SEEDS").ok();
     let seeds: Range<u64> = requested.as_deref().map_or(0..size(4, 12), crate::tests::range);

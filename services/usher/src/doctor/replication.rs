@@ -103,6 +103,7 @@ mod tests {
     }
 
     #[tokio::test]
+    #[ignore = "needs PostgreSQL: cargo xtask test"]
     async fn a_read_only_database_is_reported() {
         let server = testkit::servers::postgres().await;
         assert_eq!(check(&DatabaseUrl::Postgres(server.url())).await, None);

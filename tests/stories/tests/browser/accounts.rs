@@ -14,6 +14,7 @@ async fn link(platform: &Platform, email: &str, count: usize) -> String {
 const NEW_PASSWORD: &str = "an old grey mare 7";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis, Chromium: cargo xtask test"]
 async fn a_person_enrols_forgets_the_password_moves_and_leaves() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;

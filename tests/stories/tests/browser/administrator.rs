@@ -5,6 +5,7 @@ use stories::Platform;
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium: cargo xtask test"]
 async fn an_administrator_invites_promotes_and_removes_people() {
     let platform = Platform::on_sqlite().await;
     let (browser, home) = (Browser::start("en").await, platform.anonymous().url("/"));

@@ -14,6 +14,7 @@ async fn signed_in(platform: &Platform, email: &str, next: &str) -> Browser {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn corrections_of_an_address_and_a_name_in_a_browser() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -61,6 +62,7 @@ async fn corrections_of_an_address_and_a_name_in_a_browser() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_leaver_is_removed_everywhere_and_restored_in_a_browser() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

@@ -6,6 +6,7 @@ use stories::{OWNER, Platform};
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_api_reference_leads_from_an_operation_to_its_schema() {
     let platform = Platform::on_sqlite().await;
     let browser = Browser::start("en").await;
@@ -19,6 +20,7 @@ async fn the_api_reference_leads_from_an_operation_to_its_schema() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn with_scripts_a_password_is_shown_and_an_identifier_is_copied() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

@@ -290,6 +290,7 @@ impl Provider for OtherUsher {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, openid-client, slapd: cargo xtask test --all"]
 async fn staff_sign_in_with_a_second_usher_as_identity_provider() {
     let ldap = LdapServer::start(&staff()).await;
     flow_2(&Platform::on_real_servers_with(DEVELOPMENT).await, &OtherUsher::start().await, &ldap)

@@ -6,6 +6,7 @@ use stories::Platform;
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_tour_ends_with_signing_in_to_the_example_application() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

@@ -160,16 +160,19 @@ const GERMAN: Words = Words {
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_mfa_policy_holds_for_admin_users() {
     run_table("admin", ENGLISH).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_mfa_policy_holds_for_portal_users() {
     run_table("portal", GERMAN).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_mfa_policy_holds_for_subscriber_users() {
     run_table("subscriber", ENGLISH).await;
 }

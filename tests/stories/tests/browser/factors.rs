@@ -54,6 +54,7 @@ async fn link_in(platform: &Platform, email: &str, page: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Chromium: cargo xtask test"]
 async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
     let (platform, owner, school) = school().await;
     platform.member(&owner, &school, ADA, "user").await;
@@ -124,6 +125,7 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
     let (platform, owner, school) = school().await;
     want(&owner, &school, "strong").await;
@@ -220,6 +222,7 @@ async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_new_rule_and_a_new_organisation_ask_signed_in_people() {
     let (platform, owner, school) = school().await;
     let club = owner.create_organisation("Club", None).await;
@@ -248,6 +251,7 @@ async fn a_new_rule_and_a_new_organisation_ask_signed_in_people() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, Python, openid-client, idpyoidc: cargo xtask test --all"]
 async fn two_client_libraries_ask_for_a_factor_and_read_what_was_done() {
     let (platform, owner, school) = school().await;
     platform.member(&owner, &school, ADA, "user").await;
@@ -278,6 +282,7 @@ async fn two_client_libraries_ask_for_a_factor_and_read_what_was_done() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
     let (platform, owner, school) = school().await;
     let ada = platform.member(&owner, &school, ADA, "user").await;
@@ -314,6 +319,7 @@ async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_weak_session_steps_up_before_it_changes_a_policy_or_a_password() {
     let platform = Platform::on_localhost().await;
     let owner = platform.owner().await;

@@ -6,6 +6,7 @@ use stories::Platform;
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn an_invitee_accepts_with_one_click_and_an_approver_decides() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -59,6 +60,7 @@ async fn an_invitee_accepts_with_one_click_and_an_approver_decides() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn somebody_else_is_asked_who_goes_on() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -83,6 +85,7 @@ async fn somebody_else_is_asked_who_goes_on() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_new_owner_has_a_checklist_until_its_steps_are_done() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

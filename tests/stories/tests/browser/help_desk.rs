@@ -32,6 +32,7 @@ async fn answer(desk: &Browser, email: &str, diagnosis: &str, action: Option<&st
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_help_desk_answers_i_cannot_sign_in() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -79,6 +80,7 @@ async fn the_help_desk_answers_i_cannot_sign_in() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_help_desk_answers_i_cannot_sign_in_with_sso() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -110,6 +112,7 @@ async fn the_help_desk_answers_i_cannot_sign_in_with_sso() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_help_desk_answers_i_never_got_the_email() {
     let sink = SmtpSink::start().await;
     let mut raw = RawSettings::default();

@@ -6,6 +6,7 @@ use testkit::eventually;
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn ten_people_in_a_file_get_ten_mails() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -62,6 +63,7 @@ async fn ten_people_in_a_file_get_ten_mails() {
 /// The workbook has a title, a footer and three people. Its columns are Name, Vorname, E-Mail privat, E-Mail
 /// Vertretung, Rolle, Sprache and Gruppe.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_secretary_answers_the_questions_about_a_german_workbook() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

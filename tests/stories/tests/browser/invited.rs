@@ -17,6 +17,7 @@ pub async fn start_application() -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium: cargo xtask test --all"]
 async fn a_person_is_invited_by_a_form_and_reaches_the_application() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;

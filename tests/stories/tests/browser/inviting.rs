@@ -11,6 +11,7 @@ async fn open_as_owner(browser: &Browser, url: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -78,6 +79,7 @@ async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn invitations_are_readable_in_german_and_with_long_names() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

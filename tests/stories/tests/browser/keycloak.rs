@@ -170,6 +170,7 @@ impl Provider for Keycloak {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, openid-client, slapd, Keycloak: cargo xtask test --all"]
 async fn staff_sign_in_with_keycloak_in_front_of_slapd() {
     let ldap = LdapServer::start(&staff()).await;
     let platform = Platform::on_real_servers_with(DEVELOPMENT).await;

@@ -8,6 +8,7 @@ use stories::{OWNER, Platform};
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_look_reaches_all_pages_and_mails_below() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -72,6 +73,7 @@ async fn the_look_reaches_all_pages_and_mails_below() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_words_of_a_mail_are_changed_with_fields() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

@@ -16,6 +16,7 @@ pub async fn id_of(client: &Client) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

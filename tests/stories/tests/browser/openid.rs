@@ -12,6 +12,7 @@ use crate::{
 
 /// Users invite others to the school that they are signed in for, and ask approvers for access.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, openid-client: cargo xtask test --all"]
 async fn people_of_schools_sign_in_to_an_application() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
@@ -126,6 +127,7 @@ async fn people_of_schools_sign_in_to_an_application() {
 
 /// After choosing a password, the person is signed in and redirected to the application.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis, Chromium, Python, idpyoidc: cargo xtask test"]
 async fn an_invited_person_is_signed_in_at_the_application() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
@@ -154,6 +156,7 @@ async fn an_invited_person_is_signed_in_at_the_application() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, Python, openid-client, idpyoidc: cargo xtask test --all"]
 async fn clients_of_different_makers_sign_people_in_and_out() {
     // The clients compare the times in ID tokens with the clock of this machine.
     let platform = Platform::embedded(RawSettings::default(), None).await;

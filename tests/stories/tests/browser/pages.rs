@@ -9,6 +9,7 @@ use stories::Platform;
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn every_other_page_is_free_of_barriers() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

@@ -37,6 +37,7 @@ async fn take(browser: &Browser, name: &str, height: u32, text: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_example_shows_what_the_manuals_pictures_need() {
     let folder = tempfile::tempdir().unwrap();
     let (_usher, ready) = example(folder.path()).await;

@@ -100,6 +100,7 @@ async fn choose_password(browser: &Browser, button: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, openid-client: cargo xtask test --all"]
 async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
     let service =
         Service::set(Platform::on_real_servers_with(&[("USHER_ORGANISATION_DEPTH", "4")]).await)
@@ -191,6 +192,7 @@ async fn service_account(service: &Service) -> Client {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, Chromium, openid-client: cargo xtask test --all"]
 async fn the_day_of_an_administrator_of_a_service() {
     let mut settings = RawSettings::default();
     settings.set("organisation_depth", "4");

@@ -7,6 +7,7 @@ use testkit::with_token;
 use crate::{browser::Browser, invited::start_application};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium: cargo xtask test --all"]
 async fn an_anonymous_person_registers() {
     let platform = Platform::on_real_servers().await;
     let scene = Subscribing::at(platform, &start_application().await).await;

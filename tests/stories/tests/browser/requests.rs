@@ -18,6 +18,7 @@ async fn sign_in(browser: &Browser, platform: &Platform, email: &str, path: &str
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn an_approver_decides_about_a_role_and_a_service() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -92,6 +93,7 @@ async fn an_approver_decides_about_a_role_and_a_service() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn support_decides_where_nobody_else_can() {
     let platform = Platform::on_sqlite().await;
     let support = platform.owner().await;

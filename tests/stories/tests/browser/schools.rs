@@ -10,6 +10,7 @@ use crate::{
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, openid-client: cargo xtask test --all"]
 async fn an_application_for_schools_works_at_the_first_try() {
     // The client compares the times in ID tokens with the clock of this machine.
     let platform = Platform::embedded(RawSettings::default(), None).await;

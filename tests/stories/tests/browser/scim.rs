@@ -10,6 +10,7 @@ use crate::{
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     let platform = Platform::on_sqlite().await;
     let api = platform.owner().await;

@@ -12,6 +12,7 @@ async fn sign_in(browser: &Browser, platform: &Platform, email: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn users_of_a_root_invite_and_see_people_below() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -67,6 +68,7 @@ async fn users_of_a_root_invite_and_see_people_below() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn an_owner_changes_rules_and_mails_and_moves_and_closes_an_organisation() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

@@ -14,6 +14,7 @@ const ADA: &str = "ada@example.com";
 const REFUSED: &str = "We could not send the SMS to this number.";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_page_says_that_the_sms_gateway_has_refused_the_code() {
     let (gateway, url) = HttpSink::start(&[]).await;
     let (proxy, url) = Proxy::before(&url).await;

@@ -6,6 +6,7 @@ use stories::{PASSWORD, Platform};
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn support_staff_are_invited_and_see_the_requests_of_all_organisations() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -46,6 +47,7 @@ async fn support_staff_are_invited_and_see_the_requests_of_all_organisations() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_pages_of_the_platform_are_free_of_barriers() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

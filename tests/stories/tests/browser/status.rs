@@ -25,6 +25,7 @@ async fn until_shown(platform: &Platform, browser: &Browser, texts: &[&str]) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium: cargo xtask test --all"]
 async fn the_status_page_shows_a_stopped_mailer_and_replays_dead_letters() {
     let mut platform = Platform::on_real_servers_with(&[("USHER_RETRY_STEPS", "1s")]).await;
     let owner = platform.owner().await;
@@ -81,6 +82,7 @@ async fn the_status_page_shows_a_stopped_mailer_and_replays_dead_letters() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_status_page_of_usher_up_needs_no_setting() {
     let platform = Platform::up(&[]).await;
     platform.sink.as_ref().expect("a mail server").reply(&[Reply::Refuse]);

@@ -169,6 +169,7 @@ async fn menu(browser: &Browser) -> Value {
 
 /// `keycloak/sync.rs` tests the same set-up with Keycloak.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis, Chromium: cargo xtask test"]
 async fn trust_administrators_see_their_trusts() {
     let staffbook = Staffbook::start(Platform::on_real_servers().await).await;
     let northcare = &staffbook.northcare;

@@ -33,6 +33,7 @@ async fn main_link(browser: &Browser) -> serde_json::Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn an_expired_link_gets_a_new_one_and_a_used_link_leads_to_the_sign_in() {
     let clock = running_clock();
     let platform = Platform::embedded(RawSettings::default(), Some(clock.clone())).await;
@@ -69,6 +70,7 @@ async fn an_expired_link_gets_a_new_one_and_a_used_link_leads_to_the_sign_in() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn people_who_wait_or_are_suspended_learn_why_and_who_can_help() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -119,6 +121,7 @@ async fn people_who_wait_or_are_suspended_learn_why_and_who_can_help() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn an_application_is_asked_for_and_reached_from_another_browser() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -168,6 +171,7 @@ async fn an_application_is_asked_for_and_reached_from_another_browser() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn members_closed_organisations_and_people_who_have_left_are_found() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -215,6 +219,7 @@ async fn members_closed_organisations_and_people_who_have_left_are_found() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn a_new_address_waits_visibly_and_the_platform_owner_can_set_one() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

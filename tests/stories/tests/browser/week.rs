@@ -6,6 +6,7 @@ use stories::{Client, OWNER, Platform};
 use crate::{browser::Browser, members::id_of};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_ten_most_frequent_jobs_take_few_clicks() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -140,6 +141,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

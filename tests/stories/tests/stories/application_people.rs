@@ -30,6 +30,7 @@ async fn head_teacher(scene: &Scene) -> Client {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invitation_gives_exactly_the_roles_that_it_names() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({ "assign_on_invite": false })).await;
@@ -62,6 +63,7 @@ async fn an_invitation_gives_exactly_the_roles_that_it_names() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn roles_are_checked_when_they_are_offered_and_accepted() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -90,6 +92,7 @@ async fn roles_are_checked_when_they_are_offered_and_accepted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_approval_gives_the_roles_only_if_the_approver_may() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -108,11 +111,13 @@ async fn an_approval_gives_the_roles_only_if_the_approver_may() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn one_list_has_members_and_invited_people_on_sqlite() {
     list_people(Scene::set().await).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 async fn one_list_has_members_and_invited_people_on_postgres() {
     list_people(Scene::on(Platform::on_postgres().await).await).await;
 }
@@ -164,6 +169,7 @@ async fn list_people(mut scene: Scene) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn access_for_an_invited_person_changes_the_invitation() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({ "assign_on_invite": true })).await;
@@ -188,6 +194,7 @@ async fn access_for_an_invited_person_changes_the_invitation() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_pages_change_an_offer_and_give_nothing_before_it_is_accepted() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -210,6 +217,7 @@ async fn the_pages_change_an_offer_and_give_nothing_before_it_is_accepted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_press_on_a_role_of_an_expired_invitation_says_what_to_do() {
     let mut scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -225,6 +233,7 @@ async fn a_press_on_a_role_of_an_expired_invitation_says_what_to_do() {
 
 /// A person who already has a password gets the template for existing users.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_accepted_invitation_is_sent_again_with_the_application() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({ "initiate_login_url": "https://wiki.example/login" })).await;
@@ -263,6 +272,7 @@ async fn an_accepted_invitation_is_sent_again_with_the_application() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_file_names_roles_in_the_application() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -291,6 +301,7 @@ async fn a_file_names_roles_in_the_application() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn who_has_access_to_what_is_one_page_and_one_download() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({ "display_name": "Wiki" })).await;
@@ -318,6 +329,7 @@ async fn who_has_access_to_what_is_one_page_and_one_download() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn bulk_actions_change_access_and_every_list_is_exported() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -353,6 +365,7 @@ async fn bulk_actions_change_access_and_every_list_is_exported() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_list_of_invitations_names_the_application() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({ "display_name": "Wiki" })).await;
@@ -366,6 +379,7 @@ async fn the_list_of_invitations_names_the_application() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_people_export_has_the_sign_ins_of_members_but_not_of_invitees() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;

@@ -124,6 +124,7 @@ async fn sign_in_to_shop(platform: &Platform, email: &str, secret: &str) -> (u16
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn one_file_sets_up_one_process_and_five_services_alike() {
     let production = [PROVISIONING];
     let (one, five) =
@@ -207,6 +208,7 @@ async fn a_later_run_changes_only_what_the_file_names() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn runs_that_are_killed_or_run_at_once_double_nothing() {
     // Each round kills a run after another number of its changes.
     for changes in (1..15).step_by(size(7, 2)) {
@@ -352,6 +354,7 @@ async fn a_group_mapping_is_planned_with_the_people_whom_it_affects() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn people_with_passwords_are_refused_in_production() {
     let platform = Platform::on_real_servers_with(&[PROVISIONING]).await;
     let file = format!(

@@ -22,6 +22,7 @@ async fn run(url: &str, program: &str, arguments: &[&str]) {
 
 /// The broker and the cache are new, as after the loss of all servers.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn after_a_restore_mails_that_were_sent_stay_sent() {
     let mut lost = Platform::on_real_servers().await;
     let owner = lost.owner().await;

@@ -8,6 +8,7 @@ use testkit::{
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn services_get_new_certificates_while_they_run() {
     let [servers, services] = [(); 2].map(|()| tempfile::tempdir().expect("a folder"));
     let [_, _, server_authority] = FIRST.write(servers.path());

@@ -34,6 +34,7 @@ fn word_after(text: &str, label: &str) -> String {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn up_keeps_all_data_when_it_is_killed() {
     let folder = tempfile::tempdir().expect("a folder");
     let (mut first, url) = up(folder.path(), "first").await;
@@ -61,6 +62,7 @@ async fn up_keeps_all_data_when_it_is_killed() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn up_says_where_usher_runs_already() {
     let folder = tempfile::tempdir().expect("a folder");
     let (first, url) = up(folder.path(), "first").await;
@@ -74,6 +76,7 @@ async fn up_says_where_usher_runs_already() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn up_stops_within_ten_seconds_after_sigterm() {
     let folder = tempfile::tempdir().expect("a folder");
     let (mut process, url) = up(folder.path(), "up").await;
@@ -89,6 +92,7 @@ async fn up_stops_within_ten_seconds_after_sigterm() {
 /// At SIGTERM the mail server has the mail but has not replied. The mailer waits for the reply, and the
 /// notification service still runs to record it.
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_mail_in_flight_at_sigterm_is_sent_and_recorded_once() {
     let folder = tempfile::tempdir().expect("a folder");
     let sink = SmtpSink::start().await;
@@ -134,6 +138,7 @@ async fn run(
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invited_address_is_corrected_from_the_command_line() {
     let folder = tempfile::tempdir().expect("a folder");
     let (process, url) = up(folder.path(), "up").await;
@@ -170,6 +175,7 @@ async fn an_invited_address_is_corrected_from_the_command_line() {
 
 /// An operator verifies the history, writes down its head, and later verifies the history against that head.
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_history_is_verified_from_the_command_line() {
     let folder = tempfile::tempdir().expect("a folder");
     let (process, url) = up(folder.path(), "up").await;
@@ -231,6 +237,7 @@ async fn the_history_is_verified_from_the_command_line() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_person_signs_in_to_the_command_line_with_their_browser() {
     let folder = tempfile::tempdir().expect("a folder");
     let (process, url) = up(folder.path(), "up").await;
@@ -272,6 +279,7 @@ async fn a_person_signs_in_to_the_command_line_with_their_browser() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn login_shows_no_code_if_it_cannot_store_the_session() {
     let folder = tempfile::tempdir().expect("a folder");
     // No service is there, so the error of a call would be another one.
@@ -282,6 +290,7 @@ async fn login_shows_no_code_if_it_cannot_store_the_session() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn demo_runs_to_its_end_and_succeeds() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut process = Process::start(folder.path(), "demo", &["demo"], &[]);
@@ -291,6 +300,7 @@ async fn demo_runs_to_its_end_and_succeeds() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn wrong_settings_are_named_before_anything_starts() {
     let folder = tempfile::tempdir().expect("a folder");
     let wrong = [("USHER_BUS_URL", "http://rabbit"), ("USHER_SMTP_URL", "mailbox:mails")];
@@ -309,6 +319,7 @@ async fn wrong_settings_are_named_before_anything_starts() {
 
 /// The parts of a platform may start in any order.
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn serve_waits_for_its_database_and_stops_on_sigterm() {
     let folder = tempfile::tempdir().expect("a folder");
     let management = free_address();
@@ -335,6 +346,7 @@ async fn serve_waits_for_its_database_and_stops_on_sigterm() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn serve_waits_for_the_migration() {
     let folder = tempfile::tempdir().expect("a folder");
     let secret = "0123456789abcdef0123456789abcdef";
@@ -363,6 +375,7 @@ async fn serve_waits_for_the_migration() {
 
 /// Only a new start reads a corrected secret.
 #[tokio::test]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 async fn serve_ends_if_the_database_refuses_it() {
     let folder = tempfile::tempdir().expect("a folder");
     let server = std::env::var("USHER_TEST_POSTGRES_URL").expect("PostgreSQL");
@@ -385,6 +398,7 @@ async fn serve_ends_if_the_database_refuses_it() {
 }
 
 #[tokio::test]
+#[ignore = "long, needs RabbitMQ: cargo xtask test --all"]
 async fn serve_ends_if_the_broker_refuses_it() {
     let folder = tempfile::tempdir().expect("a folder");
     let broker = std::env::var("USHER_TEST_RABBITMQ_URL").expect("RabbitMQ");
@@ -407,6 +421,7 @@ async fn serve_ends_if_the_broker_refuses_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn serve_ends_if_the_identity_service_refuses_it() {
     let platform = Platform::on_sqlite().await;
     let [identity, _] = platform.identity_and_organisation_urls();
@@ -426,6 +441,7 @@ async fn serve_ends_if_the_identity_service_refuses_it() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn no_secret_is_in_the_logs() {
     let folder = tempfile::tempdir().expect("a folder");
     let verbose = [("USHER_LOG_FILTER", "trace,h2=info,hyper=info,hyper_util=info")];

@@ -8,6 +8,7 @@ async fn id_of(client: &Client) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn corrections_work_over_rest() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
@@ -53,6 +54,7 @@ async fn corrections_work_over_rest() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_typo_warning_uses_only_domains_that_the_inviter_may_see() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

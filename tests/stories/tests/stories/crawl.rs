@@ -26,41 +26,49 @@ const DESTRUCTIVE: [&str; 13] = [
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_visitor_can_follow_every_link_and_press_every_button() {
     crawl("", "en").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_user_can_follow_every_link_and_press_every_button() {
     crawl("user@example.com", "de").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_approver_can_follow_every_link_and_press_every_button() {
     crawl("approver@example.com", "en").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn support_can_follow_every_link_and_press_every_button() {
     crawl("support@example.com", "de").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_help_desk_can_follow_every_link_and_press_every_button() {
     crawl("helpdesk@example.com", "en").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_admin_can_follow_every_link_and_press_every_button() {
     crawl("admin@example.com", "en").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_owner_can_follow_every_link_and_press_every_button() {
     crawl("root@example.com", "de").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_platform_owner_can_follow_every_link_and_press_every_button() {
     crawl(OWNER, "en").await;
 }

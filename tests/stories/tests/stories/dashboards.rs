@@ -17,6 +17,7 @@ async fn invite_in_vain(owner: &Client, organisation: &str) -> u16 {
 }
 
 #[tokio::test]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Prometheus: cargo xtask test --all"]
 async fn every_panel_of_the_dashboards_has_data() {
     let certificates = tempfile::tempdir().expect("a folder");
     let files = FIRST.write(certificates.path());

@@ -26,6 +26,7 @@ async fn failed_attempts(platform: &Platform, operator: &Client) -> Vec<i32> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn a_mail_waits_while_the_mail_server_is_down() {
     // A mail server starts at this address only after the invitation.
     let address = free_address();
@@ -52,6 +53,7 @@ async fn a_mail_waits_while_the_mail_server_is_down() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn an_invitation_bounces_by_the_webhook_of_the_provider() {
     let secret = "0123456789abcdef0123456789abcdef";
     let setting = format!("postmark:usher:{secret}");
@@ -81,6 +83,7 @@ async fn an_invitation_bounces_by_the_webhook_of_the_provider() {
 
 /// The key, the signature and the event are the test vector that SendGrid publishes with its client libraries.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_request_that_sendgrid_itself_has_signed_is_accepted() {
     let key = "MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE83T4O/n84iotIvIW4mdBgQ/7dAfSmpqIM8kF9mN1flpVKS3G\
                Rqe62gw+2fNNRaINXvVpiglSI8eNEc6wEA3F+g==";
@@ -105,6 +108,7 @@ async fn a_request_that_sendgrid_itself_has_signed_is_accepted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn embedded_a_delayed_mail_is_sent_again() {
     let sink = SmtpSink::start().await;
     sink.reply(&[Reply::Delay, Reply::Delay]);
@@ -135,6 +139,7 @@ async fn embedded_a_delayed_mail_is_sent_again() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_refused_mail_shows_as_failed_and_the_next_mail_arrives() {
     let sink = SmtpSink::start().await;
     sink.reply(&[Reply::Refuse]);
@@ -154,6 +159,7 @@ async fn a_refused_mail_shows_as_failed_and_the_next_mail_arrives() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invitation_shows_when_its_mail_failed_was_resent_and_bounced() {
     let sink = SmtpSink::start().await;
     sink.reply(&[Reply::Line("550 5.7.1 not from you")]);
@@ -245,6 +251,7 @@ async fn expect_delivery(reader: &Client, invitation: &str, state: &str, reason:
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs RabbitMQ: cargo xtask test --all"]
 async fn the_same_event_delivered_twice_sends_one_mail() {
     use api::organisation::v1::InvitationCreated;
     use bus::{Bus, BusUrl, Message, RetrySteps};
@@ -309,6 +316,7 @@ fn bounce_report(message_id: &str, email: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_pages_allow_mails_to_a_repaired_mailbox() {
     let sink = SmtpSink::start().await;
     let mut raw = RawSettings::default();

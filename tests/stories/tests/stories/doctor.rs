@@ -35,6 +35,7 @@ async fn doctor(words: &str, settings: &Variables) -> (Option<i32>, BTreeMap<Str
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn the_doctor_finds_nothing_wrong_with_a_healthy_platform() {
     let mut platform = Platform::on_real_servers().await;
     for service in ["identity", "organisation", "notification", "mailer", "gateway"] {
@@ -54,6 +55,7 @@ async fn the_doctor_finds_nothing_wrong_with_a_healthy_platform() {
 
 /// Some servers refuse connections, and others accept them and never answer.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn the_doctor_names_each_server_that_is_away_and_what_to_do() {
     let mut platform = Platform::on_real_servers().await;
     platform.process("organisation").kill();
@@ -92,6 +94,7 @@ async fn the_doctor_names_each_server_that_is_away_and_what_to_do() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn the_doctor_says_what_a_database_and_its_tables_need() {
     let database = Servers::of_this_run().empty_postgres().await;
     let mut platform = Platform::on_real_servers().await;
@@ -123,6 +126,7 @@ fn contents(folder: &Path) -> BTreeMap<String, Vec<u8>> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Redis: cargo xtask test --all"]
 async fn the_doctor_changes_nothing_in_the_data_of_usher_up() {
     let mut platform = Platform::up(&[]).await;
     let data = platform.folder().join("data");

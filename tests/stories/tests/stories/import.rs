@@ -128,6 +128,7 @@ fn people(count: usize) -> (String, Vec<String>) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn importing_a_file_twice_invites_each_person_once() {
     const ROWS: usize = 600;
     let operator = Operator::of(Platform::on_real_servers().await).await;
@@ -174,6 +175,7 @@ async fn importing_a_file_twice_invites_each_person_once() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn repeating_an_interrupted_import_invites_each_person_once() {
     const ROWS: usize = 600;
     let mut operator = Operator::of(Platform::on_real_servers().await).await;
@@ -218,6 +220,7 @@ async fn repeating_an_interrupted_import_invites_each_person_once() {
 
 /// Excel on Windows saves a plain "CSV" in Windows-1252.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn names_from_a_file_in_windows_1252_are_read_correctly() {
     let operator = Operator::of(Platform::up(&[]).await).await;
     let text = b"E-Mail;Vorname;Nachname\r\nada@example.com;Ren\xe9e;M\xfcller\r\n";
@@ -238,6 +241,7 @@ async fn names_from_a_file_in_windows_1252_are_read_correctly() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_higher_role_needs_a_confirmation_and_rows_can_name_organisations_below() {
     let operator = Operator::of(Platform::up(&[]).await).await;
     let north = operator.owner.create_organisation("North", Some(&operator.root)).await;
@@ -267,6 +271,7 @@ async fn a_higher_role_needs_a_confirmation_and_rows_can_name_organisations_belo
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_command_reads_a_chosen_sheet_in_the_time_zone_of_the_organisation() {
     let operator = Operator::of(Platform::on_sqlite().await).await;
     let path = format!("/api/organisations/{}", operator.root);

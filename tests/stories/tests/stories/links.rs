@@ -43,6 +43,7 @@ struct Scene {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn every_link_in_a_mail_works() {
     let mut scene = Scene::start().await;
     let root = an_inviter_hears_that_nobody_can_approve(&mut scene).await;

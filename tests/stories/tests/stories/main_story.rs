@@ -74,11 +74,13 @@ async fn the_main_story_embedded() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn the_main_story_on_postgres_in_one_process() {
     run_story(&Platform::on_postgres().await).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn the_main_story_on_real_servers_with_every_service_a_process() {
     let mut platform = Platform::on_real_servers().await;
     run_story(&platform).await;

@@ -30,6 +30,7 @@ async fn run(platform: &Platform, words: &str) -> (Option<i32>, Value) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn a_replayed_dead_letter_sends_one_mail() {
     let mut platform = Platform::on_real_servers_with(&SETTINGS).await;
     let owner = platform.owner().await;
@@ -80,6 +81,7 @@ async fn a_replayed_dead_letter_sends_one_mail() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn a_mail_outlasts_a_daily_limit_and_the_operator_learns_of_a_pause() {
     for platform in [Platform::on_real_servers_with(&SETTINGS).await, Platform::up(&SETTINGS).await]
     {
@@ -101,6 +103,7 @@ async fn a_mail_outlasts_a_daily_limit_and_the_operator_learns_of_a_pause() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn an_operator_sees_why_a_mail_was_refused_and_resends_it() {
     let platform = Platform::on_real_servers_with(&SETTINGS).await;
     let sink = platform.sink.as_ref().expect("a mail server");
@@ -131,6 +134,7 @@ async fn an_operator_sees_why_a_mail_was_refused_and_resends_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn poison_becomes_dead_letters_and_other_invitations_are_mailed() {
     let platform = Platform::on_real_servers_with(&SETTINGS).await;
     let owner = platform.owner().await;

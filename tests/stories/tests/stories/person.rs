@@ -239,6 +239,7 @@ async fn t10_each_reader_sees_only_their_part_of_a_person() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_help_desk_sees_an_archived_organisation_without_a_link() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;

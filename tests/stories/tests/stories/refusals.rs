@@ -22,6 +22,7 @@ async fn root(platform: &Platform) -> (Client, String) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invitation_is_refused_after_its_inviter_lost_the_right() {
     let platform = Platform::on_sqlite().await;
     let (owner, root) = root(&platform).await;
@@ -39,6 +40,7 @@ async fn an_invitation_is_refused_after_its_inviter_lost_the_right() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_signed_in_user_cannot_accept_an_expired_invitation() {
     let platform = Platform::on_sqlite().await;
     let (owner, root) = root(&platform).await;
@@ -53,6 +55,7 @@ async fn a_signed_in_user_cannot_accept_an_expired_invitation() {
 
 /// The caller has mixed up two addresses, and need not look for a mistake in the token.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_call_to_another_service_says_where_it_belongs() {
     use api::identity::v1::{GetKeySetRequest, key_service_client::KeyServiceClient};
     let platform = Platform::on_sqlite().await;
@@ -63,6 +66,7 @@ async fn a_call_to_another_service_says_where_it_belongs() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn checking_others_requires_a_scope_or_the_right_to_read_members() {
     use api::organisation::v1::{
         CheckPermissionRequest, permission_service_client::PermissionServiceClient,
@@ -91,6 +95,7 @@ async fn checking_others_requires_a_scope_or_the_right_to_read_members() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_suspended_user_can_neither_sign_in_nor_refresh() {
     let platform = Platform::on_sqlite().await;
     let (owner, root) = root(&platform).await;
@@ -106,6 +111,7 @@ async fn a_suspended_user_can_neither_sign_in_nor_refresh() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_session_expires_after_two_weeks_without_use() {
     let platform = Platform::on_sqlite().await;
     let visitor = platform.anonymous();
@@ -116,6 +122,7 @@ async fn a_session_expires_after_two_weeks_without_use() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_approver_can_read_but_not_change_an_invitation() {
     let platform = Platform::on_sqlite().await;
     let (owner, root) = root(&platform).await;
@@ -132,6 +139,7 @@ async fn an_approver_can_read_but_not_change_an_invitation() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_superseded_issue_is_not_mailed() {
     use api::organisation::v1::{
         GetInvitationMailRequest, invitation_service_client::InvitationServiceClient,

@@ -76,16 +76,19 @@ async fn only_the_manager_above_loosens_a_rule(platform: Platform) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_the_manager_above_loosens_a_rule_on_sqlite() {
     only_the_manager_above_loosens_a_rule(Platform::on_sqlite().await).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 async fn only_the_manager_above_loosens_a_rule_on_postgres() {
     only_the_manager_above_loosens_a_rule(Platform::on_postgres().await).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn the_strictest_organisation_counts_from_the_acceptance_on() {
     let platform = Platform::on_real_servers().await;
     let (owner, service, portal) = service_and_portal(&platform).await;
@@ -164,6 +167,7 @@ async fn t24_an_enrolment_changes_nothing_before_its_factor() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_session_that_needs_a_factor_can_still_be_signed_out() {
     let platform = Platform::on_sqlite().await;
     let (owner, _, portal) = service_and_portal(&platform).await;

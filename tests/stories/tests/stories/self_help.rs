@@ -60,6 +60,7 @@ async fn add_app(platform: &Platform, ada: &Client) -> (String, Vec<String>) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invitee_who_asks_for_a_password_gets_their_link_unnoticed() {
     let limits = [("mails_per_recipient_day", "2"), ("invitations_per_inviter_hour", "2")];
     let (platform, owner, school) = school(&limits).await;
@@ -101,6 +102,7 @@ async fn an_invitee_who_asks_for_a_password_gets_their_link_unnoticed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_recovery_code_leads_to_a_new_factor_and_ends_other_sessions() {
     let (platform, owner, school) = school(&[("help_contact", "help@example.com")]).await;
     let ada = platform.member(&owner, &school, ADA, "user").await;
@@ -141,6 +143,7 @@ async fn a_recovery_code_leads_to_a_new_factor_and_ends_other_sessions() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_sole_owner_is_sent_to_the_command_that_resets_factors() {
     let (platform, owner, school) = school(&[]).await;
     let ada = platform.member(&owner, &school, ADA, "user").await;
@@ -157,6 +160,7 @@ async fn a_sole_owner_is_sent_to_the_command_that_resets_factors() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_download_has_ones_own_data_but_no_secrets_or_strangers() {
     let (platform, owner, school) = school(&[]).await;
     let ada = platform.member(&owner, &school, ADA, "admin").await;
@@ -209,6 +213,7 @@ async fn the_download_has_ones_own_data_but_no_secrets_or_strangers() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn every_service_keeps_the_download_for_a_recent_sign_in() {
     let (platform, owner, school) = school(&[]).await;
     let ada = platform.member(&owner, &school, ADA, "user").await;

@@ -7,13 +7,19 @@ use stories::{PASSWORD, Platform, stopped_clock};
 use testkit::race;
 
 stories::on_both_databases!(
+    #[long]
     a_refresh_token_works_once_and_its_reuse_ends_the_session,
+    #[long]
     only_one_of_many_concurrent_refreshes_succeeds,
+    #[long]
     signing_out_ends_access_and_refresh_at_once,
     t01_a_forged_token_is_refused,
     t18_an_unknown_address_and_a_wrong_password_get_the_same_answer,
+    #[long]
     failed_sign_ins_are_throttled,
+    #[long]
     the_key_set_is_published,
+    #[long]
     only_the_platform_owner_creates_service_accounts,
 );
 
@@ -22,6 +28,7 @@ const OWNER: &str = "owner@example.com";
 /// The cache never has the only copy of anything. Without it, failed sign-ins have less effect, and
 /// everything else works. A sign-out still ends the access at once, in every service.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn without_the_cache_people_still_sign_in_and_invite() {
     let mut raw = RawSettings::default();
     raw.set("cache_url", "redis://127.0.0.1:1");
@@ -85,6 +92,7 @@ async fn signing_out_ends_access_and_refresh_at_once(platform: Platform) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 async fn an_access_token_lives_ten_minutes() {
     let (clock, raw) = (stopped_clock(), RawSettings::default);
     for platform in [
@@ -166,6 +174,7 @@ async fn sign_in_from(url: &str, ip: &str, body: &serde_json::Value) -> (u16, St
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn wrong_passwords_from_others_do_not_lock_out_a_known_device() {
     let platform = behind_a_proxy().await;
     let url = &platform.anonymous().url("/api/sessions");
@@ -193,6 +202,7 @@ async fn wrong_passwords_from_others_do_not_lock_out_a_known_device() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn trying_one_password_on_many_accounts_is_throttled() {
     let platform = behind_a_proxy().await;
     let url = &platform.anonymous().url("/api/sessions");

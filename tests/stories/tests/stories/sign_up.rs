@@ -46,6 +46,7 @@ async fn sign_up(scene: &Scene, application: &Application, email: &str) -> Strin
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_the_platform_lets_everybody_register() {
     let scene = Scene::set().await;
     let boss = scene.platform.member(&scene.owner, &scene.trust, "boss@example.com", "admin").await;
@@ -80,6 +81,7 @@ async fn only_the_platform_lets_everybody_register() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_person_creates_an_account_and_is_a_member_of_nothing() {
     let scene = Scene::set().await;
     let wiki = register(&scene).await;
@@ -108,6 +110,7 @@ async fn a_person_creates_an_account_and_is_a_member_of_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_known_address_gets_the_same_answer_and_no_link() {
     let scene = Scene::set().await;
     let wiki = register(&scene).await;
@@ -131,6 +134,7 @@ async fn a_known_address_gets_the_same_answer_and_no_link() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invited_person_becomes_active_in_their_own_row() {
     let scene = Scene::set().await;
     let wiki = register(&scene).await;
@@ -152,6 +156,7 @@ async fn an_invited_person_becomes_active_in_their_own_row() {
 
 /// Subscribers register at a public application, which then creates their organisation.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_new_subscriber_gets_one_mail() {
     let mut scene = Scene::set().await;
     let wiki = register(&scene).await;
@@ -188,6 +193,7 @@ async fn a_new_subscriber_gets_one_mail() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_erasure_ends_the_links_that_have_the_address() {
     let scene = Scene::set().await;
     ask(&scene, &register(&scene).await, EVE).await;
@@ -201,6 +207,7 @@ async fn an_erasure_ends_the_links_that_have_the_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_service_verifies_addresses_over_rest() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;

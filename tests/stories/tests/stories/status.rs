@@ -14,6 +14,7 @@ async fn until_shown(platform: &Platform, lines: &[&str]) -> Option<i32> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn the_status_follows_an_invitation_and_misses_a_stopped_mailer() {
     let mut platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
@@ -39,6 +40,7 @@ async fn the_status_follows_an_invitation_and_misses_a_stopped_mailer() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_status_says_no_until_the_mail_server_accepts_a_mail_again() {
     let platform = Platform::up(&[]).await;
     platform.sink.as_ref().expect("a mail server").reply(&[Reply::Refuse; 6]);
@@ -54,6 +56,7 @@ async fn the_status_says_no_until_the_mail_server_accepts_a_mail_again() {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn without_a_process_the_status_says_where_to_look() {
     let output = Process::run(&["status", &free_address()], &[], "").await;
     assert_eq!(output.status.code(), Some(1));

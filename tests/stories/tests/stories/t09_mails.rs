@@ -28,6 +28,7 @@ use scene::Scene;
 use words::ATTACKS;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn t09_user_input_reaches_mails_as_plain_text_on_real_servers() {
     let scene = Scene::on_real_servers().await;
     // In the main suite, the next test has the other attacks.

@@ -50,6 +50,7 @@ fn traces_with(exported: &Exported, name: &str) -> Vec<BTreeSet<String>> {
 }
 
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn one_trace_leads_from_the_invitation_to_the_mail() {
     let (endpoint, exported) = collector().await;
     let folder = tempfile::tempdir().expect("a folder");

@@ -53,6 +53,7 @@ async fn set_sender(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_organisation_overrides_its_templates_and_its_sender() {
     let sink = SmtpSink::start().await;
     let mut raw = RawSettings::default();
@@ -155,6 +156,7 @@ async fn run(platform: &Platform, words: &str) -> (Option<i32>, String) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_command_changes_templates_and_senders_and_the_history_records_it() {
     let sink = SmtpSink::start().await;
     let mut raw = RawSettings::default();
@@ -221,6 +223,7 @@ async fn the_command_changes_templates_and_senders_and_the_history_records_it() 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_command_lists_invitations_whose_mail_failed() {
     let sink = SmtpSink::start().await;
     let mut raw = RawSettings::default();
@@ -249,6 +252,7 @@ async fn the_command_lists_invitations_whose_mail_failed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_command_retries_a_delayed_mail_at_once() {
     let sink = SmtpSink::start().await;
     let mut raw = RawSettings::default();

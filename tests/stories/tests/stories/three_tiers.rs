@@ -5,6 +5,7 @@ use service::RawSettings;
 use stories::{PASSWORD, Platform};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_people_who_can_change_the_external_id_of_a_school_see_its_field() {
     let mut raw = RawSettings::default();
     raw.set("organisation_depth", 3);

@@ -171,19 +171,8 @@ fn assert_report(output: &str, remarks: &[(usize, &str)], summary: &str) {
 
 /// Runs each test on both databases.
 macro_rules! at_both_sites {
-    ($($name:ident),*) => {
-        mod on_sqlite {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name(super::Site::on_sqlite().await).await;
-            })*
-        }
-        mod on_postgres {
-            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-            async fn $name() {
-                super::$name(super::Site::on_postgres().await).await;
-            })*
-        }
+    ($($tests:tt)*) => {
+        testkit::on_both_databases!(with super::Site::on_sqlite, super::Site::on_postgres; $($tests)*);
     };
 }
 use at_both_sites;

@@ -15,6 +15,7 @@ fn texts(list: &Value, field: &str) -> Vec<String> {
 
 /// The page of a link that does not work shows a configured text.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_nearest_text_helps_with_a_link_that_does_not_work() {
     let mut scene = Scene::set().await;
     let set = async |organisation: &str, text: &str| {
@@ -59,6 +60,7 @@ async fn the_nearest_text_helps_with_a_link_that_does_not_work() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_person_finds_their_applications() {
     let scene = Scene::set().await;
     let wiki =
@@ -82,6 +84,7 @@ async fn a_person_finds_their_applications() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn one_press_accepts_the_invitations_of_one_root() {
     let scene = Scene::set().await;
     let mut invitations = Vec::new();
@@ -108,6 +111,7 @@ async fn one_press_accepts_the_invitations_of_one_root() {
 
 /// Users of a root can see the people of its sub-organisations.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn two_ticks_let_people_see_their_colleagues_and_invite() {
     let scene = Scene::set().await;
     let eve = scene.platform.member(&scene.owner, &scene.school, EVE, "user").await;
@@ -145,6 +149,7 @@ async fn two_ticks_let_people_see_their_colleagues_and_invite() {
 
 /// Email address, first and last name, role and institution can all be required.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_organisation_requires_fields_of_invitations() {
     let scene = Scene::set().await;
     let earlier = scene.owner.invite(&scene.school, "early@example.com", "user").await;
@@ -171,6 +176,7 @@ async fn an_organisation_requires_fields_of_invitations() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_required_role_must_be_chosen_on_the_pages_and_in_the_api() {
     let scene = Scene::set().await;
     let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
@@ -198,6 +204,7 @@ async fn a_required_role_must_be_chosen_on_the_pages_and_in_the_api() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_sign_in_reaches_the_members_and_their_export_still_imports() {
     let mut scene = Scene::set().await;
     let members = format!("/organisations/{}/members", scene.school);
@@ -231,6 +238,7 @@ async fn a_sign_in_reaches_the_members_and_their_export_still_imports() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_corrected_name_reaches_an_account_that_nobody_else_knows() {
     let scene = Scene::set().await;
     let rename = async |invitation: &str, name: &str| {

@@ -234,6 +234,7 @@ async fn an_application_that_fails_is_told_again_and_holds_up_no_other(test_infr
 
 /// The successor of a session is ending when it takes over the applications.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_successor_that_has_just_ended_takes_over_no_application() {
     let (scene, portal) = set(TestInfra::postgres().await, &[]).await;
     let sid = scene.verify(&scene.sign_in("openid").await.id_token).await["sid"].clone();

@@ -130,6 +130,7 @@ async fn a_demoted_approver_decides_nothing_afterwards(test_infra: TestInfra) {
 
 /// Otherwise nobody could approve the request.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_role_that_is_being_deleted_cannot_be_requested() {
     let fixture = TestService::set(TestInfra::postgres().await).await;
     let (owner, root) = root_of(&fixture, "ABC Holdings").await;

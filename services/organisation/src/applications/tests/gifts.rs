@@ -27,6 +27,7 @@ async fn t31_nobody_gives_roles_of_applications_above_their_own_on_sqlite() {
 }
 
 #[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn t31_nobody_gives_roles_of_applications_above_their_own_on_postgres() {
     give_all(TestInfra::postgres().await, 100, 32).await;
 }

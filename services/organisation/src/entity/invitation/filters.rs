@@ -119,6 +119,7 @@ mod tests {
     use crate::{entity::invitation::Entity, testing::TestService};
 
     #[tokio::test]
+    #[ignore = "needs PostgreSQL: cargo xtask test"]
     async fn pending_invitations_are_not_looked_up_by_their_expiry() {
         let fixture = TestService::set(TestInfra::postgres().await).await;
         let tx = fixture.service.database.begin().await.unwrap();

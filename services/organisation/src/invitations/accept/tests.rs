@@ -578,6 +578,7 @@ async fn nobody_joins_by_an_invitation_of_a_removed_inviter(test_infra: TestInfr
 /// The removal is written but not committed when the acceptance comes. The acceptance waits for it and then
 /// fails.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn an_acceptance_waits_for_the_removal_of_the_inviter() {
     let fixture = TestService::set(TestInfra::postgres().await).await;
     let (_, root) = fixture.root("ABC Holdings").await;

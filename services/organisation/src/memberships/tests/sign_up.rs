@@ -94,6 +94,7 @@ async fn the_consent_ends_for_good_when_the_registration_closes(test_infra: Test
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn the_consent_ends_when_only_people_of_a_directory_can_register() {
     let scene = Scene::set(TestInfra::postgres().await).await;
     let ada = scene.sign_up("ada@example.com");

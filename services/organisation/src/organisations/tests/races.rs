@@ -89,6 +89,7 @@ async fn a_simultaneous_move_and_creation_keep_the_tree_consistent(test_infra: T
 
 /// Otherwise the call could give a built-in role while the new root replaces it.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_call_that_waits_for_a_move_locks_the_roles_of_the_new_root() {
     let (fixture, platform, north, south) = deep(TestInfra::postgres().await).await;
     let school = fixture.organisation(&platform, "School", &north).await;

@@ -10,6 +10,7 @@ use crate::{
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, Python, Authlib: cargo xtask test --all"]
 async fn authlib_signs_in_refreshes_introspects_revokes_and_signs_out() {
     let company = Company::start().await;
     let settings = json!({ "display_name": "Wages", "id_token_claims": true });
@@ -57,6 +58,7 @@ async fn authlib_signs_in_refreshes_introspects_revokes_and_signs_out() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Python, Authlib: cargo xtask test --all"]
 async fn authlib_gets_and_validates_the_token_of_a_service_account() {
     let company = Company::start().await;
     let payroll = company.add_api("Payroll").await;

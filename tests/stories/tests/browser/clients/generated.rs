@@ -7,21 +7,25 @@ use stories::{OWNER, PASSWORD, Platform};
 use tokio::process::Command;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Python, generators: cargo xtask test --all"]
 async fn the_example_for_go_works() {
     run_example("go").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Python, generators: cargo xtask test --all"]
 async fn the_example_for_python_works() {
     run_example("python").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Python, generators: cargo xtask test --all"]
 async fn the_example_for_typescript_works() {
     run_example("typescript").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Python, generators: cargo xtask test --all"]
 async fn the_example_for_java_works() {
     run_example("java").await;
 }

@@ -11,6 +11,7 @@ use super::Company;
 use crate::browser::{Browser, variable};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, oauth2-proxy: cargo xtask test --all"]
 async fn oauth2_proxy_admits_only_people_with_the_allowed_role() {
     let company = Company::start().await;
     let proxy = Proxy::start(&company).await;
@@ -34,6 +35,7 @@ async fn oauth2_proxy_admits_only_people_with_the_allowed_role() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, oauth2-proxy: cargo xtask test --all"]
 async fn signing_out_at_oauth2_proxy_ends_the_session_at_usher() {
     let company = Company::start().await;
     let proxy = Proxy::start(&company).await;
@@ -55,6 +57,7 @@ async fn signing_out_at_oauth2_proxy_ends_the_session_at_usher() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs oauth2-proxy: cargo xtask test --all"]
 async fn oauth2_proxy_admits_a_service_account_with_the_allowed_role() {
     let company = Company::start().await;
     let proxy = Proxy::start(&company).await;

@@ -10,6 +10,7 @@ use crate::{
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, oidc-client-ts, jose: cargo xtask test --all"]
 async fn an_api_reads_the_roles_from_the_access_token_of_its_page() {
     let company = Company::start().await;
     let api = start_api(&company).await;
@@ -45,6 +46,7 @@ async fn an_api_reads_the_roles_from_the_access_token_of_its_page() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, oidc-client-ts, jose: cargo xtask test --all"]
 async fn an_api_refuses_an_access_token_for_another_audience() {
     let company = Company::start().await;
     let api = start_api(&company).await;

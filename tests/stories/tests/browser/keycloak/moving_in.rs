@@ -259,6 +259,7 @@ async fn expect_signed_in(browser: &Browser, subject: &str, roles: &[&str]) -> V
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, openid-client, Keycloak: cargo xtask test --all"]
 async fn people_keep_their_password_authenticator_and_sub() {
     let wiki_url = Application::free_url();
     let keycloak = Keycloak::start(&free_address(), &[realm(&wiki_url)]).await;

@@ -75,6 +75,7 @@ async fn connect(owner: &Client, keycloak: &Keycloak) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, Keycloak: cargo xtask test --all"]
 async fn staff_sign_in_with_saml_through_a_keycloak_broker() {
     let platform = Platform::on_real_servers_with(DEVELOPMENT).await;
     let address = free_address();

@@ -214,6 +214,7 @@ async fn doctor(service: &Process, changes: &[(&str, &str)], is_healthy: bool, w
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, Keycloak: cargo xtask test --all"]
 async fn keycloak_follows_usher_and_is_reconciled() {
     let [listen, address] = [free_address(), free_address()];
     let northcare = start_usher(&listen, &address).await;

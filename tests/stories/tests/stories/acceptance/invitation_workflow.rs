@@ -23,6 +23,7 @@ struct Scene {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn an_invited_person_enrols_and_is_redirected() {
     let scene = Scene::start().await;
     let dean = scene

@@ -7,6 +7,7 @@ use stories::{Client, PASSWORD, Platform, Subscribing, running_clock};
 use testkit::{SmtpSink, eventually, servers, with_token};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn people_register_in_three_ways() {
     let scene =
         Subscribing::at(Platform::on_real_servers().await, "https://jobs.example/registered").await;
@@ -98,6 +99,7 @@ async fn a_password_user_is_registered_and_gets_the_link_again(scene: &Subscribi
 /// "An email will be sent to the user to tell them that their registration has expired as it has not been
 /// activated." "Taking them out of the users table so they can't be matched again."
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn disposal_of_accounts_that_were_never_activated() {
     let sink = SmtpSink::start().await;
     let mut raw = service::RawSettings::default();

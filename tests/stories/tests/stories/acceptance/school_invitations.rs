@@ -28,6 +28,7 @@ struct Scene {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn an_application_invites_users_to_schools() {
     let scene = Scene::start().await;
     let teacher = users_invite_new_users_as_end_users(&scene).await;

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
 async fn two_tier_organisations() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;

@@ -65,6 +65,7 @@ fn payload(token: &str) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn auth_time_is_the_directorys_and_its_demands_are_passed_on() {
     let staff = Staff::set().await;
     let wiki = staff.with_application(json!({})).await;
@@ -117,6 +118,7 @@ async fn auth_time_is_the_directorys_and_its_demands_are_passed_on() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn all_tokens_of_an_application_end_after_twelve_hours() {
     let mut staff = Staff::set().await;
     let wiki = staff
@@ -138,6 +140,7 @@ async fn all_tokens_of_an_application_end_after_twelve_hours() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn people_of_a_directory_register_only_where_that_is_on() {
     let staff = Staff::set().await;
     let Scene { owner, platform, trust, .. } = &staff.scene;

@@ -13,6 +13,7 @@ impl Staff {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn ad_fs_sends_only_a_upn_which_is_an_unverified_address() {
     let staff = Staff::with_issuer_path(Platform::on_sqlite().await, "/adfs").await;
     let link = staff.invite().await;
@@ -42,6 +43,7 @@ async fn ad_fs_sends_only_a_upn_which_is_an_unverified_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_invitation_at_a_user_name_gives_nobody_a_second_account() {
     let staff = Staff::set().await;
     staff.with_password().await;
@@ -75,6 +77,7 @@ async fn t23_a_user_name_matches_an_invitation_as_an_unverified_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_name_follows_the_directory_until_it_is_edited() {
     let staff = Staff::set().await;
     let owner = &staff.scene.owner;

@@ -49,6 +49,7 @@ impl Staff {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_link_of_an_invitation_stands_for_a_verified_address() {
     let staff = Staff::set().await;
     let link = staff.invite().await;
@@ -85,6 +86,7 @@ async fn the_link_of_an_invitation_stands_for_a_verified_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_revoked_invitation_lets_nobody_in() {
     let staff = Staff::set().await;
     let id = staff.scene.owner.invite(&staff.scene.trust, GRACE, "user").await;
@@ -164,6 +166,7 @@ async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_forgotten_password_works_again_without_the_directory() {
     for removes_directory in [false, true] {
         let staff = Staff::set().await;
@@ -191,6 +194,7 @@ async fn a_forgotten_password_works_again_without_the_directory() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_program_suspends_a_leaver_at_once() {
     let staff = Staff::set().await;
     staff.with_password().await;
@@ -207,6 +211,7 @@ async fn a_program_suspends_a_leaver_at_once() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_thief_who_has_joined_an_account_loses_it_with_its_address() {
     let mut staff = Staff::set().await;
     let thief = staff.scene.platform.anonymous().sign_in(ADA, PASSWORD).await;
@@ -239,6 +244,7 @@ async fn a_thief_who_has_joined_an_account_loses_it_with_its_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_typed_form_survives_the_way_to_the_directory() {
     let mut staff = Staff::set().await;
     staff.with_password().await;
@@ -274,6 +280,7 @@ async fn t23_a_link_alone_does_not_take_an_account_that_is_in_use() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_renamed_person_gets_the_invitation_to_their_new_address() {
     let staff = Staff::set().await;
     let grace = staff.with_password().await;
@@ -313,6 +320,7 @@ async fn a_renamed_person_gets_the_invitation_to_their_new_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_stale_form_does_not_overwrite_a_directory() {
     let staff = Staff::set().await;
     let owner = &staff.scene.owner;

@@ -26,6 +26,7 @@ impl Staff {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 async fn the_rule_counts_for_new_people_and_never_at_sign_in() {
     let staff = Staff::on(Platform::on_postgres().await).await;
     let Scene { owner, platform, trust, school, .. } = &staff.scene;
@@ -75,6 +76,7 @@ async fn the_rule_counts_for_new_people_and_never_at_sign_in() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_a_manager_above_allows_password_accounts_again() {
     let staff = Staff::set().await;
     let Scene { owner, platform, trust, school, .. } = &staff.scene;
@@ -97,6 +99,7 @@ async fn only_a_manager_above_allows_password_accounts_again() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_old_invitation_or_session_does_not_get_around_the_rule() {
     let mut staff = Staff::set().await;
     staff.with_password().await;
@@ -114,6 +117,7 @@ async fn an_old_invitation_or_session_does_not_get_around_the_rule() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_password_from_another_tenants_invitation_does_not_evade_the_rule() {
     let staff = Staff::set().await;
     let Scene { owner, platform, trust, .. } = &staff.scene;

@@ -56,6 +56,7 @@ async fn search(by: &Client, organisation: &str, query: &str) -> stories::Answer
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs slapd: cargo xtask test --all"]
 async fn staff_are_found_by_a_prefix_of_name_user_name_or_address() {
     let staff = Staff::set().await;
     let _server = staff.with_search().await;
@@ -91,6 +92,7 @@ async fn staff_are_found_by_a_prefix_of_name_user_name_or_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs slapd: cargo xtask test --all"]
 async fn only_inviters_at_a_chosen_organisation_search_and_not_without_end() {
     let staff = Staff::set().await;
     let Scene { owner, platform, trust, school, .. } = &staff.scene;
@@ -115,6 +117,7 @@ async fn only_inviters_at_a_chosen_organisation_search_and_not_without_end() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs slapd: cargo xtask test --all"]
 async fn the_search_verifies_its_server_and_names_the_cause_of_a_failure() {
     let staff = Staff::set().await;
     let server = staff.with_search().await;
@@ -151,6 +154,7 @@ async fn the_search_verifies_its_server_and_names_the_cause_of_a_failure() {
 
 /// The LDAP server stands for a provider here. It cannot answer, but its certificate is checked first.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs slapd: cargo xtask test --all"]
 async fn a_provider_needs_a_certificate_of_a_known_authority() {
     let staff = Staff::set().await;
     let server = LdapServer::start(&[]).await;
@@ -171,6 +175,7 @@ async fn a_provider_needs_a_certificate_of_a_known_authority() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs slapd: cargo xtask test --all"]
 async fn the_one_field_takes_names_and_whole_addresses() {
     let staff = Staff::set().await;
     let server = staff.with_search().await;

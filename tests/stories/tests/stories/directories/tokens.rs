@@ -83,6 +83,7 @@ async fn t23_a_standard_provider_must_send_email_verified() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn t36_a_successor_does_not_get_the_account_of_a_reused_address() {
     let staff = Staff::on(Platform::on_postgres().await).await;
     let grace = staff.with_password().await;
@@ -107,6 +108,7 @@ async fn t36_a_successor_does_not_get_the_account_of_a_reused_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_sign_in_page_tells_nothing_about_accounts() {
     let staff = Staff::set().await;
     staff.with_password().await;
@@ -133,6 +135,7 @@ async fn the_sign_in_page_tells_nothing_about_accounts() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn local_accounts_sign_in_while_the_directory_is_away() {
     let staff = Staff::set().await;
     staff.with_password().await;
@@ -146,6 +149,7 @@ async fn local_accounts_sign_in_while_the_directory_is_away() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_doctor_tests_each_directory() {
     let staff = Staff::on(Platform::up(&[]).await).await;
     let folder = staff.scene.platform.folder().join("data").display().to_string();
@@ -185,6 +189,7 @@ async fn the_doctor_tests_each_directory() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn twelve_failed_sso_sign_ins_count_as_failures() {
     let staff = Staff::on(Platform::up(&[]).await).await;
     staff.invite().await;

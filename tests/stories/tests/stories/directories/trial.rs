@@ -4,6 +4,7 @@ use testkit::HttpSink;
 use super::*;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_trial_sign_in_shows_the_claims_and_changes_no_account() {
     let staff = Staff::set().await;
     let grace = staff.with_password().await;
@@ -48,6 +49,7 @@ async fn a_trial_sign_in_shows_the_claims_and_changes_no_account() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn https_proxy_applies_to_sso_and_sms_once_the_setting_is_on() {
     let staff = Staff::on(Platform::up(&[]).await).await;
     let provider = stories::free_address();

@@ -33,6 +33,7 @@ async fn catch_up(folder: &Path, reader: &Client, top: &str, expected: &[&str]) 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs curl, Python: cargo xtask test"]
 async fn a_service_onboards_a_customer_and_keeps_a_copy_of_its_members() {
     let platform = Platform::up(&[]).await;
     let staff = platform.owner().await;

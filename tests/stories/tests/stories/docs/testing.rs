@@ -7,6 +7,7 @@ use tokio::process::Command;
 use super::{code_blocks, read};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Python, pytest: cargo xtask test"]
 async fn the_pytest_example_passes() {
     let folder = tempfile::tempdir().unwrap();
     // Each file begins with its name, as a comment.

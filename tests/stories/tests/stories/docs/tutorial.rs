@@ -6,6 +6,7 @@ use tokio::process::Command;
 use super::{code_blocks, up};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs curl, jq: cargo xtask test"]
 async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
     let blocks = code_blocks(&super::read("docs/tutorial.md"));
     let ((_, start), blocks) = blocks.split_first().unwrap();

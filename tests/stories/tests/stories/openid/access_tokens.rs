@@ -6,6 +6,7 @@ use serde_json::json;
 use super::scene::{Scene, claims_of, header_of, text};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_the_api_in_aud_introspects_a_jwt_access_token() {
     let scene = Scene::set().await;
     let api = scene.register(json!({})).await;
@@ -50,6 +51,7 @@ async fn only_the_api_in_aud_introspects_a_jwt_access_token() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_jwt_access_token_is_no_other_token_and_ends() {
     let scene = Scene::set().await;
     let shop = scene.register_for_ada(json!({ "jwt_access_tokens": true })).await;
@@ -75,6 +77,7 @@ async fn a_jwt_access_token_is_no_other_token_and_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn tokens_are_opaque_by_default_and_with_the_scope_api() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;
@@ -87,6 +90,7 @@ async fn tokens_are_opaque_by_default_and_with_the_scope_api() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_api_is_an_application_of_the_same_organisation() {
     let scene = Scene::set().await;
     let shop = scene.register(json!({})).await;

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::scene::{ADA, Scene, Tokens, claims_of, header_of, send, text};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_admin_of_a_school_is_no_admin_of_the_whole_application() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({ "id_token_claims": true, "jwt_access_tokens": true })).await;
@@ -37,6 +38,7 @@ async fn the_admin_of_a_school_is_no_admin_of_the_whole_application() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_user_name_is_the_address_and_needs_two_scopes() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;
@@ -64,6 +66,7 @@ fn personal_claims(id_token: &str) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_id_token_has_the_claims_that_the_application_asks_for() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({ "scopes": ["profile", "organisations"] })).await;
@@ -103,6 +106,7 @@ async fn the_id_token_has_the_claims_that_the_application_asks_for() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_first_es256_token_has_a_key_that_was_listed_before() {
     let scene = Scene::set().await;
     let listed = scene.owner.get("/oauth2/keys").await.expect(200);
@@ -114,6 +118,7 @@ async fn the_first_es256_token_has_a_key_that_was_listed_before() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn userinfo_takes_the_token_from_the_body_of_a_post() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;

@@ -27,6 +27,7 @@ fn error_of(reply: &Reply) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_service_account_gets_and_loses_access_as_a_person_does() {
     let scene = Scene::set().await;
     let owner = &scene.owner;
@@ -77,6 +78,7 @@ async fn a_service_account_gets_and_loses_access_as_a_person_does() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_service_account_gets_access_on_the_pages_and_over_grpc() {
     let scene = Scene::set().await;
     let owner = &scene.owner;
@@ -127,6 +129,7 @@ async fn a_service_account_gets_access_on_the_pages_and_over_grpc() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_change_of_scopes_needs_the_current_etag_and_is_in_the_audit_log() {
     let scene = Scene::set().await;
     let owner = &scene.owner;

@@ -44,6 +44,7 @@ impl SignIn {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_application_learns_each_loss_of_access_on_sqlite() {
     lose_access_in_each_way(
         Scene::on(Platform::embedded(RawSettings::default(), None).await).await,
@@ -52,6 +53,7 @@ async fn an_application_learns_each_loss_of_access_on_sqlite() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn an_application_learns_each_loss_of_access_on_real_servers() {
     // The servers of the applications have no certificates.
     let settings =
@@ -114,6 +116,7 @@ async fn lose_access_in_each_way(scene: Scene) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_the_access_of_the_sign_in_counts() {
     let scene = Scene::set().await;
     let both = [&*scene.trust, &*scene.school];
@@ -142,6 +145,7 @@ async fn only_the_access_of_the_sign_in_counts() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_logout_token_ends_no_other_sign_in() {
     let scene = Scene::set().await;
     let at = |organisation: &str| format!("scope=openid&organisation={organisation}");
@@ -167,6 +171,7 @@ async fn a_logout_token_ends_no_other_sign_in() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn offline_tokens_end_with_the_access_after_a_sign_out() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;

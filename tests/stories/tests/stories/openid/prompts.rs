@@ -34,6 +34,7 @@ impl SignInPage {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn select_account_offers_to_continue_or_to_be_somebody_else() {
     let mut scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({ "open": true })).await;
@@ -65,6 +66,7 @@ async fn select_account_offers_to_continue_or_to_be_somebody_else() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_address_is_filled_in() {
     let mut scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;

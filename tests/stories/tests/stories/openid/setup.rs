@@ -6,6 +6,7 @@ use stories::{OWNER, PASSWORD};
 use super::scene::{CALLBACK, Scene, send, text};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_missing_parameter_is_called_missing() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
@@ -22,6 +23,7 @@ async fn a_missing_parameter_is_called_missing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_pattern_is_refused_as_an_address() {
     let scene = Scene::set().await;
     let path = format!("/api/applications/{}", scene.register(json!({})).await.id);
@@ -45,6 +47,7 @@ async fn a_pattern_is_refused_as_an_address() {
 
 /// nginx marks the `ETag` of a response as weak when it compresses it.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn if_match_takes_weak_tags_and_lists() {
     let scene = Scene::set().await;
     let path = format!("/api/organisations/{}", scene.school);
@@ -60,6 +63,7 @@ async fn if_match_takes_weak_tags_and_lists() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_form_saves_the_settings_for_tokens() {
     let mut scene = Scene::set().await;
     scene.cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
@@ -108,6 +112,7 @@ async fn the_form_saves_the_settings_for_tokens() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn only_the_form_proposes_that_an_invitation_gives_access() {
     let mut scene = Scene::set().await;
     scene.cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
@@ -119,6 +124,7 @@ async fn only_the_form_proposes_that_an_invitation_gives_access() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_people_of_an_application_say_where_those_below_get_access() {
     let mut scene = Scene::set().await;
     scene.cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;

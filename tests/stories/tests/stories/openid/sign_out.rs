@@ -7,6 +7,7 @@ use testkit::HttpSink;
 use super::scene::{ADA, GOODBYE, Scene, send};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn the_server_of_an_application_ends_the_session() {
     let mut scene = Scene::set().await;
     let proxy = scene.register_for_ada(json!({})).await;
@@ -41,6 +42,7 @@ async fn the_server_of_an_application_ends_the_session() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn with_the_cookie_of_another_session_usher_asks() {
     let mut scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;
@@ -57,6 +59,7 @@ async fn with_the_cookie_of_another_session_usher_asks() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn without_hint_and_client_a_person_signs_out_and_stays() {
     let scene = Scene::set().await;
     let question = scene.open(&format!("/oauth2/logout?post_logout_redirect_uri={GOODBYE}")).await;

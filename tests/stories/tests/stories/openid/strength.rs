@@ -10,6 +10,7 @@ use super::scene::{ADA, Scene, claims_of, request};
 use crate::second_factors::enter_code;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn any_listed_strength_is_enough() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;
@@ -29,6 +30,7 @@ async fn any_listed_strength_is_enough() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_stricter_rule_ends_the_tokens_of_a_weaker_sign_in() {
     let scene = Scene::set().await;
     let wiki = scene.register_for_ada(json!({})).await;
@@ -48,6 +50,7 @@ async fn a_stricter_rule_ends_the_tokens_of_a_weaker_sign_in() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn an_application_signs_out_a_session_that_needs_a_factor() {
     let scene = Scene::set().await;
     let rule = json!({ "sign_in_policy": { "sign_in_factor": "code" } });

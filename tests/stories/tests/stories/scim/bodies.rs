@@ -12,6 +12,7 @@ use super::*;
 const MEBIBYTE: usize = 1024 * 1024;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_body_can_have_four_mebibytes_and_no_more() {
     let platform = Platform::on_postgres().await;
     let scim = Provisioning::at(&platform).await.scim;

@@ -49,6 +49,7 @@ async fn run_tester(arguments: &[&str]) -> Vec<[String; 3]> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, Python, scim2-tester: cargo xtask test --all"]
 async fn scim2_tester_is_refused_only_its_foreign_addresses() {
     let mut refused = BTreeSet::new();
     for [outcome, name, reason] in run_tester(&[]).await {
@@ -65,6 +66,7 @@ async fn scim2_tester_is_refused_only_its_foreign_addresses() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, Python, scim2-tester: cargo xtask test --all"]
 async fn scim2_tester_passes_with_addresses_at_the_domain() {
     let checks = run_tester(&["--domain", "staff.example"]).await;
     // A search of all kinds of resources at once is optional.

@@ -14,7 +14,10 @@ use crate::{
     openid::scene::{Scene, claims_of},
 };
 
-stories::on_both_databases!(deactivation_ends_everything_and_can_be_taken_back);
+stories::on_both_databases!(
+    #[long_on_sqlite]
+    deactivation_ends_everything_and_can_be_taken_back
+);
 
 async fn deactivation_ends_everything_and_can_be_taken_back(platform: Platform) {
     let mut scene = Scene::on(platform).await;

@@ -4,7 +4,12 @@ use stories::Answer;
 
 use super::*;
 
-stories::on_both_databases!(entra_id_provisions_by_default, entra_id_provisions_with_its_flag);
+stories::on_both_databases!(
+    #[long_on_sqlite]
+    entra_id_provisions_by_default,
+    #[long_on_sqlite]
+    entra_id_provisions_with_its_flag
+);
 
 const ENTERPRISE: &str = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";
 const WORK_EMAIL: &str = "emails[type eq \"work\"].value";

@@ -19,6 +19,7 @@ async fn expect_gauge(platform: &Platform, value: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_mass_removal_is_carried_out_reported_and_undone() {
     let platform = Platform::up(&[]).await;
     let staff = Provisioning::at(&platform).await;

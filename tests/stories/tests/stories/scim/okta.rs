@@ -4,7 +4,12 @@ use stories::PASSWORD;
 
 use super::*;
 
-stories::on_both_databases!(okta_provisions_from_its_catalogue, okta_provisions_from_its_wizard);
+stories::on_both_databases!(
+    #[long_on_sqlite]
+    okta_provisions_from_its_catalogue,
+    #[long_on_sqlite]
+    okta_provisions_from_its_wizard
+);
 
 async fn okta_provisions_from_its_catalogue(platform: Platform) {
     provision(&platform, false).await;

@@ -6,6 +6,7 @@ use stories::OWNER;
 use super::{ADA, HASH, PASSWORD, Site, TOTP, at_acme, person};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn an_empty_usher_gets_the_same_people_and_rights() {
     let (from, to) = tokio::join!(Site::on_sqlite(), Site::on_postgres());
     let school = from.owner.create_organisation("School", Some(&from.acme)).await;

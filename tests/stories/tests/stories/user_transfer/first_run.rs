@@ -13,7 +13,9 @@ use crate::{
 };
 
 at_both_sites!(
+    #[long_on_sqlite]
     people_keep_their_passwords_subjects_and_rights,
+    #[long_on_sqlite]
     a_wrong_row_is_named_and_the_others_go_on
 );
 
@@ -251,6 +253,7 @@ async fn an_existing_account_keeps_its_identifier_and_credentials() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn it_needs_the_secret_key_and_no_released_process() {
     let site = Site::on_postgres().await;
     site.write(&[person("1", "ada", json!({}))]);

@@ -6,7 +6,10 @@ use super::{
 };
 use crate::openid::scene::text;
 
-at_both_sites!(it_adds_what_is_new_and_nothing_removed_returns);
+at_both_sites!(
+    #[long_on_sqlite]
+    it_adds_what_is_new_and_nothing_removed_returns
+);
 
 async fn it_adds_what_is_new_and_nothing_removed_returns(site: Site) {
     let role = |key| json!({ "type": "role", "organisation": "acme", "key": key, "permissions": ["organisations.read"] });
@@ -84,6 +87,7 @@ async fn a_role_is_not_granted_for_longer_than_the_source_says() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_run_that_was_killed_is_completed_by_the_next() {
     let site = Site::on_sqlite().await;
     let line =

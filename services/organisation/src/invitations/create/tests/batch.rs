@@ -152,6 +152,7 @@ async fn a_batch_does_not_exceed_a_limit(mut test_infra: TestInfra) {
 
 /// SQLite has no locks on rows.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_lock_does_not_hold_up_a_batch() {
     let fixture = TestService::set(TestInfra::postgres().await).await;
     let (owner, root) = fixture.root("ABC").await;

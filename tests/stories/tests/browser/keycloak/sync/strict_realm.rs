@@ -29,6 +29,7 @@ impl Keycloak {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, Keycloak: cargo xtask test --all"]
 async fn keycloak_syncs_with_email_as_username_required_names_and_a_conflict() {
     let [listen, address] = [free_address(), free_address()];
     let mut northcare = start_usher(&listen, &address).await;
