@@ -41,37 +41,93 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     builder.compile_fds_with_config(descriptors, config)?;
     for package in PACKAGES {
         let file = out.join(format!("usher.{package}.v1.rs"));
-        fs::write(&file, share_unary_calls(&fs::read_to_string(&file)?))?;
+        let code = fs::read_to_string(&file)?;
+        let code = rewrite(&code, "        pub async fn ", client_method)?;
+        let code = rewrite(&code, "        async fn ", trait_method)?;
+        let code = rewrite(&code, "                \"/usher.", server_arm)?;
+        fs::write(&file, code.replace("#[async_trait]", ""))?;
     }
     Ok(())
 }
 
-/// Makes the unary RPCs in generated code use `src/unary.rs`. Streaming RPCs stay as they are.
+/// Replaces each block of the generated code whose first line begins with `start`, including its indentation.
 ///
-/// If tonic generates other code one day, nothing is replaced. That module is then unused, which fails CI.
-fn share_unary_calls(code: &str) -> String {
-    const CODEC: &str = "tonic_prost::ProstCodec::default()";
-    const CALLS: [(&str, &str); 2] = [
-        ("self.inner.unary(req, ", "crate::unary::call(&mut self.inner, req, "),
-        ("grpc.unary(method, ", "grpc.unary(crate::unary::Method::new(method), "),
-    ];
-    // Each RPC first creates its codec, and then makes its call.
-    let mut parts = code.split(CODEC);
-    let mut shared = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        match CALLS.iter().find(|(call, _)| part.contains(call)) {
-            Some(entry @ (call, new)) => {
-                // The shared code of a client waits until the service is ready, and needs `Send`.
-                if *entry == CALLS[0]
-                    && let Some(wait) = shared.rfind("self.inner")
-                    && let Some(body) = shared[..wait].rfind('{')
-                {
-                    shared.replace_range(body.., "where T: Send, T::Future: Send { let codec = ");
-                }
-                shared.extend(["crate::unary::BytesCodec", &part.replace(call, new)]);
-            }
-            None => shared.extend([CODEC, part]),
-        }
+/// tonic's code for hundreds of RPCs is slow to compile, here and in each service. If its shape changes, this fails.
+fn rewrite(code: &str, start: &str, change: fn(&str) -> Option<String>) -> Result<String, String> {
+    let indentation = start.len() - start.trim_start().len();
+    let end = format!("\n{}}}", &start[..indentation]);
+    let unexpected = |block: &str| format!("tonic has generated unexpected code: {block}");
+    let mut blocks = Vec::new();
+    let mut rest = code;
+    while let Some(at) = rest.find(&format!("\n{start}")) {
+        let (before, from_block) = rest.split_at(at + 1);
+        let line = from_block.lines().next().unwrap_or_default();
+        // A line that ends with a comma is an argument.
+        let length = match line.ends_with(',') {
+            true => line.len(),
+            false => from_block.find(&end).ok_or_else(|| unexpected(line))? + end.len(),
+        };
+        let (block, after) = from_block.split_at(length);
+        blocks.extend([before.to_owned(), change(block).ok_or_else(|| unexpected(block))?]);
+        rest = after;
     }
-    shared
+    if blocks.is_empty() {
+        return Err(unexpected(start));
+    }
+    Ok(blocks.concat() + rest)
+}
+
+/// Makes a client's unary method use `src/unary.rs`.
+fn client_method(code: &str) -> Option<String> {
+    if !code.contains(".unary(") {
+        return Some(code.to_owned());
+    }
+    let signature = between(code, "async", "->")?;
+    let response = between(code, "tonic::Response<", ">")?;
+    let path = between(code, "\"/", "\"")?;
+    Some(format!(
+        "pub {signature} -> crate::unary::Call<'_, {response}> where T: Send, T::Future: Send {{
+            crate::unary::call(&mut self.inner, request.into_request(), \"/{path}\")
+        }}"
+    ))
+}
+
+/// Declares a service's method without `async_trait`.
+///
+/// With the lifetime bounds of that macro, the compiler proves anew for each method that every nested future is `Send`.
+fn trait_method(code: &str) -> Option<String> {
+    let signature = between(code, "async", "->")?;
+    let output = between(code, "->", "{")?;
+    let stub = between(code, "{", "}")?;
+    Some(format!(
+        "{signature} -> impl Future<Output = {output}> + Send {{ std::future::ready({stub}) }}"
+    ))
+}
+
+/// Makes a server's match arm for a unary RPC use `src/unary.rs`.
+fn server_arm(code: &str) -> Option<String> {
+    if !code.contains(".unary(") {
+        return Some(code.to_owned());
+    }
+    let path = between(code, "\"", "\"")?;
+    let method = between(code, "<T as ", "(")?;
+    Some(format!(
+        "\"{path}\" => {{
+            let inner = self.inner.clone();
+            crate::unary::serve(
+                req,
+                [self.accept_compression_encodings, self.send_compression_encodings],
+                [self.max_decoding_message_size, self.max_encoding_message_size],
+                Box::new(|request| Box::pin(async move {{
+                    let request = crate::unary::decode_request(request)?;
+                    crate::unary::encode_response(<T as {method}(&inner, request).await)
+                }})),
+            )
+        }}"
+    ))
+}
+
+/// Returns the text between the first `start` and the next `end`.
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    Some(text.split_once(start)?.1.split_once(end)?.0)
 }

@@ -3,7 +3,12 @@
 //! That code is generic over the messages, and has about 40 kB for each RPC, in each client and each server. Here,
 //! tonic sees only bytes. `build.rs` makes the generated clients and servers use this module.
 
-use std::pin::Pin;
+use std::{
+    convert::Infallible,
+    marker::PhantomData,
+    pin::Pin,
+    task::{Context, Poll, ready},
+};
 
 use prost::{
     Message,
@@ -12,25 +17,43 @@ use prost::{
 use tonic::{
     Request, Response, Status,
     client::{Grpc, GrpcService},
-    codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder},
-    codegen::{Body, BoxFuture, StdError, http::uri::PathAndQuery},
+    codec::{Codec, DecodeBuf, Decoder, EnabledCompressionEncodings, EncodeBuf, Encoder},
+    codegen::{
+        Body, BoxFuture, StdError,
+        http::{self, uri::PathAndQuery},
+    },
     server::UnaryService,
 };
 
+/// The future of an encoded response. It is a trait object, so the compiler need not prove in each caller that it is
+/// `Send`.
+type Answer<'a> = Pin<Box<dyn Future<Output = Result<Response<Bytes>, Status>> + Send + 'a>>;
+
+/// The future of a client's call.
+#[must_use = "a call is not sent until it is awaited"]
+pub struct Call<'a, Out>(Answer<'a>, PhantomData<fn() -> Out>);
+
+impl<Out: Message + Default> Future for Call<'_, Out> {
+    type Output = Result<Response<Out>, Status>;
+
+    fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        let response = ready!(self.get_mut().0.as_mut().poll(context))?;
+        let (metadata, message, extensions) = response.into_parts();
+        Poll::Ready(Ok(Response::from_parts(metadata, decode(message)?, extensions)))
+    }
+}
+
 /// Makes a call as a client.
-pub(crate) async fn call<T, In: Message, Out: Message + Default>(
-    client: &mut Grpc<T>,
-    request: Request<In>,
-    path: PathAndQuery,
-    codec: BytesCodec,
-) -> Result<Response<Out>, Status>
+pub(crate) fn call<'a, T, Out>(
+    client: &'a mut Grpc<T>,
+    request: Request<impl Message>,
+    path: &'static str,
+) -> Call<'a, Out>
 where
     T: GrpcService<tonic::body::Body, Future: Send> + Send,
     T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,
 {
-    let response = call_encoded(client, request.map(encode), path, codec).await?;
-    let (metadata, message, extensions) = response.into_parts();
-    Ok(Response::from_parts(metadata, decode(message)?, extensions))
+    Call(call_encoded(client, request.map(encode), PathAndQuery::from_static(path)), PhantomData)
 }
 
 /// Calls the unary RPC at a path with an encoded request, and returns the encoded response.
@@ -45,17 +68,10 @@ where
 {
     let path = path.parse().map_err(|_| Status::internal("the path of an RPC is malformed"))?;
     let request = Request::new(request.into());
-    Ok(call_encoded(&mut Grpc::new(service), request, path, BytesCodec).await?.into_inner())
+    Ok(call_encoded(&mut Grpc::new(service), request, path).await?.into_inner())
 }
 
-/// The future is a trait object. So those of the callers stay small, and the compiler proves only here that it is
-/// `Send`.
-fn call_encoded<T>(
-    client: &mut Grpc<T>,
-    request: Request<Bytes>,
-    path: PathAndQuery,
-    codec: BytesCodec,
-) -> Pin<Box<dyn Future<Output = Result<Response<Bytes>, Status>> + Send + '_>>
+fn call_encoded<T>(client: &mut Grpc<T>, request: Request<Bytes>, path: PathAndQuery) -> Answer<'_>
 where
     T: GrpcService<tonic::body::Body, Future: Send> + Send,
     T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,
@@ -63,39 +79,51 @@ where
     Box::pin(async move {
         let not_ready = |error: T::Error| format!("Service was not ready: {}", error.into());
         client.ready().await.map_err(not_ready).map_err(Status::unknown)?;
-        client.unary(request, path, codec).await
+        client.unary(request, path, BytesCodec).await
     })
 }
 
 /// One RPC of a server, which takes and returns encoded messages.
-pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Answer + Send>);
+type Method = Box<dyn FnOnce(Request<Bytes>) -> Answer<'static> + Send>;
 
-type Answer = BoxFuture<Response<Bytes>, Status>;
+/// Answers a call as a server. The encodings and sizes are those of the request and of the response.
+pub(crate) fn serve<B>(
+    request: http::Request<B>,
+    encodings: [EnabledCompressionEncodings; 2],
+    max_sizes: [Option<usize>; 2],
+    method: Method,
+) -> BoxFuture<http::Response<tonic::body::Body>, Infallible>
+where
+    B: Body<Error: Into<StdError> + Send> + Send + 'static,
+{
+    let mut server = tonic::server::Grpc::new(BytesCodec)
+        .apply_compression_config(encodings[0], encodings[1])
+        .apply_max_message_size_config(max_sizes[0], max_sizes[1]);
+    Box::pin(async move { Ok(server.unary(SingleCall(Some(method)), request).await) })
+}
 
-impl Method {
-    pub(crate) fn new<In, S>(mut method: S) -> Self
-    where
-        In: Message + Default,
-        S: UnaryService<In, Response: Message, Future: Send + 'static> + Send + 'static,
-    {
-        Self(Box::new(move |request| {
-            let (metadata, extensions, message) = request.into_parts();
-            let answer = match decode(message) {
-                Ok(message) => Ok(method.call(Request::from_parts(metadata, extensions, message))),
-                Err(status) => Err(status),
-            };
-            Box::pin(async move { Ok(answer?.await?.map(encode)) })
-        }))
+struct SingleCall(Option<Method>);
+
+impl UnaryService<Bytes> for SingleCall {
+    type Response = Bytes;
+    type Future = Answer<'static>;
+
+    fn call(&mut self, request: Request<Bytes>) -> Self::Future {
+        self.0.take().expect("a unary call has one request")(request)
     }
 }
 
-impl UnaryService<Bytes> for Method {
-    type Response = Bytes;
-    type Future = Answer;
+pub(crate) fn decode_request<In: Message + Default>(
+    request: Request<Bytes>,
+) -> Result<Request<In>, Status> {
+    let (metadata, extensions, message) = request.into_parts();
+    Ok(Request::from_parts(metadata, extensions, decode(message)?))
+}
 
-    fn call(&mut self, request: Request<Bytes>) -> Answer {
-        self.0(request)
-    }
+pub(crate) fn encode_response(
+    outcome: Result<Response<impl Message>, Status>,
+) -> Result<Response<Bytes>, Status> {
+    Ok(outcome?.map(encode))
 }
 
 fn encode(message: impl Message) -> Bytes {
@@ -112,7 +140,7 @@ fn undecodable(error: prost::DecodeError) -> Status {
 }
 
 /// The codec for messages that are already encoded.
-pub(crate) struct BytesCodec;
+struct BytesCodec;
 
 impl Codec for BytesCodec {
     type Encode = Bytes;

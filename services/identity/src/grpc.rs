@@ -56,7 +56,6 @@ pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
         .add_service(KeyServiceServer::new(identity).max_decoding_message_size(limit))
 }
 
-#[tonic::async_trait]
 impl UserService for Identity {
     async fn get_current_user(
         &self,
@@ -229,7 +228,6 @@ impl UserService for Identity {
     }
 }
 
-#[tonic::async_trait]
 impl ServiceAccountService for Identity {
     async fn create_service_account(
         &self,
@@ -304,7 +302,6 @@ impl ServiceAccountService for Identity {
     }
 }
 
-#[tonic::async_trait]
 impl KeyService for Identity {
     async fn get_key_set(
         &self,
@@ -314,7 +311,6 @@ impl KeyService for Identity {
     }
 }
 
-#[tonic::async_trait]
 impl VerificationService for Identity {
     async fn send_verification_code(
         &self,

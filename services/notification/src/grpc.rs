@@ -38,7 +38,6 @@ pub(crate) fn routes(notification: Arc<Notification>, message_bytes: usize) -> R
 
 struct Grpc(Arc<Notification>);
 
-#[tonic::async_trait]
 impl DeliveryService for Grpc {
     async fn claim_delivery(
         &self,
@@ -160,7 +159,6 @@ impl DeliveryService for Grpc {
     }
 }
 
-#[tonic::async_trait]
 impl SuppressionService for Grpc {
     async fn list_suppressions(
         &self,
@@ -208,7 +206,6 @@ impl SuppressionService for Grpc {
     }
 }
 
-#[tonic::async_trait]
 impl TemplateService for Grpc {
     async fn render_mail(
         &self,
@@ -279,7 +276,6 @@ impl TemplateService for Grpc {
     }
 }
 
-#[tonic::async_trait]
 impl SenderService for Grpc {
     async fn get_sender(
         &self,
@@ -306,7 +302,6 @@ impl SenderService for Grpc {
     }
 }
 
-#[tonic::async_trait]
 impl DeadLetterService for Grpc {
     async fn list_dead_letters(
         &self,

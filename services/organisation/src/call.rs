@@ -92,6 +92,12 @@ const ON_BEHALF_OF: &str = "usher-on-behalf-of";
 impl Call {
     /// Creates a call that changes nothing.
     pub(crate) fn read<T>(request: Request<T>, action: &'static str) -> Result<(Self, T), Status> {
+        let (metadata, extensions, message) = request.into_parts();
+        Ok((Self::new(Request::from_parts(metadata, extensions, ()), action)?, message))
+    }
+
+    /// Creates the call of a request. It is not generic, so that all RPCs share its code.
+    fn new(request: Request<()>, action: &'static str) -> Result<Self, Status> {
         let caller = match FOR_APPLICATIONS.contains(&action) {
             true => Caller::or_application(&request)?,
             false => Caller::of(&request)?,
@@ -102,15 +108,14 @@ impl Call {
         }
         let on_behalf_of = on_behalf_of(&caller, &request)?;
         let organisation = OnceLock::new();
-        let call = Self {
+        Ok(Self {
             caller,
             action,
             on_behalf_of,
             request_key: Ok(None),
             organisation,
             span: Span::current(),
-        };
-        Ok((call, request.into_inner()))
+        })
     }
 
     /// Creates a call that changes something. The caller may repeat it with the same `request_id` (AIP-155).

@@ -54,7 +54,6 @@ impl Outbox {
     }
 }
 
-#[tonic::async_trait]
 impl OutboxService for Outbox {
     async fn get_outbox_status(
         &self,

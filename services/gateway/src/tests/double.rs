@@ -68,7 +68,6 @@ use super::gateway;
 macro_rules! answering {
     ($service:ident { $($method:tt)* }) => { answering!($service as services { $($method)* }); };
     ($service:ident as $services:ident { $($method:ident($request:ident) -> $response:ident = $answer:expr;)* }) => {
-        #[tonic::async_trait]
         impl $service for FakeServices {
             $(async fn $method(
                 &self,

@@ -94,7 +94,6 @@ async fn a_malformed_form_decides_about_no_dead_letter() {
 /// A notification service with one dead letter, of an invitation without a delivery.
 struct OneDeadLetter;
 
-#[tonic::async_trait]
 impl DeadLetterService for OneDeadLetter {
     async fn list_dead_letters(
         &self,

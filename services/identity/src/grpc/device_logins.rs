@@ -4,7 +4,6 @@ use tonic::{Request, Response, Status};
 
 use crate::{Identity, device::network::ClientNetwork, device_logins};
 
-#[tonic::async_trait]
 impl DeviceLoginService for Identity {
     async fn start_device_login(
         &self,

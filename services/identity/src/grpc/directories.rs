@@ -4,7 +4,6 @@ use tonic::{Request, Response, Status};
 
 use crate::{Identity, device::Device, directories};
 
-#[tonic::async_trait]
 impl DirectoryService for Identity {
     async fn create_directory(
         &self,

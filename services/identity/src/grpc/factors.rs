@@ -4,7 +4,6 @@ use tonic::{Request, Response, Status};
 
 use crate::{Identity, device::Device, factors, sign_in};
 
-#[tonic::async_trait]
 impl FactorService for Identity {
     async fn begin_factor_challenge(
         &self,

@@ -10,7 +10,6 @@ use crate::{
     email_changes, links, password_resets, sign_up, users,
 };
 
-#[tonic::async_trait]
 impl ChallengeService for Identity {
     async fn request_password_reset(
         &self,

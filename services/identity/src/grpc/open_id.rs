@@ -4,7 +4,6 @@ use tonic::{Request, Response, Status};
 
 use crate::{Identity, openid};
 
-#[tonic::async_trait]
 impl OpenIdService for Identity {
     async fn authorise(
         &self,

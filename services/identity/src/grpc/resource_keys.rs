@@ -4,7 +4,6 @@ use tonic::{Request, Response, Status};
 
 use crate::{Identity, resource_keys};
 
-#[tonic::async_trait]
 impl ResourceKeyService for Identity {
     async fn list_resource_keys(
         &self,

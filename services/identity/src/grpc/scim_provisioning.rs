@@ -7,7 +7,6 @@ use crate::{
     scim_provisioning::{answer_request, check_token, get_status, revoke_tokens, rotate_token},
 };
 
-#[tonic::async_trait]
 impl ScimService for Identity {
     async fn rotate_scim_token(
         &self,

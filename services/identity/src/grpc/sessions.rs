@@ -4,7 +4,6 @@ use tonic::{Request, Response, Status};
 
 use crate::{Identity, device::Device, sessions, sign_in, sign_in_history};
 
-#[tonic::async_trait]
 impl SessionService for Identity {
     async fn create_session(
         &self,

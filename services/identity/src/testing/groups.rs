@@ -15,7 +15,6 @@ impl FakeOrganisations {
     }
 }
 
-#[tonic::async_trait]
 impl GroupService for FakeOrganisations {
     async fn create_group(
         &self,

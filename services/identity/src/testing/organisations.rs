@@ -108,7 +108,6 @@ impl FakeOrganisations {
 
 type Answer<T> = Result<Response<T>, Status>;
 
-#[tonic::async_trait]
 impl PermissionService for FakeOrganisations {
     async fn check_permission(
         &self,
@@ -126,7 +125,6 @@ impl PermissionService for FakeOrganisations {
     }
 }
 
-#[tonic::async_trait]
 impl MembershipService for FakeOrganisations {
     async fn remove_all_memberships(
         &self,
@@ -180,7 +178,6 @@ impl MembershipService for FakeOrganisations {
     }
 }
 
-#[tonic::async_trait]
 impl InvitationService for FakeOrganisations {
     async fn inspect_invitation_link(
         &self,
@@ -192,7 +189,6 @@ impl InvitationService for FakeOrganisations {
 }
 
 /// There is one application, with the identifier 7, in the organisation with the identifier 8.
-#[tonic::async_trait]
 impl ApplicationService for FakeOrganisations {
     async fn get_application(
         &self,
@@ -260,7 +256,6 @@ impl ApplicationService for FakeOrganisations {
     }
 }
 
-#[tonic::async_trait]
 impl OrganisationService for FakeOrganisations {
     async fn get_organisation(
         &self,

@@ -64,7 +64,6 @@ impl FakePeers {
 
 type Answer<T> = Result<Response<T>, Status>;
 
-#[tonic::async_trait]
 impl ServiceAccountService for FakePeers {
     async fn issue_service_token(
         &self,
@@ -86,7 +85,6 @@ impl ServiceAccountService for FakePeers {
     }
 }
 
-#[tonic::async_trait]
 impl UserService for FakePeers {
     async fn get_user(
         &self,
@@ -121,7 +119,6 @@ impl UserService for FakePeers {
     }
 }
 
-#[tonic::async_trait]
 impl InvitationService for FakePeers {
     async fn get_invitation_mail(
         &self,
@@ -138,7 +135,6 @@ impl InvitationService for FakePeers {
     }
 }
 
-#[tonic::async_trait]
 impl AccessRequestService for FakePeers {
     async fn get_access_request_mail(
         &self,
@@ -155,7 +151,6 @@ impl AccessRequestService for FakePeers {
     }
 }
 
-#[tonic::async_trait]
 impl MembershipService for FakePeers {
     async fn get_membership_mail(
         &self,
@@ -166,7 +161,6 @@ impl MembershipService for FakePeers {
     }
 }
 
-#[tonic::async_trait]
 impl DeliveryService for FakePeers {
     async fn claim_delivery(
         &self,
@@ -265,7 +259,6 @@ fn abandon(delivery: &mut Delivery, reason: &str) {
     reason.clone_into(&mut delivery.reason);
 }
 
-#[tonic::async_trait]
 impl TemplateService for FakePeers {
     async fn render_mail(
         &self,

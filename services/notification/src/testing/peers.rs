@@ -105,7 +105,6 @@ fn authorisation<T>(request: &Request<T>) -> String {
     auth.unwrap_or_default().to_owned()
 }
 
-#[tonic::async_trait]
 impl PermissionService for Peers {
     async fn check_permission(
         &self,
@@ -127,7 +126,6 @@ impl PermissionService for Peers {
     }
 }
 
-#[tonic::async_trait]
 impl OrganisationService for Peers {
     async fn get_appearance(
         &self,
@@ -148,7 +146,6 @@ impl OrganisationService for Peers {
     }
 }
 
-#[tonic::async_trait]
 impl InvitationService for Peers {
     async fn get_invitation_mail(
         &self,
@@ -163,7 +160,6 @@ impl InvitationService for Peers {
     }
 }
 
-#[tonic::async_trait]
 impl ServiceAccountService for Peers {
     async fn issue_service_token(
         &self,

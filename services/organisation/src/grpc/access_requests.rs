@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, access_requests as slices, call::Call};
 
-#[tonic::async_trait]
 impl AccessRequestService for Organisations {
     async fn create_access_request(
         &self,

@@ -6,7 +6,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, application_access, applications as slices, call::Call, error::Error};
 
-#[tonic::async_trait]
 impl ApplicationService for Organisations {
     async fn create_application(
         &self,

@@ -5,7 +5,6 @@ use tonic::{Request, Response, Status, codegen::BoxStream};
 use super::Answer;
 use crate::{Organisations, audit as slices, call::Call};
 
-#[tonic::async_trait]
 impl AuditService for Organisations {
     async fn list_audit_records(
         &self,

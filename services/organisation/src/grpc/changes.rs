@@ -6,7 +6,6 @@ use tonic::{Request, Response, codegen::BoxStream};
 use super::Answer;
 use crate::{Organisations, call::Call, feed as slices};
 
-#[tonic::async_trait]
 impl ChangeService for Organisations {
     async fn list_changes(
         &self,

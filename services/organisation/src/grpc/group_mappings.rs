@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, group_mappings as slices};
 
-#[tonic::async_trait]
 impl GroupMappingService for Organisations {
     async fn create_group_mapping(
         &self,

@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, groups as slices};
 
-#[tonic::async_trait]
 impl GroupService for Organisations {
     async fn create_group(
         &self,

@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, invitation_imports as slices};
 
-#[tonic::async_trait]
 impl InvitationImportService for Organisations {
     async fn create_invitation_import(
         &self,

@@ -6,7 +6,6 @@ use tonic::{Request, Response, Streaming};
 use super::Answer;
 use crate::{Organisations, call::Call, invitations as slices};
 
-#[tonic::async_trait]
 impl InvitationService for Organisations {
     async fn create_invitation(
         &self,

@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, memberships as slices};
 
-#[tonic::async_trait]
 impl MembershipService for Organisations {
     async fn create_membership(
         &self,

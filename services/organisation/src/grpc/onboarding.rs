@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, onboarding as slices};
 
-#[tonic::async_trait]
 impl OnboardingService for Organisations {
     async fn onboard_organisation(
         &self,

@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, organisations as slices};
 
-#[tonic::async_trait]
 impl OrganisationService for Organisations {
     async fn create_organisation(
         &self,

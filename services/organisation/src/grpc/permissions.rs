@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, permissions as slices};
 
-#[tonic::async_trait]
 impl PermissionService for Organisations {
     async fn check_permission(
         &self,

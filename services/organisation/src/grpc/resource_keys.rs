@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, resource_keys as slices};
 
-#[tonic::async_trait]
 impl ResourceKeyService for Organisations {
     async fn list_resource_keys(
         &self,

@@ -4,7 +4,6 @@ use tonic::Request;
 use super::Answer;
 use crate::{Organisations, call::Call, roles as slices};
 
-#[tonic::async_trait]
 impl RoleService for Organisations {
     async fn list_permissions(
         &self,

@@ -54,7 +54,6 @@ impl Accounts {
     }
 }
 
-#[tonic::async_trait]
 impl UserService for Accounts {
     async fn get_user(
         &self,
@@ -100,7 +99,6 @@ impl UserService for Accounts {
     }
 }
 
-#[tonic::async_trait]
 impl challenge_service_server::ChallengeService for Accounts {
     async fn propose_name(
         &self,
@@ -118,7 +116,6 @@ impl super::TestService {
     }
 }
 
-#[tonic::async_trait]
 impl ServiceAccountService for Accounts {
     async fn issue_service_token(
         &self,

@@ -336,7 +336,6 @@ mod tests {
     #[derive(Clone)]
     struct Double(Arc<Mutex<BTreeMap<String, Result<(), Status>>>>);
 
-    #[tonic::async_trait]
     impl DeadLetterService for Double {
         async fn list_dead_letters(
             &self,

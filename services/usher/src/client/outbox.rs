@@ -179,7 +179,6 @@ mod tests {
     /// A service with this name and one waiting event.
     struct Double(&'static str);
 
-    #[tonic::async_trait]
     impl OutboxService for Double {
         async fn get_outbox_status(
             &self,

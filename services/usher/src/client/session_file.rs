@@ -216,7 +216,6 @@ mod tests {
         })
     }
 
-    #[tonic::async_trait]
     impl SessionService for Double {
         async fn refresh_session(
             &self,
@@ -263,7 +262,6 @@ mod tests {
     /// A session service whose sessions all need a second factor.
     struct Strict;
 
-    #[tonic::async_trait]
     impl SessionService for Strict {
         async fn refresh_session(
             &self,

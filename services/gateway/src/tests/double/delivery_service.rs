@@ -8,7 +8,6 @@ use tonic::{Request, Response};
 
 use super::{Answer, FakeServices};
 
-#[tonic::async_trait]
 impl SuppressionService for FakeServices {
     async fn list_suppressions(
         &self,
@@ -51,7 +50,6 @@ impl SuppressionService for FakeServices {
     }
 }
 
-#[tonic::async_trait]
 impl DeliveryService for FakeServices {
     async fn list_deliveries(
         &self,

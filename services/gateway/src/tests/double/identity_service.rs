@@ -17,7 +17,6 @@ fn tokens() -> Option<SessionTokens> {
     })
 }
 
-#[tonic::async_trait]
 impl UserService for FakeServices {
     async fn get_user(
         &self,
@@ -141,7 +140,6 @@ impl UserService for FakeServices {
     }
 }
 
-#[tonic::async_trait]
 impl SessionService for FakeServices {
     async fn create_session(
         &self,
@@ -260,7 +258,6 @@ impl SessionService for FakeServices {
     }
 }
 
-#[tonic::async_trait]
 impl ChallengeService for FakeServices {
     async fn request_password_reset(
         &self,
@@ -350,7 +347,6 @@ impl ChallengeService for FakeServices {
     }
 }
 
-#[tonic::async_trait]
 impl ServiceAccountService for FakeServices {
     async fn issue_service_token(
         &self,
@@ -437,7 +433,6 @@ fn service_account() -> Option<identity::ServiceAccount> {
     Some(identity::ServiceAccount { id: "s1".to_owned(), ..Default::default() })
 }
 
-#[tonic::async_trait]
 impl VerificationService for FakeServices {
     async fn send_verification_code(
         &self,

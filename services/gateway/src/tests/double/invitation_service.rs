@@ -7,7 +7,6 @@ use tonic::{Request, Response};
 
 use super::{Answer, FakeServices};
 
-#[tonic::async_trait]
 impl InvitationService for FakeServices {
     async fn create_invitation(
         &self,

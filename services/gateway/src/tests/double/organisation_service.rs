@@ -303,6 +303,8 @@ answering!(ApplicationService as services {
     list_applications(ListApplicationsRequest) -> ListApplicationsResponse =
         ListApplicationsResponse {
             applications: application().into_iter().collect(),
+            // As an organisation service of 0.3.0 answers.
+            offers: Vec::new(),
             next_page_token: next(),
         };
     update_application(UpdateApplicationRequest) -> UpdateApplicationResponse =
@@ -352,7 +354,6 @@ answering!(OnboardingService as services {
         ReplaceFirstOwnerResponse { invitation: Some(services.0.lock().unwrap().invitation.clone()) };
 });
 
-#[tonic::async_trait]
 impl AuditService for FakeServices {
     async fn list_audit_records(
         &self,

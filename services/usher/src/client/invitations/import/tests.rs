@@ -31,7 +31,6 @@ struct Double {
     token: String,
 }
 
-#[tonic::async_trait]
 impl SessionService for Double {
     async fn create_session(
         &self,
@@ -61,7 +60,6 @@ impl SessionService for Double {
     }
 }
 
-#[tonic::async_trait]
 impl InvitationService for Double {
     async fn import_invitations(
         &self,
