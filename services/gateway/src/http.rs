@@ -8,6 +8,7 @@ pub(crate) mod fallback;
 pub(crate) mod headers;
 pub(crate) mod input;
 pub(crate) mod problem;
+pub(crate) mod routing;
 pub(crate) mod timestamp;
 pub(crate) mod token_calls;
 pub(crate) mod visitor;

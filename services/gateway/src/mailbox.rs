@@ -12,11 +12,14 @@ mod show;
 
 use std::sync::Arc;
 
-use axum::{middleware, routing::get};
+use axum::middleware;
 use kernel::EmailAddress;
 use mail::Mailbox;
 
-use crate::{api::openapi::Routes, http::clients::Gateway};
+use crate::{
+    api::openapi::Routes,
+    http::{clients::Gateway, routing::get},
+};
 
 /// Builds the routes of the mailbox.
 ///

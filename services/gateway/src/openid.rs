@@ -30,15 +30,16 @@ mod sites;
 mod token;
 mod user_info;
 
-use axum::routing::{get, post};
-
 pub(crate) use application::{Application, application_of, follow_appearance, invitations_for};
 pub(crate) use authorise::{asks_again, demands_on_directory, suggested_address};
 pub(crate) use sites::allow_every_site;
 
 use crate::{
     api::openapi::{Operation, Routes},
-    http::clients::Gateway,
+    http::{
+        clients::Gateway,
+        routing::{get, get_post, post},
+    },
 };
 
 pub(crate) fn routes() -> Routes<Gateway> {
@@ -51,10 +52,10 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .tagged("openid")
         .map(|router| {
             router
-                .route(authorise::PATH, get(authorise::authorise).post(authorise::authorise))
-                .route(logout::PATH, get(logout::sign_out).post(logout::sign_out))
+                .route(authorise::PATH, get_post(authorise::authorise, authorise::authorise))
+                .route(logout::PATH, get_post(logout::sign_out, logout::sign_out))
                 .route("/oauth2/token", post(token::issue))
-                .route("/oauth2/userinfo", get(user_info::show).post(user_info::show))
+                .route("/oauth2/userinfo", get_post(user_info::show, user_info::show))
                 .route("/oauth2/introspect", post(introspect::introspect))
                 .route("/oauth2/revoke", post(revoke::revoke))
                 .route("/oauth2/keys", get(keys::list))

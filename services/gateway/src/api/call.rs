@@ -5,7 +5,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use prost::Name;
-use prost_reflect::{DynamicMessage, ReflectMessage as _};
+use prost_reflect::{DynamicMessage, MessageDescriptor, ReflectMessage as _};
 use service::Auth;
 use tonic::Status;
 
@@ -102,14 +102,20 @@ impl Call {
     ///
     /// Errors: 400 with all wrong fields.
     pub fn request<R: Name + Default>(&mut self) -> Result<tonic::Request<R>, Problem> {
-        let mut builder = RequestBuilder::new(proto::descriptor::<R>());
+        let message = self.read(proto::descriptor::<R>())?;
+        message.transcode_to().map(tonic::Request::new).map_err(|_| Problem::internal())
+    }
+
+    /// Builds the request. It is not generic, so that all RPCs share its code.
+    fn read(&mut self, descriptor: MessageDescriptor) -> Result<DynamicMessage, Problem> {
+        let mut builder = RequestBuilder::new(descriptor);
         builder.read_path(self.operation.path, &self.path)?;
         builder.read_changes(&self.operation, &mut self.body);
         builder.read_headers(&self.operation, &mut self.headers, &mut self.body);
         builder.read_fields(&self.operation, &mut self.query, &mut self.body);
         self.finish()?;
         self.renames.splice(..0, builder.renames);
-        builder.message.transcode_to().map(tonic::Request::new).map_err(|_| Problem::internal())
+        Ok(builder.message)
     }
 
     /// Returns the response of an RPC. An error names the fields as the caller wrote them.

@@ -5,7 +5,7 @@ use api::organisation::v1::{
     ListInvitationImportRowsResponse, ListInvitationImportsRequest, ListInvitationImportsResponse,
     StartInvitationImportRequest, invitation_import_service_client::InvitationImportServiceClient,
 };
-use axum::{extract::DefaultBodyLimit, handler::Handler as _};
+use axum::extract::DefaultBodyLimit;
 use service::Peer;
 
 use super::{
@@ -16,11 +16,9 @@ use crate::http::clients::Gateway;
 
 pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post(
-            "/api/organisations/{id}/invitation-imports",
-            create.layer(DefaultBodyLimit::max(MAX_IMPORT_BODY_BYTES)),
-            about_create(),
-        )
+        .post("/api/organisations/{id}/invitation-imports", create, about_create())
+        // A layer applies only to the routes before it.
+        .map(|router| router.route_layer(DefaultBodyLimit::max(MAX_IMPORT_BODY_BYTES)))
         .get("/api/organisations/{id}/invitation-imports", list, about_list())
         .get("/api/invitation-imports/{id}", get, about_get())
         .delete("/api/invitation-imports/{id}", delete, about_delete())

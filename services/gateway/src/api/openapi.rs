@@ -13,17 +13,19 @@ use std::sync::{Arc, LazyLock};
 
 use axum::{
     Extension, Router,
-    handler::Handler,
     http::header::CONTENT_TYPE,
     middleware::from_extractor,
-    routing::{MethodRouter, delete, get, patch, post, put},
+    routing::{MethodFilter, MethodRouter},
 };
 use utoipa::openapi::HttpMethod;
 
 pub(crate) use field::{Field, Kind};
 pub(crate) use operation::{JSON, Operation};
 
-use crate::http::input::NoQuery;
+use crate::http::{
+    input::NoQuery,
+    routing::{Handler, get},
+};
 
 /// Routes for API clients, with their descriptions for the OpenAPI document.
 pub(crate) struct Routes<S = ()> {
@@ -44,49 +46,49 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
         Self { router: Router::new(), operations: Vec::new() }
     }
 
-    pub fn get<T: 'static>(
+    pub fn get<T>(
         self,
         path: &'static str,
         handler: impl Handler<T, S>,
         operation: Operation,
     ) -> Self {
-        self.add(path, HttpMethod::Get, get(handler), operation)
+        self.add(path, HttpMethod::Get, handler.on(MethodFilter::GET), operation)
     }
 
-    pub fn post<T: 'static>(
+    pub fn post<T>(
         self,
         path: &'static str,
         handler: impl Handler<T, S>,
         operation: Operation,
     ) -> Self {
-        self.add(path, HttpMethod::Post, post(handler), operation)
+        self.add(path, HttpMethod::Post, handler.on(MethodFilter::POST), operation)
     }
 
-    pub fn put<T: 'static>(
+    pub fn put<T>(
         self,
         path: &'static str,
         handler: impl Handler<T, S>,
         operation: Operation,
     ) -> Self {
-        self.add(path, HttpMethod::Put, put(handler), operation)
+        self.add(path, HttpMethod::Put, handler.on(MethodFilter::PUT), operation)
     }
 
-    pub fn patch<T: 'static>(
+    pub fn patch<T>(
         self,
         path: &'static str,
         handler: impl Handler<T, S>,
         operation: Operation,
     ) -> Self {
-        self.add(path, HttpMethod::Patch, patch(handler), operation)
+        self.add(path, HttpMethod::Patch, handler.on(MethodFilter::PATCH), operation)
     }
 
-    pub fn delete<T: 'static>(
+    pub fn delete<T>(
         self,
         path: &'static str,
         handler: impl Handler<T, S>,
         operation: Operation,
     ) -> Self {
-        self.add(path, HttpMethod::Delete, delete(handler), operation)
+        self.add(path, HttpMethod::Delete, handler.on(MethodFilter::DELETE), operation)
     }
 
     fn add(

@@ -11,7 +11,6 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
-    routing::get,
 };
 use service::{Auth, deadline};
 
@@ -24,6 +23,7 @@ use crate::{
         clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::get_post,
     },
     openid::{application_of, follow_appearance},
     pages::form_messages,
@@ -36,7 +36,7 @@ use crate::{
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/access-requests/{id}", get(show).post(decide))
+    Router::new().route("/access-requests/{id}", get_post(show, decide))
 }
 
 #[derive(Template)]

@@ -25,7 +25,6 @@ use axum::{
     extract::State,
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
-    routing::get,
 };
 use service::Auth;
 use tonic::Status;
@@ -36,25 +35,28 @@ use super::{
     rights::role_list,
 };
 use crate::{
-    http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
+    http::{
+        clients::Gateway, headers::allow_redirects, input::Query, problem::Problem,
+        routing::get_post,
+    },
     translate,
     web::{FormErrors, SignedIn, offer::Offer, page, request_context, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/account", get(show).post(update::update))
-        .route("/account/password", get(show).post(password::change))
-        .route("/account/address", get(show).post(addresses::request))
-        .route("/account/recovery-address", get(show).post(addresses::request_recovery))
-        .route("/account/phone", get(show).post(phone::change))
-        .route("/account/factors", get(show).post(factors::change))
-        .route("/account/directory", get(show).post(directory::connect))
-        .route("/account/sessions", get(show).post(sessions::revoke))
-        .route("/account/waiting-address", get(show).post(waiting_address::change))
-        .route("/account/mails", get(show).post(mails::allow))
-        .route("/account/data", get(show).post(data::download))
-        .route("/account/erase", get(show).post(erase::erase))
+        .route("/account", get_post(show, update::update))
+        .route("/account/password", get_post(show, password::change))
+        .route("/account/address", get_post(show, addresses::request))
+        .route("/account/recovery-address", get_post(show, addresses::request_recovery))
+        .route("/account/phone", get_post(show, phone::change))
+        .route("/account/factors", get_post(show, factors::change))
+        .route("/account/directory", get_post(show, directory::connect))
+        .route("/account/sessions", get_post(show, sessions::revoke))
+        .route("/account/waiting-address", get_post(show, waiting_address::change))
+        .route("/account/mails", get_post(show, mails::allow))
+        .route("/account/data", get_post(show, data::download))
+        .route("/account/erase", get_post(show, erase::erase))
         .merge(addresses::link_routes())
 }
 

@@ -6,19 +6,18 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use service::Auth;
 
 use super::challenge::{LinkButton, dead_end, dead_end_for, dead_end_of, inspect};
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, problem::Problem, routing::get_post},
     markup_with, translate,
     web::{Form, notice::notice, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/confirm-name/{token}", get(show).post(confirm))
+    Router::new().route("/confirm-name/{token}", get_post(show, confirm))
 }
 
 /// `GET /confirm-name/{token}`: shows the proposed name, and a button. This changes nothing.

@@ -6,11 +6,13 @@ use api::identity::v1::{
     ApproveDeviceLoginRequest, DenyDeviceLoginRequest, DeviceLogin, GetDeviceLoginRequest,
 };
 use askama::Template;
-use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
+use axum::{Router, extract::State, http::StatusCode, response::Response};
 use service::Auth;
 
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
+    http::{
+        clients::Gateway, input::Query, problem::Problem, routing::get_post, timestamp::moment,
+    },
     pages::form_messages,
     translate,
     web::{
@@ -23,7 +25,7 @@ use crate::{
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/device", get(show).post(decide))
+    Router::new().route("/device", get_post(show, decide))
 }
 
 /// The form for the code.

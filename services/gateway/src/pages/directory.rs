@@ -13,7 +13,6 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::{IntoResponse, Redirect, Response},
-    routing::get,
 };
 use service::Auth;
 use url::form_urlencoded;
@@ -25,7 +24,7 @@ use super::{
 use crate::{
     http::{
         clients::Gateway, cookies, headers::allow_redirects, input::Query, problem::Problem,
-        visitor::Visitor,
+        routing::get, visitor::Visitor,
     },
     openid::{application_of, demands_on_directory},
     web::{

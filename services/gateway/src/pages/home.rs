@@ -6,7 +6,7 @@ use api::organisation::v1::{
     Organisation, OwnApplication,
 };
 use askama::Template;
-use axum::{Extension, Router, extract::State, http::StatusCode, response::Response, routing::get};
+use axum::{Extension, Router, extract::State, http::StatusCode, response::Response};
 use service::Auth;
 use tonic::Status;
 
@@ -18,7 +18,9 @@ use super::{
     sign_in,
 };
 use crate::{
-    http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
+    http::{
+        clients::Gateway, headers::allow_redirects, input::Query, problem::Problem, routing::get,
+    },
     web::{
         offer::Offer,
         page,

@@ -16,18 +16,21 @@ mod renew;
 mod sign_in;
 pub(super) mod steps;
 
-use axum::{Router, routing::get};
+use axum::Router;
 
-use crate::http::clients::Gateway;
+use crate::http::{
+    clients::Gateway,
+    routing::{get, get_post},
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     // The paths of the forms also answer GET, because browsers ask for them when people reload the page or go
     // back.
     Router::new()
         .route("/invitations/{token}", get(open::open))
-        .route("/invitations/{token}/enrol", get(open::show_form).post(enrol::enrol))
-        .route("/invitations/{token}/accept", get(open::show_form).post(accept::accept))
-        .route("/invitations/{token}/directory", get(open::open).post(directory::lead))
-        .route("/invitations/{token}/renew", get(open::open).post(renew::renew))
-        .route("/invitations/{token}/decline", get(open::open).post(decline::decline))
+        .route("/invitations/{token}/enrol", get_post(open::show_form, enrol::enrol))
+        .route("/invitations/{token}/accept", get_post(open::show_form, accept::accept))
+        .route("/invitations/{token}/directory", get_post(open::open, directory::lead))
+        .route("/invitations/{token}/renew", get_post(open::open, renew::renew))
+        .route("/invitations/{token}/decline", get_post(open::open, decline::decline))
 }

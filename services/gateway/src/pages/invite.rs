@@ -2,9 +2,9 @@
 
 mod choose;
 
-use axum::{Router, routing::get};
+use axum::Router;
 
-use crate::http::clients::Gateway;
+use crate::http::{clients::Gateway, routing::get};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/invite", get(choose::choose))

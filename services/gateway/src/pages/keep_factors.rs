@@ -7,19 +7,18 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use service::Auth;
 
 use super::challenge::{LinkButton, dead_end, dead_end_for, dead_end_of, inspect};
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, problem::Problem, routing::get_post},
     translate,
     web::{Form, notice::notice, page, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/keep-factors/{token}", get(show).post(keep))
+    Router::new().route("/keep-factors/{token}", get_post(show, keep))
 }
 
 /// `GET /keep-factors/{token}`: says when the factors go, and shows a button. This changes nothing.

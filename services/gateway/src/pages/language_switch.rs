@@ -6,12 +6,11 @@ use axum::{
     extract::State,
     http::{HeaderMap, Uri, header::REFERER},
     response::{IntoResponse as _, Redirect, Response},
-    routing::post,
 };
 use prost_types::FieldMask;
 
 use crate::{
-    http::{clients::Gateway, cookies, problem::Problem},
+    http::{clients::Gateway, cookies, problem::Problem, routing::post},
     web::{
         Form,
         language::{CHOICE_COOKIE, NAMES},

@@ -17,37 +17,40 @@ mod settings;
 mod sources;
 mod typos;
 
-use axum::{Router, routing::get};
+use axum::Router;
 
-use crate::http::clients::Gateway;
+use crate::http::{
+    clients::Gateway,
+    routing::{get, get_post},
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/organisations/{id}", get(overview::open).post(members::change::change))
-        .route("/organisations/{id}/members", get(members::list).post(members::change::change))
+        .route("/organisations/{id}", get_post(overview::open, members::change::change))
+        .route("/organisations/{id}/members", get_post(members::list, members::change::change))
         .route("/organisations/{id}/members.csv", get(members::export::export))
-        .route("/organisations/{id}/members/{user_id}", get(member::show).post(member::change))
+        .route("/organisations/{id}/members/{user_id}", get_post(member::show, member::change))
         .route(
             "/organisations/{id}/members/{user_id}/name",
-            get(propose_name::show).post(propose_name::propose),
+            get_post(propose_name::show, propose_name::propose),
         )
-        .route("/organisations/{id}/organisations", get(below::list).post(below::create))
+        .route("/organisations/{id}/organisations", get_post(below::list, below::create))
         // The path of the same page in earlier releases.
-        .route("/organisations/{id}/settings/organisations", get(below::list).post(below::create))
-        .route("/invite/{organisation_id}", get(invite::show).post(invite::create))
-        .route("/organisations/{id}/invitations", get(invitations::list).post(invitations::change))
+        .route("/organisations/{id}/settings/organisations", get_post(below::list, below::create))
+        .route("/invite/{organisation_id}", get_post(invite::show, invite::create))
+        .route("/organisations/{id}/invitations", get_post(invitations::list, invitations::change))
         .route("/organisations/{id}/invitations.csv", get(invitations::export::export))
         .route(
             "/organisations/{id}/invitations/{invitation_id}",
-            get(invitation::show).post(invitation::change),
+            get_post(invitation::show, invitation::change),
         )
         .route(
             "/organisations/{id}/invitations/{invitation_id}/change",
-            get(invitation::edit::show).post(invitation::edit::save),
+            get_post(invitation::edit::show, invitation::edit::save),
         )
         .route(
             "/organisations/{id}/invitations/{invitation_id}/email",
-            get(invitation::correct::show).post(invitation::correct::correct),
+            get_post(invitation::correct::show, invitation::correct::correct),
         )
         .merge(applications::routes())
         .merge(audit_log::routes())

@@ -4,13 +4,14 @@ mod create;
 
 use api::organisation::v1::{ListOrganisationsRequest, Organisation};
 use askama::Template;
-use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
+use axum::{Router, extract::State, http::StatusCode, response::Response};
 
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::{get, get_post},
     },
     web::{SignedIn, page},
 };
@@ -18,7 +19,7 @@ use crate::{
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/organisations", get(list))
-        .route("/organisations/new", get(create::show).post(create::create))
+        .route("/organisations/new", get_post(create::show, create::create))
 }
 
 #[derive(Template)]

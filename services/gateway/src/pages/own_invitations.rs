@@ -8,7 +8,6 @@ use axum::{
     extract::{Path, State},
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Redirect, Response},
-    routing::get,
 };
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
@@ -19,16 +18,16 @@ use super::{
     second_factor::{ReturnTo, step_up},
 };
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, problem::Problem, routing::get_post},
     web::{FormRejection, Submitted, offer::Offer, session::local_path},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
     // Browsers ask for the path of a form when people reload the page or go back.
-    let back = get(|| async { Redirect::to("/") });
+    let back = || async { Redirect::to("/") };
     Router::new()
-        .route("/own-invitations", back.clone().post(accept_all))
-        .route("/own-invitations/{id}", back.post(decide))
+        .route("/own-invitations", get_post(back, accept_all))
+        .route("/own-invitations/{id}", get_post(back, decide))
 }
 
 /// Returns the invitations of each root, which one press accepts. They must be in the order of [`waiting`].

@@ -6,24 +6,24 @@
 mod forgotten;
 mod new;
 
-use axum::{Router, http::HeaderMap, response::Response, routing::get};
+use axum::{Router, http::HeaderMap, response::Response};
 use base64::{Engine as _, prelude::BASE64_URL_SAFE_NO_PAD};
 use kernel::normalise_password;
 
 use crate::{
-    http::{clients::Gateway, cookies, problem::Problem},
+    http::{clients::Gateway, cookies, problem::Problem, routing::get_post},
     translate,
     web::{Form, FormErrors},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/forgotten-password", get(forgotten::show).post(forgotten::send))
+        .route("/forgotten-password", get_post(forgotten::show, forgotten::send))
         .route(
             "/invitations/{token}/forgotten-password",
-            get(forgotten::show).post(forgotten::send_to_invitee),
+            get_post(forgotten::show, forgotten::send_to_invitee),
         )
-        .route("/new-password/{token}", get(new::show).post(new::save))
+        .route("/new-password/{token}", get_post(new::show, new::save))
 }
 
 /// Adds the reason why the identity service refuses a new password, which it calls `theirs`.

@@ -22,50 +22,53 @@ use axum::{
     Router,
     extract::State,
     response::{IntoResponse as _, Redirect, Response},
-    routing::get,
 };
 use kernel::Uuid;
 use service::Auth;
 
 use super::tabs::Tabs;
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{
+        clients::Gateway,
+        problem::Problem,
+        routing::{get, get_post},
+    },
     web::SignedIn,
 };
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/platform", get(open))
-        .route("/platform/status", get(status::show).post(status::dead_letters::decide))
-        .route("/platform/users", get(users::list).post(users::change))
+        .route("/platform/status", get_post(status::show, status::dead_letters::decide))
+        .route("/platform/users", get_post(users::list, users::change))
         .route("/platform/users.csv", get(users::export))
-        .route("/platform/users/{id}", get(user::show).post(user::change))
+        .route("/platform/users/{id}", get_post(user::show, user::change))
         .route("/platform/service-accounts", get(service_accounts::list))
         .route(
             "/platform/service-accounts/new",
-            get(service_accounts::create::show).post(service_accounts::create::create),
+            get_post(service_accounts::create::show, service_accounts::create::create),
         )
         .route(
             "/platform/service-accounts/{id}",
-            get(service_account::show).post(service_account::change),
+            get_post(service_account::show, service_account::change),
         )
         .route("/platform/directories", get(directories::list))
-        .route("/platform/directories/{id}", get(directory::show).post(directory::change))
+        .route("/platform/directories/{id}", get_post(directory::show, directory::change))
         .route(
             "/platform/directories/{id}/provisioning",
-            get(provisioning::show).post(provisioning::change),
+            get_post(provisioning::show, provisioning::change),
         )
         .route(
             "/platform/directories/{id}/mappings/{mapping_id}",
-            get(mapping::show).post(mapping::change),
+            get_post(mapping::show, mapping::change),
         )
-        .route("/platform/deliveries", get(deliveries::list).post(deliveries::resend))
+        .route("/platform/deliveries", get_post(deliveries::list, deliveries::resend))
         .route("/platform/deliveries.csv", get(deliveries::export))
-        .route("/platform/deliveries/{id}", get(delivery::show).post(delivery::resend))
-        .route("/platform/suppressions", get(suppressions::list).post(suppressions::remove))
+        .route("/platform/deliveries/{id}", get_post(delivery::show, delivery::resend))
+        .route("/platform/suppressions", get_post(suppressions::list, suppressions::remove))
         .route(
             "/platform/suppressions/new",
-            get(suppressions::create::show).post(suppressions::create::create),
+            get_post(suppressions::create::show, suppressions::create::create),
         )
 }
 

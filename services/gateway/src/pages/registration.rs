@@ -7,19 +7,18 @@ use axum::{
     extract::{Path, State},
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
-    routing::get,
 };
 use service::Auth;
 
 use super::challenge;
 use crate::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem, routing::get_post},
     markup_with,
     web::{Form, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/registrations/{token}", get(show).post(confirm))
+    Router::new().route("/registrations/{token}", get_post(show, confirm))
 }
 
 #[derive(Template)]

@@ -12,7 +12,6 @@ use axum::{
     extract::State,
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
-    routing::get,
 };
 
 use service::Auth;
@@ -24,6 +23,7 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::{get, get_post},
     },
     markup_with, translate,
     web::{SignedIn, form::request_id_for, page, request_context::user},
@@ -33,7 +33,7 @@ pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/requests", get(show))
         .route("/requests/new", get(choose))
-        .route("/requests/application", get(application::show).post(application::ask))
+        .route("/requests/application", get_post(application::show, application::ask))
 }
 
 #[derive(Template)]

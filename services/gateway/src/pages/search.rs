@@ -15,7 +15,6 @@ use axum::{
     extract::State,
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
-    routing::get,
 };
 
 use super::{rights::role_list, tabs::name_or_address};
@@ -24,6 +23,7 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::get,
     },
     web::{SignedIn, page},
 };

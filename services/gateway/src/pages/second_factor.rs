@@ -14,14 +14,19 @@ use axum::{
     extract::State,
     http::StatusCode,
     response::{IntoResponse, Response},
-    routing::{get, post},
 };
 use serde_json::{Value, json};
 use service::Auth;
 
 use super::{form_messages, invitation::link::Link};
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
+    http::{
+        clients::Gateway,
+        input::Query,
+        problem::Problem,
+        routing::{get, get_post, post},
+        visitor::Visitor,
+    },
     openid::application_of,
     web::{
         Form, FormErrors,
@@ -41,7 +46,7 @@ use question::Question;
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route(PATH, get(show).post(answer::answer))
+        .route(PATH, get_post(show, answer::answer))
         .route("/second-factor/passkey", post(prepare_passkey))
         .route("/second-factor/sms", get(sms_state))
         .route("/second-factor/recovery-codes", post(download::download))

@@ -6,7 +6,6 @@ use axum::{
     extract::State,
     http::{HeaderMap, StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
-    routing::{get, post},
 };
 
 use super::{
@@ -14,7 +13,13 @@ use super::{
     second_factor::{ReturnTo, lead, sign_in_with_passkey},
 };
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
+    http::{
+        clients::Gateway,
+        input::Query,
+        problem::Problem,
+        routing::{get_post, post},
+        visitor::Visitor,
+    },
     openid::{application_of, asks_again, suggested_address},
     pages::form_messages,
     translate,
@@ -31,7 +36,7 @@ use crate::{
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/sign-in", get(show).post(sign_in)).route("/sign-out", post(sign_out))
+    Router::new().route("/sign-in", get_post(show, sign_in)).route("/sign-out", post(sign_out))
 }
 
 /// `GET /sign-in?next=`: shows the form. After it, the person goes to the page `next` of this site.

@@ -7,7 +7,6 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use kernel::Uuid;
 use service::Auth;
@@ -19,6 +18,7 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::get,
     },
     translate, translate_count, translate_with,
     web::{SignedIn, page},

@@ -5,12 +5,12 @@
 mod complete;
 mod request;
 
-use axum::{Router, routing::get};
+use axum::Router;
 
-use crate::http::clients::Gateway;
+use crate::http::{clients::Gateway, routing::get_post};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/sign-up", get(request::show).post(request::send))
-        .route("/new-account/{token}", get(complete::show).post(complete::save))
+        .route("/sign-up", get_post(request::show, request::send))
+        .route("/new-account/{token}", get_post(complete::show, complete::save))
 }

@@ -9,18 +9,17 @@ use axum::{
     extract::{FromRequestParts, Path, State},
     http::{StatusCode, request::Parts},
     response::Response,
-    routing::get,
 };
 use service::Auth;
 use tonic::{Code, Status};
 
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, problem::Problem, routing::get_post},
     web::page,
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/unsubscribe/{token}", get(offer).post(stop))
+    Router::new().route("/unsubscribe/{token}", get_post(offer, stop))
 }
 
 #[derive(Template)]

@@ -6,13 +6,12 @@ use axum::{
     extract::{Path, State},
     http::header::{CACHE_CONTROL, CONTENT_TYPE},
     response::IntoResponse,
-    routing::get,
 };
 use kernel::{Colour, parse_id};
 use service::Auth;
 
 use super::request_context;
-use crate::http::{clients::Gateway, problem::Problem};
+use crate::http::{clients::Gateway, problem::Problem, routing::get};
 
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()

@@ -14,11 +14,13 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use serde_json::Value;
 
-use crate::{http::problem::Problem, web::page};
+use crate::{
+    http::{problem::Problem, routing::get},
+    web::page,
+};
 
 static NULL: Value = Value::Null;
 

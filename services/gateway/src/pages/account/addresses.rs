@@ -10,14 +10,13 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use prost_types::FieldMask;
 use service::Auth;
 
 use super::{Account, done, show_with};
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, problem::Problem, routing::get_post},
     markup,
     pages::{
         challenge::{self, LinkButton},
@@ -37,8 +36,8 @@ use crate::{
 
 pub(super) fn link_routes() -> Router<Gateway> {
     Router::new()
-        .route("/confirm-address/{token}", get(show_link).post(confirm))
-        .route("/undo-address/{token}", get(show_link).post(undo))
+        .route("/confirm-address/{token}", get_post(show_link, confirm))
+        .route("/undo-address/{token}", get_post(show_link, undo))
 }
 
 /// `POST /account/address`: emails a link to the new address of the account.

@@ -15,7 +15,6 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use service::Auth;
 use tonic::Status;
@@ -25,6 +24,7 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::{get, get_post},
     },
     pages::tabs::Tabs,
     translate, translate_with,
@@ -36,14 +36,14 @@ pub(super) fn routes() -> Router<Gateway> {
     let below = |path: &str| format!("{one}{path}");
     Router::new()
         .route("/organisations/{id}/applications", get(list))
-        .route("/organisations/{id}/applications/new", get(create::show).post(create::create))
-        .route(one, get(people::list).post(people::change::change))
+        .route("/organisations/{id}/applications/new", get_post(create::show, create::create))
+        .route(one, get_post(people::list, people::change::change))
         .route(&below("/people.csv"), get(people::export::export))
-        .route(&below("/members/{user_id}"), get(member::show).post(member::change))
-        .route(&below("/roles"), get(roles::list).post(roles::create))
-        .route(&below("/roles/{role_id}"), get(role::show).post(role::change))
-        .route(&below("/settings"), get(settings::show).post(settings::change))
-        .route(&below("/webhooks"), get(webhooks::list).post(webhooks::resend))
+        .route(&below("/members/{user_id}"), get_post(member::show, member::change))
+        .route(&below("/roles"), get_post(roles::list, roles::create))
+        .route(&below("/roles/{role_id}"), get_post(role::show, role::change))
+        .route(&below("/settings"), get_post(settings::show, settings::change))
+        .route(&below("/webhooks"), get_post(webhooks::list, webhooks::resend))
 }
 
 #[derive(Template)]

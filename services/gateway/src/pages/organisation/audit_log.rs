@@ -18,7 +18,6 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use prost_types::Timestamp;
 
@@ -28,6 +27,7 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::get,
         timestamp::moment,
     },
     pages::{

@@ -12,15 +12,22 @@ mod upload;
 use api::organisation::v1::{
     InvitationImport, InvitationImportRow, InvitationImportRowState, InvitationImportState,
 };
-use axum::{Router, routing::get};
+use axum::Router;
 
-use crate::{http::clients::Gateway, pages::rights::reserved_in_words, translate, translate_with};
+use crate::{
+    http::{
+        clients::Gateway,
+        routing::{get, get_post},
+    },
+    pages::rights::reserved_in_words,
+    translate, translate_with,
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/organisations/{id}/imports", get(list::list).post(upload::upload))
+        .route("/organisations/{id}/imports", get_post(list::list, upload::upload))
         .route("/organisations/{id}/imports/example.csv", get(results::example))
-        .route("/organisations/{id}/imports/{import_id}", get(show::show).post(show::change))
+        .route("/organisations/{id}/imports/{import_id}", get_post(show::show, show::change))
         .route("/organisations/{id}/imports/{import_id}/results.csv", get(results::download))
 }
 

@@ -10,7 +10,6 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::Response,
-    routing::get,
 };
 use service::Auth;
 
@@ -19,6 +18,7 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
+        routing::{get, get_post},
     },
     pages::{requests::DecisionButtons, tabs::Tabs},
     translate,
@@ -33,7 +33,7 @@ use crate::{
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/organisations/{id}/requests", get(list))
-        .route("/organisations/{id}/requests/new", get(ask::show).post(ask::create))
+        .route("/organisations/{id}/requests/new", get_post(ask::show, ask::create))
 }
 
 /// The choices of the list: the value of `state`, and the words for people.

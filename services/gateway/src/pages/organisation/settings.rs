@@ -22,13 +22,16 @@ use axum::{
     extract::{Path, State},
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
-    routing::get,
 };
 use prost_types::FieldMask;
 use service::Auth;
 
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{
+        clients::Gateway,
+        problem::Problem,
+        routing::{get, get_post},
+    },
     pages::{form_messages, tabs::Tabs},
     translate, translate_with,
     web::{Form, FormErrors, SignedIn, Submitted, page},
@@ -36,24 +39,24 @@ use crate::{
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/organisations/{id}/settings", get(show).post(change))
+        .route("/organisations/{id}/settings", get_post(show, change))
         .route(
             "/organisations/{id}/settings/invitations",
-            get(invitations::show).post(invitations::change),
+            get_post(invitations::show, invitations::change),
         )
-        .route("/organisations/{id}/settings/look", get(branding::show).post(branding::change))
-        .route("/organisations/{id}/settings/sign-in", get(sign_in::show).post(sign_in::change))
-        .route("/organisations/{id}/settings/help", get(help::show).post(help::change))
+        .route("/organisations/{id}/settings/look", get_post(branding::show, branding::change))
+        .route("/organisations/{id}/settings/sign-in", get_post(sign_in::show, sign_in::change))
+        .route("/organisations/{id}/settings/help", get_post(help::show, help::change))
         .route(
             "/organisations/{id}/settings/colleagues",
-            get(colleagues::show).post(colleagues::change),
+            get_post(colleagues::show, colleagues::change),
         )
         .route("/organisations/{id}/settings/roles", get(roles::list))
-        .route("/organisations/{id}/settings/roles/{role}", get(role::show).post(role::change))
+        .route("/organisations/{id}/settings/roles/{role}", get_post(role::show, role::change))
         .route("/organisations/{id}/settings/mails", get(mails::list))
-        .route("/organisations/{id}/settings/mails/{template}", get(mail::show).post(mail::change))
-        .route("/organisations/{id}/settings/sender", get(sender::show).post(sender::change))
-        .route("/organisations/{id}/settings/move", get(move_to::show).post(move_to::move_to))
+        .route("/organisations/{id}/settings/mails/{template}", get_post(mail::show, mail::change))
+        .route("/organisations/{id}/settings/sender", get_post(sender::show, sender::change))
+        .route("/organisations/{id}/settings/move", get_post(move_to::show, move_to::move_to))
 }
 
 #[derive(Template)]
