@@ -6,6 +6,7 @@
 pub mod dependencies;
 pub mod domain;
 pub mod engines;
+pub mod features;
 pub mod frozen;
 pub mod grants;
 pub mod layers;

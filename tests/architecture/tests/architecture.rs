@@ -2,16 +2,16 @@
 //!
 //! The checks in `src/` document each rule, and test that it finds a violation.
 
-use std::{panic::catch_unwind, sync::LazyLock};
+use std::{sync::LazyLock, thread};
 
 use architecture::{
-    dependencies, domain, engines, frozen, grants, layers, sizes, sleeps, slices,
+    dependencies, domain, engines, features, frozen, grants, layers, sizes, sleeps, slices,
     workspace::{Member, Workspace},
 };
 
 static WORKSPACE: LazyLock<Workspace> = LazyLock::new(Workspace::read);
 
-/// One test checks all rules, because each test has its own process, and reading the sources takes seconds.
+/// One test checks all rules, because nextest gives each test its own process, and reading the sources takes seconds.
 #[test]
 fn the_workspace_follows_every_rule() {
     let rules = [
@@ -28,8 +28,9 @@ fn the_workspace_follows_every_rule() {
         files_can_be_read_in_one_go,
         released_tables_stay_as_they_are,
         tests_do_not_sleep,
+        the_tests_reuse_the_build_of_the_product,
     ];
-    let broken = rules.iter().filter(|rule| catch_unwind(rule).is_err()).count();
+    let broken = rules.map(thread::spawn).into_iter().filter_map(|rule| rule.join().err()).count();
     assert_eq!(broken, 0, "the broken rules are printed above");
 }
 
@@ -141,5 +142,15 @@ fn tests_do_not_sleep() {
     assert_rule(
         "A test must not sleep. Wait for a condition with a deadline, or move the test clock.",
         &sleeps::in_tests(&WORKSPACE.sources),
+    );
+}
+
+fn the_tests_reuse_the_build_of_the_product() {
+    let product = features::crates(&WORKSPACE.root, &["--edges=no-dev"]);
+    assert!(product.iter().any(|it| it.starts_with("tokio v")), "{product:?}");
+    let tests = features::crates(&WORKSPACE.root, &["--workspace"]);
+    assert_rule(
+        "A crate has the same features in the product and in the tests. Add them to services/usher/Cargo.toml.",
+        &features::rebuilt(&product, &tests),
     );
 }
