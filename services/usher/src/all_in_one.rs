@@ -48,6 +48,8 @@ pub struct Prepared {
     pub settings: Settings,
     addresses: Addresses,
     sockets: [TcpListener; 5],
+    /// True if the data folder is one of `usher up --example`.
+    is_example: bool,
 }
 
 /// A running all-in-one process.
@@ -104,7 +106,8 @@ pub async fn prepare(
     raw.set_default("public_url", format!("http://{}", connectable(addresses.http)));
     raw.set_default("status_targets", connectable(addresses.management).to_string());
     let settings = embedded(data_dir, raw, false).await?;
-    Ok(Prepared { settings, addresses, sockets })
+    let is_example = data_dir.join(example::FILE_NAME).exists();
+    Ok(Prepared { settings, addresses, sockets, is_example })
 }
 
 /// Returns true if a socket cannot be opened because another program has its port.
@@ -148,7 +151,7 @@ pub async fn start(
     registry: Registry,
     stop: CancellationToken,
 ) -> anyhow::Result<Running> {
-    let Prepared { settings, addresses, sockets } = prepared;
+    let Prepared { settings, addresses, sockets, is_example } = prepared;
     let infra = Infra::open(settings, clock, VERSION)?;
     let report_old_data = |migration: &Migration| {
         if migration.kept.is_some() {
@@ -160,7 +163,7 @@ pub async fn start(
     let mut gateway = gateway::build(&infra)?;
     if infra.settings.environment == Environment::Development {
         let server = format!("http://{}", connectable(addresses.http));
-        let example = example::routes(&infra.settings.public_url, &server)?;
+        let example = example::routes(&infra.settings.public_url, &server, is_example)?;
         gateway.http = gateway.http.map(|routes| routes.merge(example));
     }
     let modules = vec![
@@ -309,10 +312,13 @@ mod tests {
     #[cfg(target_os = "linux")]
     #[test]
     fn files_are_private_in_a_folder_that_cannot_be_closed() {
+        let before = rustix::process::umask(rustix::fs::Mode::from_raw_mode(0o022));
         create_private(Path::new("/proc/self/task")).unwrap();
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("mail");
         std::fs::write(&file, "a link").unwrap();
+        // The strict mask would hide a readable file from later tests in this process.
+        rustix::process::umask(before);
         assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o077, 0);
     }
 
@@ -329,6 +335,7 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_lost_secret_key_is_not_replaced_silently() {
+        testkit::prepare_for_services();
         let folder = tempfile::tempdir().unwrap();
         let prepare = || prepare(folder.path(), Addresses::free(), RawSettings::default());
         let stop = CancellationToken::new();

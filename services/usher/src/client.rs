@@ -39,7 +39,7 @@ pub use self::{
 };
 
 pub(crate) use self::{
-    apply::{Applier, apply_example, write_example},
+    apply::{Applier, apply_example, default_to_example_owner, write_example},
     login::{login, logout},
     output::{Out, Table, json, plain},
 };

@@ -1,7 +1,7 @@
-//! The example application of `usher up`, at `/example`, for trying out OpenID Connect sign-in.
+//! Timetable, the example application of `usher up` at `/example`, for trying out OpenID Connect sign-in.
 //!
-//! It is a client like any other: somebody registers it, and it calls Usher only over HTTP. It stores nothing,
-//! so it forgets the person as soon as they leave its page.
+//! It is a client like any other: it must be registered, and calls Usher only over HTTP. It has no sessions, so
+//! each visit is a new sign-in, and shows the person who is signed in to Usher now.
 
 use std::sync::Arc;
 
@@ -12,11 +12,9 @@ use axum::{
     extract::{Query, State},
     http::{
         HeaderMap, StatusCode,
-        header::{
-            CACHE_CONTROL, CONTENT_SECURITY_POLICY, COOKIE, LOCATION, REFERRER_POLICY, SET_COOKIE,
-        },
+        header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, COOKIE, REFERRER_POLICY, SET_COOKIE},
     },
-    response::{Html, IntoResponse as _, Response},
+    response::{AppendHeaders, Html, IntoResponse as _, Redirect, Response},
     routing::get,
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
@@ -28,6 +26,25 @@ use crate::demo::{expect, text};
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; \
                       frame-ancestors 'none'";
 
+/// The name of the file of `usher up --example` in the data folder.
+pub(crate) const FILE_NAME: &str = "example.toml";
+
+/// The client ID with which that file registers Timetable.
+const CLIENT_ID: &str = "7d1f3c9e-52b4-4c8a-9e06-3a5b8f21d470";
+
+/// The cookie that proves that a browser keeps cookies. Without them, a new sign-in would fail again, in a loop.
+const TEST_COOKIE: &str = "example";
+
+const PERIODS: [&str; 3] = ["09:00", "11:00", "13:30"];
+
+const WEEK: [(&str, [&str; 3]); 5] = [
+    ("Monday", ["Maths", "Physics", "Computing"]),
+    ("Tuesday", ["Physics", "Maths", "Maths"]),
+    ("Wednesday", ["Computing", "Computing", "Physics"]),
+    ("Thursday", ["Maths", "Physics", "Computing"]),
+    ("Friday", ["Physics", "Computing", "Maths"]),
+];
+
 #[derive(Clone)]
 struct Example {
     http: reqwest::Client,
@@ -35,6 +52,8 @@ struct Example {
     issuer: Arc<str>,
     /// The URL of Usher for this process. The other one may belong to a proxy.
     server: Arc<str>,
+    /// The client ID for a request that names none. Empty if the data are not those of `--example`.
+    default_client_id: &'static str,
 }
 
 #[derive(Template)]
@@ -48,18 +67,40 @@ struct Page<'a> {
 }
 
 struct Person {
-    email: String,
-    /// The answer of the userinfo endpoint, as JSON.
-    claims: String,
+    claims: Claims,
+    /// The whole answer of the userinfo endpoint.
+    json: String,
     /// The URL that signs the person out.
     sign_out: String,
 }
 
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Claims {
+    name: String,
+    email: String,
+    organisations: Vec<School>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct School {
+    display_name: String,
+    roles: Vec<String>,
+    permissions: Vec<String>,
+}
+
+impl Claims {
+    fn may_read_lessons(&self) -> bool {
+        self.organisations.iter().flat_map(|it| &it.permissions).any(|it| it == "lessons.read")
+    }
+}
+
 #[derive(Deserialize)]
-struct Registered {
-    /// Usher returns it as `state` when the person has signed out.
-    #[serde(default, alias = "state")]
-    client_id: String,
+struct ClientQuery {
+    client_id: Option<String>,
+    /// The client ID, as Usher returns it when the person has signed out.
+    state: Option<String>,
 }
 
 /// The parameters with which a person comes back from Usher (RFC 6749, 4.1.2).
@@ -73,26 +114,39 @@ struct Outcome {
 }
 
 /// Builds the pages of the example. `issuer` is the URL of Usher for browsers, `server` that for this process.
-pub(crate) fn routes(issuer: &str, server: &str) -> anyhow::Result<Router> {
+///
+/// `is_registered` is true if the data are those of `usher up --example`.
+pub(crate) fn routes(issuer: &str, server: &str, is_registered: bool) -> anyhow::Result<Router> {
     let http = service::http_client_builder("")?.build()?;
+    let default_client_id = if is_registered { CLIENT_ID } else { "" };
     Ok(Router::new()
         .route("/example", get(show))
         .route("/example/sign-in", get(sign_in))
         .route("/example/callback", get(finish))
-        .with_state(Example { http, issuer: issuer.into(), server: server.into() }))
+        .with_state(Example {
+            http,
+            issuer: issuer.into(),
+            server: server.into(),
+            default_client_id,
+        }))
 }
 
-/// `GET /example`: shows the form that begins a sign-in.
-async fn show(State(example): State<Example>, Query(client): Query<Registered>) -> Response {
-    example.page(&client.client_id, Ok(None))
+/// `GET /example`: starts a sign-in, unless the person has just signed out, or the client ID is unknown.
+async fn show(State(example): State<Example>, Query(query): Query<ClientQuery>) -> Response {
+    match query.state {
+        Some(client_id) => example.page(&client_id, Ok(None)),
+        None => example.redirect_to_sign_in(example.client_id(&query)),
+    }
 }
 
 /// `GET /example/sign-in`: leads to Usher.
-async fn sign_in(State(example): State<Example>, Query(client): Query<Registered>) -> Response {
-    let client_id = client.client_id.trim();
+async fn sign_in(State(example): State<Example>, Query(query): Query<ClientQuery>) -> Response {
+    let client_id = example.client_id(&query);
     match example.begin(client_id) {
         Ok((url, cookie)) => {
-            (StatusCode::SEE_OTHER, [(LOCATION, url), (SET_COOKIE, cookie)]).into_response()
+            let test = format!("{TEST_COOKIE}=1; Path=/example; HttpOnly; SameSite=Lax");
+            let cookies = AppendHeaders([(SET_COOKIE, cookie), (SET_COOKIE, test)]);
+            (cookies, Redirect::to(&url)).into_response()
         }
         Err(error) => example.page(client_id, Err(error)),
     }
@@ -104,10 +158,14 @@ async fn finish(
     headers: HeaderMap,
     Query(outcome): Query<Outcome>,
 ) -> Response {
-    let (attempt, client_id) = outcome.state.split_once('.').unwrap_or_default();
+    let (attempt, client_id) =
+        outcome.state.split_once('.').unwrap_or(("", example.default_client_id));
     let name = format!("example-{attempt}");
     let Some(verifier) = find_cookie(&headers, &name) else {
-        // This browser did not begin the sign-in, or has finished it and loads the page again.
+        // The page was reloaded, or the sign-in has expired or began in another browser.
+        if outcome.error.is_empty() && find_cookie(&headers, TEST_COOKIE).is_some() {
+            return example.redirect_to_sign_in(client_id);
+        }
         return example.page(client_id, Ok(None));
     };
     let person = example.find_person(client_id, verifier, &outcome).await;
@@ -116,6 +174,23 @@ async fn finish(
 }
 
 impl Example {
+    fn client_id<'a>(&self, query: &'a ClientQuery) -> &'a str {
+        query.client_id.as_deref().unwrap_or(self.default_client_id).trim()
+    }
+
+    /// Leads to the sign-in, or asks for the client ID if that is empty.
+    ///
+    /// The URL names the issuer's host: a cookie set at `localhost` would not reach the callback at `127.0.0.1`.
+    fn redirect_to_sign_in(&self, client_id: &str) -> Response {
+        if client_id.is_empty() {
+            return self.page(client_id, Ok(None));
+        }
+        match self.url_at_usher("/example/sign-in", &[("client_id", client_id)]) {
+            Ok(url) => Redirect::to(&url).into_response(),
+            Err(error) => self.page(client_id, Err(error)),
+        }
+    }
+
     /// Returns the URL that begins a sign-in, and the cookie with which this browser can finish it.
     ///
     /// Every sign-in has a cookie of its own, so that people can sign in in several tabs.
@@ -152,6 +227,11 @@ impl Example {
         outcome: &Outcome,
     ) -> anyhow::Result<Person> {
         let Outcome { state: _, code, error, error_description } = outcome;
+        ensure!(
+            error != "access_denied",
+            "You have cancelled the sign-in, or have no access yet. Sign in again to ask for access, or to \
+             use another account."
+        );
         ensure!(error.is_empty(), "{error}: {error_description}");
         let redirect_url = self.redirect_url();
         let form: [(&str, &str); 5] = [
@@ -173,7 +253,7 @@ impl Example {
             ("state", client_id),
         ];
         let sign_out = self.url_at_usher("/oauth2/logout", &parameters)?;
-        Ok(Person { email: text(&claims, "email")?, claims: format!("{claims:#}"), sign_out })
+        Ok(Person { claims: Claims::deserialize(&claims)?, json: format!("{claims:#}"), sign_out })
     }
 
     fn redirect_url(&self) -> String {

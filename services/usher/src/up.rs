@@ -19,7 +19,8 @@ use service::{Environment, RawSettings, Settings, Telemetry};
 
 use crate::{
     all_in_one::{self, Addresses, Running, connectable},
-    client::{Applier, apply_example, write_example},
+    client::{Applier, apply_example, default_to_example_owner, write_example},
+    example,
     lock::{self, lock},
 };
 
@@ -52,9 +53,6 @@ pub struct UpOptions {
     ready_file: Option<PathBuf>,
 }
 
-/// The name of the example's file in the data folder.
-const EXAMPLE: &str = "example.toml";
-
 /// Runs all services in this process until a signal stops it. One process at a time can do that with a data folder.
 pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let UpOptions { ref data_dir, http, grpc_port, management, .. } = options;
@@ -63,7 +61,7 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let mut files = std::fs::read_dir(data_dir).into_iter().flatten().flatten();
     let is_empty = files.all(|file| file.file_name() == lock::NAME);
     ensure!(
-        !options.example || is_empty || data_dir.join(EXAMPLE).exists(),
+        !options.example || is_empty || data_dir.join(example::FILE_NAME).exists(),
         "--example needs an empty data folder, and {} has data: choose another --data-dir",
         data_dir.display()
     );
@@ -79,8 +77,9 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
             is_local,
             "--example needs the embedded database and mailbox: unset database_url and smtp_url"
         );
-        write_example(&data_dir.join(EXAMPLE))?;
+        write_example(&data_dir.join(example::FILE_NAME))?;
     }
+    let has_default_owner = options.example && default_to_example_owner(&mut raw);
     if options.example || options.apply.is_some() {
         raw.set_default("provisioning_secret", all_in_one::random_secret()?);
     }
@@ -94,9 +93,13 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let stop = service::stop_on_signal()?;
     let settings = prepared.settings.clone();
     let running = all_in_one::start(prepared, Clock::System, telemetry.registry(), stop).await?;
-    // A generated password is shown only at the first start, so print it before anything else can fail.
-    println!("{}\n", sign_in_banner(&running, &settings, data_dir));
-    if settings.owner_password.is_some() && running.owner.email != settings.owner_email.as_str() {
+    let has_other_owner = running.owner.email != settings.owner_email.as_str();
+    // A generated password is shown only at the first start, so print it before anything else can fail. The
+    // example prints its own owner.
+    if !has_default_owner || has_other_owner {
+        println!("{}\n", sign_in_banner(&running, &settings, data_dir));
+    }
+    if !has_default_owner && has_other_owner && settings.owner_password.is_some() {
         println!("  This platform already has another owner, so USHER_OWNER_EMAIL and");
         println!("  USHER_OWNER_PASSWORD have no effect. To start afresh, choose another");
         println!("  --data-dir and database.\n");
@@ -133,7 +136,8 @@ async fn provision(
             ids = applier.apply(path, &variables, &mut std::io::stdout()).await?;
             println!();
         } else if options.example {
-            ids = apply_example(&mut applier, &options.data_dir.join(EXAMPLE), settings).await?;
+            let path = options.data_dir.join(example::FILE_NAME);
+            ids = apply_example(&mut applier, &path, settings, &running.owner.email).await?;
         }
     }
     let Some(path) = &options.ready_file else { return Ok(()) };

@@ -149,6 +149,10 @@ impl Browser {
         self.client.goto(url).await.expect(url);
     }
 
+    pub async fn reload(&self) {
+        self.client.refresh().await.expect("a page");
+    }
+
     /// Types a text into the visible field with this name.
     pub async fn fill(&self, name: &str, text: &str) {
         let selector = format!(

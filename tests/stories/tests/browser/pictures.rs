@@ -2,29 +2,17 @@
 
 use std::{env, fs, path::Path};
 
-use serde_json::{Value, json};
-use stories::{Client, OWNER, PASSWORD, Process};
+use serde_json::json;
+use stories::{Client, OWNER, PASSWORD};
 use testkit::eventually;
 
-use crate::browser::Browser;
+use crate::{
+    browser::Browser,
+    example::{EXAMPLE_PASSWORD, sign_in, start},
+};
 
 const GRACE: &str = "grace@northfield.example";
 const MARY: &str = "mary@northfield.example";
-const EXAMPLE_PASSWORD: &str = "a brass difference engine";
-
-/// Starts the example on free ports. Returns it once it is ready, with the content of its ready file.
-async fn example(folder: &Path) -> (Process, Value) {
-    let free = ["--http", "127.0.0.1:0", "--grpc-port", "0", "--management", "127.0.0.1:0"];
-    let arguments = [&["up", "--example", "--ready-file", "ready.json"], &free[..]].concat();
-    let owner = [("USHER_OWNER_EMAIL", OWNER), ("USHER_OWNER_PASSWORD", PASSWORD)];
-    let mut process = Process::start(folder, "up", &arguments, &owner);
-    let ready = eventually("Usher is ready", || {
-        process.expect_running();
-        std::future::ready(fs::read(folder.join("ready.json")).ok())
-    })
-    .await;
-    (process, serde_json::from_slice(&ready).expect("JSON"))
-}
 
 /// Takes a picture of the open page, which must show a text.
 async fn take(browser: &Browser, name: &str, height: u32, text: &str) {
@@ -40,7 +28,8 @@ async fn take(browser: &Browser, name: &str, height: u32, text: &str) {
 #[ignore = "long, needs Chromium: cargo xtask test --all"]
 async fn the_example_shows_what_the_manuals_pictures_need() {
     let folder = tempfile::tempdir().unwrap();
-    let (_usher, ready) = example(folder.path()).await;
+    let variables = [("USHER_OWNER_EMAIL", OWNER), ("USHER_OWNER_PASSWORD", PASSWORD)];
+    let (_usher, ready) = start(folder.path(), "up --example", &variables).await;
     let visitor = Client::anonymous(ready["url"].as_str().unwrap());
     let school = ready["ids"]["organisations.hillside"].as_str().unwrap();
     let owner = visitor.sign_in(OWNER, PASSWORD).await;
@@ -64,9 +53,7 @@ async fn the_example_shows_what_the_manuals_pictures_need() {
 
     let grace = Browser::start("en").await;
     grace.open(&visitor.url("/sign-in")).await;
-    grace.fill("email", GRACE).await;
-    grace.fill("password", EXAMPLE_PASSWORD).await;
-    grace.press("Sign in").await;
+    sign_in(&grace, GRACE).await;
     grace.open(&visitor.url("/")).await;
     take(&grace, "home", 520, "Emmy Noether").await;
     grace.open(&visitor.url(&format!("/organisations/{school}/members"))).await;

@@ -2,6 +2,7 @@
 
 mod apply;
 mod change_feed;
+mod example;
 mod limits;
 mod links;
 mod reference;

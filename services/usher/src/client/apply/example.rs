@@ -4,15 +4,17 @@ use std::{collections::BTreeMap, path::Path};
 
 use anyhow::Context as _;
 use api::{
+    identity::v1::{UpdateUserRequest, User},
     notification::v1::CreateSuppressionRequest,
     organisation::v1::{
-        DeclineInvitationLinkRequest, ReissueInvitationRequest, RevokeInvitationRequest,
-        SuspendMembershipRequest,
+        DeclineInvitationLinkRequest, Membership, ReissueInvitationRequest,
+        RevokeInvitationRequest, SuspendMembershipRequest, UpdateMembershipRequest,
     },
 };
 use kernel::{SealKey, Sealed, Uuid};
-use secrecy::ExposeSecret as _;
-use service::Settings;
+use prost_types::FieldMask;
+use secrecy::{ExposeSecret as _, SecretString};
+use service::{RawSettings, Settings};
 
 use super::{
     Applier,
@@ -30,12 +32,31 @@ const PASSWORD: &str = "a brass difference engine";
 /// The person who owns the trust.
 const TRUST_OWNER: &str = "grace@northfield.example";
 
-/// The people whom the start banner offers.
-const PEOPLE: [(&str, &str); 3] = [
-    (TRUST_OWNER, "owns Northfield Trust"),
-    ("alan@northfield.example", "administers Hillside School"),
-    ("mary@northfield.example", "teaches there, and uses the example application"),
+/// The platform owner, as whom the manual's commands sign in.
+const PLATFORM_OWNER: &str = "owner@example.com";
+const PLATFORM_OWNER_PASSWORD: &str = "an owner called Grace";
+const PLATFORM_OWNER_NAME: &str = "Grace Young";
+
+/// The people whom the start banner offers, by their keys in the file.
+const PEOPLE: [(&str, &str); 5] = [
+    ("grace", "owns Northfield Trust"),
+    ("alan", "administers Hillside School"),
+    ("mary", "teaches there, and uses Timetable"),
+    ("joan", "approves the trust's access requests"),
+    ("tim", "works at the help desk"),
 ];
+
+/// Sets the example's platform owner, and returns true, unless the settings say something about the owner.
+///
+/// A generated password would protect nothing: every visitor can read a reset link in the example's mailbox.
+pub(crate) fn default_to_example_owner(raw: &mut RawSettings) -> bool {
+    let is_unset = raw.text("owner_email").is_empty() && raw.text("owner_password").is_empty();
+    if is_unset {
+        raw.set("owner_email", PLATFORM_OWNER);
+        raw.set("owner_password", PLATFORM_OWNER_PASSWORD);
+    }
+    is_unset
+}
 
 /// Writes the example's file, so that people can read and change it. One that exists stays as it is.
 pub(crate) fn write_example(path: &Path) -> anyhow::Result<()> {
@@ -50,6 +71,7 @@ pub(crate) async fn apply_example(
     applier: &mut Applier,
     path: &Path,
     settings: &Settings,
+    owner_email: &str,
 ) -> anyhow::Result<BTreeMap<String, String>> {
     let public_url = &settings.public_url;
     // It is the same at each start, so that one can finish what an interrupted one has begun.
@@ -61,19 +83,33 @@ pub(crate) async fn apply_example(
         name => std::env::var(name).ok(),
     };
     let ids = applier.apply(path, &variables, &mut std::io::sink()).await?;
-    act(&mut applier.0, secret.clone()).await.map_err(describe)?;
-    let people = PEOPLE.map(|(email, about)| format!("  {email:27}{about}\n")).concat();
-    let client_id = ids.get("applications.timetable").map_or("", String::as_str);
-    println!(
-        "The example is described in {}. Sign in as\n\n{people}  with the password          {PASSWORD}\n  \
-         or at the application      {public_url}/example?client_id={client_id}\n",
-        path.display()
-    );
+    let owner_password = settings.owner_password.as_ref().filter(|_| owner_email == PLATFORM_OWNER);
+    act(&mut applier.0, secret.clone(), owner_password).await.map_err(describe)?;
+
+    println!("The example is described in {}.", path.display());
+    println!("Open {public_url} in your browser, and sign in as\n");
+    // An edited file, or that of an earlier release, has fewer people.
+    for (key, about) in PEOPLE.iter().filter(|(key, _)| ids.contains_key(&format!("people.{key}")))
+    {
+        println!("  {:27}{about}", format!("{key}@northfield.example"));
+    }
+    println!("  with the password          {PASSWORD}\n");
+    if owner_password.is_some_and(|it| it.expose_secret() == PLATFORM_OWNER_PASSWORD) {
+        println!("  {PLATFORM_OWNER:27}owns the whole platform");
+        println!("  with the password          {PLATFORM_OWNER_PASSWORD}");
+        println!("                             (unless you have set another)\n");
+    }
     Ok(ids)
 }
 
 /// Brings about the states that a file cannot say, because they are what people do. It does so once.
-async fn act(remote: &mut Remote, secret: String) -> anyhow::Result<()> {
+///
+/// `owner_password` is `None` if the platform owner is not the example's.
+async fn act(
+    remote: &mut Remote,
+    secret: String,
+    owner_password: Option<&SecretString>,
+) -> anyhow::Result<()> {
     let id =
         |key: &str| remote.id(Kind::Invitation, key).context(format!("the example has no {key}"));
     let [suspended, revoked, declined, undelivered] =
@@ -82,14 +118,36 @@ async fn act(remote: &mut Remote, secret: String) -> anyhow::Result<()> {
     if remote.link_token(undelivered.clone(), 1).await?.is_empty() {
         return Ok(());
     }
+    if let Some(password) = owner_password.cloned() {
+        let credentials = Credentials::Person { email: PLATFORM_OWNER.to_owned(), password };
+        let mut owner = Remote::new(remote.session.with(credentials));
+        let request = UpdateUserRequest {
+            user: Some(User { display_name: PLATFORM_OWNER_NAME.to_owned(), ..Default::default() }),
+            update_mask: Some(FieldMask { paths: vec!["display_name".to_owned()] }),
+            ..Default::default()
+        };
+        // An interrupted start may have set another password. The example works without the name.
+        if let Err(error) = owner.send(request).await {
+            eprintln!("usher: the platform owner was not renamed: {:#}", describe(error));
+        }
+        owner.session.sign_out().await;
+    }
     let owner = Credentials::Person { email: TRUST_OWNER.to_owned(), password: PASSWORD.into() };
     let mut owner = Remote::new(remote.session.with(owner));
     let account = Credentials::Account { name: "operations".to_owned(), secret: secret.into() };
     let mut account = Remote::new(remote.session.with(account));
 
-    let invitation = remote.get(Kind::Invitation, suspended).await?.context("no invitation")?;
-    let organisation_id = text(&invitation, "organisation_id");
-    let user_id = text(&invitation, "invitee_id");
+    // The file of 0.3.0 has no approver.
+    if let Some(approver) = remote.id(Kind::Invitation, "joan") {
+        let roles = vec!["approver".to_owned()];
+        let request = UpdateMembershipRequest {
+            membership: Some(Membership { roles, ..membership(remote, approver).await? }),
+            update_mask: Some(FieldMask { paths: vec!["roles".to_owned()] }),
+            ..Default::default()
+        };
+        owner.send(request).await?;
+    }
+    let Membership { organisation_id, user_id, .. } = membership(remote, suspended).await?;
     owner.send(SuspendMembershipRequest { organisation_id, user_id, ..Default::default() }).await?;
     owner.send(RevokeInvitationRequest { id: revoked, ..Default::default() }).await?;
     let link_token = remote.link_token(declined, 1).await?;
@@ -101,4 +159,14 @@ async fn act(remote: &mut Remote, secret: String) -> anyhow::Result<()> {
     owner.send(ReissueInvitationRequest { id: undelivered, ..Default::default() }).await?;
     owner.session.sign_out().await;
     Ok(())
+}
+
+/// Returns the identifiers of the membership that an invitation has led to.
+async fn membership(remote: &mut Remote, invitation_id: String) -> anyhow::Result<Membership> {
+    let invitation = remote.get(Kind::Invitation, invitation_id).await?.context("no invitation")?;
+    Ok(Membership {
+        organisation_id: text(&invitation, "organisation_id"),
+        user_id: text(&invitation, "invitee_id"),
+        ..Default::default()
+    })
 }

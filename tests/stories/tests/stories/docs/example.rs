@@ -1,0 +1,67 @@
+//! The people of `usher up --example`, on whom the README and the manual rely.
+
+use std::fs;
+
+use serde_json::json;
+use stories::{Client, PASSWORD};
+
+use super::{read, up};
+
+const EXAMPLE_PASSWORD: &str = "a brass difference engine";
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_printed_people_can_do_their_jobs() {
+    let folder = tempfile::tempdir().unwrap();
+    let (usher, ready) = up(folder.path(), &["--example"], &[]).await;
+    let visitor = Client::anonymous(ready["url"].as_str().unwrap());
+    let banner = usher.stdout();
+    let sign_in = async |email: &str, password: &str| {
+        assert!(banner.contains(email) && banner.contains(password), "{banner}");
+        visitor.sign_in(email, password).await
+    };
+
+    let owner = sign_in("owner@example.com", "an owner called Grace").await;
+    assert_eq!(owner.get("/api/me").await.expect(200)["display_name"], "Grace Young");
+    let timetable = ready["ids"]["applications.timetable"].as_str().unwrap();
+    let timetable = owner.get(&format!("/api/applications/{timetable}")).await.expect(200);
+    assert_eq!(timetable["assign_on_invite"], true);
+    assert_eq!(timetable["organisation_needed"], true);
+
+    let approver = sign_in("joan@northfield.example", EXAMPLE_PASSWORD).await;
+    let found = approver.get("/api/access-requests?decidable=true").await.expect(200);
+    let request = found["access_requests"][0]["id"].as_str().expect("a request");
+    let approval = json!({ "status": "approved" });
+    approver.patch(&format!("/api/access-requests/{request}"), &approval).await.expect(200);
+
+    let help_desk = sign_in("tim@northfield.example", EXAMPLE_PASSWORD).await;
+    let joan = approver.get("/api/me").await.expect(200);
+    let joan = joan["id"].as_str().unwrap();
+    help_desk.get(&format!("/api/users/{joan}/sign-in-status")).await.expect(200);
+
+    // A browser without cookies is not sent round in a loop.
+    let (_, page) = visitor.open(&visitor.url("/example/callback?code=used")).await;
+    assert!(page.contains("You are not signed in"), "{page}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_earlier_file_and_a_chosen_owner_are_kept() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = read("services/usher/src/client/apply/example.toml");
+    let tables = file.split_inclusive("\n\n");
+    let earlier: String =
+        tables.filter(|it| !it.contains("joan@") && !it.contains("tim@")).collect();
+    fs::create_dir(folder.path().join("usher-data")).unwrap();
+    fs::write(folder.path().join("usher-data/example.toml"), earlier).unwrap();
+    let chosen = [("USHER_OWNER_EMAIL", "me@example.org"), ("USHER_OWNER_PASSWORD", PASSWORD)];
+
+    for variables in [&chosen[..], &[]] {
+        let (usher, ready) = up(folder.path(), &["--example"], variables).await;
+        let banner = usher.stdout();
+        assert!(banner.contains("me@example.org") && banner.contains("mary@"), "{banner}");
+        for untrue in ["joan@", "owner@example.com", "have no effect"] {
+            assert!(!banner.contains(untrue), "{banner}");
+        }
+        Client::anonymous(ready["url"].as_str().unwrap()).sign_in("me@example.org", PASSWORD).await;
+        fs::remove_file(folder.path().join("ready.json")).unwrap();
+    }
+}
