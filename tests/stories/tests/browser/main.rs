@@ -23,6 +23,7 @@ mod openid;
 mod pages;
 mod pictures;
 mod portals;
+mod readme;
 mod registered;
 mod requests;
 mod schools;

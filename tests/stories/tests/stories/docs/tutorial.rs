@@ -12,12 +12,9 @@ async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
     let ((_, start), blocks) = blocks.split_first().unwrap();
     assert!(super::read("README.md").contains(start), "the README starts Usher in another way");
     // The test starts the same program itself, on free ports.
-    let (_, password) =
-        start.split_once("USHER_OWNER_EMAIL=owner@example.com USHER_OWNER_PASSWORD='").unwrap();
-    let password = password.strip_suffix("' cargo run -- up --example\n").unwrap();
-    let owner = [("USHER_OWNER_EMAIL", "owner@example.com"), ("USHER_OWNER_PASSWORD", password)];
+    assert_eq!(start, "cargo run -- up --example\n");
     let folder = tempfile::tempdir().unwrap();
-    let (_usher, ready) = up(folder.path(), &["--example"], &owner).await;
+    let (_usher, ready) = up(folder.path(), &["--example"], &[]).await;
     let client = Client::anonymous(ready["url"].as_str().unwrap());
 
     let text_of = |is_command: bool| -> String {
@@ -28,8 +25,7 @@ async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
     let ran = bash.args(["-euo", "pipefail", "-c", &text_of(true)]).output().await.unwrap();
     assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
     let printed = String::from_utf8(ran.stdout).unwrap();
-    let (shown, example) = printed.trim_end().rsplit_once('\n').unwrap();
-    assert_eq!(shown, text_of(false).trim_end());
-    let (status, page) = client.open(example).await;
-    assert!(status == 200 && page.contains("Sign in with Usher"), "{page}");
+    assert_eq!(printed.trim_end(), text_of(false).trim_end());
+    let (status, page) = client.open(&client.url("/example")).await;
+    assert!(status == 200 && page.contains("Timetable") && page.contains("Password"), "{page}");
 }
