@@ -2,33 +2,83 @@
 
 use std::fs;
 
+use serde_json::json;
+use stories::{Client, OWNER, PASSWORD};
+use testkit::eventually;
+
 use super::{code_blocks, read, up};
 
 const SECRET: &str = "a-secret-of-the-manual-0123456789abcdef";
 
-/// Applies the first TOML block of a page to an empty platform, which must then have this resource.
-async fn apply(page: &str, variables: &[(&str, &str)], resource: &str) {
+/// Applies the first TOML block of a page to an empty platform. An invitation that names only an application must
+/// then end at its sign-in, with access.
+async fn apply(page: &str, variables: &[(&str, &str)]) {
     let blocks = code_blocks(&read(page));
     let (_, file) = blocks.iter().find(|(language, _)| language == "toml").expect("a TOML block");
-    let folder = tempfile::tempdir().unwrap();
-    fs::write(folder.path().join("file.toml"), file).unwrap();
+    let variables =
+        [variables, &[("USHER_OWNER_EMAIL", OWNER), ("USHER_OWNER_PASSWORD", PASSWORD)]].concat();
+    let start = async |file: &str| {
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("file.toml"), file).unwrap();
+        let (usher, ready) = up(folder.path(), &["--apply", "file.toml"], &variables).await;
+        assert!(ready["ids"]["invitations.first-owner"].is_string(), "{ready}");
+        (folder, usher, ready)
+    };
+    start(file).await;
 
-    let (_usher, ready) = up(folder.path(), &["--apply", "file.toml"], variables).await;
+    // These invitees have no SSO, MFA or phone.
+    let lines = file.split_inclusive('\n').filter(|it| !it.starts_with("sign_in_policy"));
+    let (_folder, _usher, ready) = start(&lines.collect::<String>()).await;
+    let visitor = Client::anonymous(ready["url"].as_str().unwrap());
+    let ids = ready["ids"].as_object().unwrap().iter();
+    let applications: Vec<_> = ids
+        .filter(|(name, _)| name.starts_with("applications.") && !name.contains(".roles."))
+        .collect();
+    assert!(!applications.is_empty());
+    for (name, id) in applications {
+        invite_and_enrol(&visitor, id.as_str().unwrap(), &format!("{name}@example.com")).await;
+    }
+}
 
-    assert!(ready["ids"][resource].is_string(), "{ready}");
+async fn invite_and_enrol(visitor: &Client, application_id: &str, email: &str) {
+    let owner = visitor.sign_in(OWNER, PASSWORD).await;
+    let path = format!("/api/applications/{application_id}");
+    let application = owner.get(&path).await.expect(200);
+    let invitation = json!({
+        "organisation_id": application["organisation_id"],
+        "email": email,
+        "application_id": application_id,
+    });
+    owner.post("/api/organisation-invitations", &invitation).await.expect(201);
+    let link = eventually("the email arrives", async || {
+        let emails = visitor.get(&format!("/api/mailbox?to={email}")).await.expect(200);
+        emails[0]["text"]
+            .as_str()?
+            .split_whitespace()
+            .find(|it| it.starts_with("http"))
+            .map(str::to_owned)
+    })
+    .await;
+
+    let location = visitor.submit_form(&link, "Ada Lovelace").await.location.expect("a redirect");
+
+    assert!(location.contains("/sign-in"), "{location}");
+    let invitee = visitor.sign_in(email, PASSWORD).await.get("/api/me").await.expect(200);
+    let access = owner.get(&format!("{path}/access/{}", invitee["id"].as_str().unwrap())).await;
+    assert_eq!(access.expect(200)["roles"], json!(["user"]), "{email}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_file_that_introduces_usher_apply_is_valid() {
+async fn the_file_that_introduces_usher_apply_admits_invitees() {
     let variables = [("SHOP_SECRET", SECRET), ("BILLING_SECRET", SECRET)];
-    apply("docs/setup/apply.md", &variables, "invitations.first-owner").await;
+    apply("docs/setup/apply.md", &variables).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_file_for_portals_and_subscribers_is_valid() {
+async fn the_file_for_portals_and_subscribers_admits_invitees() {
     let secrets =
         ["ADMIN_SECRET", "PARTNERS_SECRET", "PUBLIC_SECRET", "SSO_SECRET", "LDAP_PASSWORD"];
     let mut variables = vec![("USHER_ORGANISATION_DEPTH", "4")];
     variables.extend(secrets.map(|name| (name, SECRET)));
-    apply("docs/admin/portals.md", &variables, "invitations.first-owner").await;
+    apply("docs/admin/portals.md", &variables).await;
 }
