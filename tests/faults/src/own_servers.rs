@@ -4,7 +4,6 @@ use testkit::servers::Servers;
 pub use xtask::servers::Kind;
 use xtask::{
     interruption::Interruption,
-    programs::Programs,
     servers::{self, Storage},
 };
 
@@ -19,9 +18,7 @@ impl OwnServers {
     pub async fn start(kinds: &[Kind]) -> Self {
         let own = kinds.to_vec();
         let started = blocking(move || {
-            let programs = Programs::provide().expect("the programs of the servers");
-            let started =
-                servers::Servers::start(&own, &programs, Storage::Disk, &Interruption::default());
+            let started = servers::Servers::start(&own, Storage::Disk, &Interruption::default());
             started.expect("the servers start")
         });
         let servers = started.await;

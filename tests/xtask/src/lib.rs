@@ -12,4 +12,4 @@ pub mod progress;
 pub mod release;
 pub mod servers;
 pub mod test;
-mod tools;
+pub mod tools;

@@ -13,9 +13,9 @@ use crate::{
     cargo::{self, exit_code},
     group::Group,
     interruption::Interruption,
-    programs::Programs,
     progress::step,
     servers::{Kind, Servers, Storage},
+    tools::Tools,
 };
 
 /// The help of the measurements. Their program prints it, too, but building that takes minutes.
@@ -33,8 +33,13 @@ pub(crate) const WORKSPACE: [&str; 2] = ["--workspace", "--tests"];
 ///
 /// A measurement is unknown, a server cannot be found, installed, started or removed, or the user
 /// interrupted.
-pub fn bench(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode> {
+pub fn bench(
+    arguments: &[&str],
+    may_use_apt: bool,
+    interruption: &Interruption,
+) -> Result<ExitCode> {
     ensure_known(arguments, BENCH_HELP)?;
+    tools("bench", arguments)?.provide(may_use_apt)?;
     let packages = ["--package", "bench", "--package", "usher"];
     run("bench", "release", &packages, arguments, interruption)
 }
@@ -47,8 +52,13 @@ pub fn bench(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode
 /// # Errors
 ///
 /// A fault is unknown, a server cannot be found, installed, started or removed, or the user interrupted.
-pub fn faults(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode> {
+pub fn faults(
+    arguments: &[&str],
+    may_use_apt: bool,
+    interruption: &Interruption,
+) -> Result<ExitCode> {
     ensure_known(arguments, FAULTS_HELP)?;
+    tools("faults", arguments)?.provide(may_use_apt)?;
     let packages = ["--package", "faults", "--package", "usher"];
     run("faults", "faults", &packages, arguments, interruption)
 }
@@ -57,11 +67,30 @@ pub fn faults(arguments: &[&str], interruption: &Interruption) -> Result<ExitCod
 fn ensure_known(arguments: &[&str], help: &str) -> Result<()> {
     let listed = help.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
     let names: Vec<_> = listed.filter(|name| !name.is_empty()).collect();
-    let is_name = |word: &str| !word.starts_with('-') && word.parse::<u64>().is_err();
     match arguments.iter().find(|word| is_name(word) && !names.contains(word)) {
         Some(unknown) => bail!("`{unknown}` is none of these: {}", names.join(", ")),
         None => Ok(()),
     }
+}
+
+fn is_name(argument: &str) -> bool {
+    !argument.starts_with('-') && argument.parse::<u64>().is_err()
+}
+
+/// Returns the servers and tools that a program needs with these arguments.
+fn tools(program: &str, arguments: &[&str]) -> Result<Tools> {
+    let is_default = !arguments.iter().any(|it| is_name(it));
+    let mut names = vec!["PostgreSQL", "RabbitMQ", "Redis"];
+    if arguments.contains(&"checks") {
+        names.push("h2load");
+    }
+    if arguments.contains(&"patroni") || (program == "faults" && is_default) {
+        names.push("Patroni");
+    }
+    if arguments.contains(&"alerts") {
+        names.extend(["Prometheus", "OpenSSL", "slapd"]);
+    }
+    Tools::named(names)
 }
 
 /// Builds the targets that `selection` chooses, and runs one of their programs with private servers.
@@ -72,6 +101,7 @@ pub(crate) fn run(
     arguments: &[&str],
     interruption: &Interruption,
 ) -> Result<ExitCode> {
+    let variables = tools(program, arguments)?.provide(false)?;
     let mut building = cargo::command();
     building.args(["build", "--profile", profile]).args(selection);
     let built = step("cargo build", || {
@@ -80,12 +110,12 @@ pub(crate) fn run(
     if !built.success() {
         return Ok(exit_code(built));
     }
-    let servers = Servers::start(&Kind::ALL, &Programs::provide()?, Storage::Disk, interruption)?;
+    let servers = Servers::start(&Kind::ALL, Storage::Disk, interruption)?;
     let this_program = env::current_exe()?;
     let target = this_program.parent().and_then(Path::parent).context("the target folder")?;
     let folder = if profile == "dev" { "debug" } else { profile };
     let mut running = Command::new(target.join(folder).join(program));
-    running.args(arguments).envs(servers.environment());
+    running.args(arguments).envs(servers.environment()).envs(variables);
     let ended =
         step(program, || Group::start(program, &mut running, Signal::TERM)?.wait(interruption));
     let stopped = step("stopping the servers", || servers.stop());
@@ -97,6 +127,15 @@ pub(crate) fn run(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_the_chosen_faults_ask_for_their_tools() -> Result<()> {
+        let default = tools("faults", &["--rate", "5"])?;
+        assert!(default.has("Patroni") && !default.has("Prometheus"));
+        let alerts = tools("faults", &["alerts"])?;
+        assert!(!alerts.has("Patroni") && alerts.has("Prometheus"));
+        Ok(())
+    }
 
     #[test]
     fn an_unknown_name_is_refused_before_the_build() {

@@ -1,230 +1,178 @@
-//! Finds the programs of the servers on this machine, and installs missing ones.
+//! Finds the programs that tests start: on the path, or else in one conda-forge prefix below `target/`.
+
+mod install;
 
 use std::{
     env,
-    ffi::OsStr,
+    ffi::OsString,
     fs,
-    path::{self, Path, PathBuf},
+    path::{Path, PathBuf},
     process::Command,
 };
 
-use anyhow::{Context, Result, bail, ensure};
-use rustix::process::geteuid;
+use anyhow::{Context, Result};
+pub(crate) use install::{Installation, complete};
 
-use crate::progress::{say, step};
+/// The variable with the start script of a RabbitMQ to use instead of the installed one.
+pub const RABBITMQ_SERVER: &str = "USHER_TEST_RABBITMQ_SERVER";
 
-/// A shell script that installs Debian packages without starting their services.
-///
-/// Debian asks the script `policy-rc.d` before it starts a service. If the machine has none, a temporary one
-/// forbids the start during the installation. An existing one stays, because its owner has decided.
-const INSTALL: &str = r#"
-set -eu
-exec >&2
-policy=/usr/sbin/policy-rc.d
-if [ ! -e "$policy" ]; then
-    trap 'rm -f "$policy"' EXIT
-    trap 'exit 130' HUP INT TERM
-    printf '#!/bin/sh\nexit 101\n' >"$policy"
-    chmod 755 "$policy"
-fi
-export DEBIAN_FRONTEND=noninteractive
-apt-get -qq update
-apt-get -qq --option DPkg::Lock::Timeout=300 install --yes --no-install-recommends "$@"
-"#;
+/// PostgreSQL's server. `initdb`, `pg_isready` and `pg_dump` are beside it.
+pub const POSTGRES: Program =
+    Program::new("postgres").conda("postgresql=15.18").debian("postgresql");
+pub(crate) const RABBITMQ: Program =
+    Program::new("rabbitmq-server").conda("rabbitmq-server=4.2.5").debian("rabbitmq-server");
+/// Erlang's port mapper, which RabbitMQ needs.
+pub(crate) const EPMD: Program = Program { name: "epmd", ..RABBITMQ };
+pub(crate) const REDIS: Program =
+    Program::new("redis-server").conda("redis-server=8.8.0").debian("redis-server");
+pub(crate) const PATRONI: Program = Program::new("patroni").debian("patroni python3-pysyncobj");
+pub(crate) const NEXTEST: Program = Program::new("cargo-nextest").conda("cargo-nextest=0.9.132");
+pub(crate) const NPM: Program = Program::new("npm").conda("nodejs=22").debian("npm");
+pub(crate) const PYTHON: Program = Program::new("python3").conda("python=3.12").debian("python3");
+pub(crate) const PIP: Program = Program { name: "pip3", ..PYTHON }.debian("python3-pip");
+pub(crate) const MAVEN: Program = Program::new("mvn").debian("maven");
 
-/// The variable with the path of RabbitMQ's start script. Tests that start their own servers read it.
-pub(crate) const RABBITMQ_SERVER: &str = "USHER_TEST_RABBITMQ_SERVER";
-
-/// The paths of the programs that the private servers need.
-#[derive(Clone, Debug)]
-pub struct Programs {
-    /// The folder with `initdb`, `postgres` and `pg_isready`.
-    pub postgres: PathBuf,
-    /// RabbitMQ's own start script. Debian's wrapper on the path is not used, because it changes the user and
-    /// drops the environment variables.
-    pub rabbitmq: PathBuf,
-    /// Erlang's port mapper, which RabbitMQ needs.
-    pub epmd: PathBuf,
-    /// `redis-server`.
-    pub redis: PathBuf,
-    /// `prometheus`, which the tests of the dashboards start.
-    pub prometheus: PathBuf,
+/// A program, and the packages that have it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Program {
+    name: &'static str,
+    /// The package of conda-forge, as `NAME=VERSION`.
+    conda: Option<&'static str>,
+    /// The packages of Debian, separated by spaces.
+    debian: Option<&'static str>,
 }
 
-impl Programs {
-    /// Finds the programs, and first installs the missing ones if possible.
+impl Program {
+    pub(crate) const fn new(name: &'static str) -> Self {
+        Self { name, conda: None, debian: None }
+    }
+
+    pub(crate) const fn conda(self, package: &'static str) -> Self {
+        Self { conda: Some(package), ..self }
+    }
+
+    pub(crate) const fn debian(self, packages: &'static str) -> Self {
+        Self { debian: Some(packages), ..self }
+    }
+
+    /// Returns the path of the program. It installs nothing, so tests may call it.
     ///
     /// # Errors
     ///
-    /// A program is missing and cannot be installed; the message says what to install.
-    pub fn provide() -> Result<Self> {
-        let missing = missing();
-        if !missing.is_empty() {
-            step(&format!("installing {}", missing.join(", ")), || install(&missing))?;
-        }
-        let found = || {
-            Some(Self {
-                postgres: postgres()?,
-                rabbitmq: rabbitmq()?,
-                epmd: on_path("epmd")?,
-                redis: on_path("redis-server")?,
-                prometheus: on_path("prometheus")?,
-            })
+    /// The program is missing.
+    pub fn path(self) -> Result<PathBuf> {
+        let preferred = match self {
+            RABBITMQ => env::var_os(RABBITMQ_SERVER).map(PathBuf::from),
+            // Some installations have their own Erlang beside the script.
+            EPMD => RABBITMQ.path().ok().and_then(|script| self.find_in(script.parent()?)),
+            _ => None,
         };
-        found().with_context(|| format!("still missing: {}", self::missing().join(", ")))
+        let is_recent = |path: &PathBuf| {
+            self != POSTGRES || answer(path, "--version").is_some_and(|it| is_recent_postgres(&it))
+        };
+        preferred
+            .or_else(|| folders().iter().find_map(|folder| self.find_in(folder).filter(is_recent)))
+            .with_context(|| format!("{} is not on the path", self.title()))
     }
 
-    /// Replaces the installed RabbitMQ by the one with this start script.
-    ///
-    /// # Errors
-    ///
-    /// There is no such file.
-    pub(crate) fn with_rabbitmq(self, script: Option<&str>) -> Result<Self> {
-        let Some(script) = script else { return Ok(self) };
-        ensure!(Path::new(script).is_file(), "{script} is not RabbitMQ's script rabbitmq-server");
-        // The server runs in a folder of its own.
-        Ok(Self { rabbitmq: path::absolute(script)?, ..self })
+    fn title(self) -> &'static str {
+        if self == POSTGRES { "postgres (15 or later)" } else { self.name }
+    }
+
+    fn find_in(self, folder: &Path) -> Option<PathBuf> {
+        let file = Some(folder.join(self.name)).filter(|it| it.is_file());
+        match self {
+            POSTGRES => {
+                let is_complete = |server: &PathBuf| {
+                    let programs = ["postgres", "initdb", "pg_isready", "pg_dump"];
+                    programs.iter().all(|it| server.with_file_name(it).is_file())
+                };
+                // The path may have links to only some of the programs, or only `pg_config`.
+                file.and_then(|it| fs::canonicalize(it).ok()).filter(is_complete).or_else(|| {
+                    let folder = answer(&folder.join("pg_config"), "--bindir")?;
+                    Some(Path::new(folder.trim()).join(self.name)).filter(is_complete)
+                })
+            }
+            // Linux distributions put a wrapper on the path, which changes the user and drops the environment.
+            RABBITMQ => file.map(|wrapper| {
+                let scripts = fs::canonicalize(folder.join("../lib/rabbitmq/bin"));
+                scripts.map_or(wrapper, |it| it.join(self.name))
+            }),
+            _ => file,
+        }
     }
 }
 
-/// Returns the Debian packages whose programs are missing.
-fn missing() -> Vec<&'static str> {
-    let mut packages = Vec::new();
-    if postgres().is_none() {
-        packages.push("postgresql");
-    }
-    if rabbitmq().is_none() || on_path("epmd").is_none() {
-        packages.push("rabbitmq-server");
-    }
-    if on_path("redis-server").is_none() {
-        packages.push("redis-server");
-    }
-    // The tutorial needs curl and jq.
-    packages.extend(["prometheus", "curl", "jq"].into_iter().filter(|it| on_path(it).is_none()));
-    if !Path::new("/usr/sbin/slapd").is_file() {
-        packages.push("slapd");
-    }
-    packages
+/// Returns the value of `PATH` with which other programs find what [`Program::path`] finds.
+pub(crate) fn search_path() -> Result<OsString> {
+    Ok(env::join_paths(folders())?)
 }
 
-pub(crate) fn install(packages: &[&str]) -> Result<()> {
-    if on_path("apt-get").is_none() {
-        bail!(
-            "some programs are missing, and there is no apt-get to install them. The tests need PostgreSQL \
-             (initdb, postgres and pg_isready), RabbitMQ 3.10 or later (rabbitmq-server, and Erlang's \
-             epmd), Redis (redis-server), Prometheus (prometheus), curl, jq and Chromium (chromium and chromedriver) on the path. Install: {}",
-            packages.join(", ")
-        );
-    }
-    let mut command = if geteuid().is_root() {
-        Command::new("sh")
-    } else if let Some(sudo) = on_path("sudo") {
-        say("sudo may ask for your password");
-        let mut command = Command::new(sudo);
-        command.arg("sh");
-        command
-    } else {
-        bail!(
-            "some programs are missing, and installing them needs root or sudo. As root, run: apt-get \
-             install {}",
-            packages.join(" ")
-        );
-    };
-    // The command runs in this process's group, so that sudo can read from the terminal. It is awaited even
-    // after a signal, because a half-installed package would be worse than a late exit.
-    let status = command.args(["-c", INSTALL, "install"]).args(packages).status()?;
-    if !status.success() {
-        bail!("apt-get failed: {status}");
-    }
-    Ok(())
+/// Returns the folder for everything that is downloaded.
+pub(crate) fn downloads() -> PathBuf {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2);
+    root.expect("this package is in tests/xtask").join("target/tools")
 }
 
-/// Returns the folder of the newest PostgreSQL.
-///
-/// Debian keeps each major version in its own folder, which is not on the path.
-fn postgres() -> Option<PathBuf> {
-    newest_postgres(Path::new("/usr/lib/postgresql"))
-        .or_else(|| Some(fs::canonicalize(on_path("initdb")?).ok()?.parent()?.into()))
-        .filter(|folder| {
-            ["initdb", "postgres", "pg_isready"]
-                .iter()
-                .all(|program| folder.join(program).is_file())
-        })
+fn answer(program: &Path, flag: &str) -> Option<String> {
+    String::from_utf8(Command::new(program).arg(flag).output().ok()?.stdout).ok()
 }
 
-fn newest_postgres(versions: &Path) -> Option<PathBuf> {
-    fs::read_dir(versions)
-        .ok()?
-        .filter_map(|entry| entry.ok()?.file_name().to_str()?.parse::<u32>().ok())
-        .map(|version| (version, versions.join(version.to_string()).join("bin")))
-        .filter(|(_, folder)| folder.join("initdb").is_file())
-        .max()
-        .map(|(_, folder)| folder)
+/// Tests create their databases with `STRATEGY`, which came with PostgreSQL 15.
+fn is_recent_postgres(version: &str) -> bool {
+    version.split(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse::<u32>().ok()) >= Some(15)
 }
 
-fn rabbitmq() -> Option<PathBuf> {
-    if let Some(chosen) = env::var_os(RABBITMQ_SERVER) {
-        return Some(chosen.into());
-    }
-    let script = PathBuf::from("/usr/lib/rabbitmq/bin/rabbitmq-server");
-    if script.is_file() {
-        return Some(script);
-    }
-    on_path("rabbitmq-server")
+fn prefix() -> PathBuf {
+    downloads().join("conda")
 }
 
-/// Finds a program on the path, or in `/usr/sbin` and `/sbin`, which are often not on a user's path.
-pub(crate) fn on_path(program: &str) -> Option<PathBuf> {
-    let path = env::var_os("PATH").unwrap_or_default();
-    find(program, &path).or_else(|| find(program, OsStr::new("/usr/sbin:/sbin")))
-}
-
-fn find(program: &str, path: &OsStr) -> Option<PathBuf> {
-    env::split_paths(path).map(|folder| folder.join(program)).find(|candidate| candidate.is_file())
+fn folders() -> Vec<PathBuf> {
+    let mut folders: Vec<_> = env::split_paths(&env::var_os("PATH").unwrap_or_default()).collect();
+    // Servers are often in an `sbin`, which only root has on the path.
+    let for_root = folders.iter().map(|it| it.with_file_name("sbin"));
+    folders.extend(for_root.filter(|it| it.is_dir() && !folders.contains(it)).collect::<Vec<_>>());
+    folders.push(prefix().join("bin"));
+    folders
 }
 
 #[cfg(test)]
 mod tests {
+    use std::os::unix::fs::symlink;
+
     use super::*;
 
+    fn create(folder: &Path, programs: &[&str]) -> Result<PathBuf> {
+        fs::create_dir_all(folder)?;
+        programs.iter().try_for_each(|it| fs::write(folder.join(it), ""))?;
+        Ok(fs::canonicalize(folder)?)
+    }
+
     #[test]
-    fn the_postgres_with_the_highest_version_number_is_used() -> Result<()> {
-        let versions = tempfile::tempdir()?;
-        for version in ["9", "15", "common"] {
-            let folder = versions.path().join(version).join("bin");
-            fs::create_dir_all(&folder)?;
-            fs::write(folder.join("initdb"), "")?;
-        }
-        fs::create_dir_all(versions.path().join("16/bin"))?;
-        assert_eq!(
-            newest_postgres(versions.path()),
-            Some(versions.path().join("15/bin")),
-            "version 16 has only the client, without initdb"
-        );
+    fn postgres_is_found_behind_a_link_if_all_its_programs_are_there() -> Result<()> {
+        let root = tempfile::tempdir()?;
+        let installed = create(&root.path().join("15"), &["postgres", "initdb"])?;
+        symlink(installed.join("postgres"), root.path().join("postgres"))?;
+        assert_eq!(POSTGRES.find_in(root.path()), None);
+        create(&installed, &["pg_isready", "pg_dump"])?;
+        assert_eq!(POSTGRES.find_in(root.path()), Some(installed.join("postgres")));
         Ok(())
     }
 
     #[test]
-    fn another_rabbitmq_replaces_the_installed_one_if_it_exists() -> Result<()> {
-        let folder = tempfile::tempdir()?;
-        let script = folder.path().join("rabbitmq-server");
-        let [postgres, rabbitmq, epmd, redis, prometheus] =
-            ["a", "b", "c", "d", "e"].map(PathBuf::from);
-        let installed = Programs { postgres, rabbitmq, epmd, redis, prometheus };
-        assert!(installed.clone().with_rabbitmq(script.to_str()).is_err());
-        fs::write(&script, "")?;
-        assert_eq!(installed.with_rabbitmq(script.to_str())?.rabbitmq, script);
-        Ok(())
+    fn a_postgres_before_15_counts_as_missing() {
+        assert!(!is_recent_postgres("postgres (PostgreSQL) 14.19 (Ubuntu 14.19-0ubuntu0.22.04.1)"));
+        assert!(is_recent_postgres("postgres (PostgreSQL) 15.0"));
+        assert!(is_recent_postgres("postgres (PostgreSQL) 19beta1"));
     }
 
     #[test]
-    fn a_program_is_found_in_the_first_folder_that_has_it() -> Result<()> {
-        let folders = [tempfile::tempdir()?, tempfile::tempdir()?];
-        let path = env::join_paths(folders.iter().map(tempfile::TempDir::path))?;
-        assert_eq!(find("redis-server", &path), None);
-        let program = folders[1].path().join("redis-server");
-        fs::write(&program, "")?;
-        assert_eq!(find("redis-server", &path), Some(program));
+    fn the_script_of_rabbitmq_is_preferred_to_its_wrapper() -> Result<()> {
+        let root = tempfile::tempdir()?;
+        let on_path = create(&root.path().join("sbin"), &["rabbitmq-server"])?;
+        assert_eq!(RABBITMQ.find_in(&on_path), Some(on_path.join("rabbitmq-server")));
+        let scripts = create(&root.path().join("lib/rabbitmq/bin"), &["rabbitmq-server"])?;
+        assert_eq!(RABBITMQ.find_in(&on_path), Some(scripts.join("rabbitmq-server")));
         Ok(())
     }
 }

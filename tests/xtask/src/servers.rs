@@ -28,9 +28,9 @@ pub use patroni::Patroni;
 use crate::{
     group::Group,
     interruption::Interruption,
-    programs::{Programs, RABBITMQ_SERVER},
+    programs::REDIS,
     progress::{say, step},
-    tools,
+    tools::{Scope, Tools},
 };
 use ports::Ports;
 
@@ -43,19 +43,17 @@ const CERTIFICATES: &str =
 
 /// Runs `cargo xtask servers`: starts the servers and prints the variables that the tests read.
 ///
-/// It runs until the standard input ends or the user interrupts. `rabbitmq` is the start script of a RabbitMQ
-/// to use instead of the installed one.
+/// It runs until the standard input ends or the user interrupts.
 ///
 /// # Errors
 ///
 /// A server cannot be found, installed, started or removed.
-pub fn run(rabbitmq: Option<&str>, interruption: &Interruption) -> Result<ExitCode> {
-    let programs = Programs::provide()?.with_rabbitmq(rabbitmq)?;
-    let servers = Servers::start(&Kind::ALL, &programs, Storage::Memory, interruption)?;
-    let tools =
-        tools::browser()?.into_iter().map(|(name, path)| (name, path.display().to_string()));
+pub fn run(may_use_apt: bool, interruption: &Interruption) -> Result<ExitCode> {
+    let tools = Tools::up_to(Scope::Main).without("nextest").provide(may_use_apt)?;
+    let servers = Servers::start(&Kind::ALL, Storage::Memory, interruption)?;
+    let tools = tools.into_iter().map(|(name, path)| (name, path.display().to_string()));
     for (name, value) in servers.environment().into_iter().chain(tools) {
-        println!("export {name}={value}");
+        println!("export {name}='{}'", value.replace('\'', r"'\''"));
     }
     say("the servers are running; press Ctrl-C to stop them");
     let at_end = interruption.clone();
@@ -75,8 +73,7 @@ pub fn run(rabbitmq: Option<&str>, interruption: &Interruption) -> Result<ExitCo
 pub struct Servers {
     running: BTreeMap<Kind, Group>,
     /// Erlang's port mapper. It must stop after the broker, so this field comes after `running`.
-    port_mapper: Group,
-    programs: Programs,
+    port_mapper: Option<Group>,
     ports: Ports,
     interruption: Interruption,
     directory: TempDir,
@@ -123,19 +120,11 @@ impl Kind {
     /// The servers that a platform needs.
     pub const ALL: [Self; 3] = [Self::Postgres, Self::RabbitMq, Self::Redis];
 
-    fn start(
-        self,
-        programs: &Programs,
-        directory: &Path,
-        ports: &Ports,
-        interruption: &Interruption,
-    ) -> Result<Group> {
+    fn start(self, directory: &Path, ports: &Ports, interruption: &Interruption) -> Result<Group> {
         match self {
-            Self::Postgres => {
-                postgres::start(&programs.postgres, directory, ports.postgres, interruption)
-            }
-            Self::RabbitMq => rabbitmq::start(programs, directory, ports, interruption),
-            Self::Redis => redis::start(&programs.redis, directory, ports, interruption),
+            Self::Postgres => postgres::start(directory, ports.postgres, interruption),
+            Self::RabbitMq => rabbitmq::start(directory, ports, interruption),
+            Self::Redis => redis::start(&REDIS.path()?, directory, ports, interruption),
         }
     }
 
@@ -164,12 +153,7 @@ impl Servers {
     /// # Errors
     ///
     /// A server ends or does not answer in time. The message contains the end of its log.
-    pub fn start(
-        kinds: &[Kind],
-        programs: &Programs,
-        storage: Storage,
-        interruption: &Interruption,
-    ) -> Result<Self> {
+    pub fn start(kinds: &[Kind], storage: Storage, interruption: &Interruption) -> Result<Self> {
         let directory = tempfile::Builder::new()
             .prefix("usher-servers-")
             // PostgreSQL refuses to run as root. The user that it runs as instead must reach its data.
@@ -177,13 +161,16 @@ impl Servers {
             .tempdir_in(storage.folder())?;
         let path = directory.path();
         let ports = Ports::choose()?;
-        let port_mapper = rabbitmq::start_port_mapper(programs, path, &ports, interruption)?;
+        let port_mapper = kinds
+            .contains(&Kind::RabbitMq)
+            .then(|| rabbitmq::start_port_mapper(path, &ports, interruption))
+            .transpose()?;
         let start = |kind: Kind| {
             step(&format!("{kind} on port {}", kind.port(&ports)), || {
                 if kind == Kind::Postgres {
-                    postgres::create(&programs.postgres, path, storage, interruption)?;
+                    postgres::create(path, storage, interruption)?;
                 }
-                kind.start(programs, path, &ports, interruption)
+                kind.start(path, &ports, interruption)
             })
             .with_context(|| kind.to_string())
         };
@@ -197,14 +184,7 @@ impl Servers {
             // Wait for all servers before returning the first error.
             started.collect::<Vec<Result<_>>>().into_iter().collect::<Result<_>>()
         })?;
-        Ok(Self {
-            running,
-            port_mapper,
-            programs: programs.clone(),
-            ports,
-            interruption: interruption.clone(),
-            directory,
-        })
+        Ok(Self { running, port_mapper, ports, interruption: interruption.clone(), directory })
     }
 
     /// Kills a server with SIGKILL.
@@ -225,7 +205,7 @@ impl Servers {
             // This may need several tries: child processes of a killed PostgreSQL hold its memory for a
             // while.
             let directory = self.directory.path();
-            match kind.start(&self.programs, directory, &self.ports, &self.interruption) {
+            match kind.start(directory, &self.ports, &self.interruption) {
                 Ok(group) => Ok(Some(group)),
                 Err(error) => {
                     last = Some(error);
@@ -244,7 +224,7 @@ impl Servers {
     ///
     /// `rabbitmqctl` failed.
     pub fn tell_broker(&self, words: &[&str]) -> Result<()> {
-        rabbitmq::control(&self.programs, self.directory.path(), &self.ports, words)
+        rabbitmq::control(self.directory.path(), &self.ports, words)
     }
 
     /// Returns a folder for the files of the tests. It is removed together with the servers.
@@ -273,7 +253,7 @@ impl Servers {
     }
 
     /// Returns the environment variables from which the tests know the servers.
-    pub fn environment(&self) -> [(&'static str, String); 10] {
+    pub fn environment(&self) -> [(&'static str, String); 8] {
         let Ports { amqp, amqps, management, redis, rediss, .. } = self.ports;
         [
             ("USHER_TEST_POSTGRES_URL", self.postgres("postgres")),
@@ -285,8 +265,6 @@ impl Servers {
                 "USHER_TEST_RABBITMQ_MANAGEMENT_URL",
                 format!("http://guest:guest@127.0.0.1:{management}"),
             ),
-            (RABBITMQ_SERVER, self.programs.rabbitmq.display().to_string()),
-            ("USHER_TEST_PROMETHEUS", self.programs.prometheus.display().to_string()),
             ("USHER_TEST_REDIS_URL", format!("redis://127.0.0.1:{redis}")),
             ("USHER_TEST_REDIS_TLS_URL", format!("rediss://127.0.0.1:{rediss}")),
             (

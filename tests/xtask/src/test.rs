@@ -1,18 +1,19 @@
 //! `cargo xtask test`: builds the tests, starts private servers, and lets cargo-nextest run the tests.
 
+mod list;
 mod report;
 mod suite;
 
 use std::{
     env,
     fs::{self, File},
-    path::PathBuf,
     process::{Command, ExitCode, ExitStatus, Stdio},
     thread,
     time::Instant,
 };
 
 use anyhow::{Result, anyhow, ensure};
+use list::Test;
 use report::Report;
 use rustix::process::Signal;
 pub use suite::Suite;
@@ -21,10 +22,10 @@ use crate::{
     cargo,
     group::Group,
     interruption::Interruption,
-    programs::Programs,
+    programs::NEXTEST,
     progress::step,
     servers::{Kind, Servers, Storage},
-    tools::{self, Variables},
+    tools::{Tools, Variables},
 };
 
 /// The packages whose tests start the program `usher`, or need the tables of all services.
@@ -33,14 +34,15 @@ const END_TO_END: [&str; 4] = ["usher", "stories", "faults", "releases"];
 /// The variable with the number of tests that run at once.
 const THREADS: &str = "NEXTEST_TEST_THREADS";
 
+/// The flags that show the output of tests. Nextest knows only the second, as an option of its own.
+const NO_CAPTURE: [&str; 2] = ["--nocapture", "--no-capture"];
+
 /// The tests to build and run.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Plan<'a> {
     suite: Suite,
     for_cargo: &'a [&'a str],
     for_tests: &'a [&'a str],
-    /// The start script of a RabbitMQ to use instead of the installed one.
-    rabbitmq: Option<&'a str>,
 }
 
 impl<'a> Plan<'a> {
@@ -48,10 +50,9 @@ impl<'a> Plan<'a> {
     ///
     /// # Errors
     ///
-    /// The value of `--share` is no commit hash, or `--all` follows cargo's arguments.
+    /// The value of `--share` is no commit hash, or a suite's flag follows cargo's arguments.
     pub fn parse(mut arguments: &'a [&'a str]) -> Result<Self> {
         let mut suite = None;
-        let mut rabbitmq = None;
         loop {
             arguments = match arguments {
                 ["--all", rest @ ..] => {
@@ -62,8 +63,8 @@ impl<'a> Plan<'a> {
                     suite = Some(Suite::share_of(commit)?);
                     rest
                 }
-                ["--rabbitmq", script, rest @ ..] => {
-                    rabbitmq = Some(*script);
+                ["--ignored", rest @ ..] => {
+                    suite = Some(Suite::Ignored);
                     rest
                 }
                 _ => break,
@@ -74,19 +75,20 @@ impl<'a> Plan<'a> {
             ["--", next, ..] if next.starts_with('-') => &arguments[1..],
             all => all,
         };
-        ensure!(!arguments.contains(&"--all"), "--all must come first");
+        for flag in ["--all", "--ignored", "--share"] {
+            ensure!(!arguments.contains(&flag), "{flag} must come first");
+        }
         let mut parts = arguments.splitn(2, |argument| *argument == "--");
         Ok(Self {
             suite: suite.unwrap_or(if arguments.is_empty() { Suite::Main } else { Suite::Named }),
             for_cargo: parts.next().unwrap_or_default(),
             for_tests: parts.next().unwrap_or_default(),
-            rabbitmq,
         })
     }
 
     /// Returns the plan for the tests of a suite that have one of these names. Without names, all of them run.
     pub fn of(suite: Suite, names: &'a [&'a str]) -> Self {
-        Self { suite, for_cargo: &[], for_tests: names, rabbitmq: None }
+        Self { suite, for_cargo: &[], for_tests: names }
     }
 
     /// Returns the packages in cargo's arguments, such as `-p NAME` or `--package=NAME`.
@@ -105,11 +107,23 @@ impl<'a> Plan<'a> {
         chosen.is_empty() || chosen.iter().any(|it| packages.contains(it))
     }
 
-    /// Returns the arguments for the tests as nextest takes them. It knows `--nocapture` only as an option of its own.
-    fn nextest_filter(&self) -> Vec<&'a str> {
-        let (options, rest): (Vec<&str>, _) =
-            self.for_tests.iter().partition(|it| ["--nocapture", "--no-capture"].contains(it));
-        options.first().map(|_| "--no-capture").into_iter().chain(["--"]).chain(rest).collect()
+    /// Returns the arguments that choose tests by name.
+    fn filter(&self) -> Vec<&'a str> {
+        self.for_tests.iter().copied().filter(|it| !NO_CAPTURE.contains(it)).collect()
+    }
+
+    /// Returns the tools that are known to be needed before the tests are built.
+    fn certain_tools(&self) -> Result<Tools> {
+        let is_whole = self.packages().is_empty() && self.filter().is_empty();
+        self.suite.tools().filter(|_| is_whole).map_or_else(|| Tools::named(["nextest"]), Ok)
+    }
+
+    /// Returns a command of nextest that sees all built tests.
+    fn nextest(&self, action: &str) -> Result<Command> {
+        let mut command = cargo::subcommand(NEXTEST.path()?);
+        command.args(["nextest", action, "--tests", "--cargo-quiet", "--run-ignored", "all"]);
+        command.args(self.selection());
+        Ok(command)
     }
 
     /// Returns cargo's arguments that choose the packages to build.
@@ -127,41 +141,42 @@ impl<'a> Plan<'a> {
 
 /// Builds and runs the tests of a plan with private servers, and prints a report.
 ///
-/// The exit code is a failure if the build or a test failed, or if no test ran.
+/// The exit code is a failure if the build or a test failed.
 ///
 /// # Errors
 ///
-/// A server or a tool cannot be found, installed, started or removed, or the user interrupted.
-pub fn run(plan: &Plan, interruption: &Interruption) -> Result<ExitCode> {
-    let provide = || {
-        let programs = Programs::provide()?.with_rabbitmq(plan.rabbitmq)?;
-        let nextest = tools::nextest()?;
-        let tools = if plan.tests_any(&["stories"]) { plan.suite.tools()? } else { Vec::new() };
-        anyhow::Ok((
-            Servers::start(&Kind::ALL, &programs, Storage::Memory, interruption)?,
-            nextest,
-            tools,
-        ))
-    };
+/// A server or a tool cannot be found, installed, started or removed. An ignored test belongs to no suite, no test
+/// matches, or the user interrupted.
+pub fn run(plan: &Plan, may_use_apt: bool, interruption: &Interruption) -> Result<ExitCode> {
+    let certain = plan.certain_tools()?;
+    certain.check(may_use_apt)?;
     let start = Instant::now();
-    // Installing and starting the programs is mostly waiting. So it happens during the build.
+    // Installing is mostly waiting. So it happens during the build.
     let (provided, built) = thread::scope(|scope| {
-        let provided = scope.spawn(|| provide().inspect_err(|_| interruption.request()));
+        let provided =
+            scope.spawn(|| certain.provide(may_use_apt).inspect_err(|_| interruption.request()));
         let built = step("cargo build", || build(plan, interruption));
-        let panicked = |_| Err(anyhow!("starting the servers panicked"));
+        let panicked = |_| Err(anyhow!("installing the tools panicked"));
         (provided.join().unwrap_or_else(panicked), built)
     });
     let building = start.elapsed();
-    let (servers, nextest, tools) = provided?;
+    provided?;
     if !built?.success() {
-        servers.stop()?;
         return Ok(ExitCode::FAILURE);
     }
+    let tests = choose(plan)?;
+    let mut tools = Tools::default();
+    for mark in tests.iter().filter_map(|test| test.mark.as_ref()) {
+        tools.add(&mark.tools);
+    }
+    let mut variables = tools.provide(may_use_apt)?;
+    let servers = Servers::start(&tools.servers(), Storage::Memory, interruption)?;
     let tested = step(&plan.suite.to_string(), || {
-        if plan.tests_any(&END_TO_END) {
+        if plan.tests_any(&END_TO_END) && tools.servers().contains(&Kind::Postgres) {
             migrate_template(&servers, interruption)?;
+            variables.push(("USHER_TEST_MIGRATED", "1".into()));
         }
-        test(plan, nextest, &servers, tools, interruption)
+        test(plan, &tests, &servers, variables, interruption)
     });
     servers.warn_without_room();
     let stopped = step("stopping the servers", || servers.stop());
@@ -188,6 +203,18 @@ fn build(plan: &Plan, interruption: &Interruption) -> Result<ExitStatus> {
     Group::start("cargo", &mut building, Signal::TERM)?.wait(interruption)
 }
 
+/// Returns the built tests that the plan asks for.
+fn choose(plan: &Plan) -> Result<Vec<Test>> {
+    let mut listing = plan.nextest("list")?;
+    listing.args(["--message-format", "json", "--"]).args(plan.filter());
+    let output = listing.stderr(Stdio::inherit()).output()?;
+    ensure!(output.status.success(), "nextest list: {}", output.status);
+    let mut tests = plan.suite.choose(list::read(&serde_json::from_slice(&output.stdout)?)?);
+    tests.retain(|test| plan.tests_any(&[test.package()]));
+    ensure!(!tests.is_empty(), "no test matches; tests with large tools need --all");
+    Ok(tests)
+}
+
 /// Creates the tables of all services in `template1`, which PostgreSQL copies for every new database.
 fn migrate_template(servers: &Servers, interruption: &Interruption) -> Result<()> {
     let mut migrating = Command::new(env::current_exe()?.with_file_name("usher"));
@@ -201,33 +228,29 @@ fn migrate_template(servers: &Servers, interruption: &Interruption) -> Result<()
 /// Runs the tests. Returns the exit status of nextest, and its events in JSON Lines.
 fn test(
     plan: &Plan,
-    nextest: PathBuf,
+    tests: &[Test],
     servers: &Servers,
     tools: Variables,
     interruption: &Interruption,
 ) -> Result<(ExitStatus, String)> {
     let folder = servers.folder()?;
     let events = folder.join("events.jsonl");
-    let mut command = cargo::subcommand(nextest);
+    let mut command = plan.nextest("run")?;
     command
-        .args(["nextest", "run", "--tests", "--cargo-quiet", "--no-input-handler"])
+        .arg("--no-input-handler")
         .args(["--show-progress", "only", "--message-format", "libtest-json"])
         .args(["--message-format-version", "0.1"])
-        .args(plan.selection())
-        .args(plan.suite.arguments(&plan.packages()))
-        .args(plan.nextest_filter())
+        .args(list::filtersets(tests))
         .env("NEXTEST_EXPERIMENTAL_LIBTEST_JSON", "1")
         .envs(servers.environment())
         .envs(tools)
         .env("TMPDIR", folder)
-        // Tests kill processes, not machines, so their files need no sync. Few are about the cost of a hash.
-        .env("FAULT_OFF", "fsync,hash-cost")
         .stdout(File::create(&events)?);
-    if plan.tests_any(&END_TO_END) {
-        command.env("USHER_TEST_MIGRATED", "1");
+    if plan.for_tests.iter().any(|it| NO_CAPTURE.contains(it)) {
+        command.arg("--no-capture");
     }
-    if plan.suite == Suite::Main {
-        command.env("USHER_TEST_QUICK", "1");
+    if !matches!(plan.suite, Suite::Main | Suite::Ignored) {
+        command.env("USHER_TEST_FULL", "1");
     }
     if env::var_os(THREADS).is_none() {
         // Some tests mostly wait, so there are more of them at once than cores.
@@ -248,7 +271,7 @@ mod tests {
             let plan = Plan::parse(arguments)?;
             assert_eq!(plan.for_cargo, ["-p", "bus"]);
             assert_eq!(plan.for_tests, ["relay", "--nocapture"]);
-            assert_eq!(plan.nextest_filter(), ["--no-capture", "--", "relay"]);
+            assert_eq!(plan.filter(), ["relay"]);
         }
         assert_eq!(Plan::parse(&["--", "--", "-p"])?, Plan::of(Suite::Named, &["-p"]));
         assert_eq!(Plan::parse(&["--", "relay"])?, Plan::of(Suite::Named, &["relay"]));
@@ -256,12 +279,23 @@ mod tests {
     }
 
     #[test]
-    fn only_the_command_without_arguments_leaves_the_long_tests_out() -> Result<()> {
+    fn the_first_argument_chooses_the_suite() -> Result<()> {
         assert_eq!(Plan::parse(&[])?.suite, Suite::Main);
-        assert_eq!(Plan::parse(&["--rabbitmq", "script"])?.suite, Suite::Main);
+        assert_eq!(Plan::parse(&["--ignored"])?.suite, Suite::Ignored);
         assert_eq!(Plan::parse(&["-p", "bus"])?.suite, Suite::Named);
-        assert_eq!(Plan::parse(&["--rabbitmq", "script", "--all"])?.suite, Suite::All);
+        assert_eq!(Plan::parse(&["--all"])?.suite, Suite::All);
         assert!(Plan::parse(&["-p", "stories", "--all"]).is_err());
+        Ok(())
+    }
+
+    #[test]
+    fn only_a_whole_suite_asks_for_its_tools_before_the_build() -> Result<()> {
+        let main = Plan::parse(&[])?.certain_tools()?;
+        assert!(main.has("Chromium") && !main.has("slapd") && !main.has("Prometheus"));
+        assert!(Plan::parse(&["--all"])?.certain_tools()?.has("Keycloak"));
+        for part in [["--all", "-p", "bus"], ["--ignored", "--", "relay"]] {
+            assert_eq!(Plan::parse(&part)?.certain_tools()?.servers(), []);
+        }
         Ok(())
     }
 

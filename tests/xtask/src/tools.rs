@@ -1,160 +1,181 @@
-//! The tools that tests use beside the servers. Each function finds its tools, and first installs missing ones.
+//! The servers and tools that a test can name in its `#[ignore]` reason, and `cargo xtask tools`.
 
-use std::{
-    env, fs,
-    path::{Path, PathBuf},
-    process::Command,
-};
+mod source;
 
-use anyhow::{Context, Result, ensure};
+use std::{collections::BTreeSet, ffi::OsString, process::ExitCode};
+
+use anyhow::{Context, Result};
+use source::Source::{self, Keycloak, Npm, OnPath, PyPi};
 
 use crate::{
-    programs::{install, on_path},
-    progress::step,
+    programs::{
+        EPMD, Installation, MAVEN, NEXTEST, NPM, PATRONI, PIP, POSTGRES, PYTHON, Program, RABBITMQ,
+        RABBITMQ_SERVER, REDIS, search_path,
+    },
+    servers::Kind,
 };
 
-const KEYCLOAK: &str = "26.7.3";
-const NEXTEST: &str = "0.9.132";
+/// The driver finds its browser by itself.
+const CHROMEDRIVER: Program =
+    Program::new("chromedriver").debian("chromium chromium-driver fonts-dejavu-core");
+const CURL: Program = Program::new("curl").conda("curl=8").debian("curl");
+const H2LOAD: Program = Program::new("h2load").debian("nghttp2-client");
+const JDK: Program = Program::new("javac").debian("default-jdk-headless");
+const JQ: Program = Program::new("jq").conda("jq=1.8").debian("jq");
+const OAUTH2_PROXY: Program = Program::new("oauth2-proxy").conda("oauth2-proxy=7.15.1");
+const OPENSSL: Program = Program::new("openssl").conda("openssl=3").debian("openssl");
+const PROMETHEUS: Program =
+    Program::new("prometheus").conda("prometheus=2.34.0").debian("prometheus");
+/// The package `openldap` of conda-forge has only the clients.
+const SLAPD: Program = Program::new("slapd").debian("slapd");
+
+const TOOLS: &[Tool] = &[
+    Tool::new("nextest", Scope::Main, &[NEXTEST]),
+    Tool::new("PostgreSQL", Scope::Main, &[POSTGRES]),
+    Tool::new("RabbitMQ", Scope::Main, &[RABBITMQ, EPMD])
+        .with(&[(RABBITMQ_SERVER, OnPath(RABBITMQ))]),
+    Tool::new("Redis", Scope::Main, &[REDIS]),
+    Tool::new("Chromium", Scope::Main, &[CHROMEDRIVER, NPM]).with(&[
+        ("USHER_TEST_CHROMEDRIVER", OnPath(CHROMEDRIVER)),
+        ("USHER_TEST_AXE", Npm("axe-core", "4.14.1", "axe.min.js")),
+    ]),
+    Tool::new("curl", Scope::Main, &[CURL]),
+    Tool::new("jq", Scope::Main, &[JQ]),
+    Tool::new("OpenSSL", Scope::Main, &[OPENSSL]),
+    Tool::new("Python", Scope::Main, &[PYTHON]),
+    Tool::new("pytest", Scope::Main, &[PYTHON, PIP])
+        .with(&[("USHER_TEST_PYTEST", PyPi("pytest", "9.2.0", &[]))]),
+    Tool::new("openid-client", Scope::Main, &[NPM])
+        .with(&[("USHER_TEST_OPENID_CLIENT", Npm("openid-client", "6.9.1", "build/index.js"))]),
+    Tool::new("idpyoidc", Scope::Main, &[PYTHON, PIP])
+        .with(&[("USHER_TEST_IDPYOIDC", PyPi("idpyoidc", "5.0.0", &[]))]),
+    Tool::new("slapd", Scope::Long, &[SLAPD]),
+    Tool::new("Prometheus", Scope::Long, &[PROMETHEUS])
+        .with(&[("USHER_TEST_PROMETHEUS", OnPath(PROMETHEUS))]),
+    // Its checks also depend on its client and its models.
+    Tool::new("scim2-tester", Scope::Long, &[PYTHON, PIP]).with(&[(
+        "USHER_TEST_SCIM_TESTER",
+        PyPi("scim2-tester", "0.6.5", &["scim2-client[httpx2]==0.14.1", "scim2-models==0.12.4"]),
+    )]),
+    Tool::new("oauth2-proxy", Scope::Clients, &[OAUTH2_PROXY])
+        .with(&[("USHER_TEST_OAUTH2_PROXY", OnPath(OAUTH2_PROXY))]),
+    Tool::new("Authlib", Scope::Clients, &[PYTHON, PIP]).with(&[(
+        "USHER_TEST_AUTHLIB",
+        PyPi("authlib", "1.10.0", &["flask==3.1.3", "requests==2.34.2"]),
+    )]),
+    Tool::new("oidc-client-ts", Scope::Clients, &[NPM]).with(&[(
+        "USHER_TEST_OIDC_CLIENT_TS",
+        Npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js"),
+    )]),
+    Tool::new("jose", Scope::Clients, &[NPM])
+        .with(&[("USHER_TEST_JOSE", Npm("jose", "6.3.1", "dist/webapi/index.js"))]),
+    Tool::new("generators", Scope::Clients, &[Program::new("go"), JDK, MAVEN, NPM, PYTHON]),
+    Tool::new("Keycloak", Scope::Directories, &[JDK, MAVEN])
+        .with(&[("USHER_TEST_KEYCLOAK", Keycloak("26.7.3"))]),
+    Tool::new("Patroni", Scope::NoTests, &[PATRONI]),
+    Tool::new("h2load", Scope::NoTests, &[H2LOAD]),
+];
+
+/// Runs `cargo xtask tools`: installs the tools of the main suite.
+///
+/// # Errors
+///
+/// A tool is missing, and cannot be installed.
+pub fn run(may_use_apt: bool) -> Result<ExitCode> {
+    Tools::up_to(Scope::Main).provide(may_use_apt).map(|_| ExitCode::SUCCESS)
+}
+
+/// The tests that may use a tool. They may also use the tools of all earlier scopes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Scope {
+    Main,
+    Long,
+    /// The tests of `cargo xtask clients`, whose tools are large.
+    Clients,
+    /// The tests of `cargo xtask directories`, whose tools are large.
+    Directories,
+    /// Only `cargo xtask bench` or `cargo xtask faults` uses the tool.
+    NoTests,
+}
 
 /// The environment variables from which the tests know their tools.
-pub(crate) type Variables = Vec<(&'static str, PathBuf)>;
+pub(crate) type Variables = Vec<(&'static str, OsString)>;
 
-/// Returns cargo-nextest, which runs the tests. Without micromamba, it must be on the path.
-pub(crate) fn nextest() -> Result<PathBuf> {
-    if on_path("micromamba").is_some() {
-        return from_conda_forge("cargo-nextest", NEXTEST);
+/// A set of servers and tools.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Tools(BTreeSet<&'static str>);
+
+impl Tools {
+    /// Returns the tools with these names, or an error if one is unknown.
+    pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Self> {
+        let known = |name| {
+            let tool = TOOLS.iter().find(|it| it.name == name);
+            tool.map(|it| it.name).with_context(|| format!("`{name}` is not in {}", file!()))
+        };
+        names.into_iter().map(known).collect::<Result<_>>().map(Self)
     }
-    on_path("cargo-nextest").with_context(|| {
-        format!(
-            "the tests need cargo-nextest. Install micromamba, which then downloads it, or run: \
-             cargo install --locked cargo-nextest@{NEXTEST}"
-        )
-    })
-}
 
-/// Returns the tools of the browser tests: Chromium, axe, and two clients of OpenID Connect.
-pub(crate) fn browser() -> Result<Variables> {
-    if on_path("chromedriver").is_none() || on_path("chromium").is_none() {
-        let packages = ["chromium", "chromium-driver", "fonts-dejavu-core"];
-        step("installing Chromium", || install(&packages))?;
+    /// Returns all tools that the tests of a scope may use.
+    pub fn up_to(scope: Scope) -> Self {
+        Self(TOOLS.iter().filter(|it| it.scope <= scope).map(|it| it.name).collect())
     }
-    Ok(vec![
-        ("USHER_TEST_CHROMEDRIVER", on_path("chromedriver").context("chromedriver is missing")?),
-        ("USHER_TEST_AXE", from_npm("axe-core", "4.14.1", "axe.min.js")?),
-        ("USHER_TEST_OPENID_CLIENT", from_npm("openid-client", "6.9.1", "build/index.js")?),
-        ("USHER_TEST_IDPYOIDC", from_pypi("idpyoidc", "5.0.0")?),
-    ])
-}
 
-/// Returns pytest, which runs an example of the manual.
-pub(crate) fn pytest() -> Result<Variables> {
-    Ok(vec![("USHER_TEST_PYTEST", from_pypi("pytest", "9.2.0")?)])
-}
+    pub fn add(&mut self, others: &Self) {
+        self.0.extend(&others.0);
+    }
 
-/// Returns scim2-tester, which checks a SCIM server. Its checks also depend on its client and its models.
-pub(crate) fn scim_tester() -> Result<Variables> {
-    let libraries = ["scim2-client[httpx2]==0.14.1", "scim2-models==0.12.4"];
-    Ok(vec![("USHER_TEST_SCIM_TESTER", from_pypi_with("scim2-tester", "0.6.5", &libraries)?)])
-}
+    pub fn without(mut self, name: &str) -> Self {
+        self.0.remove(name);
+        self
+    }
 
-/// Returns the further clients of OpenID Connect, which take long to install.
-pub(crate) fn clients() -> Result<Variables> {
-    let python_folders = [
-        from_pypi("authlib", "1.10.0")?,
-        from_pypi("flask", "3.1.3")?,
-        from_pypi("requests", "2.34.2")?,
-    ];
-    let oidc_client_ts = from_npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js")?;
-    Ok(vec![
-        ("USHER_TEST_OAUTH2_PROXY", from_conda_forge("oauth2-proxy", "7.15.1")?),
-        ("USHER_TEST_AUTHLIB", env::join_paths(python_folders)?.into()),
-        ("USHER_TEST_OIDC_CLIENT_TS", oidc_client_ts),
-        ("USHER_TEST_JOSE", from_npm("jose", "6.3.1", "dist/webapi/index.js")?),
-    ])
-}
+    pub fn has(&self, name: &str) -> bool {
+        self.0.contains(name)
+    }
 
-/// Returns the zip file of Keycloak, from Maven Central.
-pub(crate) fn keycloak() -> Result<Variables> {
-    let zip = format!("keycloak-quarkus-dist-{KEYCLOAK}.zip");
-    let zip = provide("keycloak", KEYCLOAK, &zip, |folder| {
-        let mut maven = Command::new("mvn");
-        maven
-            .args(["--quiet", "--batch-mode", "dependency:copy"])
-            .arg(format!("-Dartifact=org.keycloak:keycloak-quarkus-dist:{KEYCLOAK}:zip"))
-            .arg(format!("-DoutputDirectory={}", folder.display()));
-        complete(&mut maven).context("Keycloak needs Java 17 and Maven")
-    })?;
-    Ok(vec![("USHER_TEST_KEYCLOAK", zip)])
-}
+    /// Returns the first scope that has all these tools.
+    pub fn scope(&self) -> Scope {
+        self.iter().map(|it| it.scope).max().unwrap_or(Scope::Main)
+    }
 
-/// Returns a file of a package from npm.
-fn from_npm(name: &str, version: &str, file: &str) -> Result<PathBuf> {
-    provide(name, version, &format!("node_modules/{name}/{file}"), |folder| {
-        if on_path("npm").is_none() {
-            install(&["npm"])?;
+    /// Returns the servers that must run before the tests start.
+    pub fn servers(&self) -> Vec<Kind> {
+        Kind::ALL.into_iter().filter(|it| self.has(&it.to_string())).collect()
+    }
+
+    /// Returns the packages to install, or an error with the command that the user must run.
+    pub fn check(&self, may_use_apt: bool) -> Result<Installation> {
+        Installation::of(self.iter().flat_map(|it| it.programs).copied(), may_use_apt)
+    }
+
+    /// Installs the missing tools.
+    pub fn provide(&self, may_use_apt: bool) -> Result<Variables> {
+        self.check(may_use_apt)?.run()?;
+        let mut variables = vec![("PATH", search_path()?)];
+        for (name, source) in self.iter().flat_map(|it| it.variables) {
+            variables.push((name, source.provide()?.into()));
         }
-        fs::create_dir_all(folder)?;
-        let mut npm = Command::new("npm");
-        npm.args(["install", "--no-save", "--no-package-lock", "--ignore-scripts", "--no-audit"]);
-        npm.args(["--no-fund", "--loglevel=error", "--prefix"]).arg(folder);
-        complete(npm.arg(format!("{name}@{version}")))
-    })
-}
-
-/// Returns the folder with a package from PyPI, and with the packages that it needs.
-fn from_pypi(name: &str, version: &str) -> Result<PathBuf> {
-    from_pypi_with(name, version, &[])
-}
-
-/// Returns such a folder, which also meets further requirements.
-fn from_pypi_with(name: &str, version: &str, requirements: &[&str]) -> Result<PathBuf> {
-    let mut package = provide(name, version, &name.replace('-', "_"), |folder| {
-        if on_path("pip3").is_none() {
-            install(&["python3-pip"])?;
-        }
-        let mut pip = Command::new("pip3");
-        pip.args(["install", "--quiet", "--root-user-action=ignore", "--only-binary=:all:"]);
-        complete(
-            pip.arg("--target").arg(folder).arg(format!("{name}=={version}")).args(requirements),
-        )
-    })?;
-    package.pop();
-    Ok(package)
-}
-
-/// Returns the program of a package from conda-forge.
-fn from_conda_forge(name: &str, version: &str) -> Result<PathBuf> {
-    provide(name, version, &format!("bin/{name}"), |folder| {
-        let mut micromamba = Command::new("micromamba");
-        micromamba.args(["create", "--yes", "--quiet", "--override-channels"]);
-        micromamba.args(["--channel", "conda-forge", "--prefix"]).arg(folder);
-        complete(micromamba.arg(format!("{name}={version}")))
-    })
-}
-
-/// Returns a path in the folder of a package. If it is missing, `install` first fills that folder.
-fn provide(
-    name: &str,
-    version: &str,
-    path: &str,
-    install: impl FnOnce(&Path) -> Result<()>,
-) -> Result<PathBuf> {
-    let tools = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/tools");
-    let folder = tools.join(format!("{name}-{version}"));
-    if !folder.join(path).exists() {
-        step(&format!("installing {name}"), || install(&folder))?;
+        Ok(variables)
     }
-    fs::canonicalize(folder.join(path)).with_context(|| format!("{name} is still missing"))
+
+    fn iter(&self) -> impl Iterator<Item = &'static Tool> {
+        TOOLS.iter().filter(|it| self.has(it.name))
+    }
 }
 
-/// Runs a package manager, and shows its output only if it fails.
-///
-/// Node.js makes a pipe that it inherits non-blocking, for all programs that write to it. Cargo would then fail
-/// when the reader is slow.
-fn complete(command: &mut Command) -> Result<()> {
-    let program = command.get_program().display().to_string();
-    let output = command.output().with_context(|| format!("cannot start {program}"))?;
-    let printed = [output.stdout, output.stderr].concat();
-    ensure!(output.status.success(), "{program} failed:\n{}", String::from_utf8_lossy(&printed));
-    Ok(())
+struct Tool {
+    name: &'static str,
+    scope: Scope,
+    programs: &'static [Program],
+    variables: &'static [(&'static str, Source)],
+}
+
+impl Tool {
+    const fn new(name: &'static str, scope: Scope, programs: &'static [Program]) -> Self {
+        Self { name, scope, programs, variables: &[] }
+    }
+
+    const fn with(self, variables: &'static [(&'static str, Source)]) -> Self {
+        Self { variables, ..self }
+    }
 }

@@ -1,11 +1,11 @@
 use std::process::Command;
 
 use anyhow::ensure;
-use xtask::programs::Programs;
+use xtask::programs::POSTGRES;
 
 /// Returns the SQL that creates the tables of a service, with their rows.
 pub(super) fn dump(url: &str, service: &str) -> anyhow::Result<String> {
-    let program = Programs::provide()?.postgres.join("pg_dump");
+    let program = POSTGRES.path()?.with_file_name("pg_dump");
     let output = Command::new(program)
         .args(["--inserts", "--no-owner", "--no-privileges", "--schema", service, "--dbname", url])
         .output()?;

@@ -3,7 +3,6 @@
 use std::{
     fs::{self, File},
     os::unix::fs::chown,
-    path::Path,
 };
 
 use anyhow::Result;
@@ -14,7 +13,7 @@ use tempfile::TempDir;
 use super::postgres::{command, owner};
 use crate::{
     group::Group,
-    programs::{Programs, install},
+    programs::{PATRONI, POSTGRES},
 };
 
 /// The two nodes `node0` and `node1`. They stop when this is dropped.
@@ -29,12 +28,11 @@ impl Patroni {
     ///
     /// # Errors
     ///
-    /// Patroni cannot be installed or started.
+    /// Patroni is missing, or cannot be started.
     pub fn start(postgres: &[String; 2], api: &[String; 2], raft: &[String; 2]) -> Result<Self> {
-        if !Path::new("/usr/lib/python3/dist-packages/pysyncobj").exists() {
-            install(&["patroni", "python3-pysyncobj"])?;
-        }
-        let (programs, folder, owner) = (Programs::provide()?, tempfile::tempdir()?, owner()?);
+        let server = POSTGRES.path()?;
+        let folder = tempfile::tempdir()?;
+        let owner = owner()?;
         if let Some(owner) = owner {
             chown(folder.path(), Some(owner.id), Some(owner.group))?;
         }
@@ -55,7 +53,7 @@ impl Patroni {
                 "postgresql": {
                     "listen": postgres[node],
                     "connect_address": postgres[node],
-                    "bin_dir": programs.postgres,
+                    "bin_dir": server.parent(),
                     "data_dir": path("data"),
                     "pgpass": path("pgpass"),
                     "pg_hba": trust,
@@ -69,7 +67,7 @@ impl Patroni {
             });
             fs::write(path("patroni"), configuration.to_string())?;
             let log = File::create(path("log"))?;
-            let mut patroni = command(Path::new("/usr/bin"), "patroni", folder.path(), owner);
+            let mut patroni = command(&PATRONI.path()?, folder.path(), owner);
             patroni.arg(path("patroni")).stdout(log.try_clone()?).stderr(log);
             Group::start("patroni", &mut patroni, Signal::TERM)
         };

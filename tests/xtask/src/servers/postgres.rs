@@ -15,7 +15,7 @@ use anyhow::{Context, Result, bail};
 use rustix::process::{Signal, geteuid};
 
 use super::{CERTIFICATES, Server, Storage, end_of};
-use crate::{group::Group, interruption::Interruption};
+use crate::{group::Group, interruption::Interruption, programs::POSTGRES};
 
 /// The name of the folder with PostgreSQL's data.
 const DATA: &str = "postgres";
@@ -25,12 +25,7 @@ const DATA: &str = "postgres";
 /// # Errors
 ///
 /// `initdb` failed.
-pub fn create(
-    programs: &Path,
-    directory: &Path,
-    storage: Storage,
-    interruption: &Interruption,
-) -> Result<()> {
+pub fn create(directory: &Path, storage: Storage, interruption: &Interruption) -> Result<()> {
     let data = directory.join(DATA);
     fs::create_dir(&data)?;
     let owner = owner()?;
@@ -39,13 +34,14 @@ pub fn create(
     }
     let mut initdb = Server::start(
         "initdb",
-        command(programs, "initdb", &data, owner)
+        command(&POSTGRES.path()?.with_file_name("initdb"), &data, owner)
             .args(["--username=postgres", "--auth=trust", "--encoding=UTF8"])
             .args(["--no-locale", "--no-sync", "--pgdata"])
             .arg(&data),
         directory,
         Signal::TERM,
-    )?;
+    )
+    .context("a user other than root must be able to run its programs")?;
     if !initdb.group.wait(interruption)?.success() {
         bail!(end_of(&initdb.log));
     }
@@ -77,17 +73,13 @@ pub fn create(
 /// # Errors
 ///
 /// PostgreSQL does not start.
-pub fn start(
-    programs: &Path,
-    directory: &Path,
-    port: u16,
-    interruption: &Interruption,
-) -> Result<Group> {
+pub fn start(directory: &Path, port: u16, interruption: &Interruption) -> Result<Group> {
     let data = directory.join(DATA);
     let owner = owner()?;
+    let postgres = POSTGRES.path()?;
     let server = Server::start(
         "postgres",
-        command(programs, "postgres", &data, owner)
+        command(&postgres, &data, owner)
             .arg("-D")
             .arg(&data)
             .args(["-c", "listen_addresses=127.0.0.1"])
@@ -101,7 +93,7 @@ pub fn start(
         Signal::INT,
     )?;
     server.ready_when(interruption, || {
-        command(programs, "pg_isready", &data, owner)
+        command(&postgres.with_file_name("pg_isready"), &data, owner)
             .args(["--quiet", "--host=127.0.0.1", "--username=postgres"])
             .arg(format!("--port={port}"))
             .stdin(Stdio::null())
@@ -111,8 +103,8 @@ pub fn start(
 }
 
 /// Returns a command that runs as the owner of the data.
-pub(super) fn command(programs: &Path, program: &str, data: &Path, owner: Option<User>) -> Command {
-    let mut command = Command::new(programs.join(program));
+pub(super) fn command(program: &Path, data: &Path, owner: Option<User>) -> Command {
+    let mut command = Command::new(program);
     command.current_dir(data);
     if let Some(owner) = owner {
         command.uid(owner.id).gid(owner.group);

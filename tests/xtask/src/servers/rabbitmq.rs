@@ -10,7 +10,11 @@ use anyhow::{Context, Result, bail};
 use rustix::process::Signal;
 
 use super::{CERTIFICATES, Ports, Server, answers};
-use crate::{group::Group, interruption::Interruption, programs::Programs};
+use crate::{
+    group::Group,
+    interruption::Interruption,
+    programs::{EPMD, RABBITMQ, search_path},
+};
 
 const MANAGEMENT_QUESTION: &[u8] = b"GET /api/overview HTTP/1.1\r\n\
     Host: 127.0.0.1\r\n\
@@ -26,14 +30,13 @@ const MANAGEMENT_QUESTION: &[u8] = b"GET /api/overview HTTP/1.1\r\n\
 ///
 /// It ends, or does not answer in time.
 pub fn start_port_mapper(
-    programs: &Programs,
     directory: &Path,
     ports: &Ports,
     interruption: &Interruption,
 ) -> Result<Group> {
     let epmd = Server::start(
         "epmd",
-        Command::new(&programs.epmd)
+        Command::new(EPMD.path()?)
             .args(["-address", "127.0.0.1", "-port"])
             .arg(ports.epmd.to_string()),
         directory,
@@ -51,12 +54,7 @@ pub fn start_port_mapper(
 /// # Errors
 ///
 /// It ends, or does not answer in time.
-pub fn start(
-    programs: &Programs,
-    directory: &Path,
-    ports: &Ports,
-    interruption: &Interruption,
-) -> Result<Group> {
+pub fn start(directory: &Path, ports: &Ports, interruption: &Interruption) -> Result<Group> {
     let home = home(directory);
     fs::create_dir_all(&home)?;
     fs::write(home.join("enabled_plugins"), "[rabbitmq_management].\n")?;
@@ -74,11 +72,12 @@ pub fn start(
             ports.amqp, ports.amqps, ports.management,
         ),
     )?;
-    let mut command = command(&programs.rabbitmq, &home, ports);
+    let mut command = command(&RABBITMQ.path()?, &home, ports)?;
     command
         .env(
             "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
-            "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}",
+            // A queue counts its messages at each tick, and the fault trials wait for those counts.
+            "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1} -rabbit quorum_tick_interval 1000",
         )
         // With this variable, the broker replaces the script's process, instead of becoming its child.
         .env("RUNNING_UNDER_SYSTEMD", "true");
@@ -97,14 +96,9 @@ pub fn start(
 /// # Errors
 ///
 /// `rabbitmqctl` failed. The message contains its output.
-pub fn control(
-    programs: &Programs,
-    directory: &Path,
-    ports: &Ports,
-    arguments: &[&str],
-) -> Result<()> {
-    let program = programs.rabbitmq.with_file_name("rabbitmqctl");
-    let output = command(&program, &home(directory), ports).args(arguments).output();
+pub fn control(directory: &Path, ports: &Ports, arguments: &[&str]) -> Result<()> {
+    let program = RABBITMQ.path()?.with_file_name("rabbitmqctl");
+    let output = command(&program, &home(directory), ports)?.args(arguments).output();
     let output = output.with_context(|| format!("cannot start {}", program.display()))?;
     if !output.status.success() {
         bail!("rabbitmqctl: {}", String::from_utf8_lossy(&output.stderr));
@@ -116,7 +110,7 @@ fn home(directory: &Path) -> PathBuf {
     directory.join("rabbitmq")
 }
 
-fn command(program: &Path, home: &Path, ports: &Ports) -> Command {
+fn command(program: &Path, home: &Path, ports: &Ports) -> Result<Command> {
     let mut command = Command::new(program);
     for (name, _) in env::vars_os() {
         if name.to_string_lossy().starts_with("RABBITMQ_") {
@@ -126,7 +120,7 @@ fn command(program: &Path, home: &Path, ports: &Ports) -> Command {
     // Some installations have their own Erlang beside the script.
     let mut path = program.parent().unwrap_or(home).as_os_str().to_owned();
     path.push(":");
-    path.push(env::var_os("PATH").unwrap_or_default());
+    path.push(search_path()?);
     command
         .current_dir(home)
         .env("PATH", path)
@@ -142,5 +136,5 @@ fn command(program: &Path, home: &Path, ports: &Ports) -> Command {
         .env("RABBITMQ_CONFIG_FILES", home.join("conf.d"))
         .env("RABBITMQ_ADVANCED_CONFIG_FILE", home.join("advanced.config"))
         .env("RABBITMQ_CONF_ENV_FILE", home.join("rabbitmq-env.conf"));
-    command
+    Ok(command)
 }

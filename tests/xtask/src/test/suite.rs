@@ -1,27 +1,22 @@
-//! The sets of tests that can run. `.config/nextest.toml` says which tests are in the main suite.
+//! The sets of tests that can run. A test's `#[ignore]` reason says to which it belongs.
 
 use std::fmt;
 
 use anyhow::{Context as _, Result};
 
-use crate::tools::{self, Variables};
+use super::list::Test;
+use crate::tools::{Scope, Tools};
 
 /// The number of shares into which the long tests are divided. One share takes about two minutes.
 const SHARES: u32 = 16;
-
-/// The tests with clients of other makers. They download large tools, as do those of [`DIRECTORIES`].
-const CLIENTS: &str = "(package(stories) & test(/^clients::/))";
-/// The tests with a real Keycloak.
-const DIRECTORIES: &str = "(package(stories) & test(/^keycloak::/))";
-
-/// The tests that the main suite runs at a smaller size. A share runs them at their full size.
-const SMALLER: &str = "binary(browser) | package(faults) | test(/t09_|races::/)";
 
 /// A set of tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Suite {
     /// The tests that every change must pass.
     Main,
+    /// The tests of the main suite that `cargo test` ignores.
+    Ignored,
     /// The tests of the named packages or with the given names, except those that download large tools.
     Named,
     /// One share of the long tests, counted from 1, without those that download large tools.
@@ -44,42 +39,43 @@ impl Suite {
         Ok(Self::Share(number % SHARES + 1))
     }
 
-    /// Installs the tools that the tests of `stories` in this suite need.
-    pub(super) fn tools(self) -> Result<Variables> {
-        let mut variables = tools::browser()?;
-        variables.extend(tools::pytest()?);
-        if matches!(self, Self::Named | Self::Share(_) | Self::All) {
-            variables.extend(tools::scim_tester()?);
+    /// Returns the tools of the whole suite, if they are known without a list of its tests.
+    pub(super) fn tools(self) -> Option<Tools> {
+        match self {
+            Self::Main | Self::Ignored => Some(Tools::up_to(Scope::Main)),
+            Self::All => Some(Tools::up_to(Scope::Directories)),
+            Self::Named | Self::Share(_) | Self::Clients | Self::Directories => None,
         }
-        if matches!(self, Self::Clients | Self::All) {
-            variables.extend(tools::clients()?);
-        }
-        if matches!(self, Self::Directories | Self::All) {
-            variables.extend(tools::keycloak()?);
-        }
-        Ok(variables)
     }
 
-    /// Returns the arguments with which nextest runs this suite in some packages, or in all if none is given.
-    pub(super) fn arguments(self, packages: &[&str]) -> Vec<String> {
-        let mut filter = match self {
-            Self::Main => "default()".to_owned(),
-            Self::Named => format!("all() - {CLIENTS} - {DIRECTORIES}"),
-            Self::Share(_) => {
-                format!("((all() - default()) | {SMALLER}) - {CLIENTS} - {DIRECTORIES}")
+    /// Returns the tests that belong to this suite.
+    pub(super) fn choose(self, tests: Vec<Test>) -> Vec<Test> {
+        let tests = tests.into_iter().filter(|test| self.includes(test));
+        match self {
+            Self::Share(share) => tests.skip(share as usize - 1).step_by(SHARES as usize).collect(),
+            _ => tests.collect(),
+        }
+    }
+
+    fn includes(self, test: &Test) -> bool {
+        let scope = test.mark.as_ref().map_or(Scope::Main, |it| it.scope);
+        let needs = |tool| test.mark.as_ref().is_some_and(|it| it.tools.has(tool));
+        match self {
+            Self::Main => scope == Scope::Main,
+            Self::Ignored => scope == Scope::Main && test.mark.is_some(),
+            Self::Named => scope <= Scope::Long,
+            // The main suite runs these at a smaller size.
+            Self::Share(_) if scope == Scope::Main => {
+                needs("Chromium")
+                    || test.package() == "faults"
+                    || ["t09_", "races::"].iter().any(|it| test.name.contains(it))
             }
-            Self::Clients => format!("{CLIENTS} | (binary(browser) & test(/^openid::/))"),
-            Self::Directories => DIRECTORIES.to_owned(),
-            Self::All => "all()".to_owned(),
-        };
-        if !packages.is_empty() {
-            filter = format!("({filter}) & (package({}))", packages.join(") | package("));
+            Self::Share(_) => scope == Scope::Long,
+            Self::Clients if scope <= Scope::Long => needs("openid-client") || needs("idpyoidc"),
+            Self::Clients => scope == Scope::Clients,
+            Self::Directories => scope == Scope::Directories,
+            Self::All => true,
         }
-        let mut arguments = vec!["--ignore-default-filter".to_owned(), format!("-E{filter}")];
-        if let Self::Share(share) = self {
-            arguments.push(format!("--partition=slice:{share}/{SHARES}"));
-        }
-        arguments
     }
 }
 
@@ -87,6 +83,7 @@ impl fmt::Display for Suite {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Main => f.write_str("the main suite"),
+            Self::Ignored => f.write_str("the rest of the main suite"),
             Self::Share(share) => write!(f, "share {share} of {SHARES} of the long tests"),
             Self::All => f.write_str("all tests"),
             Self::Named | Self::Clients | Self::Directories => f.write_str("the chosen tests"),
@@ -97,6 +94,41 @@ impl fmt::Display for Suite {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::test::list::Mark;
+
+    fn chosen(suite: Suite) -> Vec<String> {
+        let tests = [
+            ("plain", None),
+            ("server", Some("needs PostgreSQL: cargo xtask test")),
+            ("browser", Some("needs Chromium, idpyoidc: cargo xtask test")),
+            ("long", Some("long: cargo xtask test --all")),
+            ("crawl", Some("long, needs Redis: cargo xtask test --all")),
+            ("client", Some("long, needs Chromium, jose: cargo xtask test --all")),
+            ("sso", Some("long, needs idpyoidc, Keycloak: cargo xtask test --all")),
+        ];
+        let tests = tests.map(|(name, reason)| Test {
+            binary: "stories::stories".to_owned(),
+            name: name.to_owned(),
+            mark: reason.map(|it| Mark::parse(it).expect("a mark")),
+        });
+        suite.choose(tests.into()).into_iter().map(|it| it.name).collect()
+    }
+
+    #[test]
+    fn the_reason_decides_which_suites_run_a_test() {
+        assert_eq!(chosen(Suite::Main), ["plain", "server", "browser"]);
+        assert_eq!(chosen(Suite::Ignored), ["server", "browser"]);
+        assert_eq!(chosen(Suite::Named), ["plain", "server", "browser", "long", "crawl"]);
+        assert_eq!(chosen(Suite::Clients), ["browser", "client"]);
+        assert_eq!(chosen(Suite::Directories), ["sso"]);
+        assert_eq!(chosen(Suite::All).len(), 7);
+    }
+
+    #[test]
+    fn each_long_or_scaled_test_without_large_tools_is_in_one_share() {
+        let all: Vec<_> = (1..=SHARES).flat_map(|share| chosen(Suite::Share(share))).collect();
+        assert_eq!(all, ["browser", "long", "crawl"]);
+    }
 
     #[test]
     fn commits_choose_every_share_and_a_short_hash_chooses_as_the_long_one() -> Result<()> {
