@@ -1,6 +1,7 @@
 use std::{
-    fs,
+    env, fs,
     net::TcpListener,
+    path::PathBuf,
     process::{Child, Command, Stdio},
 };
 
@@ -48,7 +49,7 @@ impl LdapServer {
     ///
     /// # Panics
     ///
-    /// Debian's package `slapd` is not installed. `cargo xtask test` installs it.
+    /// `slapd` is not on the path.
     pub async fn start(people: &[LdapPerson]) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let [certificate, key, _] = FIRST.write(folder.path()).map(|it| it.display().to_string());
@@ -56,11 +57,12 @@ impl LdapServer {
         let base = Self::BASE;
         let name = Self::BIND_NAME;
         let password = Self::PASSWORD;
+        let schema_folder = schema_folder().expect("slapd on the path, and its schemas");
         let schemas = ["core", "cosine", "inetorgperson"]
-            .map(|it| format!("include /etc/ldap/schema/{it}.schema\n"))
+            .map(|it| format!("include \"{}/{it}.schema\"\n", schema_folder.display()))
             .concat();
         let configuration = format!(
-            "{schemas}modulepath /usr/lib/ldap\nmoduleload back_mdb\nTLSCertificateFile {certificate}\nTLSCertificateKeyFile {key}\n\
+            "{schemas}moduleload back_mdb\nTLSCertificateFile {certificate}\nTLSCertificateKeyFile {key}\n\
              database mdb\nsuffix {base}\nrootdn {name}\nrootpw \"{password}\"\ndirectory {data}\ndbnosync\n\
              access to * by users read by anonymous auth\n"
         );
@@ -74,7 +76,7 @@ impl LdapServer {
         fs::write(folder.path().join("slapd.conf"), configuration).expect("a file");
         fs::write(folder.path().join("people.ldif"), entries).expect("a file");
         let slapd = |arguments: &[&str]| {
-            let mut command = Command::new("/usr/sbin/slapd");
+            let mut command = Command::new("slapd");
             command
                 .current_dir(folder.path())
                 .args(arguments)
@@ -82,9 +84,7 @@ impl LdapServer {
                 .stdin(Stdio::null());
             command
         };
-        let added = slapd(&["-T", "add", "-q", "-l", "people.ldif"])
-            .output()
-            .expect("Debian's package slapd");
+        let added = slapd(&["-T", "add", "-q", "-l", "people.ldif"]).output().expect("slapd");
         assert!(added.status.success(), "{}", String::from_utf8_lossy(&added.stderr));
 
         let [plain, tls] = [(); 2]
@@ -98,6 +98,16 @@ impl LdapServer {
         eventually("slapd", async || TcpStream::connect(tls).await.ok()).await;
         server
     }
+}
+
+/// Returns the folder with OpenLDAP's schemas, in the nearest `etc` above `slapd`.
+fn schema_folder() -> Option<PathBuf> {
+    let path = env::var_os("PATH")?;
+    let slapd = env::split_paths(&path).find_map(|it| fs::canonicalize(it.join("slapd")).ok())?;
+    slapd
+        .ancestors()
+        .flat_map(|root| ["openldap", "ldap"].map(|it| root.join("etc").join(it).join("schema")))
+        .find(|it| it.join("core.schema").is_file())
 }
 
 impl Drop for LdapServer {
