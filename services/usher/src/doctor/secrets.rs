@@ -175,7 +175,7 @@ mod tests {
         for example in &EXAMPLES[..3] {
             assert!(
                 pages.iter().any(|page| page.contains(&format!("\"{example}\""))
-                    || page.contains(&format!("={example}"))),
+                    || page.contains(&format!("'{example}'"))),
                 "{example}"
             );
         }
