@@ -55,6 +55,12 @@ impl ResolvedOffer {
         Ok(Self { roles, application, access: access.map_err(|_| Error::RoleNotFound)? })
     }
 
+    /// Returns true if the offer has an application, and lets its recipient in.
+    pub(crate) fn gives_access(&self) -> bool {
+        let usable = self.application.as_ref().map(|it| &it.application);
+        application::admits_invitee(usable, !self.access.is_empty())
+    }
+
     /// Checks the grant ceiling for the whole offer, and returns all that the invitee would get.
     ///
     /// `until` is the end of the membership. `None` means that it has no end.

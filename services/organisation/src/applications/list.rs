@@ -1,23 +1,22 @@
-use std::collections::HashMap;
-
-use api::organisation::v1::{ListApplicationsRequest, ListApplicationsResponse};
+use api::organisation::v1::{ApplicationOffer, ListApplicationsRequest, ListApplicationsResponse};
 use db::PageRequest;
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, parse_id};
 
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
     entity::{
-        application::{self, Column},
+        application::{self, Column, UsableApplication},
         role,
     },
     error::Error,
+    grants::{Grantor, Holding},
 };
 
 /// Lists the applications that an organisation can use: its own, and those of the organisations above it.
 ///
-/// They are in order of creation. Needs `organisations.read` there.
+/// They are in order of creation, each with the access that the caller can offer. Needs `organisations.read` there.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -34,16 +33,26 @@ pub(crate) async fn list(
     let rights = service.rights(call, database, id).await?;
     rights.require(Permission::OrganisationsRead)?;
     let rows = page.apply(application::usable_at(id), None::<Column>, Column::Id);
-    let page = page.cut(rows.all(database).await?, |row| row.id);
-    let defaults = role::by_id(database, page.rows.iter().map(|row| row.default_role_id)).await?;
-    let keys: HashMap<Uuid, &str> =
-        defaults.iter().map(|role| (role.id, role.key.as_str())).collect();
-    let applications = page.rows.into_iter().map(|row| {
-        let key = keys.get(&row.default_role_id).copied().unwrap_or_default().to_owned();
-        row.into_proto(key, now)
-    });
-    Ok(ListApplicationsResponse {
-        applications: applications.collect(),
-        next_page_token: page.next_page_token,
-    })
+    let rows = application::with_organisation(rows).into_model::<UsableApplication>();
+    let page = page.cut(rows.all(database).await?, |row| row.application.id);
+    let defaults = page.rows.iter().map(|row| row.application.default_role_id);
+    let defaults = role::by_id(database, defaults).await?;
+    let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
+    let mut response =
+        ListApplicationsResponse { next_page_token: page.next_page_token, ..Default::default() };
+    for row in page.rows {
+        let default = defaults.iter().find(|role| role.id == row.application.default_role_id);
+        let access = Holding::default().with_access(&row, default.into_iter().cloned().collect());
+        response.offers.push(ApplicationOffer {
+            application_id: row.application.id.to_string(),
+            default_role_display_name: default
+                .map(|it| it.display_name.clone())
+                .unwrap_or_default(),
+            may_grant_default_role: default.is_some() && grantor.require(&access).is_ok(),
+            needs_role: !application::admits_invitee(Some(&row.application), false),
+        });
+        let key = default.map(|it| it.key.clone()).unwrap_or_default();
+        response.applications.push(row.application.into_proto(key, now));
+    }
+    Ok(response)
 }

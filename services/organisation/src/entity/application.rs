@@ -237,6 +237,14 @@ impl Model {
     }
 }
 
+/// Returns true if an invitation for an application lets its invitee in. `usable` is `None` if the organisation can no
+/// longer use the application.
+///
+/// Access that the invitee already has is left out on purpose: inviters get this answer for any address.
+pub(crate) fn admits_invitee(usable: Option<&Model>, names_roles: bool) -> bool {
+    usable.is_some_and(|it| names_roles || it.assign_on_invite || it.is_open)
+}
+
 /// Returns the key that signs callbacks: the derived one, or the chosen one until the first rotation.
 pub(crate) fn signing_key(derived: [u8; 32], seed: Sealed, chosen: Option<&[u8]>) -> [u8; 32] {
     chosen.filter(|_| seed.generation == 1).map_or(derived, |chosen| xor(derived, chosen))
@@ -284,7 +292,7 @@ fn at_or_above() -> Select<Entity> {
 }
 
 /// Adds the further columns of a [`UsableApplication`].
-fn with_organisation(usable: Select<Entity>) -> Select<Entity> {
+pub(crate) fn with_organisation(usable: Select<Entity>) -> Select<Entity> {
     usable
         .join(JoinType::InnerJoin, Relation::Organisation.def())
         .column(ancestor::Column::Distance)

@@ -197,6 +197,7 @@ impl Model {
             issue: self.issue,
             delivery_state: DeliveryState::to_proto(self.delivery_state).into(),
             delivery_reason: self.delivery_reason,
+            gives_no_access: false,
             may_reissue: false,
             may_update: false,
             acceptable: state == proto::InvitationState::Pending,

@@ -127,6 +127,7 @@ impl Model {
             domains: Vec::new(),
             notices: Vec::new(),
             hidden_rows: 0,
+            no_access_rows: 0,
             paused_until: self.paused_until.filter(|until| *until > now).map(api::timestamp),
             created_at: Some(api::timestamp(self.created_at)),
             expires_at: Some(api::timestamp(self.expires_at)),

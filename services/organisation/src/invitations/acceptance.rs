@@ -137,6 +137,7 @@ pub(crate) async fn build_protos(
         let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
         if invitation.acceptable {
+            invitation.gives_no_access = context.gives_no_access(offer);
             match context.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
                 Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner }) => {
                     invitation.approval_required = policy.approval_required()
@@ -261,6 +262,12 @@ impl AcceptanceContext {
             policy,
             is_first_owner,
         })
+    }
+
+    fn gives_no_access(&self, offer: &Model) -> bool {
+        let Some(id) = offer.application_id else { return false };
+        let usable = self.applications.get(&(offer.organisation_id, id)).map(|it| &it.application);
+        !application::admits_invitee(usable, !offer.application_roles.is_empty())
     }
 
     /// Sets `may_update` and `may_reissue` of a pending or expired invitation, for a caller with these rights.

@@ -67,8 +67,9 @@ pub(crate) async fn correct_email(
     publish_settled(&change, &wrong, State::Revoked).await?;
     let record = Record::of("invitation", id, wrong.organisation_id).invitation(id);
     change.record(record.detail("state=revoked")).await?;
+    let gives_no_access = draft.gives_no_access;
     let created = create_one(service, &change, call, draft, account).await?;
-    let invitation = Some(created.into_proto(change.now));
+    let invitation = Some(Invitation { gives_no_access, ..created.into_proto(change.now) });
     change.commit(CorrectInvitationEmailResponse { invitation }).await
 }
 

@@ -48,10 +48,11 @@ async fn run_one(service: &Organisations, request: &CreateCall) -> Outcome {
     let account = draft.create_account(service).await?;
 
     let change = service.begin(call).await?;
+    let gives_no_access = draft.gives_no_access;
     let created = create_one(service, &change, call, draft, account).await?;
     resource_keys::claim(&change, call, resource_keys::INVITATION, key.as_deref(), created.id)
         .await?;
-    let invitation = created.into_proto(change.now);
+    let invitation = Invitation { gives_no_access, ..created.into_proto(change.now) };
     change.commit(CreateInvitationResponse { invitation: Some(invitation) }).await
 }
 

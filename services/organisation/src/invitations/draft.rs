@@ -43,6 +43,8 @@ pub(crate) struct Draft {
     pub roles: Roles,
     /// The roles in the application that the offer names.
     application_roles: Roles,
+    /// True if the offer names an application, but does not let the invitee in.
+    pub gives_no_access: bool,
     /// True if the organisation refuses invitees who already have an account.
     pub refuses_accounts: bool,
     /// True if the caller may learn which member has the address.
@@ -147,6 +149,7 @@ impl Draft {
         let refuses_accounts = policy.refuses_accounts();
         Ok(Self {
             application_roles: offer.named_access(&resolved),
+            gives_no_access: offer.application.is_some() && !resolved.gives_access(),
             organisation,
             email,
             display_name,
@@ -181,6 +184,7 @@ impl Draft {
             offer: parsed.offer,
             roles: BuiltIn::Owner.into(),
             application_roles: Roles::default(),
+            gives_no_access: false,
             refuses_accounts: false,
             may_read_members: false,
             life: service.link_lifetime,

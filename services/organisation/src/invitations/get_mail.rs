@@ -14,6 +14,7 @@ use crate::{
     call::Call,
     domain::invitation_policy::InvitationPolicy,
     entity::{
+        application::admits_invitee,
         invitation::{self, InvitationDetails, State},
         organisation::{self, PLATFORM},
         role,
@@ -117,7 +118,10 @@ async fn find_all(
         let chain = chains.get(&at).map_or(&[][..], Vec::as_slice);
         let path = chain.iter().rev().filter(|it| it.id != PLATFORM).map(|it| it.id.to_string());
         let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
-        let application_name = application.as_ref().map(|it| it.display_name.clone());
+        // Without the name, no template promises access: not a custom one, nor one of an earlier release.
+        let names_roles = !invitation.application_roles.is_empty();
+        let promised = application.as_ref().filter(|it| admits_invitee(Some(it), names_roles));
+        let application_name = promised.map(|it| it.display_name.clone());
         Ok(GetInvitationMailResponse {
             superseded: false,
             organisation_display_name: organisation_name.clone(),
@@ -128,6 +132,7 @@ async fn find_all(
             invitation: Some(Invitation {
                 role_display_names,
                 application_role_display_names,
+                gives_no_access: invitation.application_id.is_some() && promised.is_none(),
                 ..invitation.clone().into_proto(now)
             }),
             application_display_name: application_name.unwrap_or_default(),

@@ -1,5 +1,5 @@
 use api::organisation::v1::{
-    MembershipMailDue, ReissueInvitationRequest, ReissueInvitationResponse,
+    Invitation, MembershipMailDue, ReissueInvitationRequest, ReissueInvitationResponse,
 };
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
@@ -53,6 +53,7 @@ pub(crate) async fn reissue(
     let among = role::assignable_at(found.organisation_id);
     let roles = role::find_stored(&change, among, &found.roles).await?;
     let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
+    let gives_no_access = found.application_id.is_some() && !resolved.gives_access();
     let is_first_owner = found.inviter_id == call.subject
         && !onboarding::first_owners(&change, std::slice::from_ref(&found)).await?.is_empty();
     if !is_first_owner {
@@ -61,7 +62,8 @@ pub(crate) async fn reissue(
     people::remember_caller(&change, call, change.now).await?;
     let inviter = Inviter { id: call.subject, kind: call.grantor_kind().into(), rights };
     let (change, found) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
-    change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
+    let invitation = Some(Invitation { gives_no_access, ..found.into_proto(now) });
+    change.commit(ReissueInvitationResponse { invitation }).await
 }
 
 /// Asks for the email to a member who has accepted already. The invitation stays as it is.

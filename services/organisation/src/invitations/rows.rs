@@ -43,6 +43,7 @@ pub(crate) struct Row {
     missing_right: Option<&'static str>,
     /// True if a dry run does not tell whether the organisation refuses the invitee because of their account.
     is_checked_later: bool,
+    gives_no_access: bool,
 }
 
 /// The invitations that a dry run would create, by organisation and address.
@@ -71,6 +72,7 @@ pub(crate) async fn check(
         {
             Ok(draft) => {
                 row.offer = draft.pending();
+                row.gives_no_access = draft.gives_no_access;
                 indices.push(index);
                 drafts.push(draft);
             }
@@ -173,6 +175,7 @@ impl Row {
             reserved_role: None,
             missing_right: None,
             is_checked_later: false,
+            gives_no_access: false,
         }
     }
 
@@ -203,6 +206,7 @@ impl Row {
                     result.message = "checked when you invite".to_owned();
                 }
                 result.invitation_id = invitation_id;
+                result.gives_no_access = self.gives_no_access;
                 ImportOutcome::Created
             }
             Err(Error::InvitationPending(PendingInvitation {

@@ -1,6 +1,8 @@
 //! Helpers for the tests of the use cases: calls to the invitation service, test data, and a counter of
 //! events.
 
+mod access;
+
 use std::{
     fmt::Debug,
     sync::{Arc, Mutex},

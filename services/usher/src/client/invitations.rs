@@ -136,7 +136,8 @@ pub struct Invitee {
     /// Application for which the person is invited.
     #[arg(long, value_name = "ID", default_value = "")]
     application: String,
-    /// Role in that application, granted on acceptance. Repeatable.
+    /// Role in that application, granted on acceptance. Repeatable. Without one, the invitation gives access only if
+    /// the application is `open` or has `assign_on_invite`.
     #[arg(long, value_name = "KEY")]
     application_role: Vec<String>,
     /// Personal message in the email.
@@ -189,6 +190,13 @@ impl InvitationsCommand {
                 answer.into_inner().invitation
             }
         };
-        print::one(found.unwrap_or_default(), output, out)
+        let invitation = found.unwrap_or_default();
+        if invitation.gives_no_access {
+            eprintln!(
+                "warning: this invitation gives no access to the application. To give access, revoke it and invite \
+                 the person with --application-role"
+            );
+        }
+        print::one(invitation, output, out)
     }
 }

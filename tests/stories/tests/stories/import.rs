@@ -6,7 +6,7 @@ use std::{
     fmt::Write as _,
 };
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform, Process};
 use testkit::{SmtpSink, eventually};
 
@@ -284,4 +284,31 @@ async fn the_command_reads_a_chosen_sheet_in_the_time_zone_of_the_organisation()
     let list = format!("/api/organisation-invitations?view=full&organisation_id={}", operator.root);
     let listed = operator.owner.get(&list).await.expect(200);
     assert_eq!(listed["invitations"][0]["membership_expires_at"], "2099-07-31T21:59:59.000Z");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_commands_warn_of_an_invitation_that_gives_no_access() {
+    let operator = Operator::of(Platform::on_sqlite().await).await;
+    let wiki = json!({ "display_name": "Wiki", "redirect_urls": ["https://wiki.example/"] });
+    let path = format!("/api/organisations/{}/applications", operator.root);
+    let wiki = operator.owner.post(&path, &wiki).await.expect(201);
+    let wiki = wiki["application"]["id"].as_str().expect("an id");
+    for (name, more, warns) in [("ada", "", true), ("eve", " --application-role user", false)] {
+        let verb = format!("invitations create {name}@example.com --application {wiki}{more}");
+        let mut process = operator.start(name, &verb, &[]);
+        assert!(process.exit().await.success(), "{}", process.stderr());
+        assert_eq!(process.stderr().contains("gives no access"), warns, "{name}");
+    }
+
+    let text = format!(
+        "email,application_id,application_roles\na@example.com,{wiki},\nb@example.com,{wiki},user\n"
+    );
+    std::fs::write(operator.platform.folder().join("people.csv"), text).expect("a file");
+    for (name, more) in [("dry", &["--dry-run"][..]), ("real", &[])] {
+        let ImportResult { code, results, messages, .. } = operator.import(name, more).await;
+        assert_eq!(code, Some(0), "{messages}");
+        assert!(messages.contains("no access to their application: 1 of 2"), "{messages}");
+        assert_eq!(results[0]["message"], "gives no access to the application");
+        assert_eq!(results[1]["message"], "");
+    }
 }

@@ -190,6 +190,7 @@ pub(crate) fn form(field: &FieldDescriptor) -> Form {
         | ("Invitation", "may_reissue" | "may_update")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
+        | ("ListApplicationsResponse", "offers")
         | ("Membership", "suspended_at")
         | ("User", "sign_up")
         | ("Organisation", "can_have_sub_organisations" | "has_sub_organisations" | "root")

@@ -1,7 +1,7 @@
 //! Files of other systems, and the choices that say how to read them.
 
 use super::*;
-use crate::invitations::tests::policy;
+use crate::invitations::tests::{application, policy};
 
 testkit::on_both_databases!(
     a_day_is_in_the_time_zone_of_the_rows_organisation,
@@ -10,6 +10,7 @@ testkit::on_both_databases!(
     a_role_above_the_default_that_is_named_in_words_is_given_only_if_confirmed,
     skipped_lines_and_unknown_languages_are_named,
     columns_and_the_encoding_can_be_chosen,
+    the_preview_counts_the_rows_that_give_no_access,
     a_sheet_can_be_chosen_and_its_hidden_rows_are_named,
     an_impossible_number_that_a_release_has_read_stops_no_row,
     a_required_role_comes_from_the_row_or_from_the_upload,
@@ -256,4 +257,20 @@ async fn an_impossible_number_that_a_release_has_read_stops_no_row(test_infra: T
     let content = sea_orm::sea_query::Expr::value(prost::Message::encode_to_vec(&stored));
     Entity::update_many().col_expr(Column::Content, content).exec(database).await.unwrap();
     assert_eq!(invite(&owner, &import.id, false).await[0].phone, "");
+}
+
+async fn the_preview_counts_the_rows_that_give_no_access(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let shop = application(&fixture, &root, "Shop", true).await;
+    let club = application(&fixture, &root, "Club", false).await;
+    let file = format!(
+        "email,application_id,application_roles\na@example.com,{club},\nb@example.com,{club},\n\
+         c@example.com,{club},customer\nd@example.com,{shop},\ne@example.com,,\na@example.com,{club},\n"
+    );
+    let import = checked(&owner, request(&root, file.as_bytes(), &[])).await;
+    assert_eq!((import.invitable_rows, import.no_access_rows), (5, 2));
+    let invited = invite(&owner, &import.id, false).await;
+    let no_access: Vec<_> = invited.iter().map(|it| it.gives_no_access).collect();
+    assert_eq!(no_access, [true, true, false, false, false]);
 }

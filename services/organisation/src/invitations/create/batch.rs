@@ -3,7 +3,10 @@
 use std::collections::HashMap;
 
 use anyhow::anyhow;
-use api::{identity::v1::User, organisation::v1::CreateInvitationResponse};
+use api::{
+    identity::v1::User,
+    organisation::v1::{CreateInvitationResponse, Invitation},
+};
 use futures::future::join_all;
 use prost::Message as _;
 use service::batch::{Batched, with_half_deadline};
@@ -107,15 +110,17 @@ async fn store_all(
     drafts: Vec<Draft>,
     accounts: Vec<User>,
 ) -> Result<Vec<Option<Outcome>>, Error> {
+    let no_access: Vec<_> = drafts.iter().map(|it| it.gives_no_access).collect();
     let invitations = calls.iter().zip(drafts).zip(accounts);
     let invitations = invitations.map(|((call, draft), account)| (*call, draft, account));
     let change = service.begin_shared("invitations.create", calls.len()).await?;
     let rows = create_all(service, &change, invitations.collect()).await?;
     let mut answers = Vec::new();
     let mut outcomes = Vec::with_capacity(calls.len());
-    for (call, row) in calls.iter().zip(rows) {
+    for ((call, row), gives_no_access) in calls.iter().zip(rows).zip(no_access) {
         let key = call.request_key()?;
-        let invitation = row.map(|row| Some(row.into_proto(change.now)));
+        let invitation =
+            row.map(|row| Some(Invitation { gives_no_access, ..row.into_proto(change.now) }));
         let outcome = invitation.map(|invitation| CreateInvitationResponse { invitation });
         answers.extend(key.zip(outcome.as_ref().ok()).map(|(key, it)| (key, it.encode_to_vec())));
         outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));

@@ -66,6 +66,7 @@ async fn only_the_fields_in_the_mask_are_changed(test_infra: TestInfra) {
         inviter_id: admin.id.to_string(),
         updated_at: Some(api::timestamp(fixture.now())),
         etag: "v2".to_owned(),
+        gives_no_access: true,
         ..before.clone()
     };
     let role_display_names = vec!["approver".to_owned()];

@@ -60,10 +60,13 @@ struct Totals {
     /// People who are already invited to something else.
     differs: u64,
     refused: u64,
+    /// The rows among `created` that give no access to their application.
+    no_access: u64,
 }
 
 impl Totals {
     fn count(&mut self, answer: &ImportInvitationsResponse) {
+        self.no_access += u64::from(answer.gives_no_access);
         match answer.outcome() {
             ImportOutcome::Created => self.created += 1,
             ImportOutcome::Exists => self.exists += 1,
@@ -92,9 +95,15 @@ impl Import {
         if outcome.is_ok() || totals.all() > 0 {
             self.print_summary(&totals, out)?;
         }
-        let Totals { refused, differs, .. } = totals;
+        let Totals { refused, differs, no_access, .. } = totals;
         let answered = totals.all();
         let all = self.rows;
+        if no_access > 0 {
+            eprintln!(
+                "warning: rows that give no access to their application: {no_access} of {all}. To give access, name \
+                 a role in the column application_roles"
+            );
+        }
         outcome.with_context(|| {
             format!("{answered} of {all} rows were processed; you can run the import again")
         })?;
@@ -148,6 +157,7 @@ impl Import {
             invitation_id: String::new(),
             reason: reason.to_owned(),
             message,
+            gives_no_access: false,
         };
         match row {
             Err(wrong) => {
@@ -240,7 +250,8 @@ impl Import {
         email: &str,
         out: Out<'_>,
     ) -> io::Result<()> {
-        let ImportInvitationsResponse { row, outcome: _, invitation_id, reason, message } = answer;
+        let ImportInvitationsResponse { row, invitation_id, reason, .. } = answer;
+        let message = explain(answer);
         let outcome = word(answer);
         match self.output {
             Output::Json => {
@@ -262,7 +273,7 @@ impl Import {
     }
 
     fn print_summary(&self, totals: &Totals, out: Out<'_>) -> io::Result<()> {
-        let Totals { created, exists, differs, refused } = totals;
+        let Totals { created, exists, differs, refused, no_access: _ } = totals;
         if self.output == Output::Json {
             let summary = json!({ "created": created, "exists": exists, "differs": differs, "refused": refused, "dry_run": self.dry_run });
             return json_line(out, &json!({ "summary": summary }));
@@ -281,6 +292,16 @@ impl Import {
 /// False for a row that `--skip-hidden` leaves out.
 fn is_included(row: &Result<Row, InvalidRow>) -> bool {
     row.as_ref().map_or_else(|it| it.exclusion, |it| it.exclusion).is_none()
+}
+
+/// Returns the service's message about a row, with a warning if the row gives no access.
+fn explain(answer: &ImportInvitationsResponse) -> String {
+    const WARNING: &str = "gives no access to the application";
+    match (answer.message.as_str(), answer.gives_no_access) {
+        (message, false) => message.to_owned(),
+        ("", true) => WARNING.to_owned(),
+        (message, true) => format!("{message}; {WARNING}"),
+    }
 }
 
 fn word(answer: &ImportInvitationsResponse) -> &'static str {
@@ -305,12 +326,13 @@ impl Results {
 
     /// Writes one outcome. It is flushed at once, so that it stays in the file if the command is killed.
     fn write(&mut self, answer: &ImportInvitationsResponse, email: &str) -> anyhow::Result<()> {
-        let ImportInvitationsResponse { row, outcome: _, invitation_id, reason, message } = answer;
+        let ImportInvitationsResponse { row, invitation_id, reason, .. } = answer;
+        let message = explain(answer);
         let line = row.to_string();
         // A refused row can have any text, and a spreadsheet would run a formula.
         let guard = if email.starts_with(['=', '+', '-', '@']) { "'" } else { "" };
         let email = format!("{guard}{email}");
-        self.0.write_record([&line, &email, word(answer), invitation_id, reason, message])?;
+        self.0.write_record([&line, &email, word(answer), invitation_id, reason, &message])?;
         Ok(self.0.flush()?)
     }
 }

@@ -49,6 +49,7 @@ fn value(it: &Invitation) -> Value {
         "locale": it.locale,
         "application_id": it.application_id,
         "application_roles": it.application_roles,
+        "gives_no_access": it.gives_no_access,
         "source_id": it.source_id,
         "inviter_id": it.inviter_id,
         "invitee_id": it.invitee_id,

@@ -142,6 +142,8 @@ impl StoryRun {
     /// Creates an application and a role whose names contain the attack.
     async fn application(&self, scene: &Scene, mallory: &Client, at: &str) -> String {
         let request = CreateApplicationRequest {
+            // Invitation emails name only an application that the invitee can enter.
+            open: true,
             organisation_id: at.to_owned(),
             display_name: "Payroll".to_owned(),
             redirect_urls: vec!["https://payroll.example/".to_owned()],

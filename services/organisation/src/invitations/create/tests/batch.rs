@@ -10,7 +10,7 @@ use tonic::{Request, Status};
 use super::super::*;
 use crate::{
     entity::audit_record,
-    invitations::tests::{get, policy, refuse_accounts, request_for, revoke},
+    invitations::tests::{application, get, policy, refuse_accounts, request_for, revoke},
     testing::{Account, TestService, reason},
 };
 
@@ -19,6 +19,7 @@ testkit::on_both_databases!(
     an_application_does_not_share_the_rights_of_its_person,
     a_repetition_gets_its_first_answer_and_invites_nobody,
     a_batch_does_not_exceed_a_limit,
+    each_call_learns_whether_its_invitation_gives_access,
 );
 
 fn caller(fixture: &TestService, who: &Account) -> Caller {
@@ -173,4 +174,19 @@ async fn a_lock_does_not_hold_up_a_batch() {
     let outcomes = CreateCall::run_batch(all, &fixture.service).await.unwrap();
     let outcomes: Vec<_> = outcomes.into_iter().map(describe).collect();
     assert_eq!(outcomes, ["INVALID_ARGUMENT", "alone"]);
+}
+
+async fn each_call_learns_whether_its_invitation_gives_access(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let mut all = Vec::new();
+    for (name, assigns) in [("shop", true), ("club", false)] {
+        let mut call = create_call(&caller(&fixture, &owner), &root, name, 0);
+        let id = application(&fixture, &root, name, assigns).await;
+        Arc::make_mut(&mut call.invitation).application_id = id;
+        all.push(call);
+    }
+    let outcomes = CreateCall::run_batch(all, &fixture.service).await.unwrap();
+    let created = outcomes.into_iter().filter_map(|it| it?.ok()?.invitation);
+    assert_eq!(created.map(|it| it.gives_no_access).collect::<Vec<_>>(), [false, true]);
 }
