@@ -2161,6 +2161,14 @@ invite-name-required = Diese Organisation braucht den Namen. Schreiben Sie mehre
 invite-required = Füllen Sie dieses Feld aus: Diese Organisation braucht es.
 invite-application-roles = Rollen in der Anwendung wählen
 invite-no-application-role = Sie können in dieser Anwendung keine Rollen geben. Die Person gelangt nach dem Beitritt dorthin.
+invite-entry-roles = { $count ->
+        [one] Rolle
+       *[other] Rollen
+    }
+invite-entry-no-access = kein Zugang
+invite-entry-no-role = Zugang ohne Rolle
+invite-entry-not-grantable = Sie können die Standardrolle nicht vergeben
+invite-no-access = Diese Einladung gibt keinen Zugang zur Anwendung. Wer noch keinen hat, muss ihn nach dem Beitritt beantragen oder von der Administration eine Rolle darin erhalten.
 invite-choose-application-role = Wählen Sie mindestens eine Rolle in der Anwendung.
 invite-language = Sprache der E-Mail
 invite-members = Schon Mitglied mit dieser Rolle
@@ -2355,6 +2363,10 @@ import-skipped = { $count ->
         [one] Eine Zeile ohne E-Mail-Adresse wurde übersprungen:
        *[other] { $count } Zeilen ohne E-Mail-Adresse wurden übersprungen:
     }
+import-no-access = { $count ->
+        [one] Eine Einladung gibt keinen Zugang zu ihrer Anwendung.
+       *[other] { $count } Einladungen geben keinen Zugang zu ihrer Anwendung.
+    } Laden Sie die Datei mit einer Rolle in der Anwendung erneut hoch, oder bitten Sie die Administration, später eine zu vergeben.
 import-checking = wird geprüft
 import-ready = geprüft
 import-running = Personen werden eingeladen

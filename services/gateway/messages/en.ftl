@@ -2161,6 +2161,14 @@ invite-name-required = This organisation needs the name. For several people, wri
 invite-required = Fill in this field: this organisation needs it.
 invite-application-roles = Choose roles in the application
 invite-no-application-role = You cannot give roles in this application. The person goes there after joining.
+invite-entry-roles = { $count ->
+        [one] role
+       *[other] roles
+    }
+invite-entry-no-access = no access
+invite-entry-no-role = access without a role
+invite-entry-not-grantable = you cannot grant its default role
+invite-no-access = This invitation gives no access to the application. People who have none must request it after joining, or get a role in it from an administrator.
 invite-choose-application-role = Choose at least one role in the application.
 invite-language = Language of the email
 invite-members = Already members with this role
@@ -2355,6 +2363,10 @@ import-skipped = { $count ->
         [one] One line without an email address was skipped:
        *[other] { $count } lines without an email address were skipped:
     }
+import-no-access = { $count ->
+        [one] One invitation gives no access to its application.
+       *[other] { $count } invitations give no access to their application.
+    } Upload the file again with a role in the application, or ask an administrator to grant one later.
 import-checking = being checked
 import-ready = checked
 import-running = people are being invited

@@ -173,3 +173,20 @@ async fn the_results_are_a_file_without_formulas() {
     let example = browse_signed_in(&double.gateway, &format!("{PATH}/example.csv")).await;
     example.says("Email,First name,Last name,Role\r\nada@example.com,Ada,Lovelace,Member\r\n");
 }
+
+#[tokio::test]
+async fn a_file_gets_the_chosen_application_role_and_its_preview_warns_of_rows_without_access() {
+    let double = Double::start().await;
+    double.import_is(import(InvitationImportState::Ready));
+    let fields = [("application", "a1 reader")];
+    let answer = upload_with(&double, "same-origin", "email\nada@example.com", &fields).await;
+    let defaults = double.last_request::<CreateInvitationImportRequest>().defaults.unwrap();
+    assert_eq!(defaults.application_id, "a1");
+    assert_eq!(defaults.application_roles, ["reader"]);
+
+    let preview = answer.header("location");
+    browse_signed_in(&double.gateway, preview).await.does_not_say("no access");
+    double
+        .import_is(InvitationImport { no_access_rows: 2, ..import(InvitationImportState::Ready) });
+    browse_signed_in(&double.gateway, preview).await.says("2 invitations give no access");
+}

@@ -10,7 +10,7 @@ use crate::{http::timestamp::moment, markup_with, translate, translate_with};
 pub(crate) struct Offer {
     pub id: String,
     organisation: String,
-    /// The display name of the application. Empty if the invitation names no application.
+    /// The display name of the application. Empty if the invitation gives access to none.
     pub application: String,
     pub application_id: String,
     /// The root of the organisation.
@@ -24,9 +24,13 @@ pub(crate) struct Offer {
 impl Offer {
     pub fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
         let organisation = invitation.organisation_display_name;
-        let application = invitation.application_display_name;
+        let mut application = invitation.application_display_name;
         let root = invitation.root_id;
-        let invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
+        let mut invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
+        if invitation.gives_no_access {
+            application.clear();
+            invitation.application_id.clear();
+        }
         let terms = terms(&invitation, now);
         Some(Self {
             id: invitation.id,

@@ -25,7 +25,6 @@ async fn a_person_is_invited_by_a_form_and_reaches_the_application() {
     let studio = json!({
         "display_name": "Studio",
         "redirect_urls": [start_application().await],
-        "assign_on_invite": true,
     });
     owner.post(&format!("/api/organisations/{university}/applications"), &studio).await.expect(201);
     let (dean, home) = (Browser::start("en").await, platform.anonymous().url("/"));
@@ -49,9 +48,15 @@ async fn a_person_is_invited_by_a_form_and_reaches_the_application() {
     dean.fill("first_name", "Emmy").await;
     dean.fill("last_name", "Noether").await;
     dean.fill("institution", "G\u{f6}ttingen").await;
-    dean.choose("application", "Studio").await;
+    dean.choose("application", "Studio (no access)").await;
+    dean.sees("This invitation gives no access").await;
+    dean.check("invite-no-access").await;
+    dean.choose("application", "Studio (role: User)").await;
+    assert!(!dean.text().await.contains("This invitation gives no access"));
+    dean.check("invite-default-role").await;
     dean.press("Invite").await;
     dean.sees("emmy@example.com is invited").await;
+    dean.sees("Studio: User").await;
     dean.check("invited").await;
 
     let emmy = Browser::start("de").await;

@@ -62,7 +62,7 @@ async fn an_application_for_schools_works_at_the_first_try() {
     browser.open(&owner.url(&format!("/organisations/{school}/imports"))).await;
     browser.sign_in("head@example.com").await;
     browser.attach("file", &file).await;
-    browser.choose("application", "Gradebook").await;
+    browser.choose("application", "Gradebook (role: User)").await;
     browser.press("Check the file").await;
     browser.sees("Only Northfield Trust can grant Inspector.").await;
     browser.press("Invite one person").await;

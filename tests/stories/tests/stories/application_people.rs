@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use stories::{Client, OWNER, PASSWORD, Platform};
 use testkit::eventually;
 
-use crate::openid::scene::{ADA, Scene, text};
+use crate::openid::scene::{ADA, Scene, request, text};
 
 const EVE: &str = "eve@example.com";
 
@@ -401,4 +401,60 @@ async fn the_people_export_has_the_sign_ins_of_members_but_not_of_invitees() {
     scene.owner.patch(&member, &json!({ "status": "suspended" })).await.expect(200);
     let file = scene.owner.open_with_cookie(&path, &cookie).await;
     assert!(file.contains(",suspended,"), "{file}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
+    const WARNING: &str = "This invitation gives no access";
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let submit = async |path: &str, form: &[(&str, &str)]| {
+        scene.owner.submit_with_cookie(&scene.owner.url(path), form, &cookie).await
+    };
+    let invite = format!("/invite/{}", scene.school);
+    let result =
+        submit(&invite, &[("email", EVE), ("role", "user"), ("application", &wiki.id)]).await;
+    assert!(result.status == 201 && result.page.contains(WARNING), "{}", result.page);
+    let mail = scene.platform.nth_mail_to(EVE, 1).await;
+    assert!(mail.contains("to join School.") && !mail.contains("Wiki"), "{mail}");
+    let link = scene.platform.link_mailed_to(EVE).await;
+    assert!(!scene.owner.open(&link).await.1.contains("Wiki"));
+
+    // The inviter adds the role, and resends the invitation.
+    let list =
+        format!("/api/organisation-invitations?organisation_id={}&email={EVE}", scene.school);
+    let id = text(&scene.owner.get(&list).await.expect(200)["invitations"][0]["id"]);
+    let page = format!("/organisations/{}/invitations/{id}", scene.school);
+    assert!(scene.owner.open_with_cookie(&page, &cookie).await.contains(WARNING));
+    let entry = format!("{} user", wiki.id);
+    let change = [("role", "user"), ("before.application", &wiki.id), ("application", &entry)];
+    assert_eq!(submit(&format!("{page}/change"), &change).await.status, 303);
+    assert!(!scene.owner.open_with_cookie(&page, &cookie).await.contains(WARNING));
+    assert!(scene.owner.open(&link).await.1.contains("Wiki"));
+    let reissue = format!("/api/organisation-invitations/{id}/reissue");
+    scene.owner.post(&reissue, &json!({})).await.expect(200);
+    assert!(scene.platform.nth_mail_to(EVE, 2).await.contains("to use Wiki"));
+
+    // A member gets the role at once, and only once.
+    let member = [("email", ADA), ("role", "user"), ("application", &entry)];
+    let changed = format!("/members/{}", scene.ada);
+    assert!(submit(&invite, &member).await.page.contains(&changed));
+    assert!(!submit(&invite, &member).await.page.contains(&changed));
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, ["ada@example.com granted user"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_sign_in_asks_to_accept_an_invitation_only_if_that_gives_access() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let offer = scene.invite(&scene.owner, ADA, &wiki, &[]).await.expect(201);
+    let sign_in = request(&wiki, "scope=openid");
+    assert!(scene.open(&sign_in).await.body.contains("You have no access"));
+    scene
+        .owner
+        .patch(&path_of(&offer), &json!({ "application_roles": ["user"] }))
+        .await
+        .expect(200);
+    assert!(scene.open(&sign_in).await.body.contains("Accept your invitation to continue"));
 }

@@ -1,5 +1,6 @@
 //! The form that invites people into an organisation.
 
+pub(super) mod application_field;
 mod earlier;
 mod member;
 mod name;
@@ -8,8 +9,9 @@ pub(super) mod recipients;
 pub(super) mod results;
 mod search;
 mod table;
+mod typed;
 
-use api::organisation::v1::{Application, ListRolesRequest, Role};
+use api::organisation::v1::{Application, Invitation, ListRolesRequest, Role};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -19,11 +21,13 @@ use axum::{
 use service::Auth;
 
 use self::{
+    application_field::ApplicationField,
     earlier::read_earlier,
     offers::{Offers, is_default},
-    recipients::{MAX_PEOPLE, Recipient, read_recipients},
+    recipients::{Recipient, read_recipients},
     results::{Results, invite, next_page},
     search::Search,
+    typed::TypedInvitation,
 };
 use super::{
     import::pasted,
@@ -43,7 +47,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate, translate_count, translate_with,
-    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, language, page},
+    web::{FormErrors, FormRejection, SignedIn, Submitted, language, page},
 };
 
 #[derive(Template)]
@@ -59,94 +63,6 @@ struct Invite {
     spelling: Spelling,
     has_mailbox: bool,
     errors: FormErrors,
-}
-
-/// The typed text of the form.
-#[derive(Default)]
-struct TypedInvitation {
-    /// One or more addresses, perhaps with names.
-    email: String,
-    /// The people who were ticked in the results of a search, as the field for addresses accepts them.
-    chosen: Vec<String>,
-    first_name: String,
-    last_name: String,
-    institution: String,
-    phone: String,
-    /// True if the organisation requires a phone number, so that the form has asked for one.
-    asks_for_phone: bool,
-    /// The key of the role.
-    role: String,
-    /// The id of the offered application. Empty if the offer has no application.
-    application: String,
-    /// True if the form is for this application alone. Then it offers its roles.
-    is_for_application: bool,
-    /// True if the form has shown roles in the application.
-    offers_roles: bool,
-    /// The keys of the ticked roles in the application.
-    application_roles: Vec<String>,
-    /// The language of the email (BCP 47).
-    language: String,
-    message: String,
-    /// The id of this form. If it is submitted twice, each person gets only one invitation.
-    request_id: String,
-}
-
-impl TypedInvitation {
-    fn read(form: &Form) -> Self {
-        let text = |name: &str| form.text(name).trim().to_owned();
-        Self {
-            email: text("email"),
-            chosen: form.texts("chosen").take(MAX_PEOPLE).map(str::to_owned).collect(),
-            first_name: text("first_name"),
-            last_name: text("last_name"),
-            institution: text("institution"),
-            phone: text("phone"),
-            asks_for_phone: form.texts("phone").next().is_some(),
-            role: text("role"),
-            application: text("application"),
-            is_for_application: !text("application").is_empty()
-                && !text("for_application").is_empty(),
-            offers_roles: text("for_application") == "roles",
-            application_roles: form.texts("application_roles").map(str::to_owned).collect(),
-            language: text("language"),
-            // Browsers end the lines of a form with CR and LF.
-            message: text("message").replace("\r\n", "\n"),
-            request_id: text("request_id"),
-        }
-    }
-
-    fn has_name(&self) -> bool {
-        !self.first_name.chars().chain(self.last_name.chars()).all(kernel::is_blank)
-    }
-
-    /// Checks the rules that the service does not know.
-    fn errors(&self, recipients: &[Recipient]) -> FormErrors {
-        let mut errors = FormErrors::default();
-        match recipients.len() {
-            0 => errors.add("email", translate("invite-enter-address")),
-            1 => {}
-            count if count > MAX_PEOPLE => {
-                errors.add("email", translate_count("invite-most", count))
-            }
-            _ if self.has_name() => errors.add("first_name", translate("invite-one-name")),
-            _ => {}
-        }
-        if recipients.len() > 1 && !self.phone.is_empty() {
-            errors.add("phone", translate("invite-one-phone"));
-        } else if recipients.len() == 1
-            && self.asks_for_phone
-            && kernel::parse_phone(&self.phone).is_err()
-        {
-            errors.add("phone", translate("phone-wrong"));
-        }
-        if self.role.is_empty() {
-            errors.add("role", translate("invite-choose-role"));
-        }
-        if self.offers_roles && self.application_roles.is_empty() {
-            errors.add("application", translate("invite-choose-application-role"));
-        }
-        errors
-    }
 }
 
 impl Invite {
@@ -190,6 +106,15 @@ impl Invite {
     fn application(&self) -> Option<&Application> {
         let chosen = self.offers.applications.iter().find(|it| it.id == self.typed.application);
         chosen.filter(|_| self.typed.is_for_application)
+    }
+
+    fn application_field(&self) -> ApplicationField<'_> {
+        let chosen = Invitation {
+            application_id: self.typed.application.clone(),
+            application_roles: self.typed.application_roles.clone(),
+            ..Default::default()
+        };
+        ApplicationField::new(&self.offers, &chosen, &self.errors)
     }
 
     /// Ticks the default role of the application, unless a role is ticked.
@@ -322,7 +247,7 @@ pub(super) async fn show(
 /// `POST /invite/{organisation_id}`: invites up to 100 people, and leads to the list of invitations (303).
 ///
 /// If some had an invitation or all that is offered, a page says what became of each person (201). People who
-/// may not see the list always get this page.
+/// may not see the list always get this page, and so do those whose invitations give no access to their application.
 ///
 /// The button `for_application=choose` only shows the form again, with the roles of the chosen application.
 ///

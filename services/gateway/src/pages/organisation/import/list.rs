@@ -16,7 +16,10 @@ use crate::{
         timestamp::moment,
     },
     pages::{
-        organisation::invite::offers::{Offers, is_default},
+        organisation::invite::{
+            application_field::ApplicationField,
+            offers::{Offers, is_default},
+        },
         tabs::Tabs,
     },
     translate, translate_with,
@@ -76,6 +79,10 @@ impl Imports {
             request_id,
             errors,
         })
+    }
+
+    fn application_field(&self) -> ApplicationField<'_> {
+        ApplicationField::new(&self.offers, &self.chosen, &self.errors)
     }
 
     /// Says what the file must have, and how it can name the roles that the person may grant.

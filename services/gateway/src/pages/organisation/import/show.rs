@@ -116,6 +116,12 @@ impl Import {
         )
     }
 
+    /// Says how many people will get no access to the application for which they are invited.
+    fn no_access(&self) -> String {
+        let people = usize::try_from(self.file.no_access_rows).unwrap_or_default();
+        translate_count("import-no-access", people)
+    }
+
     /// Says how many lines have no person.
     fn skipped(&self) -> String {
         translate_count(

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::form_messages,
+    pages::{form_messages, organisation::invite::application_field},
     translate,
     web::{
         Form, FormRejection,
@@ -43,12 +43,10 @@ pub(super) async fn store_or_ask(
 ) -> Result<Response, Problem> {
     let chosen = Invitation {
         roles: form.texts("role").map(str::to_owned).collect(),
-        application_id: form.text("application").to_owned(),
         locale: form.text("language").to_owned(),
-        application_roles: form.texts("application_roles").map(str::to_owned).collect(),
         institution: form.text("institution").trim().to_owned(),
         personal_message: form.text("message").trim().replace("\r\n", "\n"),
-        ..Default::default()
+        ..application_field::read(&form)
     };
     // This comes first, so that only the files of people who may invite are unpacked.
     let mut list = Imports::read(gateway, &person, &id, String::new(), chosen).await?;

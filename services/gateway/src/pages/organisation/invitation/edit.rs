@@ -12,21 +12,24 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
         form_messages,
-        organisation::invite::offers::Offers,
+        organisation::invite::{
+            application_field::{self, ApplicationField},
+            offers::Offers,
+        },
         tabs::{Tabs, name_or_address},
     },
     translate,
     web::{Form, FormErrors, FormRejection, SignedIn, Submitted, language, page, time},
 };
 
-/// The fields of the form: the name, the message of its label, and the path in the update mask.
+/// The fields of the form: the name, the message of its label, and its paths in the update mask.
 const FIELDS: [(&str, &str, &str); 11] = [
     ("role", "role", "roles"),
     ("first_name", "first-name", "first_name"),
     ("last_name", "last-name", "last_name"),
     ("institution", "institution", "institution"),
     ("phone", "user-phone", "phone"),
-    ("application", "application", "application_id"),
+    ("application", "application", "application_id application_roles"),
     ("language", "account-language", "locale"),
     ("message", "message", "personal_message"),
     ("begins", "invitation-begins", "membership_valid_from"),
@@ -48,7 +51,7 @@ impl Texts {
             invitation.last_name.clone(),
             invitation.institution.clone(),
             invitation.phone.clone(),
-            invitation.application_id.clone(),
+            application_field::value_of(&invitation.application_id, &invitation.application_roles),
             invitation.locale.clone(),
             invitation.personal_message.clone(),
             time::field(invitation.membership_valid_from),
@@ -97,13 +100,12 @@ impl Texts {
             last_name: self.get("last_name").to_owned(),
             institution: self.get("institution").to_owned(),
             phone: self.get("phone").to_owned(),
-            application_id: self.get("application").to_owned(),
             locale: self.get("language").to_owned(),
             personal_message: self.get("message").to_owned(),
             membership_valid_from,
             membership_expires_at,
             expires_at,
-            ..Default::default()
+            ..application_field::parse(self.get("application"))
         }
     }
 }
@@ -163,6 +165,14 @@ impl Edit {
         if language::NAMES.iter().any(|(tag, _)| *tag == language) { "" } else { language }
     }
 
+    fn application_field(&self) -> ApplicationField<'_> {
+        let typed = self.typed.get("application");
+        // Only the stored invitation has the names of its roles.
+        let is_stored = typed == self.before.get("application");
+        let chosen = if is_stored { &self.invitation } else { &application_field::parse(typed) };
+        ApplicationField::new(&self.offers, chosen, &self.errors)
+    }
+
     fn has_role(&self, key: &str) -> bool {
         self.typed.get("role").split_whitespace().any(|role| role == key)
     }
@@ -209,7 +219,8 @@ pub(in super::super) async fn save(
             errors.add("role", translate("invite-choose-role"));
         }
         errors.require_none()?;
-        let paths: Vec<_> = typed.differing(&before).map(|at| FIELDS[at].2.to_owned()).collect();
+        let paths = typed.differing(&before).flat_map(|at| FIELDS[at].2.split(' '));
+        let paths: Vec<_> = paths.map(str::to_owned).collect();
         if !paths.is_empty() {
             let request = UpdateInvitationRequest {
                 invitation: Some(invitation),

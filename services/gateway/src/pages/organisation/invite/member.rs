@@ -34,7 +34,8 @@ pub(super) async fn give_at_once(
     let found = memberships.list_memberships(request).await.ok()?.into_inner().memberships;
     let mut member =
         found.into_iter().find(|it| it.email == email.as_str() && !it.email_unverified)?;
-    if !member.roles.contains(&typed.role) {
+    let mut is_changed = !member.roles.contains(&typed.role);
+    if is_changed {
         member.roles.push(typed.role.clone());
         let update_mask = Some(FieldMask { paths: vec!["roles".to_owned()] });
         let request = UpdateMembershipRequest {
@@ -47,24 +48,24 @@ pub(super) async fn give_at_once(
         return None;
     }
     if !typed.application.is_empty() {
-        give_access(gateway, person, &member, typed).await?;
+        is_changed |= give_access(gateway, person, &member, typed).await?;
     }
-    Some(member)
+    is_changed.then_some(member)
 }
 
 /// Grants the access that an invitation would give: the ticked roles, or else perhaps the default role. Roles that the
-/// member has stay.
+/// member has stay. Returns true if the member has gained a role.
 async fn give_access(
     gateway: &Gateway,
     person: &Auth,
     member: &Membership,
     typed: &TypedInvitation,
-) -> Option<()> {
+) -> Option<bool> {
     let mut applications = gateway.applications(person.clone());
     let request = GetApplicationRequest { id: typed.application.clone() };
     let application = applications.get_application(request).await.ok()?.into_inner().application?;
     if !application.assign_on_invite && typed.application_roles.is_empty() {
-        return Some(());
+        return Some(false);
     }
     let request = ListApplicationAccessRequest {
         application_id: application.id.clone(),
@@ -74,7 +75,8 @@ async fn give_access(
     };
     let held = applications.list_application_access(request).await.ok()?.into_inner().access.pop();
     let mut roles: BTreeSet<_> = held.into_iter().flat_map(|it| it.roles).collect();
-    if roles.is_empty() || !typed.application_roles.is_empty() {
+    let gains = roles.is_empty() || typed.application_roles.iter().any(|it| !roles.contains(it));
+    if gains {
         roles.extend(typed.application_roles.iter().cloned());
         let request = GrantApplicationAccessRequest {
             application_id: application.id,
@@ -85,5 +87,5 @@ async fn give_access(
         };
         applications.grant_application_access(request).await.ok()?;
     }
-    Some(())
+    Some(gains)
 }

@@ -1,5 +1,5 @@
 use api::organisation::v1::{
-    Application, ListApplicationsRequest, ListRolesRequest, Organisation, Role,
+    Application, ApplicationOffer, ListApplicationsRequest, ListRolesRequest, Organisation, Role,
 };
 use service::Auth;
 use tonic::Status;
@@ -12,6 +12,8 @@ use crate::{http::clients::Gateway, pages::rights::list_roles};
 pub(in super::super) struct Offers {
     pub roles: Vec<Role>,
     pub applications: Vec<Application>,
+    /// The access that the person can offer in each application.
+    pub access: Vec<ApplicationOffer>,
 }
 
 impl Offers {
@@ -35,7 +37,18 @@ impl Offers {
             list_roles(gateway, person, of_roles),
             applications.list_applications(of_applications),
         )?;
-        Ok(Self { roles, applications: applications.into_inner().applications })
+        let listed = applications.into_inner();
+        Ok(Self { roles, applications: listed.applications, access: listed.offers })
+    }
+
+    /// Returns the access that the person can offer in an application. An organisation service of 0.3.0 does not say.
+    pub fn access_to(&self, application: &str) -> Option<&ApplicationOffer> {
+        self.access.iter().find(|it| it.application_id == application)
+    }
+
+    /// Returns true if an invitation for this application gives no access unless it names a role.
+    pub fn needs_role(&self, application: &str) -> bool {
+        self.access_to(application).is_some_and(|it| it.needs_role)
     }
 
     /// Returns the key of the role to choose first: the default role of the organisation, if the person may

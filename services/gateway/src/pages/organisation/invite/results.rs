@@ -37,6 +37,11 @@ impl Results {
             && self.members.is_empty()
             && self.changed.is_empty()
     }
+
+    /// Returns true if the new invitations name an application, but give no access to it.
+    pub fn gives_no_access(&self) -> bool {
+        self.invited.iter().any(|it| it.gives_no_access)
+    }
 }
 
 /// Invites people, each with a call of its own.
@@ -174,6 +179,9 @@ async fn create(
 ///
 /// `None` if the results have more to say, or if the person may not see the list.
 pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
+    if results.gives_no_access() {
+        return None;
+    }
     let Results { invited, pending, members, changed, left, .. } = results;
     if typed.is_for_application && left.is_empty() && pending.is_empty() && tabs.may("members.read")
     {
