@@ -7,9 +7,12 @@
 
 #[cfg(debug_assertions)]
 mod armed {
-    use std::sync::{
-        LazyLock,
-        atomic::{AtomicU32, Ordering},
+    use std::{
+        cell::Cell,
+        sync::{
+            LazyLock,
+            atomic::{AtomicU32, Ordering},
+        },
     };
 
     struct Abort {
@@ -27,6 +30,10 @@ mod armed {
         let text = std::env::var("FAULT_OFF").unwrap_or_default();
         text.split(',').map(str::to_owned).collect()
     });
+
+    thread_local! {
+        pub static OFF_IN_THREAD: Cell<&'static str> = const { Cell::new("") };
+    }
 
     static HASTE: LazyLock<u8> = LazyLock::new(|| {
         let text = std::env::var("FAULT_HASTE").ok();
@@ -48,7 +55,7 @@ mod armed {
     }
 
     pub fn is_off(guard: &str) -> bool {
-        OFF.iter().any(|off| off == guard)
+        OFF.iter().any(|off| off == guard) || OFF_IN_THREAD.get().split(',').any(|off| off == guard)
     }
 }
 
@@ -71,6 +78,16 @@ pub fn is_off(guard: &str) -> bool {
         let _ = guard;
         false
     }
+}
+
+/// Does for this thread what `FAULT_OFF` does for a process, so that other tests in the process keep their guards.
+///
+/// It suits guards that a service reads while it is built. A second call replaces the first.
+pub fn switch_off_in_this_thread(guards: &'static str) {
+    #[cfg(debug_assertions)]
+    armed::OFF_IN_THREAD.set(guards);
+    #[cfg(not(debug_assertions))]
+    let _ = guards;
 }
 
 /// The factor by which a test shortens leases, and everything that must end before them. It is 1 if no test

@@ -1,11 +1,15 @@
-use std::{net::Ipv4Addr, path::PathBuf};
+use std::{collections::BTreeMap, fs, net::Ipv4Addr, path::PathBuf};
 
-use db::{Database, migration::Tables};
+use db::{
+    Database,
+    migration::{Migration, Tables},
+};
 use kernel::{Clock, ManualClock, Time, Uuid};
 use prometheus::Registry;
+use sea_orm::ConnectionTrait as _;
 use service::{Claims, Infra, Listeners, Management, Module, ProcessKind, RawSettings, Settings};
 use tempfile::TempDir;
-use tokio::task::JoinHandle;
+use tokio::{sync::Mutex, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
 use tonic::{
     Request, Status,
@@ -15,7 +19,7 @@ use tonic::{
 };
 
 use crate::{
-    DeadLetters,
+    DeadLetters, prepare_for_services,
     servers::{self, PostgresDatabase},
     size,
 };
@@ -70,6 +74,7 @@ impl TestInfra {
     }
 
     fn on(database_url: &str, folder: TempDir, database: Option<PostgresDatabase>) -> Self {
+        prepare_for_services();
         let mailbox = folder.path().join("mailbox");
         let mut raw = RawSettings::default();
         for (name, value) in [
@@ -108,10 +113,36 @@ impl TestInfra {
         self.database.is_some()
     }
 
-    /// Returns true if the database is a copy of one with the tables of every service. A migration would change
-    /// nothing then, and cost PostgreSQL as much as a short test.
-    pub fn has_tables(&self) -> bool {
-        self.is_on_postgres() && std::env::var_os("USHER_TEST_MIGRATED").is_some()
+    /// Gives the database the tables of a service, as its function `migrate` creates them.
+    ///
+    /// A migration costs more than most tests. So a new database is a copy of a migrated one, where possible.
+    pub async fn migrate(
+        &self,
+        service: &'static str,
+        migrate: impl AsyncFnOnce(&Infra) -> anyhow::Result<Migration>,
+    ) {
+        static MIGRATED: Mutex<BTreeMap<&str, Vec<u8>>> = Mutex::const_new(BTreeMap::new());
+        if self.is_on_postgres() && std::env::var_os("USHER_TEST_MIGRATED").is_some() {
+            return;
+        }
+        let name = format!("{service}.db");
+        let file = self.folder().join(&name);
+        if self.is_on_postgres() || file.exists() {
+            migrate(&self.infra).await.expect("the tables");
+            return;
+        }
+        let mut migrated = MIGRATED.lock().await;
+        if !migrated.contains_key(service) {
+            // This test may have changed its own clock or settings.
+            let template = Self::sqlite().await;
+            migrate(&template.infra).await.expect("the tables");
+            let database = template.infra.database(service).await.expect("a connection");
+            let checkpoint = "PRAGMA wal_checkpoint(TRUNCATE)";
+            database.write().execute_unprepared(checkpoint).await.expect("a complete file");
+            database.close().await;
+            migrated.insert(service, fs::read(template.folder().join(name)).expect("the database"));
+        }
+        fs::write(file, &migrated[service]).expect("a copy of the database");
     }
 
     /// Creates tables with this SQL and those that every service has, and connects to them.

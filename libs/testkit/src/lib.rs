@@ -4,6 +4,7 @@
 
 mod authenticator;
 pub mod certificates;
+mod costs;
 mod dead_letters;
 pub mod docs;
 pub mod http;
@@ -16,10 +17,10 @@ mod race;
 mod redis;
 pub mod servers;
 mod sink;
-mod size;
 mod wait;
 
 pub use authenticator::Authenticator;
+pub use costs::{guards_off, prepare_for_services, run_as_in_production, size, use_real_hashes};
 pub use dead_letters::DeadLetters;
 pub use http_sink::{HttpRequest, HttpSink};
 pub use infra::{Bearer, Connection, Served, TestInfra, with_token};
@@ -28,7 +29,6 @@ pub use ldap::{LdapPerson, LdapServer};
 pub use race::{race, until_waiting};
 pub use redis::OwnRedis;
 pub use sink::{Mail, Reply, SmtpSink};
-pub use size::size;
 pub use wait::{eventually, settled};
 
 /// Declares each test twice: once on SQLite and once on PostgreSQL.

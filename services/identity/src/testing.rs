@@ -58,9 +58,7 @@ impl TestService {
         let organisation = Module { grpc: Some(routes), public, ..Module::new("organisation") };
         let organisation = test_infra.serve(organisation).await;
         Arc::make_mut(&mut test_infra.infra.settings).organisation_url = organisation.url.clone();
-        if !test_infra.has_tables() {
-            crate::migrate(&test_infra.infra).await.unwrap();
-        }
+        test_infra.migrate("identity", crate::migrate).await;
         let (mut module, _owner) = crate::build(&test_infra.infra).await.unwrap();
         change(&mut module);
         let database = module.database.clone().unwrap();

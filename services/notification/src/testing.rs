@@ -63,9 +63,7 @@ impl TestService {
         settings.identity_url = served_peers[0].url.clone();
         settings.organisation_url = served_peers[1].url.clone();
 
-        if !test_infra.has_tables() {
-            crate::migrate(&test_infra.infra).await.unwrap();
-        }
+        test_infra.migrate("notification", crate::migrate).await;
         let published = listen(&test_infra);
         let database = test_infra.infra.database("notification").await.unwrap();
         let notification = crate::Notification::new(&test_infra.infra, database).unwrap();

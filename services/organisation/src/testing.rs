@@ -90,9 +90,7 @@ impl TestService {
         settings.identity_url = identity.url.clone();
         // It answers UNIMPLEMENTED, so that the timer reconciles nothing behind the back of a test.
         settings.notification_url = identity.url.clone();
-        if !test_infra.has_tables() {
-            crate::migrate(&test_infra.infra).await.unwrap();
-        }
+        test_infra.migrate("organisation", crate::migrate).await;
         let (service, served) = start(&test_infra).await;
         Self { test_infra, served, service, accounts, _identity: identity }
     }

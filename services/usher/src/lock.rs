@@ -45,6 +45,8 @@ impl Drop for Lock {
         if let Ok(metadata) = self.0.metadata() {
             let _ = self.0.set_len(metadata.len().saturating_sub(RUNNING.len() as u64));
         }
+        // Closing is not enough while a child process that is just starting has a copy of the file.
+        let _ = self.0.unlock();
     }
 }
 

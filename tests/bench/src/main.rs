@@ -26,6 +26,7 @@ const HELP: &str = include_str!("../help.txt");
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
+    testkit::run_as_in_production();
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let members = match arguments.as_slice() {

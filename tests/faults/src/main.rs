@@ -281,6 +281,7 @@ fn released_programs() -> Vec<PathBuf> {
 
 #[tokio::main]
 async fn main() -> ExitCode {
+    testkit::run_as_in_production();
     let Some(mut run) = Run::parse() else {
         print!("{HELP}");
         return ExitCode::from(2);

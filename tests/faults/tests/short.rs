@@ -4,7 +4,12 @@
 
 use std::time::Duration;
 
-use faults::{faults::*, outcome::Outcome, own_servers::Kind, scene::Layout::OneProcess};
+use faults::{
+    faults::*,
+    outcome::Outcome,
+    own_servers::Kind,
+    scene::Layout::{OneProcess, Services},
+};
 use testkit::size;
 
 /// Declares a test for each trial, which must lose no mail and send none more often than it may.
@@ -38,6 +43,8 @@ trials! {
         an_outbox_with_two_relays_does_no_harm: share_an_outbox(50, ""),
         an_event_that_the_inbox_gets_twice_does_no_harm: deliver_to_inbox_twice(3, ""),
         an_emptied_broker_does_no_harm: empty_broker(5, false, ""),
+        a_shutdown_during_slow_mails_does_no_harm: stop_mailer(Services, SLOW, ""),
+        an_smtp_outage_ends_for_all_mails_at_once: end_smtp_outage(Services, 3),
     }
     "long: cargo xtask test --all" {
         killing_usher_up_does_no_harm: kill_embedded(5, 5),
@@ -67,16 +74,6 @@ const SLOW: Duration = Duration::from_secs(8);
 
 // A new service, crash point or network needs its trial above.
 const _: () = assert!(SERVICES.len() == 5 && CRASH_POINTS.len() == 7 && NETWORKS.len() == 6);
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_shutdown_during_slow_mails_does_no_harm() {
-    stop_mailer(OneProcess, SLOW, "").await.expect_right();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_smtp_outage_ends_for_all_mails_at_once() {
-    end_smtp_outage(OneProcess, 3).await.expect_right();
-}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]

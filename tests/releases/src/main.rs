@@ -9,6 +9,7 @@ use releases::{data, interface, queues};
 
 #[tokio::main]
 async fn main() -> anyhow::Result<()> {
+    testkit::run_as_in_production();
     let arguments: Vec<_> = std::env::args().skip(1).collect();
     let [program, folder, parts @ ..] = &arguments[..] else {
         bail!("expected the program of the release, a folder, and `data` or `interface` or both");

@@ -1,5 +1,5 @@
 use std::{
-    net::{TcpListener, UdpSocket},
+    net::UdpSocket,
     path::{Path, PathBuf},
     pin::Pin,
     sync::Mutex,
@@ -26,6 +26,7 @@ use testkit::{
     servers::{self, PostgresDatabase, Servers, VirtualHost},
     size, with_token,
 };
+use tokio::net::TcpSocket;
 use tokio_util::sync::CancellationToken;
 use tonic::{
     Status,
@@ -139,6 +140,7 @@ impl Platform {
         mut raw: RawSettings,
         clock: Option<ManualClock>,
     ) -> Self {
+        testkit::prepare_for_services();
         if let Some(database) = &database {
             raw.set("database_url", database.url());
             raw.set_default("database_pool", size("4", "16"));
@@ -177,8 +179,12 @@ impl Platform {
     }
 
     /// Starts one process for each service, on the servers of the test run, with additional settings.
+    ///
+    /// Unless those say otherwise, all retry steps are as long as the first, because each length costs 15 queues.
     pub async fn on_real_servers_with(settings: &[(&str, &str)]) -> Self {
-        Self::on(&Servers::of_this_run(), settings).await
+        let steps = ["5s"; 20].join(",");
+        let settings = [&[("USHER_RETRY_STEPS", steps.as_str())], settings].concat();
+        Self::on(&Servers::of_this_run(), &settings).await
     }
 
     /// Starts `usher up`, one process for the whole platform, with additional settings and a mail server.
@@ -675,7 +681,10 @@ fn free_ports<const N: usize>() -> [u16; N] {
     static RESERVED: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
     let reserve = |port: &u16| {
         let reservation = UdpSocket::bind(("127.0.0.1", *port)).ok()?;
-        TcpListener::bind(("127.0.0.1", *port)).ok().map(|_| reservation)
+        // The probe must not listen: a process that another test is starting holds a copy of it for a moment.
+        let probe = TcpSocket::new_v4().ok()?;
+        probe.set_reuseaddr(true).ok()?;
+        probe.bind(([127, 0, 0, 1], *port).into()).ok().map(|()| reservation)
     };
     let mut reserved = RESERVED.lock().expect("the reservations");
     let start = std::process::id().wrapping_mul(101) as usize + reserved.len();

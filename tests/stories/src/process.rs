@@ -5,6 +5,7 @@ use std::{
     time::Duration,
 };
 
+use rustix::process::{Pid, Signal, kill_process};
 use testkit::eventually;
 use tokio::{io::AsyncWriteExt as _, time::timeout};
 
@@ -77,7 +78,7 @@ impl Process {
             .get_envs()
             .map(|(name, value)| (name.to_owned(), value.map(ToOwned::to_owned)))
             .collect();
-        self.command.envs(variables.iter().copied());
+        set_variables(&mut self.command, variables);
         self.start_again();
         for (name, _) in variables {
             self.command.env_remove(name);
@@ -137,8 +138,7 @@ impl Process {
 
     /// Sends SIGTERM.
     pub fn terminate(&self) {
-        let sent = Command::new("kill").args(["-TERM", &self.id().to_string()]).status();
-        assert!(sent.expect("kill").success());
+        kill_process(Pid::from_child(&self.child), Signal::TERM).expect("a signal");
     }
 
     /// Returns the exit status if the process has ended.
@@ -174,12 +174,25 @@ fn command(program: &Path, arguments: &[&str], environment: &[(&str, &str)]) -> 
     for (variable, _) in std::env::vars().filter(|(name, _)| name.starts_with("USHER_")) {
         command.env_remove(variable);
     }
-    command.args(arguments).envs(environment.iter().copied());
+    // They would lead to the developer's own session of `usher login`.
+    command.env_remove("HOME").env_remove("XDG_CONFIG_HOME");
+    command.args(arguments).env("FAULT_OFF", testkit::guards_off());
+    set_variables(&mut command, environment);
     command
 }
 
+/// Sets variables. The guards that a test switches off come on top of those of the test kit.
+fn set_variables(command: &mut Command, variables: &[(&str, &str)]) {
+    for &(name, value) in variables {
+        match name {
+            "FAULT_OFF" => command.env(name, format!("{},{value}", testkit::guards_off())),
+            _ => command.env(name, value),
+        };
+    }
+}
+
 fn spawn(command: &mut Command) -> Child {
-    command.spawn().expect("the usher binary: run `cargo xtask test`, which builds it")
+    command.spawn().expect("the usher binary: `cargo build` or `cargo test --workspace` builds it")
 }
 
 /// Returns the path of `usher`, which the build puts into the same folder as this test.

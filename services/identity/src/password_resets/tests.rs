@@ -172,6 +172,7 @@ async fn t17_of_fifty_submissions_of_one_link_one_succeeds(mut test_infra: TestI
 }
 
 async fn t18_an_unknown_address_causes_the_same_work(test_infra: TestInfra) {
+    testkit::use_real_hashes();
     let fixture = TestService::set(test_infra).await;
     let count = async || {
         let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
@@ -190,6 +191,7 @@ async fn t18_an_unknown_address_causes_the_same_work(test_infra: TestInfra) {
 }
 
 async fn t18_an_invited_address_causes_the_same_work(test_infra: TestInfra) {
+    testkit::use_real_hashes();
     let fixture = TestService::set(test_infra).await;
     let email = "ada@example.com";
     let invited = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };

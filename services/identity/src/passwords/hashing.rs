@@ -47,6 +47,8 @@ pub(crate) struct Hashing {
     /// The limits of each network that has passwords here.
     networks: Mutex<HashMap<ClientNetwork, Arc<NetworkLimits>>>,
     size: usize,
+    /// The memory of a new hash.
+    kib: usize,
     /// The number of calls that were refused because no place was free.
     refused: AtomicU64,
     /// The number of passwords that were hashed.
@@ -85,6 +87,8 @@ impl Hashing {
             queue: Semaphore::new(permits * PLACES_PER_PERMIT),
             networks: Mutex::default(),
             size: permits,
+            // Most tests are not about the cost of a hash, and switch it off. A release build cannot.
+            kib: if fault::is_off("hash-cost") { Params::MIN_M_COST as usize } else { PERMIT_KIB },
             refused: AtomicU64::new(0),
             #[cfg(test)]
             hashed: std::sync::atomic::AtomicUsize::new(0),
@@ -128,7 +132,8 @@ impl Hashing {
         from: ClientNetwork,
         password: SecretString,
     ) -> Result<String, Error> {
-        self.run(from, move |memory| hash(memory, &password)).await?
+        let kib = self.kib;
+        self.run(from, move |memory| hash(memory, kib, &password)).await?
     }
 
     /// Hashes a password that a person has chosen. Returns a PHC string.
@@ -144,12 +149,13 @@ impl Hashing {
     ) -> Result<String, Error> {
         let about: Vec<_> = about.iter().map(|text| (*text).to_owned()).collect();
         let password = SecretString::from(password.into_inner());
+        let kib = self.kib;
         let work = move |memory: &mut Memory| {
             let about: Vec<_> = about.iter().map(String::as_str).collect();
             if is_guessable(password.expose_secret(), &about) {
                 return Err(Fields::rejected(field, PasswordError::Guessable).into());
             }
-            hash(memory, &password)
+            hash(memory, kib, &password)
         };
         self.run(from, work).await?
     }
@@ -167,17 +173,18 @@ impl Hashing {
         password: SecretString,
         hash: Option<String>,
     ) -> Result<bool, Error> {
+        let kib = self.kib;
         if let Some(imported) = hash.as_deref().and_then(ImportedHash::from_stored) {
-            let kib = imported.memory_kib();
-            let work = move |memory: &mut Memory| verify_imported(memory, password, &imported);
-            return self.run_with_memory(from, kib, work).await;
+            let imported_kib = imported.memory_kib();
+            let work = move |memory: &mut Memory| verify_imported(memory, kib, password, &imported);
+            return self.run_with_memory(from, imported_kib, work).await;
         }
         self.run(from, move |memory| {
             let stored = hash.as_deref().and_then(|hash| PasswordHash::new(hash).ok());
             let mut matches = |password: &SecretString| match &stored {
                 Some(stored) => is_match(memory, password, stored).unwrap_or(false),
                 None => {
-                    let _ = self::hash(memory, password);
+                    let _ = self::hash(memory, kib, password);
                     false
                 }
             };
@@ -186,6 +193,11 @@ impl Hashing {
             matches(&normal) || !is_normal && matches(&password)
         })
         .await
+    }
+
+    /// Returns true if a new hash would have other parameters than this one.
+    pub(crate) fn would_renew(&self, hash: &str) -> bool {
+        differs(hash, &argon2(self.kib))
     }
 
     async fn run<T: Send + 'static>(
@@ -238,7 +250,12 @@ impl Hashing {
 /// Returns true if the password has this imported hash.
 ///
 /// Other systems hash a password as it was typed. An export of Usher has hashes of the normal form.
-fn verify_imported(memory: &mut Memory, typed: SecretString, imported: &ImportedHash) -> bool {
+fn verify_imported(
+    memory: &mut Memory,
+    kib: usize,
+    typed: SecretString,
+    imported: &ImportedHash,
+) -> bool {
     let normal = normalise(&typed);
     let is_normal = normal.expose_secret() == typed.expose_secret();
     let forms = if is_normal { vec![typed] } else { vec![typed, normal] };
@@ -247,7 +264,7 @@ fn verify_imported(memory: &mut Memory, typed: SecretString, imported: &Imported
     }
     // The work for an unknown address. Without it, a cheap hash would reveal its account by a fast answer.
     for form in &forms {
-        let _ = hash(memory, form);
+        let _ = hash(memory, kib, form);
     }
     false
 }
@@ -256,11 +273,12 @@ fn normalise(password: &SecretString) -> SecretString {
     normalise_password(password.expose_secret()).into()
 }
 
-fn hash(memory: &mut Memory, password: &SecretString) -> Result<String, Error> {
+fn hash(memory: &mut Memory, kib: usize, password: &SecretString) -> Result<String, Error> {
     let salt = Salt::generate();
     write_hash(
-        compute(memory, &argon2(), &normalise(password), &salt, Params::DEFAULT_OUTPUT_LEN),
+        compute(memory, &argon2(kib), &normalise(password), &salt, Params::DEFAULT_OUTPUT_LEN),
         salt,
+        kib,
     )
 }
 
@@ -269,16 +287,21 @@ pub(crate) fn random_hash() -> Result<String, Error> {
     write_hash(
         Output::new(&rand::random::<[u8; Params::DEFAULT_OUTPUT_LEN]>()).map_err(Into::into),
         Salt::generate(),
+        PERMIT_KIB,
     )
 }
 
 /// Writes a hash with today's parameters as a PHC string.
-fn write_hash(hash: password_hash::Result<Output>, salt: Salt) -> Result<String, Error> {
+fn write_hash(
+    hash: password_hash::Result<Output>,
+    salt: Salt,
+    kib: usize,
+) -> Result<String, Error> {
     let hash = hash.and_then(|hash| {
         Ok(PasswordHash {
             algorithm: Algorithm::Argon2id.ident(),
             version: Some(Version::V0x13.into()),
-            params: ParamsString::try_from(argon2().params())?,
+            params: ParamsString::try_from(argon2(kib).params())?,
             salt: Some(salt),
             hash: Some(hash),
         })
@@ -309,16 +332,16 @@ pub(super) fn compute(
     length: usize,
 ) -> password_hash::Result<Output> {
     let blocks = argon2.params().block_count();
-    let usual = self::argon2().params().block_count();
     let mut own = Memory::new();
-    let memory = if blocks > usual {
+    let memory = if blocks > PERMIT_KIB {
         // The spare capacity is never touched, so it takes no memory.
         own.reserve_exact(blocks.max(UNMAPPED_KIB));
         &mut own
     } else {
+        shared.reserve_exact(PERMIT_KIB - shared.len());
         shared
     };
-    memory.resize(blocks.max(usual), Block::new());
+    memory.resize(blocks.max(memory.len()), Block::new());
     let mut hash = [0; Output::MAX_LENGTH];
     let hash = hash.get_mut(..length).ok_or(password_hash::Error::OutputSize)?;
     let password = password.expose_secret().as_bytes();
@@ -328,8 +351,11 @@ pub(super) fn compute(
 
 /// Returns true if a hash was not made with today's algorithm, version and parameters, as no imported one was.
 pub(crate) fn is_outdated(hash: &str) -> bool {
+    differs(hash, &argon2(PERMIT_KIB))
+}
+
+fn differs(hash: &str, current: &Argon2<'_>) -> bool {
     let Ok(hash) = PasswordHash::new(hash) else { return true };
-    let current = argon2();
     hash.algorithm != Algorithm::Argon2id.ident()
         || hash.version != Some(Version::V0x13.into())
         || hash.hash.map(|it| it.len()) != Some(Params::DEFAULT_OUTPUT_LEN)
@@ -340,10 +366,8 @@ pub(crate) fn is_outdated(hash: &str) -> bool {
         })
 }
 
-fn argon2() -> Argon2<'static> {
-    // Most tests are not about the cost of a hash, and switch it off. A release build cannot.
-    let memory = if fault::is_off("hash-cost") { Params::MIN_M_COST } else { PERMIT_KIB as u32 };
-    let params = Params::new(memory, 2, 1, None)
+fn argon2(kib: usize) -> Argon2<'static> {
+    let params = Params::new(kib as u32, 2, 1, None)
         .unwrap_or_else(|_| unreachable!("these parameters are in range"));
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
 }
@@ -411,7 +435,7 @@ mod tests {
     #[tokio::test]
     async fn a_password_that_was_hashed_as_it_was_typed_still_matches() {
         let (hashing, typed) = (Hashing::new(1), "zwo\u{308}lf gru\u{308}ne\u{a0}A\u{308}pfel");
-        let hash: PasswordHash = argon2().hash_password(typed.as_bytes()).unwrap();
+        let hash: PasswordHash = argon2(PERMIT_KIB).hash_password(typed.as_bytes()).unwrap();
         for (password, expected) in [(typed, true), ("zwo\u{308}lf", false)] {
             let verified =
                 hashing.verify(ClientNetwork::PLATFORM, password.into(), Some(hash.to_string()));
@@ -424,7 +448,7 @@ mod tests {
         let hashing = Hashing::new(1);
         for password in ["an old grey mare", "a new grey mare"] {
             let hash = hashing.hash(ClientNetwork::PLATFORM, password.into()).await.unwrap();
-            argon2().verify_password(password.as_bytes(), &*hash).unwrap();
+            argon2(PERMIT_KIB).verify_password(password.as_bytes(), &*hash).unwrap();
             let verify = async |password: &str, hash: Option<&String>| {
                 let verified =
                     hashing.verify(ClientNetwork::PLATFORM, password.into(), hash.cloned()).await;
@@ -435,6 +459,20 @@ mod tests {
             assert!(!verify(password, None).await);
         }
         assert_eq!(hashing.memories.lock().unwrap().len(), 1);
+    }
+
+    #[tokio::test]
+    async fn only_the_test_that_asks_gets_cheap_hashes() {
+        testkit::prepare_for_services();
+        let cheap = Hashing::new(1);
+        let in_another_thread = thread::spawn(|| Hashing::new(1)).join().unwrap();
+        testkit::use_real_hashes();
+        for (hashing, memory) in
+            [(cheap, "$m=8,"), (in_another_thread, "$m=19456,"), (Hashing::new(1), "$m=19456,")]
+        {
+            let hash = hashing.hash(ClientNetwork::PLATFORM, "a mare".into()).await.unwrap();
+            assert!(hash.contains(memory) && !hashing.would_renew(&hash), "{hash}");
+        }
     }
 
     /// A stored hash with these parameters, which no password has.
@@ -476,7 +514,7 @@ mod tests {
             assert!(!first.unwrap() && !second.unwrap());
             let sizes: Vec<_> =
                 hashing.memories.lock().unwrap().iter().map(Vec::capacity).collect();
-            assert_eq!(sizes, [argon2().params().block_count()], "{function}");
+            assert_eq!(sizes, [PERMIT_KIB], "{function}");
         }
     }
 
@@ -486,10 +524,10 @@ mod tests {
         let imported = ImportedHash::from_stored(stored).unwrap();
         // bcrypt does not use this memory, so it shows whether Argon2 has run.
         let mut memory = Memory::new();
-        assert!(verify_imported(&mut memory, "U*U".into(), &imported));
+        assert!(verify_imported(&mut memory, PERMIT_KIB, "U*U".into(), &imported));
         assert!(memory.is_empty());
-        assert!(!verify_imported(&mut memory, "U*V".into(), &imported));
-        assert_eq!(memory.len(), argon2().params().block_count());
+        assert!(!verify_imported(&mut memory, PERMIT_KIB, "U*V".into(), &imported));
+        assert_eq!(memory.len(), PERMIT_KIB);
     }
 
     #[test]

@@ -137,6 +137,7 @@ async fn a_manager_signs_a_person_out_everywhere(test_infra: TestInfra) {
 
 /// Counts the hashes and the statements of a call.
 async fn t18_known_and_unknown_addresses_cause_the_same_work(test_infra: TestInfra) {
+    testkit::use_real_hashes();
     let fixture = TestService::set(test_infra).await;
     let statements = Arc::new(AtomicUsize::new(0));
     let counted = statements.clone();
@@ -181,6 +182,7 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(test_infra: TestInf
 }
 
 async fn a_flood_of_sign_ins_delays_no_other_call(mut test_infra: TestInfra) {
+    testkit::use_real_hashes();
     // The hashes of a flood have a low priority. On a busy machine, the last ones would miss the usual deadline.
     Arc::make_mut(&mut test_infra.infra.settings).rpc_timeout = std::time::Duration::from_secs(60);
     let fixture = TestService::set(test_infra).await;

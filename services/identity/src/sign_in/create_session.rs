@@ -18,7 +18,7 @@ use crate::{
     domain::next_step::Goal,
     entity::user,
     error::Error,
-    passwords::{current::parse_current, hashing::is_outdated, lockout::Attempt},
+    passwords::{current::parse_current, lockout::Attempt},
     sessions::methods::Method,
     sign_in_history::entries::outcome_of,
 };
@@ -119,7 +119,9 @@ async fn renew_hash(
     user: &user::Model,
     password: SecretString,
 ) -> Result<(), Error> {
-    let Some(hash) = user.password_hash.as_deref().filter(|hash| is_outdated(hash)) else {
+    let Some(hash) =
+        user.password_hash.as_deref().filter(|hash| identity.hashing.would_renew(hash))
+    else {
         return Ok(());
     };
     let renewed = identity.hashing.hash(device.from, password).await?;

@@ -248,6 +248,7 @@ mod tests {
     }
 
     async fn a_random_password_is_hashed_and_never_returned(test_infra: TestInfra) {
+        testkit::use_real_hashes();
         let fixture = TestService::set(test_infra).await;
         let mut hashes = Vec::new();
         for email in ["ada@example.com", "zoe@example.com"] {
@@ -354,6 +355,7 @@ mod tests {
     }
 
     async fn t18_sign_in_answers_alike_for_invited_and_unknown_accounts(test_infra: TestInfra) {
+        testkit::use_real_hashes();
         const PASSWORD: &str = "Zm9vYmFyMTIzNDU2Nzg5MGFiY2RlZmdo";
         let fixture = TestService::set(test_infra).await;
         invite(&fixture, wanted("ada@example.com", true)).await;

@@ -379,6 +379,7 @@ async fn a_person_can_be_asked_for_a_new_password(test_infra: TestInfra) {
 
 async fn an_old_hash_is_renewed_at_sign_in(test_infra: TestInfra) {
     use argon2::{Algorithm, Argon2, Params, Version, password_hash::PasswordHasher as _};
+    testkit::use_real_hashes();
     let fixture = TestService::set(test_infra).await;
     let weaker = Params::new(8 * 1_024, 1, 1, None).unwrap();
     let weaker = Argon2::new(Algorithm::Argon2id, Version::V0x13, weaker);

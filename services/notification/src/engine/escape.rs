@@ -66,7 +66,7 @@ mod tests {
             "](", "\u{e4}",
         ];
         let places = ["{}", "{} x", "x {}", "x{}x", "- {}", "{}. x", "{}\nx", "x\n{}", "[{}](/x)"];
-        for (a, b, c) in every_three(&alphabet) {
+        for (a, b, c) in every_three(&alphabet).step_by(testkit::size(5, 1)) {
             let value = format!("{a}{b}{c}");
             for place in places {
                 let read = |value: &str| {

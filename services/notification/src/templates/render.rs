@@ -136,7 +136,9 @@ mod tests {
         a_mail_reads_well_without_the_optional_variables,
         a_quotation_keeps_its_lines_and_is_marked_in_both_parts,
         each_of_the_four_outcomes_has_its_own_subject,
+        #[long_on_sqlite]
         t09_html_in_a_value_stays_text,
+        #[long_on_sqlite]
         t09_a_value_stays_on_its_line,
         a_locale_falls_back_to_its_language_and_then_to_english,
         every_missing_or_wrong_variable_is_named_at_once,
@@ -447,11 +449,13 @@ mod tests {
     async fn t09_a_value_stays_on_its_line(test_infra: TestInfra) {
         const ENDS: [&str; 7] = ["\r\n", "\n", "\r", "\0", "\u{85}", "\u{2028}", "\u{2029}"];
         let fixture = TestService::set(test_infra).await;
+        // In the main suite, each variable gets the next two line ends.
+        let mut ends = ENDS.into_iter().cycle();
         for (template, request) in requests() {
             let harmless = render(&fixture, request.clone()).await;
             for variable in template.variables() {
                 let path = format!("variables[{}]", variable.name);
-                for end in ENDS {
+                for end in ends.by_ref().take(testkit::size(2, ENDS.len())) {
                     let given = format!("https://a.example{end}Bcc: eve@evil.example");
                     let hostile = with(&request, variable.name, &given);
                     if variable.kind != Kind::Quotation {

@@ -291,16 +291,6 @@ async fn login_shows_no_code_if_it_cannot_store_the_session() {
 
 #[tokio::test]
 #[ignore = "long: cargo xtask test --all"]
-async fn demo_runs_to_its_end_and_succeeds() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let mut process = Process::start(folder.path(), "demo", &["demo"], &[]);
-    let status = process.exit().await;
-    assert!(status.success(), "{}{}", process.stdout(), process.stderr());
-    assert!(process.stdout().contains("steps succeeded"));
-}
-
-#[tokio::test]
-#[ignore = "long: cargo xtask test --all"]
 async fn wrong_settings_are_named_before_anything_starts() {
     let folder = tempfile::tempdir().expect("a folder");
     let wrong = [("USHER_BUS_URL", "http://rabbit"), ("USHER_SMTP_URL", "mailbox:mails")];

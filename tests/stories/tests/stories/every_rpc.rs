@@ -6,6 +6,8 @@ mod conventions;
 mod help_desk;
 mod provisioning;
 
+use std::{cell::RefCell, collections::HashMap};
+
 use api::identity::v1::{ExchangeAccessTokenRequest, open_id_service_client::OpenIdServiceClient};
 use bytes::Bytes;
 use prost_reflect::{DescriptorPool, MethodDescriptor};
@@ -459,12 +461,21 @@ async fn call(
     token: Option<&str>,
 ) -> Result<Bytes, Status> {
     let package = method.parent_service().package_name().to_owned();
-    let channel: Channel = match package.as_str() {
-        "usher.identity.v1" => platform.identity(),
-        "usher.organisation.v1" => platform.organisation(),
-        _ if method.parent_service().name() == "ResourceKeyService" => platform.organisation(),
-        _ => platform.notification(),
+    let [identity, organisation] = platform.identity_and_organisation_urls();
+    let (url, connect): (_, fn(&Platform) -> Channel) = match package.as_str() {
+        "usher.identity.v1" => (identity, Platform::identity),
+        "usher.organisation.v1" => (organisation, Platform::organisation),
+        _ if method.parent_service().name() == "ResourceKeyService" => {
+            (organisation, Platform::organisation)
+        }
+        _ => (platform.notification_url().to_owned(), Platform::notification),
     };
+    thread_local! {
+        /// A test makes thousands of calls, and a new connection costs as much as a call.
+        static CHANNELS: RefCell<HashMap<String, Channel>> = RefCell::default();
+    }
+    let channel =
+        CHANNELS.with_borrow_mut(|it| it.entry(url).or_insert_with(|| connect(platform)).clone());
     let request = match token {
         Some(token) => testkit::with_token(token, body),
         None => Request::new(body),

@@ -24,6 +24,7 @@ async fn the_pytest_example_passes() {
     pytest.args(["-m", "pytest", "--basetemp", "temporary"]).current_dir(folder.path());
     pytest.env("PATH", env::join_paths(path).unwrap()).env("PYTHONPATH", packages);
     pytest.env("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1").env("no_proxy", "*");
+    pytest.env("FAULT_OFF", testkit::guards_off());
     let ran = pytest.output().await.unwrap();
 
     let printed = [ran.stdout, ran.stderr].concat();

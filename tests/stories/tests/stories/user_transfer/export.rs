@@ -8,6 +8,7 @@ use super::{ADA, HASH, PASSWORD, Site, TOTP, at_acme, person};
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn an_empty_usher_gets_the_same_people_and_rights() {
+    testkit::use_real_hashes();
     let (from, to) = tokio::join!(Site::on_sqlite(), Site::on_postgres());
     let school = from.owner.create_organisation("School", Some(&from.acme)).await;
     from.platform.member(&from.owner, &school, "native@example.com", "approver").await;
