@@ -99,6 +99,10 @@ async fn the_doctor_says_what_a_database_and_its_tables_need() {
     let database = Servers::of_this_run().empty_postgres().await;
     let mut platform = Platform::on_real_servers().await;
     let mut settings = settings_of(&mut platform, "organisation");
+    eventually("no finding", async || {
+        doctor("organisation", &settings).await.1.is_empty().then_some(())
+    })
+    .await;
     for (url, check, hint) in [
         (database.url(), "organisation tables", "run `usher migrate` with these settings"),
         (format!("{}x", database.url()), "database", "create it, or correct database_url"),
