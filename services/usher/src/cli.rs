@@ -311,7 +311,7 @@ pub(crate) fn readers(setting: &service::Setting) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::{collections::BTreeSet, path::Path};
+    use std::collections::BTreeSet;
 
     use clap::{CommandFactory as _, ValueEnum as _};
 
@@ -327,8 +327,9 @@ mod tests {
         let version = Cli::command().get_version().unwrap().to_owned();
         let commit = version.strip_prefix(concat!(env!("CARGO_PKG_VERSION"), "+")).unwrap();
         let is_commit = commit.len() == 7 && u32::from_str_radix(commit, 16).is_ok();
-        // The sources may come from an archive, which does not tell the commit.
-        let has_history = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.git")).exists();
+        // The sources may come from an archive, and git may be missing.
+        let head = std::process::Command::new("git").args(["rev-parse", "HEAD"]).output();
+        let has_history = head.is_ok_and(|it| it.status.success());
         assert!(is_commit || !has_history && commit == "unknown", "{version}");
     }
 

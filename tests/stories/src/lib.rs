@@ -8,6 +8,7 @@ mod process;
 mod prometheus;
 mod provisioning;
 mod scim_client;
+mod seats;
 mod subscribing;
 
 pub use client::{Answer, Client, FormResponse};

@@ -27,6 +27,7 @@ testkit::on_both_databases!(
     many_instances_invite_everybody_once,
     an_import_waits_at_a_limit_and_stops_when_its_inviter_loses_the_right,
     a_stopped_import_goes_on_in_the_name_of_another_person,
+    #[long_on_sqlite]
     files_that_cannot_be_imported_are_refused_with_the_problem,
     the_values_for_empty_fields_have_the_limits_of_an_invitation,
     an_erased_person_is_forgotten_in_all_files,

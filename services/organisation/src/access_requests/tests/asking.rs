@@ -13,6 +13,7 @@ testkit::on_both_databases!(
     a_request_without_approvers_goes_to_the_platforms_support,
     nobody_can_ask_twice_or_for_something_that_they_have,
     only_members_can_ask_and_only_for_existing_roles,
+    #[long_on_sqlite]
     an_application_can_be_requested_only_where_one_is_a_member,
     nobody_can_ask_for_anything_in_an_archived_organisation,
 );

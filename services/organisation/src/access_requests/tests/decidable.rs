@@ -8,6 +8,7 @@ use super::{asking::application, *};
 use crate::{entity::organisation::PLATFORM, testing::reason};
 
 testkit::on_both_databases!(
+    #[long_on_sqlite]
     the_list_has_exactly_the_requests_that_the_caller_may_decide,
     a_page_leads_on_after_requests_that_somebody_else_must_decide,
     the_number_of_decidable_requests_stops_at_100,

@@ -13,7 +13,9 @@ testkit::on_both_databases!(
     a_settled_request_cannot_be_decided_again,
     nobody_decides_on_their_own_request_or_their_own_invitation,
     the_grant_ceiling_is_checked_at_the_moment_of_the_decision,
+    #[long_on_sqlite]
     deciding_needs_its_own_permission,
+    #[long_on_sqlite]
     support_decides_across_roots_within_its_own_ceiling,
     t10_a_request_of_another_organisation_is_not_found,
     a_rejection_needs_a_reason,

@@ -14,6 +14,7 @@ use crate::{
 
 testkit::on_both_databases!(
     a_granted_role_closes_its_requests_here_and_below,
+    #[long_on_sqlite]
     a_granted_role_closes_its_request_on_every_path,
     a_granted_application_closes_its_request,
 );

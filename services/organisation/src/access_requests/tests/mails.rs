@@ -8,6 +8,7 @@ use crate::testing::{reason, violations};
 
 testkit::on_both_databases!(
     a_mail_fits_the_state_of_the_request_and_its_recipient,
+    #[long_on_sqlite]
     a_mail_has_the_language_of_the_newest_accepted_invitation,
     only_the_mailer_can_read_mails,
     the_mails_of_one_request_do_not_delay_each_other,

@@ -7,6 +7,7 @@ use crate::testing::{Replica, reason, violations};
 
 testkit::on_both_databases!(
     only_the_platform_changes_the_source_of_subjects,
+    #[long_on_sqlite]
     an_application_gets_and_finds_only_the_subjects_of_its_source,
 );
 

@@ -16,6 +16,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
+    #[long_on_sqlite]
     an_export_ends_when_the_caller_loses_the_permission,
     only_callers_with_audit_read_there_read_the_history,
     a_list_contains_only_records_that_match_the_filter,

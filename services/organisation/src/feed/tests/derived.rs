@@ -12,7 +12,10 @@ use crate::{
     testing::{Account, Replica, TestService},
 };
 
-testkit::on_both_databases!(a_copy_follows_each_derived_change);
+testkit::on_both_databases!(
+    #[long_on_sqlite]
+    a_copy_follows_each_derived_change
+);
 
 /// Follows the feed, and requires that the copy equals the lists.
 async fn check(fixture: &TestService, replica: &mut Replica, step: &str) {

@@ -31,6 +31,7 @@ testkit::on_both_databases!(
     a_member_whose_account_arrives_later_gets_the_roles_then,
     one_more_member_costs_the_same_in_a_large_group,
     the_audit_log_names_the_directory_as_the_actor,
+    #[long_on_sqlite]
     the_roles_of_groups_reach_the_change_feed_with_their_directory,
 );
 

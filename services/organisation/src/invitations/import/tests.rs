@@ -24,6 +24,7 @@ testkit::on_both_databases!(
     a_second_row_of_an_address_has_the_outcome_exists_or_differs,
     each_row_needs_a_right_of_its_own,
     a_caller_who_may_not_invite_is_refused_at_once,
+    #[long_on_sqlite]
     the_number_of_rows_is_limited,
     an_import_ends_when_the_token_expires,
     new_people_are_invited_by_each_organisation_that_refuses_accounts,

@@ -12,6 +12,7 @@ testkit::on_both_databases!(
     a_leaver_leaves_below_too_except_above_the_ceiling,
     a_leaver_stays_the_last_owner_of_a_root,
     a_leavers_memberships_are_named_only_to_those_who_may_see_them,
+    #[long_on_sqlite]
     a_leavers_list_says_that_there_are_more_memberships,
 );
 

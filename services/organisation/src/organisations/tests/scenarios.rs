@@ -9,6 +9,7 @@ use crate::testing::{Account, TestService, reason};
 testkit::on_both_databases!(
     an_administrator_of_the_root_manages_the_whole_tree,
     an_administrator_of_a_sub_organisation_is_limited_to_it,
+    #[long_on_sqlite]
     hidden_and_missing_things_get_the_same_answers,
 );
 

@@ -8,7 +8,10 @@ use crate::{
     testing::{TestService, reason},
 };
 
-testkit::on_both_databases!(t06_nobody_creates_or_changes_a_role_with_permissions_that_they_lack);
+testkit::on_both_databases!(
+    #[long_on_sqlite]
+    t06_nobody_creates_or_changes_a_role_with_permissions_that_they_lack
+);
 
 /// Draws the permissions of an editor, and three sets that are mostly within them.
 fn sets() -> impl Strategy<Value = (Permissions, [Permissions; 3])> {
