@@ -77,6 +77,10 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
             is_local,
             "--example needs the embedded database and mailbox: unset database_url and smtp_url"
         );
+        ensure!(
+            ["", "development"].contains(&raw.text("environment")),
+            "--example has public passwords, so it is only for development: unset environment"
+        );
         write_example(&data_dir.join(example::FILE_NAME))?;
     }
     let has_default_owner = options.example && default_to_example_owner(&mut raw);

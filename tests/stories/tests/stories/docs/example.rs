@@ -3,7 +3,7 @@
 use std::fs;
 
 use serde_json::json;
-use stories::{Client, PASSWORD};
+use stories::{Client, PASSWORD, Process};
 
 use super::{read, up};
 
@@ -64,4 +64,16 @@ async fn an_earlier_file_and_a_chosen_owner_are_kept() {
         Client::anonymous(ready["url"].as_str().unwrap()).sign_in("me@example.org", PASSWORD).await;
         fs::remove_file(folder.path().join("ready.json")).unwrap();
     }
+}
+
+#[tokio::test]
+async fn production_gets_no_owner_with_a_public_password() {
+    let folder = tempfile::tempdir().unwrap();
+    let ports = ["--http", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc-port", "0"];
+    let arguments = [&["up", "--example"], &ports[..]].concat();
+    let production = [("USHER_ENVIRONMENT", "production")];
+    let mut usher = Process::start(folder.path(), "usher", &arguments, &production);
+    assert!(!usher.exit().await.success());
+    assert!(usher.stderr().contains("public passwords"), "{}", usher.stderr());
+    assert!(!folder.path().join("usher-data/example.toml").exists());
 }
