@@ -70,7 +70,8 @@ impl Servers {
 
     async fn copy_of(&self, template: &str) -> PostgresDatabase {
         let name = unique();
-        let create = format!("CREATE DATABASE {name} TEMPLATE {template}");
+        // The default strategy writes each page of the template to the WAL.
+        let create = format!("CREATE DATABASE {name} TEMPLATE {template} STRATEGY FILE_COPY");
         let created = BACKGROUND.spawn(execute(self.postgres.clone(), create)).await;
         created.expect("an outcome").expect("a database");
         PostgresDatabase { server: self.postgres.clone(), name }
@@ -100,11 +101,13 @@ impl Servers {
 
     /// Returns the number of messages in the queues of a virtual host, including those in progress.
     ///
-    /// The number is up to five seconds old. `None` means that the management API gives no number.
-    pub async fn messages_in(&self, rabbitmq_url: &str) -> Option<usize> {
-        let answer = self.management(rabbitmq_url, "vhosts").await?;
-        // The number is missing until the broker has counted for the first time.
-        usize::try_from(answer["messages"].as_u64()?).ok()
+    /// The queues of a test server count once a second. `None` means that one of them has not counted yet, or that
+    /// the management API does not answer.
+    pub async fn messages_in(&self, rabbitmq_url: &str) -> Option<u64> {
+        // These are the queues' own counts. The plugin's statistics are up to five seconds older.
+        let totals = format!("{rabbitmq_url}?disable_stats=true&enable_queue_totals=true");
+        let queues = self.management(&totals, "queues").await?;
+        queues.as_array()?.iter().map(|queue| queue["messages"].as_u64()).sum()
     }
 
     /// Returns true if a queue is bound to an exchange other than the default one.
@@ -170,7 +173,7 @@ impl Drop for PostgresDatabase {
 
 /// A RabbitMQ virtual host. It is deleted when this value is dropped.
 ///
-/// A platform has a hundred queues. They cost the broker time, even if nobody uses them.
+/// A platform has dozens of queues. They cost the broker time, even if nobody uses them.
 #[derive(Debug)]
 pub struct VirtualHost {
     /// The URL for clients.

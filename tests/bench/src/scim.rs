@@ -8,7 +8,7 @@ use reqwest::Method;
 use sea_orm::{ConnectionTrait as _, Statement};
 use serde_json::{Value, json};
 use stories::{Platform, Provisioning, ScimClient};
-use testkit::HttpSink;
+use testkit::{HttpSink, servers::Servers};
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until, timeout};
 
 use crate::{application::Application, rounds::until, timing::Times};
@@ -28,7 +28,7 @@ pub async fn measure(people: usize) -> Result<()> {
         ("USHER_ENVIRONMENT", "development"),
         ("USHER_UNLIMITED_NETWORKS", "127.0.0.0/8"),
     ];
-    let platform = Platform::on_real_servers_with(&settings).await;
+    let platform = Platform::on(&Servers::of_this_run(), &settings).await;
     let url = DatabaseUrl::parse(&platform.database_url())?;
     // Before the directory exists, so that its people can sign in with a password.
     let shop = Shop::open(&platform).await?;

@@ -12,6 +12,7 @@ use db::{Database, DatabaseUrl};
 use sea_orm::ConnectionTrait as _;
 use serde_json::json;
 use stories::{Platform, Process};
+use testkit::servers::Servers;
 
 const ORGANISATIONS: u32 = 100;
 
@@ -31,7 +32,7 @@ const TABLES: [&str; 11] = [
 ];
 
 pub async fn measure(people: u32) -> Result<()> {
-    let mut platform = Platform::on_real_servers().await;
+    let mut platform = Platform::on(&Servers::of_this_run(), &[]).await;
     let owner = platform.owner().await;
     let root = owner.create_organisation("Acme", None).await;
     let wiki = json!({ "display_name": "Wiki", "resource_key": "wiki" });

@@ -55,11 +55,6 @@ pub const FAULT_OFF: &str = "FAULT_OFF";
 /// Leaves leases as long as in production, for the trials that test them.
 const FULL_LEASES: (&str, &str) = ("FAULT_HASTE", "1");
 
-/// Returns the value of [`FAULT_OFF`] that also switches this guard off.
-fn also_off(guard: &str) -> String {
-    format!("{},{guard}", std::env::var(FAULT_OFF).unwrap_or_default())
-}
-
 /// Creates the tables of all services.
 async fn migrate(database_url: &str) {
     let output =

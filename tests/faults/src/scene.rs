@@ -295,16 +295,16 @@ impl Scene {
         }
     }
 
-    /// Waits until no outbox has an event and no queue has a message, for seven seconds in a row.
+    /// Waits until no outbox has an event and no queue has a message, for three seconds in a row.
     ///
-    /// The broker's management reports messages late, hence the seven seconds. Returns false if something is
-    /// still waiting after [`longest_silence`].
+    /// A queue counts its messages once a second, and later on a busy machine. Returns false if something is
+    /// still waiting after [`longest_silence`], or after the scene's patience if that is longer.
     pub async fn becomes_idle(&self) -> bool {
         let mut idle_since = Instant::now();
-        let deadline = idle_since + longest_silence();
+        let deadline = idle_since + longest_silence().max(self.patience);
         let mut pace = interval(Duration::from_millis(500));
         let owner = self.platform.owner().await;
-        while idle_since.elapsed() < Duration::from_secs(7) {
+        while idle_since.elapsed() < Duration::from_secs(3) {
             if Instant::now() > deadline {
                 return false;
             }

@@ -6,7 +6,7 @@ use sea_orm::ConnectionTrait as _;
 use testkit::{eventually, servers::Servers};
 use tokio::time::Instant;
 
-use super::{FAULT_OFF, also_off, unbound::QUEUE};
+use super::{FAULT_OFF, unbound::QUEUE};
 use crate::{
     lists,
     load::Ledger,
@@ -20,8 +20,7 @@ use crate::{
 /// The lost events are published again, and the lost report is made up for. The further invitation is shown as failed.
 /// Without `waits`, the trial makes the invitations three minutes older instead of waiting for that.
 pub async fn empty_broker(invitations: usize, waits: bool, disabled_guard: &str) -> Outcome {
-    let off = also_off(disabled_guard);
-    let mut scene = Scene::start_as(Layout::Services, &[(FAULT_OFF, &off)]).await;
+    let mut scene = Scene::start_as(Layout::Services, &[(FAULT_OFF, disabled_guard)]).await;
     let url = DatabaseUrl::parse(&scene.platform.database_url()).expect("a URL");
     let database = Database::connect(&url, "organisation", 1).await.expect("the database");
     let update = async |change: &str| {

@@ -37,6 +37,7 @@ pub async fn overtake_a_mailer(disabled_guard: &str) -> Outcome {
     // The second mailer also sends this later mail. If it wanted to send the first mail too, it would have
     // done so before.
     scene.invite(&ledger).await;
-    scene.patience = Duration::from_secs(20);
+    // The second mailer may defer the event for as long as the claim lasts, which is a full minute here.
+    scene.patience = Duration::from_secs(100);
     Outcome { permitted: 0, ..scene.drain("mailer overtaken", "2 in all", &ledger).await }
 }

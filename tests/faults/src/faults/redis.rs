@@ -3,7 +3,7 @@ use std::time::Duration;
 use testkit::{OwnRedis, proxy::Proxy};
 use tokio::time::{Instant, interval};
 
-use super::{FAULT_OFF, also_off};
+use super::FAULT_OFF;
 use crate::{
     outcome::Outcome,
     scene::{Layout, Scene},
@@ -45,8 +45,8 @@ pub async fn fail_redis(
 ) -> RedisOutcome {
     let (old, new) = tokio::join!(OwnRedis::start(""), OwnRedis::start(""));
     let (proxy, url) = Proxy::before(&old.url()).await;
-    let off = also_off(disabled_guard);
-    let scene = Scene::start_as(layout, &[("USHER_CACHE_URL", &url), (FAULT_OFF, &off)]).await;
+    let scene =
+        Scene::start_as(layout, &[("USHER_CACHE_URL", &url), (FAULT_OFF, disabled_guard)]).await;
     let load = scene.load(per_second);
     scene.until_mailed(1).await;
 

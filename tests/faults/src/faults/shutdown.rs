@@ -3,7 +3,7 @@ use std::{future::pending, time::Duration};
 use testkit::{Reply, eventually};
 use tokio::time::{Instant, timeout};
 
-use super::{FAULT_OFF, also_off};
+use super::FAULT_OFF;
 use crate::{
     load::Ledger,
     outcome::Outcome,
@@ -16,7 +16,7 @@ const MAILS: usize = 5;
 ///
 /// The mailer waits for the answers and records them. Otherwise the next mailer would send all five again.
 pub async fn stop_mailer(layout: Layout, delay: Duration, disabled_guard: &str) -> Outcome {
-    let mut scene = Scene::start_as(layout, &[(FAULT_OFF, &also_off(disabled_guard))]).await;
+    let mut scene = Scene::start_as(layout, &[(FAULT_OFF, disabled_guard)]).await;
     let name = if layout == Layout::Services { "mailer" } else { "usher" };
     scene.sink().reply(&[Reply::Hold; MAILS]);
     let ledger = Ledger::default();

@@ -4,7 +4,7 @@ use futures::future::join_all;
 use testkit::{proxy::Proxy, servers};
 use tokio::time::Instant;
 
-use super::{FAULT_OFF, also_off, migrate};
+use super::{FAULT_OFF, migrate};
 use crate::{
     outcome::Outcome,
     scene::{Layout, Scene},
@@ -19,9 +19,8 @@ pub async fn silence_primary(layout: Layout, per_second: u32, disabled_guard: &s
     migrate(&database.url()).await;
     let (proxy, url) = Proxy::before(&database.url()).await;
     let pool = testkit::size("4", "16");
-    let off = also_off(disabled_guard);
     let settings =
-        [("USHER_DATABASE_URL", &*url), ("USHER_DATABASE_POOL", pool), (FAULT_OFF, &off)];
+        [("USHER_DATABASE_URL", &*url), ("USHER_DATABASE_POOL", pool), (FAULT_OFF, disabled_guard)];
     let scene = Scene::start_as(layout, &settings).await;
     let owner = scene.platform.owner().await;
     let members = format!("/api/organisations/{}/members", scene.organisation);
