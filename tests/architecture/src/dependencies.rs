@@ -132,7 +132,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "needs OpenSSL: cargo xtask test"]
     fn another_provider_of_cryptography_is_found() {
         let lock = "[[package]]\nname = \"openssl-probe\"\n[[package]]\nname = \"aws-lc-rs\"\n";
         assert_eq!(

@@ -21,7 +21,6 @@ pub struct Prometheus {
 impl Prometheus {
     /// Starts it with the text of a file of alerts, which may be empty.
     pub fn start(platform: &Platform, rules: &str) -> Self {
-        let program = std::env::var("USHER_TEST_PROMETHEUS").expect("run `cargo xtask test`");
         let folder = platform.folder().join("prometheus");
         fs::create_dir_all(&folder).expect("a folder");
         let targets = platform.management.iter().map(|(_, url)| url.trim_start_matches("http://"));
@@ -36,7 +35,7 @@ impl Prometheus {
         fs::write(folder.join("prometheus.yml"), config.to_string()).expect("its settings");
         fs::write(folder.join("rules.yml"), rules).expect("its alerts");
         let address = free_address();
-        let process = Command::new(program)
+        let process = Command::new("prometheus")
             .current_dir(&folder)
             .args(["--config.file=prometheus.yml", "--storage.tsdb.path=data"])
             .arg(format!("--web.listen-address={address}"))

@@ -41,17 +41,15 @@ const TOOLS: &[Tool] = &[
     ]),
     Tool::new("curl", Scope::Main, &[CURL]),
     Tool::new("jq", Scope::Main, &[JQ]),
-    Tool::new("OpenSSL", Scope::Main, &[OPENSSL]),
     Tool::new("Python", Scope::Main, &[PYTHON]),
     Tool::new("pytest", Scope::Main, &[PYTHON, PIP])
         .with(&[("USHER_TEST_PYTEST", PyPi("pytest", "9.2.0", &[]))]),
-    Tool::new("openid-client", Scope::Main, &[NPM])
-        .with(&[("USHER_TEST_OPENID_CLIENT", Npm("openid-client", "6.9.1", "build/index.js"))]),
     Tool::new("idpyoidc", Scope::Main, &[PYTHON, PIP])
         .with(&[("USHER_TEST_IDPYOIDC", PyPi("idpyoidc", "5.0.0", &[]))]),
+    Tool::new("openid-client", Scope::Long, &[NPM])
+        .with(&[("USHER_TEST_OPENID_CLIENT", Npm("openid-client", "6.9.1", "build/index.js"))]),
     Tool::new("slapd", Scope::Long, &[SLAPD]),
-    Tool::new("Prometheus", Scope::Long, &[PROMETHEUS])
-        .with(&[("USHER_TEST_PROMETHEUS", OnPath(PROMETHEUS))]),
+    Tool::new("Prometheus", Scope::Long, &[PROMETHEUS]),
     // Its checks also depend on its client and its models.
     Tool::new("scim2-tester", Scope::Long, &[PYTHON, PIP]).with(&[(
         "USHER_TEST_SCIM_TESTER",
@@ -72,6 +70,7 @@ const TOOLS: &[Tool] = &[
     Tool::new("generators", Scope::Clients, &[Program::new("go"), JDK, MAVEN, NPM, PYTHON]),
     Tool::new("Keycloak", Scope::Directories, &[JDK, MAVEN])
         .with(&[("USHER_TEST_KEYCLOAK", Keycloak("26.7.3"))]),
+    Tool::new("OpenSSL", Scope::NoTests, &[OPENSSL]),
     Tool::new("Patroni", Scope::NoTests, &[PATRONI]),
     Tool::new("h2load", Scope::NoTests, &[H2LOAD]),
 ];
