@@ -141,7 +141,7 @@ impl Platform {
         clock: Option<ManualClock>,
     ) -> Self {
         testkit::prepare_for_services();
-        crate::seats::take();
+        crate::seats::take(folder.path());
         if let Some(database) = &database {
             raw.set("database_url", database.url());
             raw.set_default("database_pool", size("4", "16"));
