@@ -308,6 +308,7 @@ async fn the_commands_warn_of_an_invitation_that_gives_no_access() {
         let ImportResult { code, results, messages, .. } = operator.import(name, more).await;
         assert_eq!(code, Some(0), "{messages}");
         assert!(messages.contains("no access to their application: 1 of 2"), "{messages}");
+        assert_eq!(messages.contains("revoke their invitations"), name == "real", "{messages}");
         assert_eq!(results[0]["message"], "gives no access to the application");
         assert_eq!(results[1]["message"], "");
     }

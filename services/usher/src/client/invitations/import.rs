@@ -99,9 +99,10 @@ impl Import {
         let answered = totals.all();
         let all = self.rows;
         if no_access > 0 {
+            let first = if self.dry_run { "" } else { "revoke their invitations, " };
             eprintln!(
-                "warning: rows that give no access to their application: {no_access} of {all}. To give access, name \
-                 a role in the column application_roles"
+                "warning: rows that give no access to their application: {no_access} of {all}. To give access, \
+                 {first}name a role in the column application_roles and import the file again"
             );
         }
         outcome.with_context(|| {
