@@ -190,6 +190,19 @@ async fn an_old_end_is_a_diagnosis_only_for_somebody_who_belongs_nowhere() {
 }
 
 #[tokio::test]
+async fn the_help_desk_is_not_sent_to_the_organisation_about_a_blocked_address() {
+    let double = help_desk().await;
+    double.change(|invitation| {
+        invitation.set_state(InvitationState::Pending);
+        invitation.set_delivery_state(InvitationDeliveryState::Suppressed);
+        invitation.delivery_reason = "manual".to_owned();
+    });
+    let page = account(&double).await;
+    page.says("Ask the people who run this platform");
+    page.does_not_say("an administrator of that organisation");
+}
+
+#[tokio::test]
 async fn the_help_desk_sees_and_resends_the_invitation_of_an_invitee() {
     let double = help_desk().await;
     change_tom(&double, |tom| tom.set_status(UserStatus::Invited));

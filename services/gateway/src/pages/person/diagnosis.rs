@@ -171,10 +171,12 @@ impl Profile {
         let may_resend = open.may_resend && !is_blocked(reason);
         let may_correct =
             is_lost && tabs.may("invitations.revoke") && tabs.may("invitations.create");
+        // An organisation cannot lift a block by the platform.
+        let needs_organisation = !may_resend && !may_correct && reason != "manual";
         let resend = ("resend", &*invitation.id);
         Some(
             diagnosis
-                .advice(!may_resend && !may_correct, "diagnosis-ask-organisation")
+                .advice(needs_organisation, "diagnosis-ask-organisation")
                 .button(may_resend, "invitation-again", &self.resend_path(open), resend)
                 .link(may_correct, "invitation-correct", &format!("{}/email", open.path()))
                 .link(!may_resend, "person-open-invitation", &open.path()),
