@@ -2172,7 +2172,9 @@ invite-no-access = Diese Einladung gibt keinen Zugang zur Anwendung. Wer noch ke
 invite-choose-application-role = Wählen Sie mindestens eine Rolle in der Anwendung.
 invite-language = Sprache der E-Mail
 invite-members = Schon Mitglied mit dieser Rolle
+invite-members-no-access = Sie haben diesen Mitgliedern keinen Zugang zur Anwendung gegeben. Wer noch keinen hat, muss ihn beantragen oder von der Administration eine Rolle darin erhalten.
 invite-changed = Diese Mitglieder haben die Rolle jetzt
+invite-changed-access = Diese Mitglieder haben jetzt Zugang zu { $application }.
 invite-changed-about = Mitglieder brauchen keine Einladung. Deshalb wurde keine E-Mail gesendet.
 invite-rest = Noch nicht eingeladen
 invited-many = { $count } Personen sind eingeladen
@@ -2366,7 +2368,7 @@ import-skipped = { $count ->
 import-no-access = { $count ->
         [one] Eine Einladung gibt keinen Zugang zu ihrer Anwendung.
        *[other] { $count } Einladungen geben keinen Zugang zu ihrer Anwendung.
-    } Laden Sie die Datei mit einer Rolle in der Anwendung erneut hoch, oder bitten Sie die Administration, später eine zu vergeben.
+    } Nennen Sie eine Rolle in der Spalte application_roles und laden Sie die Datei erneut hoch, oder bitten Sie die Administration, später eine zu vergeben. Eine beim Hochladen gewählte Rolle gilt nur für Zeilen ohne Anwendung.
 import-checking = wird geprüft
 import-ready = geprüft
 import-running = Personen werden eingeladen

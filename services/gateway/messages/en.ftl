@@ -2172,7 +2172,9 @@ invite-no-access = This invitation gives no access to the application. People wh
 invite-choose-application-role = Choose at least one role in the application.
 invite-language = Language of the email
 invite-members = Already members with this role
+invite-members-no-access = You have given them no access to the application. Members who have none must request it, or get a role in it from an administrator.
 invite-changed = Already members: they have the role now
+invite-changed-access = They now have access to { $application }.
 invite-changed-about = Members need no invitation, so no email was sent.
 invite-rest = Not invited yet
 invited-many = { $count } people are invited
@@ -2366,7 +2368,7 @@ import-skipped = { $count ->
 import-no-access = { $count ->
         [one] One invitation gives no access to its application.
        *[other] { $count } invitations give no access to their application.
-    } Upload the file again with a role in the application, or ask an administrator to grant one later.
+    } Name a role in the column application_roles and upload the file again, or ask an administrator to grant one later. A role chosen with the upload applies only to rows that name no application.
 import-checking = being checked
 import-ready = checked
 import-running = people are being invited

@@ -188,5 +188,7 @@ async fn a_file_gets_the_chosen_application_role_and_its_preview_warns_of_rows_w
     browse_signed_in(&double.gateway, preview).await.does_not_say("no access");
     double
         .import_is(InvitationImport { no_access_rows: 2, ..import(InvitationImportState::Ready) });
-    browse_signed_in(&double.gateway, preview).await.says("2 invitations give no access");
+    let page = browse_signed_in(&double.gateway, preview).await;
+    page.says("2 invitations give no access");
+    page.says("in the column application_roles");
 }

@@ -31,13 +31,29 @@ async fn the_form_has_a_request_id_the_default_role_and_what_each_role_allows() 
 }
 
 #[tokio::test]
+async fn choosing_roles_needs_an_application() {
+    let double = Double::start().await;
+    let form = "for_application=choose&application=";
+    let page = submit_signed_in(&double.gateway, "/invite/o1", form).await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("Choose an application");
+    submit_signed_in(&double.gateway, "/invite/o1", &format!("{form}a1"))
+        .await
+        .is_page(StatusCode::OK);
+}
+
+#[tokio::test]
 async fn one_person_is_invited_with_everything_that_was_typed() {
     let double = Double::start().await;
     let answer = submit_signed_in(&double.gateway, "/invite/o1", FORM).await;
     let calls = double.calls();
     assert_eq!(
         calls[2..],
-        ["list_memberships as dean", "CreateInvitation o1 ada@example.com [teacher] as dean"]
+        [
+            "list_applications as dean",
+            "list_memberships as dean",
+            "CreateInvitation o1 ada@example.com [teacher] as dean"
+        ]
     );
     assert!(!calls.iter().any(|call| call.starts_with("list_roles")), "no form is shown");
     // The browser can go back and reload without sending the form again.

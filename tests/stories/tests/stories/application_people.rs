@@ -421,6 +421,16 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
     let link = scene.platform.link_mailed_to(EVE).await;
     assert!(!scene.owner.open(&link).await.1.contains("Wiki"));
 
+    // Neither a pending invitee nor a member is invited again.
+    for (email, heading, warning) in [
+        (EVE, "Invited before", WARNING),
+        (ADA, "Already members with this role", "given them no access"),
+    ] {
+        let form = [("email", email), ("role", "user"), ("application", &wiki.id)];
+        let page = submit(&invite, &form).await.page;
+        assert!(page.contains(heading) && page.contains(warning), "{page}");
+    }
+
     // The inviter adds the role, and resends the invitation.
     let list =
         format!("/api/organisation-invitations?organisation_id={}&email={EVE}", scene.school);
@@ -430,8 +440,9 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
     let entry = format!("{} user", wiki.id);
     let change = [("role", "user"), ("before.application", &wiki.id), ("application", &entry)];
     assert_eq!(submit(&format!("{page}/change"), &change).await.status, 303);
-    assert!(!scene.owner.open_with_cookie(&page, &cookie).await.contains(WARNING));
-    assert!(scene.owner.open(&link).await.1.contains("Wiki"));
+    let shown = scene.owner.open_with_cookie(&page, &cookie).await;
+    assert!(!shown.contains(WARNING) && shown.contains("Wiki (User)"), "{shown}");
+    assert!(scene.owner.open(&link).await.1.contains("Wiki (User)"));
     let reissue = format!("/api/organisation-invitations/{id}/reissue");
     scene.owner.post(&reissue, &json!({})).await.expect(200);
     assert!(scene.platform.nth_mail_to(EVE, 2).await.contains("to use Wiki"));
@@ -439,9 +450,16 @@ async fn no_page_or_email_promises_access_that_an_invitation_does_not_give() {
     // A member gets the role at once, and only once.
     let member = [("email", ADA), ("role", "user"), ("application", &entry)];
     let changed = format!("/members/{}", scene.ada);
-    assert!(submit(&invite, &member).await.page.contains(&changed));
+    let result = submit(&invite, &member).await.page;
+    assert!(result.contains(&changed) && result.contains("now have access to Wiki"), "{result}");
     assert!(!submit(&invite, &member).await.page.contains(&changed));
     assert_eq!(scene.people(&wiki, &scene.school, "").await, ["ada@example.com granted user"]);
+
+    // The same holds for a role that the entry leaves to the application.
+    let assigned = scene.register(json!({ "assign_on_invite": true })).await;
+    let member = [("email", ADA), ("role", "user"), ("application", &assigned.id)];
+    assert!(submit(&invite, &member).await.page.contains("now have access to Wiki"));
+    assert!(submit(&invite, &member).await.page.contains("Already members with this role"));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -197,6 +197,16 @@ impl Invite {
         }
     }
 
+    /// Says which application the changed members can use.
+    fn granted_access(&self) -> Option<String> {
+        let id = &self.typed.application;
+        let application = self.offers.applications.iter().find(|it| it.id == *id)?;
+        let has_access = self.offers.access_to(id).is_some() && !self.results.offers_no_access;
+        has_access.then(|| {
+            translate_with("invite-changed-access", "application", &application.display_name)
+        })
+    }
+
     /// Says what becomes of the people who accept.
     fn offer(&self) -> String {
         let invited = &self.results.invited;
@@ -264,8 +274,11 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     let mut typed = TypedInvitation::read(&form);
     if form.text("for_application") == "choose" {
-        let content = Invite::read(&gateway, &person, &organisation, typed).await?;
-        return Ok(page(StatusCode::OK, content.tick_default()));
+        let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
+        if content.application().is_none() {
+            content.errors.add("application", translate("invite-wrong-application"));
+        }
+        return Ok(page(content.errors.status(), content.tick_default()));
     }
     if table::needs_preview(&form, &mut typed).await? {
         let Err(rejection) = form.submit(async { table::errors(&typed).require_none() }).await

@@ -1,7 +1,6 @@
 //! The field that chooses the application of an invitation, together with the roles in it.
 //!
-//! An entry's value is the application's id, followed by the keys of its roles. So the form needs no script, and
-//! grants exactly the role that it has shown.
+//! An entry's value is the application's id, followed by the keys of its roles. So the form needs no script.
 
 use std::slice::from_ref;
 
@@ -41,10 +40,11 @@ impl<'a> ApplicationField<'a> {
             let offer = offers.access_to(&application.id);
             let grantable = offer.filter(|it| it.may_grant_default_role);
             if let Some(offer) = grantable {
-                // An invitation that leaves the role to the application stays as it is.
-                let is_implied =
-                    application.assign_on_invite && chosen_roles.is_some_and(<[_]>::is_empty);
-                let keys = if is_implied { &[] } else { from_ref(&application.default_role) };
+                // Naming a role that the application assigns anyway would make another offer: it differs from
+                // pending invitations, and members with another role would get this one too.
+                let default = from_ref(&application.default_role);
+                let is_implied = application.assign_on_invite && chosen_roles != Some(default);
+                let keys = if is_implied { &[] } else { default };
                 let names = from_ref(&offer.default_role_display_name);
                 entries.push(Entry::with_roles(application, keys, names));
             }
@@ -143,11 +143,12 @@ mod tests {
         entries.iter().map(|it| format!("{}: {}", it.value, it.label)).collect()
     }
 
+    const IMPLIED: &str = "a1: Wiki (role: Reader)";
     const READER: &str = "a1 reader: Wiki (role: Reader)";
 
     #[test]
     fn an_application_comes_with_its_default_role_if_the_inviter_may_grant_it() {
-        assert_eq!(entries("assigned", true, ""), [READER]);
+        assert_eq!(entries("assigned", true, ""), [IMPLIED]);
         assert_eq!(entries("closed", true, ""), [READER, "a1: Wiki (no access)"]);
         assert_eq!(entries("open", true, ""), [READER, "a1: Wiki (access without a role)"]);
         assert_eq!(entries("closed", false, ""), ["a1: Wiki (no access)"]);
@@ -159,11 +160,11 @@ mod tests {
 
     #[test]
     fn the_present_offer_of_an_invitation_has_exactly_one_entry() {
-        assert_eq!(entries("assigned", true, "a1"), ["a1: Wiki (role: Reader)"]);
+        assert_eq!(entries("assigned", true, "a1"), [IMPLIED]);
         assert_eq!(entries("assigned", true, "a1 reader"), [READER]);
         assert_eq!(
             entries("assigned", true, "a1 editor"),
-            [READER, "a1 editor: Wiki (role: editor)"]
+            [IMPLIED, "a1 editor: Wiki (role: editor)"]
         );
     }
 

@@ -8,10 +8,10 @@ use kernel::EmailAddress;
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::TypedInvitation;
+use super::{TypedInvitation, results::Outcome};
 use crate::http::clients::Gateway;
 
-/// Grants a member the role that the form offers, because a member needs no invitation for that. Returns the member.
+/// Grants a member the role that the form offers, because a member needs no invitation for that.
 ///
 /// `None` if an invitation must do it: no active member has verified the address, or the service refuses the change.
 /// An invitation also offers an application to which the member has no access yet, if that cannot be granted.
@@ -21,7 +21,8 @@ pub(super) async fn give_at_once(
     organisation: &str,
     typed: &TypedInvitation,
     email: &str,
-) -> Option<Membership> {
+    offers_no_access: bool,
+) -> Option<Outcome> {
     // The page of a member warns before it grants ownership. This form has no warning, so it invites owners.
     let email = EmailAddress::parse(email).ok().filter(|_| typed.role != "owner")?;
     let request = ListMembershipsRequest {
@@ -44,13 +45,14 @@ pub(super) async fn give_at_once(
             request_id: String::new(),
         };
         member = memberships.update_membership(request).await.ok()?.into_inner().membership?;
-    } else if typed.application_roles.is_empty() {
-        return None;
+    } else if offers_no_access {
+        // The service would send an invitation that gives nothing.
+        return Some(Outcome::Member);
     }
     if !typed.application.is_empty() {
         is_changed |= give_access(gateway, person, &member, typed).await?;
     }
-    is_changed.then_some(member)
+    is_changed.then_some(Outcome::Changed(member))
 }
 
 /// Grants the access that an invitation would give: the ticked roles, or else perhaps the default role. Roles that the

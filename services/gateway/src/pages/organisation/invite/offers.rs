@@ -22,23 +22,32 @@ impl Offers {
         person: &Auth,
         organisation: &str,
     ) -> Result<Self, Status> {
-        let mut applications = gateway.applications(person.clone());
-        let of_applications = ListApplicationsRequest {
-            organisation_id: organisation.to_owned(),
-            page_size: 100,
-            ..Default::default()
-        };
         let of_roles = ListRolesRequest {
             organisation_id: organisation.to_owned(),
             grantable: true,
             ..Default::default()
         };
-        let (roles, applications) = tokio::try_join!(
+        let (roles, offers) = tokio::try_join!(
             list_roles(gateway, person, of_roles),
-            applications.list_applications(of_applications),
+            Self::read_applications(gateway, person, organisation),
         )?;
-        let listed = applications.into_inner();
-        Ok(Self { roles, applications: listed.applications, access: listed.offers })
+        Ok(Self { roles, ..offers })
+    }
+
+    /// Reads the offers without the organisation's roles.
+    pub async fn read_applications(
+        gateway: &Gateway,
+        person: &Auth,
+        organisation: &str,
+    ) -> Result<Self, Status> {
+        let mut applications = gateway.applications(person.clone());
+        let request = ListApplicationsRequest {
+            organisation_id: organisation.to_owned(),
+            page_size: 100,
+            ..Default::default()
+        };
+        let listed = applications.list_applications(request).await?.into_inner();
+        Ok(Self { roles: Vec::new(), applications: listed.applications, access: listed.offers })
     }
 
     /// Returns the access that the person can offer in an application. An organisation service of 0.3.0 does not say.

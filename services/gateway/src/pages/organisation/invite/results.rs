@@ -7,7 +7,7 @@ use futures::{StreamExt as _, stream};
 use kernel::parse_id;
 use service::Auth;
 
-use super::{TypedInvitation, member::give_at_once, recipients::Recipient};
+use super::{TypedInvitation, member::give_at_once, offers::Offers, recipients::Recipient};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
@@ -28,6 +28,8 @@ pub(super) struct Results {
     /// The people who were not invited, because something must be corrected first.
     pub left: Vec<Recipient>,
     pub errors: FormErrors,
+    /// True if the form names an application, but offers no access to it.
+    pub offers_no_access: bool,
 }
 
 impl Results {
@@ -56,14 +58,20 @@ pub(super) async fn invite(
     typed: &TypedInvitation,
     recipients: Vec<Recipient>,
 ) -> Result<Results, Problem> {
+    let offers_no_access = !typed.application.is_empty()
+        && typed.application_roles.is_empty()
+        && Offers::read_applications(gateway, person, organisation)
+            .await?
+            .needs_role(&typed.application);
     let calls = recipients.into_iter().map(|recipient| async {
-        let outcome = create(gateway, person, organisation, typed, &recipient).await;
+        let outcome =
+            create(gateway, person, organisation, typed, &recipient, offers_no_access).await;
         (recipient, outcome)
     });
     let outcomes: Vec<_> =
         stream::iter(calls).buffered(crate::pages::answers::CONCURRENT_CALLS).collect().await;
     let is_one = outcomes.len() == 1;
-    let mut results = Results::default();
+    let mut results = Results { offers_no_access, ..Default::default() };
     let mut refused = BTreeMap::<_, Vec<_>>::new();
     let mut other = None;
     for (recipient, outcome) in outcomes {
@@ -114,7 +122,7 @@ pub(super) async fn invite(
 }
 
 /// The result for one person.
-enum Outcome {
+pub(super) enum Outcome {
     Invited(Invitation),
     Pending(Invitation),
     Changed(Membership),
@@ -127,10 +135,12 @@ async fn create(
     organisation: &str,
     typed: &TypedInvitation,
     recipient: &Recipient,
+    offers_no_access: bool,
 ) -> Result<Outcome, Problem> {
-    if let Some(member) = give_at_once(gateway, person, organisation, typed, &recipient.email).await
+    if let Some(outcome) =
+        give_at_once(gateway, person, organisation, typed, &recipient.email, offers_no_access).await
     {
-        return Ok(Outcome::Changed(member));
+        return Ok(outcome);
     }
     let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
     let names = match typed.has_name() {
@@ -179,7 +189,7 @@ async fn create(
 ///
 /// `None` if the results have more to say, or if the person may not see the list.
 pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
-    if results.gives_no_access() {
+    if results.offers_no_access || results.gives_no_access() {
         return None;
     }
     let Results { invited, pending, members, changed, left, .. } = results;
