@@ -1,8 +1,8 @@
-//! Keeps earlier releases away from rows that they would misread.
+//! Keeps releases before 0.3.0 away from imported people, whose rows they would misread.
 
 use sea_orm::{ConnectionTrait as _, DbErr, Statement};
 
-use super::{MigrationError, Tables};
+use super::MigrationError;
 use crate::{Database, Engine};
 
 /// Fails while a service of 0.2.0 or earlier is connected to the database. Only PostgreSQL can tell.
@@ -21,11 +21,9 @@ pub async fn require_none_older(database: &Database) -> Result<(), MigrationErro
     )))
 }
 
-/// Makes releases of earlier formats refuse to start on these tables, from now on.
-pub async fn lock_out_older(database: &Database, tables: &Tables) -> Result<(), DbErr> {
-    let connection = database.write();
-    let update = "UPDATE formats SET oldest_reader = format WHERE format = $1";
-    let values = [tables.newest().into()];
-    let update = Statement::from_sql_and_values(connection.get_database_backend(), update, values);
-    connection.execute_raw(update).await.map(drop)
+/// Makes 0.2.0 refuse to start on these tables, from now on. Later releases are unaffected.
+pub async fn lock_out_older(database: &Database) -> Result<(), DbErr> {
+    // Not the newest format: every release from format 3 on knows imported people.
+    let update = "UPDATE formats SET oldest_reader = 3 WHERE format = 3";
+    database.write().execute_unprepared(update).await.map(drop)
 }

@@ -97,7 +97,7 @@ impl Importer {
             return Ok(());
         }
         self.planned = Planned::default();
-        db::migration::lock_out_older(database, &TABLES).await?;
+        db::migration::lock_out_older(database).await?;
         let tx = database.begin().await?;
         let is_stored = batch.writes.store(&self.identity, &tx).await.map_err(failure)?;
         ensure!(is_stored, "an account has changed during the import");

@@ -31,7 +31,7 @@ pub struct Importer {
 impl Importer {
     /// Prepares an import from a source.
     ///
-    /// Earlier releases ignore former subjects, so the first import locks them out.
+    /// Releases before 0.3.0 ignore former subjects, so the first import locks them out.
     pub async fn open(infra: &Infra, source: &str, is_dry_run: bool) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
         Ok(Self {
@@ -83,7 +83,7 @@ impl Importer {
     /// account may occur twice.
     pub async fn grant(&mut self, entries: &mut [Entry]) -> anyhow::Result<()> {
         if !self.is_dry_run && entries.iter().any(|entry| entry.account.is_some()) {
-            db::migration::lock_out_older(&self.service.database, &TABLES).await?;
+            db::migration::lock_out_older(&self.service.database).await?;
         }
         for entry in entries.iter().filter(|entry| !entry.is_accepted()) {
             subjects::release(&mut self.claims, &entry.person);

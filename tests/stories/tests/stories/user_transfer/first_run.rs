@@ -269,6 +269,7 @@ async fn it_needs_the_secret_key_and_no_released_process() {
     assert!(refusal(&["export", "out.jsonl"], &wrong_key).await.contains("secret_key is not that"));
 
     let url = db::DatabaseUrl::parse(&site.database_url).unwrap();
+    let mut upgraded = Vec::new();
     for service in ["identity", "organisation", "notification"] {
         let released = db::Database::connect(&url, service, 1).await.unwrap();
         let name = async |name: &str| {
@@ -276,7 +277,8 @@ async fn it_needs_the_secret_key_and_no_released_process() {
         };
         name(&format!("usher-{service}")).await.unwrap();
         assert!(refusal(&import, &[]).await.contains("0.2.0 or earlier is running"));
-        name("stopped").await.unwrap();
+        name(&format!("usher-{service} 0.3.0")).await.unwrap();
+        upgraded.push(released);
     }
     assert_eq!(site.user("ada@example.com").await, Value::Null);
 
