@@ -11,5 +11,5 @@ breaking:
   use:
     - FILE
   except:
-    # The releases had no Go packages.
+    # Releases before 0.3.0 had no Go packages.
     - FILE_SAME_GO_PACKAGE

@@ -315,9 +315,13 @@ class Chart(unittest.TestCase):
     def test_the_released_defaults_give_the_same_objects(self):
         with tempfile.TemporaryDirectory() as folder:
             chart = shutil.copytree(CHART, Path(folder, "chart"))
-            shutil.copy(HERE / "released-values.yaml", chart / "values.yaml")
-            for example in CHART.glob("ci/*.yaml"):
-                self.assertEqual(Release(example.stem, chart=chart).objects, Release(example.stem).objects)
+            # `helm upgrade --reuse-values` keeps the defaults of the release that was installed first.
+            released = list(HERE.parent.glob("releases/*/values.yaml"))
+            self.assertTrue(released)
+            for values in released:
+                shutil.copy(values, chart / "values.yaml")
+                for example in CHART.glob("ci/*.yaml"):
+                    self.assertEqual(Release(example.stem, chart=chart).objects, Release(example.stem).objects)
 
     def test_alerts_and_dashboards_need_no_symbolic_links(self):
         self.assertEqual([path for path in CHART.rglob("*") if path.is_symlink()], [])

@@ -6,7 +6,7 @@ use std::{fmt::Write as _, fs, path::Path};
 use ring::digest::{SHA256, digest};
 
 /// The files with released SQL, and their SHA-256 hashes. Add the steps of a release when it is made.
-const FROZEN: [(&str, &str); 9] = [
+const FROZEN: [(&str, &str); 13] = [
     (
         "libs/db/src/migration/shared.sql",
         "1b26bf33c5c16428bab18e0b701cd58389c81393f1f1649862bf59a4e4925dde",
@@ -42,6 +42,22 @@ const FROZEN: [(&str, &str); 9] = [
     (
         "services/organisation/src/migration/format_2.sql",
         "5a5aa1704568b0d80ec69a6065c90ed330bbb7fad6fc5f35fc43053f48ac0af5",
+    ),
+    (
+        "services/identity/src/migration/format_3.sql",
+        "6e0d6830af676393ea6ffa60fe88c94c7a6a6f6d96133376f1fc466679baded9",
+    ),
+    (
+        "services/organisation/src/migration/format_3.sql",
+        "a6b3a73c9df8e10a576218fe5d79331d53b2d0278d205f73bbf22e7da167ea6a",
+    ),
+    (
+        "services/organisation/src/migration/format_3_postgres.sql",
+        "5d14c276d3d1b08e673da234875b65fd78460ef716e613edc300016a5c32665b",
+    ),
+    (
+        "services/organisation/src/migration/format_3_sqlite.sql",
+        "298167ee146378fedae9e92d1bd7b1fbaa21dcb4fdbc7f965b285a6f3207c062",
     ),
 ];
 

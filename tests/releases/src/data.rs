@@ -6,6 +6,7 @@
 //! - `secret.key`: the key of the data.
 //! - `notes.json`: the [`Notes`] of the people.
 
+mod company;
 mod factors;
 mod notes;
 mod people;
@@ -23,8 +24,11 @@ use serde_json::Value;
 use stories::{Platform, Process};
 use testkit::servers::Servers;
 
+pub use company::{
+    IMPORTED_PASSWORD, MIA, MIA_SUBJECT, NOAH, follow_feed, import, send_webhooks_to,
+};
 pub use factors::{JUDY, answer_with_passkey};
-pub use notes::{Factors, Notes, OpenId, School};
+pub use notes::{Company, Factors, Notes, OpenId, School};
 pub use people::{invite_and_revoke, invite_grace};
 pub use school::{KEN, LENA, LOGO, sign_in_at_directory};
 

@@ -42,6 +42,7 @@ pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
         let mut buf = Command::new("bash");
         buf.arg(root.join(".ci/run")).args(["buf", "build", "--exclude-source-info", "--output"]);
         complete(buf.arg(draft.path().join("proto.binpb")).arg(&sources))?;
+        fs::copy(sources.join("deploy/chart/values.yaml"), draft.path().join("values.yaml"))?;
         arguments.push("interface");
     }
     let code = program::run("releases", "dev", &program::WORKSPACE, &arguments, interruption)?;

@@ -129,7 +129,7 @@ impl Cluster {
         if chart == CHART {
             install(chart, &values).await;
         } else {
-            // The release takes a secret among its settings only with client-side apply, as in Helm 3.
+            // A secret among the settings must survive an upgrade with client-side apply, as in Helm 3.
             values["settings"]["cache_url"] = cache_url.into();
             install(&format!("{chart} --server-side=false"), &values).await;
         }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 /// What people and programs know when the program of the release ends. With it, they go on in a later version.
 ///
-/// Everybody's password is [`stories::PASSWORD`].
+/// Everybody's password is [`stories::PASSWORD`], unless they were imported.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Notes {
     /// The time at which the program ended.
@@ -27,6 +27,8 @@ pub struct Notes {
     pub open_id: Option<OpenId>,
     /// The organisation with branding and MFA. `None` for releases before 0.2.0.
     pub school: Option<School>,
+    /// The organisation with imported and provisioned people. `None` for releases before 0.3.0.
+    pub company: Option<Company>,
     /// The secret of the service account [`super::PORTAL`].
     pub portal_secret: String,
     /// The head of the history, as `usher audit verify` shows it.
@@ -63,6 +65,31 @@ pub struct School {
     pub ken: String,
     /// The path of Lena's invitation link. The invitation offers the role `auditor` of the application.
     pub invitation_link: String,
+}
+
+/// An organisation that `usher apply` has created, and the people who came by the features of 0.3.0.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Company {
+    /// The identifier of the organisation.
+    pub id: String,
+    /// The files that the operator has applied and imported, and those with the chosen secrets, by name.
+    pub files: BTreeMap<String, String>,
+    /// The application that gets former subjects. Its webhook about Mia has failed.
+    pub wiki: String,
+    /// The identifier of Mia's imported account.
+    pub mia: String,
+    /// The identifier of Noah's imported account.
+    pub noah: String,
+    /// A cursor of the change feed, from after the import and before the first SCIM request.
+    pub cursor: String,
+    /// The SCIM token of the school's directory.
+    pub scim_token: String,
+    /// The SCIM group that gives the role `clerk`.
+    pub group: String,
+    /// The active member of that group.
+    pub olga: String,
+    /// The deactivated member of that group.
+    pub paul: String,
 }
 
 /// The secrets of a person's second factors.

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform};
 use testkit::{HttpSink, Reply, eventually, with_token};
 
-use super::{Notes, OpenId, PORTAL, run_command, school, text};
+use super::{Notes, OpenId, PORTAL, company, run_command, school, text};
 
 const ADA: &str = "ada@example.com";
 /// He wants no mails.
@@ -27,9 +27,9 @@ const WORDS: &str = "Subject: Welcome to {{ organisation_name }}\n\n[Your first 
 
 /// Returns the stopped platform, and what the people know.
 ///
-/// The owner has three organisations, which have all kinds of data. Four invitations are pending:
+/// The owner has four organisations, which have all kinds of data. Five invitations are pending:
 ///
-/// - The mails to Eve and Lena were sent.
+/// - The mails to Eve, Lena and Rita were sent.
 /// - The mail to Frank waits, because the mail server refused it for now.
 /// - The invitation of Grace was stored just before the crash. Its event is still in the outbox.
 pub(super) async fn use_program(
@@ -80,9 +80,11 @@ pub(super) async fn use_program(
     let (calls, url) = HttpSink::start(&["410 Gone"]).await;
     invite_and_revoke(&platform, &owner, &child, &application, &url).await;
     calls.first().await;
+    platform.anonymous().try_sign_in(ADA, "a wrong password").await.expect(401);
     let session = platform.anonymous().try_sign_in(ADA, PASSWORD).await.expect(201);
 
     let school = school::create(&platform, &owner, &root, &child, &application).await?;
+    let company = company::create(program, &platform, &owner, &school.directory, settings).await?;
     let portal_secret = create_portal(&platform, &owner).await?;
     let credentials = ("USHER_TOKEN", owner.token());
     fs::write(platform.folder().join("words.md"), WORDS)?;
@@ -129,6 +131,13 @@ pub(super) async fn use_program(
         format!("/api/organisations/{}", school.id),
         format!("/api/directories/{}", school.directory),
         format!("/api/users/{}", school.ken),
+        format!("/api/users/{ada_id}/sign-ins"),
+        format!("/api/users/{}", company.paul),
+        format!("/api/organisations/{}/members/{}", company.id, company.olga),
+        format!("/api/directories/{}/scim", school.directory),
+        format!("/api/directories/{}/group-mappings", school.directory),
+        format!("/api/applications/{application}/failed-callbacks"),
+        format!("/api/applications/{}/failed-callbacks", company.wiki),
     ] {
         responses.insert(path.clone(), owner.get(&path).await.expect(200));
     }
@@ -159,6 +168,7 @@ pub(super) async fn use_program(
         callback_secret: text(&payroll["callback_secret"]),
         open_id,
         school: Some(school),
+        company: Some(company),
         portal_secret,
         history_head,
         responses,
@@ -179,6 +189,8 @@ async fn crash(platform: &mut Platform, owner: &Client, organisation: &str) -> a
 /// Stops the program, and starts it with one more environment variable.
 async fn restart(platform: &mut Platform, variable: (&str, &str)) -> anyhow::Result<()> {
     let process = platform.process("usher");
+    // `usher up` exits with an error if it is stopped before its own readiness check has passed.
+    eventually("it has started", async || process.stdout().find("Usher is ready")).await;
     process.terminate();
     ensure!(process.exit().await.success(), "{}", process.stderr());
     process.start_again_with(&[variable]);

@@ -38,6 +38,7 @@ pub(super) async fn list(
     operator.invite(platform, &root).await?;
     operator.manage_mails(platform, &root)?;
     operator.manage_application(platform, owner, &root).await?;
+    operator.apply(platform)?;
     operator.call("audit list", &[])?;
     operator.call("audit export", &[])?;
     operator.call("audit verify", &[])?;
@@ -128,6 +129,18 @@ impl Operator<'_> {
         Ok(())
     }
 
+    /// Creates an organisation from a file, and renames it.
+    fn apply(&self, platform: &Platform) -> anyhow::Result<()> {
+        let file = platform.folder().join("apply.toml");
+        let file = file.to_str().context("a path")?;
+        for name in ["Acme", "Acme Ltd"] {
+            fs::write(file, format!("organisations.acme.display_name = {name:?}"))?;
+            self.note_exit_code("a plan with changes", &["apply", file, "--dry-run"])?;
+            self.call("apply", &[file])?;
+        }
+        Ok(())
+    }
+
     fn exit_codes(&self, root: &str) -> anyhow::Result<()> {
         let none = "00000000-0000-0000-0000-000000000001";
         for (what, arguments) in [
@@ -137,10 +150,15 @@ impl Operator<'_> {
             ("a bounce report that cannot be read", &["deliveries", "bounce"]),
             ("missing settings", &["migrate"]),
         ] {
-            let status = run(self.program, arguments, &self.environment)?.status;
-            let code = status.code().context("an exit code")?;
-            self.facts.borrow_mut().insert(format!("usher exits with {code} after {what}"));
+            self.note_exit_code(what, arguments)?;
         }
+        Ok(())
+    }
+
+    fn note_exit_code(&self, what: &str, arguments: &[&str]) -> anyhow::Result<()> {
+        let status = run(self.program, arguments, &self.environment)?.status;
+        let code = status.code().context("an exit code")?;
+        self.facts.borrow_mut().insert(format!("usher exits with {code} after {what}"));
         Ok(())
     }
 

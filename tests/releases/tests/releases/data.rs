@@ -13,11 +13,22 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, Process, binary};
 use tempfile::TempDir;
 use testkit::{
-    HttpSink, Issuer, eventually,
+    HttpRequest, HttpSink, Issuer, eventually,
     servers::{PostgresDatabase, Servers},
 };
 
-use crate::school;
+use crate::{company, school};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_go_on_with_sqlite_data_of_8089864() {
+    people_go_on("8089864/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn people_go_on_with_postgres_data_of_8089864() {
+    people_go_on("8089864/postgres").await;
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_go_on_with_sqlite_data_of_afe81f5() {
@@ -25,6 +36,7 @@ async fn people_go_on_with_sqlite_data_of_afe81f5() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn people_go_on_with_postgres_data_of_afe81f5() {
     people_go_on("afe81f5/postgres").await;
 }
@@ -35,6 +47,7 @@ async fn people_go_on_with_sqlite_data_of_04b27df() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn people_go_on_with_postgres_data_of_04b27df() {
     people_go_on("04b27df/postgres").await;
 }
@@ -45,6 +58,7 @@ async fn people_go_on_with_sqlite_data_of_c31d241() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn people_go_on_with_postgres_data_of_c31d241() {
     people_go_on("c31d241/postgres").await;
 }
@@ -52,6 +66,7 @@ async fn people_go_on_with_postgres_data_of_c31d241() {
 async fn people_go_on(data: &str) {
     let loaded = Data::load(data).await;
     let issuer = loaded.issuer.clone();
+    let database_url = loaded.url.clone();
     let (platform, notes) = loaded.open().await;
     let owner = platform.owner().await;
     everything_is_as_it_was(&platform, &owner, &notes).await;
@@ -59,10 +74,20 @@ async fn people_go_on(data: &str) {
     if let Some(open_id) = &notes.open_id {
         ada_is_still_signed_in_to_the_application(&platform, &notes.application, open_id).await;
     }
+    if let Some(company) = &notes.company {
+        // This comes first, because it gives the wiki a URL at which a server listens.
+        company::the_failed_webhook_is_resent(&owner, company).await;
+        company::the_same_files_change_nothing(&platform, &owner, company, &database_url).await;
+        company::the_chosen_secrets_work(&platform, company).await;
+        company::the_group_still_gives_its_role(&owner, company).await;
+        company::the_feed_continues(&owner, company).await;
+        company::mia_keeps_her_password_and_subject(&platform, &owner, company).await;
+        company::noah_must_verify_his_address(&platform, &owner, company).await;
+    }
     if let Some(school) = &notes.school {
         school::the_logo_is_unchanged(&platform, &owner, school).await;
         school::judy_signs_in_with_each_factor(&platform, &school.factors).await;
-        school::ken_signs_in_at_his_directory(&platform, &issuer, school).await;
+        school::ken_signs_in_at_his_directory(&platform, &issuer, &notes, school).await;
         school::lena_gets_the_offered_application_role(&platform, &owner, &notes, school).await;
     }
     calls_to_the_application_have_the_old_signature(&platform, &owner, &notes).await;
@@ -91,6 +116,7 @@ struct Data {
 
 impl Data {
     async fn load(name: &str) -> Self {
+        testkit::use_real_hashes();
         let data = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
         let read = |file: &str| fs::read_to_string(data.join(file)).expect(file);
         let notes: Notes = serde_json::from_str(&read("notes.json")).expect("notes");
@@ -147,20 +173,28 @@ impl Data {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_upgrade_that_is_killed_changes_nothing_and_is_repeated() {
-    for name in ["c31d241/sqlite", "c31d241/postgres"] {
-        let data = Data::load(name).await;
-        let plan = data.migrate(&["--dry-run"], "").await;
-        assert_eq!(plan.matches("upgraded from format 0").count(), 3, "{plan}");
-        let killed = data.migrate(&[], "before-migration-commit:2").await;
-        assert!(killed.starts_with("identity: upgraded from format 0"), "{killed:?}");
-        let rest = data.migrate(&["--dry-run"], "").await;
-        let lines = [&plan, &rest].map(|text| text.lines().skip(1).collect::<Vec<_>>());
-        assert_eq!(lines[0], lines[1], "only the first service was upgraded");
-        assert!(rest.starts_with("identity: up to date"), "{rest}");
-        let (platform, notes) = data.open().await;
-        everything_is_as_it_was(&platform, &platform.owner().await, &notes).await;
-    }
+async fn a_killed_upgrade_of_sqlite_changes_nothing_and_is_repeated() {
+    kill_and_repeat_upgrade("c31d241/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_killed_upgrade_of_postgres_changes_nothing_and_is_repeated() {
+    kill_and_repeat_upgrade("c31d241/postgres").await;
+}
+
+async fn kill_and_repeat_upgrade(name: &str) {
+    let data = Data::load(name).await;
+    let plan = data.migrate(&["--dry-run"], "").await;
+    assert_eq!(plan.matches("upgraded from format 0").count(), 3, "{plan}");
+    let killed = data.migrate(&[], "before-migration-commit:2").await;
+    assert!(killed.starts_with("identity: upgraded from format 0"), "{killed:?}");
+    let rest = data.migrate(&["--dry-run"], "").await;
+    let lines = [&plan, &rest].map(|text| text.lines().skip(1).collect::<Vec<_>>());
+    assert_eq!(lines[0], lines[1], "only the first service was upgraded");
+    assert!(rest.starts_with("identity: up to date"), "{rest}");
+    let (platform, notes) = data.open().await;
+    everything_is_as_it_was(&platform, &platform.owner().await, &notes).await;
 }
 
 async fn everything_is_as_it_was(platform: &Platform, owner: &Client, notes: &Notes) {
@@ -233,9 +267,12 @@ async fn calls_to_the_application_have_the_old_signature(
 ) {
     let (application, url) = HttpSink::start(&[]).await;
     invite_and_revoke(platform, owner, &notes.organisation, &notes.application, &url).await;
-    let call = application.first().await;
+    assert_signed(&application.first().await, &notes.callback_secret);
+}
+
+pub fn assert_signed(call: &HttpRequest, secret: &str) {
     let (id, time) = (call.header("webhook-id"), call.header("webhook-timestamp"));
-    let key = notes.callback_secret.trim_start_matches("whsec_");
+    let key = secret.trim_start_matches("whsec_");
     let key = hmac::Key::new(hmac::HMAC_SHA256, &STANDARD.decode(key).expect("a key"));
     let signature = hmac::sign(&key, format!("{id}.{time}.{}", call.body).as_bytes());
     assert_eq!(call.header("webhook-signature"), format!("v1,{}", STANDARD.encode(signature)));

@@ -1,3 +1,4 @@
+mod company;
 mod data;
 mod interface;
 mod queues;

@@ -5,6 +5,7 @@ use std::{collections::BTreeSet, fs};
 use releases::queues::list;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
 async fn queues_have_the_names_and_arguments_of_each_release() {
     let mut released = BTreeSet::new();
     for folder in fs::read_dir(env!("CARGO_MANIFEST_DIR")).expect("the releases") {

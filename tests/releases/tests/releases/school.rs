@@ -55,13 +55,20 @@ pub async fn judy_signs_in_with_each_factor(platform: &Platform, factors: &Facto
 }
 
 /// The token has no verified email address, so only the stored link can lead to Ken's account.
-pub async fn ken_signs_in_at_his_directory(platform: &Platform, issuer: &Issuer, school: &School) {
+pub async fn ken_signs_in_at_his_directory(
+    platform: &Platform,
+    issuer: &Issuer,
+    notes: &Notes,
+    school: &School,
+) {
     issuer.answer_with(json!({ "oid": "ken", "name": "Renamed" }), Signature::Genuine);
     let ken = sign_in_at_directory(platform, issuer, &school.directory).await.expect("an answer");
     assert!(ken.tokens.is_some(), "{ken:?}");
     let user = ken.user.expect("a user");
     assert_eq!(user.id, school.ken);
-    assert_ne!(user.display_name, "Renamed", "a name that a release has stored counts as edited");
+    // Releases before 0.3.0 did not store where a name came from, so their names count as edited.
+    let expected = if notes.company.is_some() { "Renamed" } else { "Ken Thompson" };
+    assert_eq!(user.display_name, expected);
 }
 
 pub async fn lena_gets_the_offered_application_role(
