@@ -97,7 +97,9 @@ pub(crate) async fn apply_example(
     if owner_password.is_some_and(|it| it.expose_secret() == PLATFORM_OWNER_PASSWORD) {
         println!("  {PLATFORM_OWNER:27}owns the whole platform");
         println!("  with the password          {PLATFORM_OWNER_PASSWORD}");
-        println!("                             (unless you have set another; see `usher accounts recover`)\n");
+        println!(
+            "                             (unless you have set another; see `usher accounts recover`)\n"
+        );
     }
     Ok(ids)
 }
