@@ -119,7 +119,7 @@ async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
     let person = Browser::start("en").await;
     let link = service.platform.link_mailed_to(VET).await;
     person.open(&link).await;
-    person.sees("Wetlands (Chair, Reviewer, user)").await;
+    person.sees("Wetlands (Chair, Reviewer, User)").await;
     choose_password(&person, "Accept and join").await;
     assert_eq!(claims(&person).await["userinfo"]["roles"], json!(["chair", "reviewer", "user"]));
     // An external person sees their portal, and nothing else.
