@@ -9,6 +9,7 @@
 use std::{env, fs, path::PathBuf};
 
 use prost::Message as _;
+use protox::prost_reflect::{DescriptorPool, MethodDescriptor, ServiceDescriptor};
 
 const PACKAGES: [&str; 4] = ["identity", "organisation", "notification", "operations"];
 
@@ -34,6 +35,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     }
     paths.sort();
     fs::write(out.join("paths.rs"), format!("&{paths:?}"))?;
+    let pool = DescriptorPool::from_file_descriptor_set(descriptors.clone())?;
+    fs::write(out.join("rpcs.rs"), pool.services().map(service_module).collect::<String>())?;
     // By its name, the gateway finds the descriptor of a message.
     let mut config = tonic_prost_build::Config::new();
     config.enable_type_names();
@@ -48,6 +51,63 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         fs::write(&file, code.replace("#[async_trait]", ""))?;
     }
     Ok(())
+}
+
+/// Returns the module of a service in `api::rpcs`.
+fn service_module(service: ServiceDescriptor) -> String {
+    let name = service.name();
+    let server = format!("{}::{}_server", rust_path(service.package_name()), snake_case(name));
+    let methods: String = service.methods().map(method_module).collect();
+    format!(
+        "pub mod {name} {{
+            pub use {server}::{{{name} as Service, {name}Server as Server}};
+            {methods}
+        }}"
+    )
+}
+
+/// Returns the module of a method in `api::rpcs`. Its functions are inline, so that unused ones are not compiled.
+fn method_module(method: MethodDescriptor) -> String {
+    let name = snake_case(method.name());
+    let path = format!("/{}/{}", method.parent_service().full_name(), method.name());
+    let mut request = rust_path(method.input().full_name());
+    let mut response = rust_path(method.output().full_name());
+    let mut identify = "None";
+    let mut replay = "None";
+    if method.is_client_streaming() {
+        request = format!("tonic::Streaming<{request}>");
+    }
+    if method.is_server_streaming() {
+        response = format!("tonic::codegen::BoxStream<{response}>");
+    } else if method.input().get_field_by_name("request_id").is_some() {
+        identify = "if request.request_id.is_empty() { return None; }
+            Some((&request.request_id, prost::Message::encode_to_vec(request)))";
+        replay = "prost::Message::decode(stored).ok()";
+    }
+    format!(
+        "pub mod {name} {{
+            pub const PATH: &str = {path:?};
+            pub type Request = {request};
+            pub type Response = {response};
+            #[inline] pub fn identify(request: &Request) -> Option<(&str, Vec<u8>)> {{ {identify} }}
+            #[inline] pub fn replay(stored: &[u8]) -> Option<Response> {{ {replay} }}
+        }}"
+    )
+}
+
+fn rust_path(proto_name: &str) -> String {
+    proto_name.replacen("usher", "crate", 1).replace('.', "::")
+}
+
+fn snake_case(name: &str) -> String {
+    let mut snake = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() && !snake.is_empty() {
+            snake.push('_');
+        }
+        snake.push(letter.to_ascii_lowercase());
+    }
+    snake
 }
 
 /// Replaces each block of the generated code whose first line begins with `start`, including its indentation.

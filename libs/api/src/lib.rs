@@ -12,6 +12,18 @@ pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descrip
 /// The paths of all RPCs, sorted, such as `/usher.identity.v1.KeyService/GetKeySet`.
 pub const PATHS: &[&str] = include!(concat!(env!("OUT_DIR"), "/paths.rs"));
 
+/// The items of each RPC under uniform names, for `service::rpcs!`. A declarative macro cannot derive a name.
+///
+/// A module such as `UserService` has the trait `Service`, its `Server`, and a module for each method. That has the
+/// types `Request` and `Response`, the `PATH`, and two functions that return `None` without a `request_id`:
+///
+/// - `identify` returns the `request_id` and the encoded request.
+/// - `replay` decodes a stored response.
+#[allow(missing_docs, non_snake_case, unused_variables, clippy::all)]
+pub mod rpcs {
+    include!(concat!(env!("OUT_DIR"), "/rpcs.rs"));
+}
+
 /// The API of the identity service: users, sessions, service accounts.
 pub mod identity {
     #[allow(missing_docs, clippy::all)]

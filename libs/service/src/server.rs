@@ -6,6 +6,7 @@ pub(crate) mod http_middleware;
 pub(crate) mod incoming;
 pub(crate) mod management;
 pub(crate) mod module;
+mod rpcs;
 pub(crate) mod run;
 pub(crate) mod startup_checks;
 pub(crate) mod status;
