@@ -95,11 +95,18 @@ pub async fn insert(tx: &Transaction, events: Vec<Event>) -> Result<(), DbErr> {
 ///
 /// Returns `false` and writes nothing if it still is there, because it may be on its way to another queue.
 pub async fn insert_again(tx: &Transaction, event: Event) -> Result<bool, DbErr> {
-    let there = OnConflict::column(Column::Id).do_nothing().to_owned();
-    let written =
-        Entity::insert(row(event)).on_conflict(there).exec_without_returning(&**tx).await?;
+    Ok(insert_all_again(tx, vec![event]).await? == 1)
+}
+
+/// Writes events as [`insert_again`] does, in one statement. Returns how many were written.
+pub async fn insert_all_again(tx: &Transaction, events: Vec<Event>) -> Result<u64, DbErr> {
+    if events.is_empty() {
+        return Ok(0);
+    }
     tx.wake_relay();
-    Ok(written == 1)
+    let unless_present = OnConflict::column(Column::Id).do_nothing().to_owned();
+    let insert = Entity::insert_many(events.into_iter().map(row)).on_conflict(unless_present);
+    insert.exec_without_returning(&**tx).await
 }
 
 fn row(event: Event) -> ActiveModel {

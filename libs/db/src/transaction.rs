@@ -57,8 +57,8 @@ impl Transaction {
         Ok(())
     }
 
-    /// Notes new events in the outbox. They count after the commit.
-    pub(crate) fn note_events(&self, routing_keys: impl Iterator<Item = String>) {
+    /// Notes new events, which count after the commit. Call it for events that reach the outbox only later.
+    pub fn note_events(&self, routing_keys: impl Iterator<Item = String>) {
         self.events.lock().unwrap_or_else(PoisonError::into_inner).extend(routing_keys);
         self.wake_relay();
     }

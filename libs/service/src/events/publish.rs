@@ -68,3 +68,13 @@ pub async fn publish(
 pub async fn republish(tx: &Transaction, clock: &Clock, event: Event) -> Result<(), DbErr> {
     outbox::insert_again(tx, event.into_row(clock)).await.map(drop)
 }
+
+/// Writes events that were counted before to the outbox, unless they are still there. Each keeps its identifier.
+pub async fn republish_all(
+    tx: &Transaction,
+    clock: &Clock,
+    events: Vec<Event>,
+) -> Result<(), DbErr> {
+    let rows = events.into_iter().map(|event| event.into_row(clock));
+    outbox::insert_all_again(tx, rows.collect()).await.map(drop)
+}

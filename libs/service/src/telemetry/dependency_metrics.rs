@@ -172,7 +172,7 @@ fn register_database_metrics(service: &'static str, database: Database) {
         .build();
     meter
         .u64_observable_counter("usher_events")
-        .with_description("Events committed to the outbox")
+        .with_description("Events committed to the outbox or the mail queue")
         .with_callback(move |counter| {
             let counts = events.0.published();
             for event in api::events(service) {
