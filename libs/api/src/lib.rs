@@ -1,5 +1,6 @@
-//! The code generated from `proto/`, and conversions between protobuf timestamps and `chrono`.
+//! The code generated from `proto/`, its descriptors, and conversions between protobuf timestamps and `chrono`.
 
+pub mod descriptors;
 mod unary;
 
 use std::collections::BTreeSet;
@@ -88,6 +89,11 @@ pub fn timestamp(at: chrono::DateTime<chrono::Utc>) -> prost_types::Timestamp {
 /// Converts a protobuf timestamp to a time. `None` if it is out of range.
 pub fn time(timestamp: &prost_types::Timestamp) -> Option<chrono::DateTime<chrono::Utc>> {
     chrono::DateTime::from_timestamp(timestamp.seconds, u32::try_from(timestamp.nanos).ok()?)
+}
+
+/// Formats a time as RFC 3339 in UTC with milliseconds and `Z`.
+pub fn stamp(time: &chrono::DateTime<chrono::Utc>) -> String {
+    time.format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()
 }
 
 impl organisation::v1::SignInPolicy {

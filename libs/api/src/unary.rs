@@ -135,7 +135,7 @@ fn decode<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
     M::decode(bytes).map_err(undecodable)
 }
 
-fn undecodable(error: prost::DecodeError) -> Status {
+pub(crate) fn undecodable(error: prost::DecodeError) -> Status {
     Status::internal(error.to_string())
 }
 

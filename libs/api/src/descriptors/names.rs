@@ -1,0 +1,222 @@
+//! The table of all that REST spells or shows in another way than the proto.
+//!
+//! It keeps what was released. A new field needs no entry.
+
+use prost_reflect::{EnumDescriptor, EnumValueDescriptor, FieldDescriptor, MessageDescriptor};
+
+fn key(field: &FieldDescriptor) -> (&str, &str) {
+    (field.parent_message().name(), field.name())
+}
+
+/// Returns the public name of a field.
+pub fn of_field(field: &FieldDescriptor) -> &str {
+    match key(field) {
+        (_, "state" | "states") => "status",
+        (_, "overlap") => "overlap_hours",
+        ("CreateInvitationRequest", "life") => "expires_in",
+        ("ListInvitationsRequest", "delivery_states") => "delivery_state",
+        ("ListChangesRequest", "kinds") => "kind",
+        ("ListMembershipsResponse", "memberships") => "members",
+        ("RequestEmailChangeRequest", "is_recovery") => "recovery",
+        (_, name) => name,
+    }
+}
+
+/// Returns the name of a message's schema. `ListRolesResponse` becomes `Roles`.
+pub fn of_message(message: &MessageDescriptor) -> &str {
+    match message.name() {
+        "RenewRecoveryCodesResponse" => "RecoveryCodes",
+        "BatchCheckPermissionsResponse" => "PermissionCheckResults",
+        "CheckDirectoryResponse" => "DirectoryFindings",
+        "SearchDirectoriesResponse" => "DirectoryPeople",
+        "CreateApplicationResponse" => "CreatedApplication",
+        "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse" => "NewSecret",
+        "CreateGroupMappingResponse"
+        | "UpdateGroupMappingResponse"
+        | "UndoGroupMappingChangeResponse" => "SavedGroupMapping",
+        "DeleteGroupMappingResponse" => "GroupMappingDeletion",
+        "FindGroupsResponse" => "Groups",
+        "GetDirectoryNoticesResponse" => "DirectoryNotices",
+        "GetScimStatusResponse" => "ScimStatus",
+        "RotateScimTokenResponse" => "NewScimToken",
+        "DisposeUnusedUsersResponse" => "Disposal",
+        "ExplainPermissionResponse" => "Explanation",
+        "GetSenderResponse" => "MailSender",
+        "Invitation" => "FullInvitation",
+        "InvitationImportRoleCount" => "ImportRoleCount",
+        "InvitationImportRow" => "ImportRow",
+        "ListApplicationAccessResponse" => "ApplicationAccesses",
+        "ListInvitationImportRowsResponse" => "ImportRows",
+        "ListMembershipsResponse" => "Members",
+        "ListTemplatesResponse" => "MailTemplates",
+        "ListTemplateVersionsResponse" => "MailTemplateVersions",
+        "Membership" => "Member",
+        "OnboardOrganisationResponse" => "Onboarding",
+        "PreviewOrganisationMoveResponse" => "MovePreview",
+        "PreviewTemplateResponse" => "MailPreview",
+        "RotateCallbackSecretResponse" => "CallbackSecret",
+        "RotateClientSecretResponse" => "ClientSecret",
+        "TakeOverInvitationsResponse" => "TakeOverResult",
+        "SendVerificationCodeResponse" => "VerificationCode",
+        "Template" => "MailTemplate",
+        "TemplateVersion" => "MailTemplateVersion",
+        name => name.trim_start_matches("List").trim_end_matches("Response"),
+    }
+}
+
+/// Returns the word for a value: `MEMBERSHIP_STATE_ACTIVE` becomes `active`. Most enums have none for zero.
+pub fn of_value(value: &EnumValueDescriptor) -> Option<String> {
+    let enumeration = value.parent_enum();
+    match (enumeration.name(), value.number()) {
+        ("ExistingAccountPolicy", 0) => Some("inherit".to_owned()),
+        ("Missing", 0) => Some("nothing".to_owned()),
+        (_, 0) => None,
+        _ => {
+            let zero = enumeration.default_value();
+            let prefix = zero.name().trim_end_matches("UNSPECIFIED");
+            Some(value.name().strip_prefix(prefix)?.to_lowercase())
+        }
+    }
+}
+
+/// Returns the word for a number of an enum, or `unknown`: a service of a later version may have more values.
+pub fn word(enumeration: &EnumDescriptor, number: i32) -> String {
+    let word = enumeration.get_value(number).and_then(|value| of_value(&value));
+    word.unwrap_or_else(|| "unknown".to_owned())
+}
+
+/// Returns the seconds in one unit of a duration, which is a whole number in REST.
+pub fn unit(field: &FieldDescriptor) -> i64 {
+    if of_field(field).ends_with("_hours") { 3_600 } else { 1 }
+}
+
+/// Returns true if a duration of zero means that the service chooses one.
+pub fn is_unset_if_zero(field: &FieldDescriptor) -> bool {
+    key(field) == ("CreateInvitationRequest", "life")
+}
+
+/// Returns true if an empty field is `null`. In answers, every time that is not set is `null`, too.
+pub fn is_nullable(field: &FieldDescriptor) -> bool {
+    let (message, name) = key(field);
+    let names: &[&str] = match message {
+        "AccessRequest" => &[
+            "proposed_by_id",
+            "proposed_by_display_name",
+            "application_id",
+            "application_display_name",
+            "offered_application_display_name",
+            "invitation_id",
+            "invited_by_display_name",
+            "decided_by_id",
+            "decided_by_display_name",
+            "decision_reason",
+            "obstacle",
+        ],
+        "AuditRecord" => &[
+            "sequence",
+            "actor_id",
+            "on_behalf_of_id",
+            "refusal",
+            "organisation_id",
+            "target_kind",
+            "target_id",
+            "invitation_id",
+            "access_request_id",
+        ],
+        "Change" => &["user_id", "application_id", "role_id", "invitation_id", "directory_id"],
+        "CreateAccessRequestRequest" => &["application_id", "member_id"],
+        "CreateMembershipRequest" => &["valid_from", "expires_at"],
+        "CreateOrganisationRequest" => &["parent_id", "external_id", "invitation_policy"],
+        "ExplainPermissionResponse" => &["grounds"],
+        "Invitation" => &[
+            "application_id",
+            "inviter_display_name",
+            "application_display_name",
+            "membership_valid_from",
+            "membership_expires_at",
+            "source_id",
+            "callback_url",
+            "access_request_id",
+            "delivery_state",
+            "delivery_reason",
+            "obstacle",
+        ],
+        "ApplicationAccess" => &["invitation_id"],
+        "FactorReset" => &["requester_id"],
+        "ListFactorsResponse" => &["reset"],
+        "InvitationImport" => &["stop_reason"],
+        "InvitationImportRow" => {
+            &["organisation_id", "invitation_id", "reason", "column", "message"]
+        }
+        "InvitationPolicy" => &["default_role"],
+        "Membership" => &["invitation_id", "last_sign_in_date", "has_mfa"],
+        "MoveOrganisationRequest" => &["new_parent_id"],
+        "Organisation" => &[
+            "parent_id",
+            "external_id",
+            "effective_invitation_policy",
+            "effective_appearance",
+            "effective_sign_in_policy",
+            "inherited_sign_in_policy",
+            "minimum_sign_in_policy",
+        ],
+        "Role" => &["organisation_id", "application_id", "given_below"],
+        "Template" => &["organisation_id", "application_id"],
+        "User" => &["email_dispute", "directory_id", "provisioned_by_id"],
+        _ => &[],
+    };
+    names.contains(&name)
+}
+
+/// The way in which an answer shows a field.
+pub enum Form {
+    /// It appears as in the proto.
+    Plain,
+    /// It is left out.
+    Hidden,
+    /// The fields of its message stand beside the other fields.
+    Flat,
+    /// Each message of its list is shown by this field alone.
+    Only(&'static str),
+    /// Its list also appears under this name, as one text with spaces.
+    AlsoJoined(&'static str),
+    /// A service of an earlier version does not send it, and behaves as if it were true.
+    TrueIfMissing,
+}
+
+/// Returns the way in which an answer shows a field.
+pub fn form(field: &FieldDescriptor) -> Form {
+    match key(field) {
+        ("AccessRequest", "may_reopen" | "reserved_role")
+        | ("Directory", "client_secret" | "ldap_password")
+        | ("GetSenderResponse", "organisation_id")
+        | ("Invitation", "may_reissue" | "may_update")
+        | ("InvitationImport", "inviter_display_name")
+        | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
+        | ("ListApplicationsResponse", "offers")
+        | ("Membership", "suspended_at")
+        | ("User", "sign_up")
+        | ("Organisation", "can_have_sub_organisations" | "has_sub_organisations" | "root")
+        | ("Organisation", "may_move" | "may_set_external_id" | "may_loosen_sign_in_policy") => {
+            Form::Hidden
+        }
+        (
+            "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse",
+            "service_account",
+        )
+        | (
+            "CreateGroupMappingResponse"
+            | "UpdateGroupMappingResponse"
+            | "UndoGroupMappingChangeResponse",
+            "group_mapping",
+        )
+        | ("GetSenderResponse", "sender")
+        | ("OwnInvitation", "invitation") => Form::Flat,
+        ("InvitationImport", "skipped_lines") => Form::Only("line"),
+        ("Invitation", "roles") => Form::AlsoJoined("role"),
+        ("Application", "for_organisations_below") | ("User", "has_password") => {
+            Form::TrueIfMissing
+        }
+        _ => Form::Plain,
+    }
+}
