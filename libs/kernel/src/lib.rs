@@ -1,5 +1,6 @@
 //! Plain types that every crate shares: no I/O, no framework.
 
+mod audit_action;
 mod clock;
 mod colour;
 mod digits;
@@ -14,6 +15,7 @@ mod mask;
 mod name;
 mod origin;
 mod password;
+mod permission;
 mod phone;
 mod provisioning;
 mod scopes;
@@ -22,6 +24,7 @@ mod strength;
 mod time_zone;
 mod wording;
 
+pub use audit_action::AuditAction;
 pub use clock::{Clock, ManualClock, Time};
 pub use colour::Colour;
 pub use digits::{ascii_digits, normalise_code};
@@ -36,6 +39,7 @@ pub use mask::Mask;
 pub use name::{DisplayName, full_name, is_blank, is_cjk_name, misleads, visible};
 pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
+pub use permission::Permission;
 pub use phone::{Country, parse_phone, parse_phone_in, parse_stored_phone};
 pub use provisioning::{
     PROVISIONING_ID, PROVISIONING_NAME, is_reserved_id, parse_chosen_secret, parse_key,

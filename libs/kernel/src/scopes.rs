@@ -1,5 +1,7 @@
 //! The scopes of service accounts and of OpenID Connect clients.
 
+use crate::Permission;
+
 /// All scopes that a service account can have, in the order in which pages offer them.
 pub const SCOPES: [&str; 18] = [
     "users.read",
@@ -7,10 +9,10 @@ pub const SCOPES: [&str; 18] = [
     "users.suspend",
     "permissions.check",
     "organisations.onboard",
-    "templates.read",
-    "templates.update",
-    "deliveries.read",
-    "deliveries.resend",
+    Permission::TemplatesRead.as_str(),
+    Permission::TemplatesUpdate.as_str(),
+    Permission::DeliveriesRead.as_str(),
+    Permission::DeliveriesResend.as_str(),
     "deliveries.write",
     "invitations.mail",
     "access_requests.mail",
@@ -19,7 +21,7 @@ pub const SCOPES: [&str; 18] = [
     "bounces.report",
     "sessions.forward",
     "verifications.create",
-    "operations.manage",
+    Permission::OperationsManage.as_str(),
 ];
 
 /// All scopes that an application can ask people for, in the order in which pages offer them.

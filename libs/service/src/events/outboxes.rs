@@ -12,7 +12,7 @@ use tonic::{Code, Request, Response, Status};
 use crate::{Caller, Peers, server::status};
 
 /// The permission at the platform, or the scope of a service account, that every call needs.
-const MANAGE: &str = "operations.manage";
+const MANAGE: &str = kernel::Permission::OperationsManage.as_str();
 /// Stuck events that the status of an outbox lists in one page.
 const MAX_STUCK_EVENTS: i32 = 100;
 
