@@ -6,7 +6,7 @@
 //! For the same reason, the compiler does not notice that one of our services lacks an RPC. The end-to-end test
 //! `every_rpc` does: it calls every RPC of the descriptor set, and fails if one answers UNIMPLEMENTED.
 
-use std::{env, fs, path::PathBuf};
+use std::{collections::BTreeSet, env, fs, io, path::PathBuf};
 
 use prost::Message as _;
 use protox::prost_reflect::{DescriptorPool, MethodDescriptor, ServiceDescriptor};
@@ -26,6 +26,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let descriptors = protox::compile(&files, [&root])?;
     let out = PathBuf::from(env::var("OUT_DIR")?);
     fs::write(out.join("descriptors.bin"), descriptors.encode_to_vec())?;
+    fs::write(out.join("events.rs"), routing_keys(&files)?)?;
     let mut paths = Vec::new();
     for file in &descriptors.file {
         for service in &file.service {
@@ -185,6 +186,19 @@ fn server_arm(code: &str) -> Option<String> {
             )
         }}"
     ))
+}
+
+/// Returns the items of `api::events`.
+fn routing_keys(files: &[PathBuf]) -> io::Result<String> {
+    let files = files.iter().filter(|file| file.ends_with("events.proto"));
+    let text = files.map(fs::read_to_string).collect::<io::Result<String>>()?;
+    let keys = BTreeSet::from_iter(text.split('`').filter(|word| word.ends_with(".v1")));
+    let mut code = format!("pub const ALL: &[&str] = &{:?};\n", Vec::from_iter(&keys));
+    for key in keys {
+        let name = between(key, ".", ".v1").unwrap_or(key).replace('.', "_").to_uppercase();
+        code += &format!("pub const {name}: &str = {key:?};\n");
+    }
+    Ok(code)
 }
 
 /// Returns the text between the first `start` and the next `end`.

@@ -3,8 +3,6 @@
 pub mod descriptors;
 mod unary;
 
-use std::collections::BTreeSet;
-
 pub use unary::call_path;
 
 /// The descriptor set of all packages, for reflection and for tests that call every RPC.
@@ -58,23 +56,11 @@ pub mod operations {
     }
 }
 
-/// Returns the routing keys of a service's events, which its `events.proto` lists.
-pub fn events(service: &str) -> impl Iterator<Item = &'static str> {
-    const DOCUMENTED: [(&str, &str); 3] = [
-        ("identity", include_str!("../../../proto/usher/identity/v1/events.proto")),
-        ("organisation", include_str!("../../../proto/usher/organisation/v1/events.proto")),
-        ("notification", include_str!("../../../proto/usher/notification/v1/events.proto")),
-    ];
-    let documented = DOCUMENTED.into_iter().filter(move |(name, _)| *name == service);
-    let keys: BTreeSet<_> = documented
-        .flat_map(|(name, text)| {
-            text.split('`').filter(move |word| {
-                word.strip_prefix(name).is_some_and(|rest| rest.starts_with('.'))
-                    && word.ends_with(".v1")
-            })
-        })
-        .collect();
-    keys.into_iter()
+/// The routing keys that the comments of each `events.proto` name, as constants and in the list `ALL`.
+///
+/// For example, `organisation.invitation.created.v1` is `INVITATION_CREATED`.
+pub mod events {
+    include!(concat!(env!("OUT_DIR"), "/events.rs"));
 }
 
 /// Converts a time to a protobuf timestamp.

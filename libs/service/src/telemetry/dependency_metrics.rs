@@ -175,7 +175,7 @@ fn register_database_metrics(service: &'static str, database: Database) {
         .with_description("Events committed to the outbox or the mail queue")
         .with_callback(move |counter| {
             let counts = events.0.published();
-            for event in api::events(service) {
+            for &event in api::events::ALL.iter().filter(|key| key.starts_with(service)) {
                 let count = counts.get(event).copied().unwrap_or_default();
                 counter.observe(count, &[events.1[0].clone(), label("event", event)]);
             }
