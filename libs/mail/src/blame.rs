@@ -44,11 +44,11 @@ impl Blame {
 
     fn look_up(source: &str, text: &str) -> Self {
         let text = text.to_lowercase();
-        let (numbers, mut prose): (Vec<_>, Vec<_>) =
-            split(&text).partition(|word| word.starts_with(|it: char| it.is_ascii_digit()));
-        prose.truncate(WORDS_READ);
-        let [code, status] = codes(&numbers);
-        let words = [&[source, code, status][..], &prose].concat();
+        let code = split(&text).find(|word| is_code(word)).unwrap_or_default();
+        let status = enhanced_status(&text).unwrap_or_default();
+        let prose = split(&text).filter(|word| !word.starts_with(|it: char| it.is_ascii_digit()));
+        let words: Vec<_> =
+            [source, code, status].into_iter().chain(prose.take(WORDS_READ)).collect();
         let row = table::ROWS
             .iter()
             .find(|(_, patterns)| patterns.iter().any(|pattern| is_match(pattern, &words)));
@@ -77,6 +77,17 @@ impl MailReply {
     }
 }
 
+/// Finds the enhanced status code (RFC 3463) of a failure in a reply or a bounce, such as `5.1.1`.
+pub fn enhanced_status(text: &str) -> Option<&str> {
+    let is_number =
+        |part: &str| (1..=3).contains(&part.len()) && part.bytes().all(|it| it.is_ascii_digit());
+    let statuses = split(text).filter(|it| {
+        (it.starts_with("4.") || it.starts_with("5.")) && it.split('.').map(is_number).eq([true; 3])
+    });
+    // Gateways put a general status of their own before that of the recipient's server.
+    statuses.min_by_key(|it| (it.contains(".0."), it.ends_with(".1.0")))
+}
+
 /// Splits a text into words and numbers, without its email addresses and domains. Tenants choose those, and must not
 /// be able to slow or pause everybody's emails.
 fn split(text: &str) -> impl Iterator<Item = &str> {
@@ -94,19 +105,6 @@ fn split(text: &str) -> impl Iterator<Item = &str> {
             _ => [word, ""],
         })
         .filter(|word| !word.is_empty())
-}
-
-/// Returns the reply code and the enhanced status code (RFC 3463). A missing one is empty.
-fn codes<'a>(numbers: &[&'a str]) -> [&'a str; 2] {
-    let code = numbers.iter().copied().find(|it| is_code(it));
-    let statuses = numbers.iter().copied().filter(|it| {
-        it.starts_with(['4', '5'])
-            && it.find('.') == Some(1)
-            && it.split('.').map(|part| part.parse::<u16>().is_ok()).eq([true; 3])
-    });
-    // Gateways put a general status of their own before that of the recipient's server.
-    let status = statuses.min_by_key(|it| (it.contains(".0."), it.ends_with(".1.0")));
-    [code, status].map(Option::unwrap_or_default)
 }
 
 fn is_code(word: &str) -> bool {

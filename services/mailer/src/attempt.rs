@@ -200,7 +200,7 @@ async fn attempt(
         outcome: outcome.into(),
         reason: failure.as_ref().map_or("", |failure| failure.reason).to_owned(),
         reply_code: reply.code.map_or(0, i32::from),
-        enhanced_status: enhanced_status(&reply.words),
+        enhanced_status: mail::enhanced_status(&reply.words).unwrap_or_default().to_owned(),
         error: reply.words,
         link_expires_at: link_end.map(api::timestamp),
     };
@@ -235,20 +235,6 @@ fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
             HandlerError::Defer(mailer.retry_steps.after_or_last(cause.attempt), why.to_owned())
         }
     }
-}
-
-/// The first enhanced status code (RFC 3463) in a mail server's reply. Empty if it has none.
-fn enhanced_status(reply: &str) -> String {
-    let is_status = |word: &&str| {
-        let mut parts = word.split('.');
-        let class = parts.next().is_some_and(|part| ["2", "4", "5"].contains(&part));
-        let rest: Vec<_> = parts.collect();
-        let number = |part: &&str| {
-            (1..=3).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit())
-        };
-        class && rest.len() == 2 && rest.iter().all(number)
-    };
-    reply.split_whitespace().find(is_status).unwrap_or_default().to_owned()
 }
 
 async fn send(

@@ -60,3 +60,18 @@ fn an_error_that_is_not_from_the_mail_server_blames_nobody() {
     let words = "token_url answered 429 Too Many Requests".to_owned();
     assert_eq!(MailReply { code: None, words }.blame(), Blame::Other);
 }
+
+#[test]
+fn an_enhanced_status_is_found_in_the_words_of_a_server() {
+    for (words, status) in [
+        ("permanent error (550): 5.1.1 no such user", "5.1.1"),
+        ("transient error (451): 4.7.1 try 5.5.5 later", "4.7.1"),
+        ("550 no such user at 10.0.0.1", ""),
+        ("version 5.1 of 3.1.1 and 5.1.1.1 and 5.1.x", ""),
+        ("550-5.0.0 relay said: 550 #5.1.90 over the limit", "5.1.90"),
+        ("550 5.1.1000 or 5.+1.1 for 5.1.1@example.com", ""),
+        ("", ""),
+    ] {
+        assert_eq!(crate::enhanced_status(words).unwrap_or_default(), status, "{words}");
+    }
+}

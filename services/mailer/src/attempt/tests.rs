@@ -269,19 +269,6 @@ async fn a_refused_token_is_renewed_without_a_long_wait() {
     assert!(begun.elapsed() < Duration::from_secs(18));
 }
 
-#[test]
-fn an_enhanced_status_is_found_in_the_words_of_a_server() {
-    for (words, status) in [
-        ("permanent error (550): 5.1.1 no such user", "5.1.1"),
-        ("transient error (451): 4.7.1 try 5.5.5 later", "4.7.1"),
-        ("550 no such user at 10.0.0.1", ""),
-        ("version 5.1 of 3.1.1 and 5.1.1.1 and 5.1.x", ""),
-        ("", ""),
-    ] {
-        assert_eq!(enhanced_status(words), status, "{words}");
-    }
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn the_last_step_repeats_and_each_record_names_the_end_of_the_link() {
     let fixture = TestService::set(World::default()).await;
