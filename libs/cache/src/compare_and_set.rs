@@ -1,20 +1,25 @@
 //! A value that several processes change, each by compare-and-set.
 
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
+
+use redis::RedisResult;
 
 use crate::{Redis, Unavailable, milliseconds};
 
 impl Redis {
     /// Returns a value, which is empty if it does not exist, and the server's time since 1970.
     ///
-    /// All processes get the same time, also if their own clocks differ.
+    /// All processes get the same time, also if their own clocks differ. If an ACL forbids `TIME`, each gets its own.
     pub async fn read_with_time(&self, key: &str) -> Result<(Vec<u8>, Duration), Unavailable> {
-        let (value, (seconds, micros)): (Option<Vec<u8>>, (u64, u64)) =
-            self.connection.query(redis::pipe().cmd("GET").arg(key).cmd("TIME")).await?;
-        Ok((
-            value.unwrap_or_default(),
-            Duration::from_secs(seconds) + Duration::from_micros(micros),
-        ))
+        let mut call = redis::pipe();
+        call.cmd("GET").arg(key).cmd("TIME").ignore_errors();
+        let (value, time): (RedisResult<Option<Vec<u8>>>, RedisResult<(u64, u64)>) =
+            self.connection.query(&call).await?;
+        let time = match time {
+            Ok((seconds, micros)) => Duration::from_secs(seconds) + Duration::from_micros(micros),
+            Err(_) => UNIX_EPOCH.elapsed().unwrap_or_default(),
+        };
+        Ok((value?.unwrap_or_default(), time))
     }
 
     /// Replaces a value. Returns false, and changes nothing, if it is no longer the expected one.

@@ -200,6 +200,21 @@ async fn a_cluster_works_with_one_shard_but_not_with_two() {
     assert_eq!(cache.log_in().await.unwrap(), None);
 }
 
+#[tokio::test]
+#[ignore = "needs Redis: cargo xtask test"]
+async fn a_value_is_shared_although_an_acl_forbids_time() {
+    let server = testkit::OwnRedis::start("user default on nopass ~* +@all -time").await;
+    let cache = Cache::open(&CacheUrl::Redis(server.url()), None).unwrap();
+    let Cache::Redis(redis) = cache else { panic!("the cache is in memory") };
+    let lifetime = Duration::from_secs(60);
+    assert!(redis.compare_and_set("pace", b"", b"first", lifetime).await.unwrap());
+    assert!(!redis.compare_and_set("pace", b"", b"second", lifetime).await.unwrap());
+    let before = std::time::UNIX_EPOCH.elapsed().unwrap();
+    let (value, time) = redis.read_with_time("pace").await.unwrap();
+    assert_eq!(value, b"first");
+    assert!(time >= before);
+}
+
 /// A node of the cluster that never answers.
 const OTHER_NODE: &str = "2222222222222222222222222222222222222222";
 
