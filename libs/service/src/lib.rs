@@ -46,3 +46,4 @@ pub use telemetry::{Telemetry, current_traceparent};
 pub use tls::{TlsFiles, certificate_expiry, endpoint, tls_client};
 
 pub use bus::{HandlerError, Message};
+pub use db::DbErr;

@@ -186,8 +186,6 @@ pub(crate) struct Instruments {
     pub publishing: Histogram<f64>,
     /// `usher_dead_letters_total{queue,reason}`.
     pub dead_letters: Counter<u64>,
-    /// `usher_timer_runs_total{timer,outcome}`.
-    pub timer_runs: Counter<u64>,
     /// `usher_outbox_waiting{service}`.
     pub outbox_waiting: Gauge<u64>,
     /// `usher_outbox_refused{service}`.
@@ -242,7 +240,6 @@ impl Instruments {
             published: counter("usher_messages_published", "Events published to the bus"),
             publishing: histogram("usher_publish", "Duration of publishing a batch of events"),
             dead_letters: counter("usher_dead_letters", "Dead-lettered messages"),
-            timer_runs: counter("usher_timer_runs", "Timer runs, by outcome"),
             outbox_waiting: gauge("usher_outbox_waiting", "Events waiting in the outbox"),
             outbox_refused: gauge("usher_outbox_refused", "Outbox events that no queue accepts"),
             outbox_dead: gauge("usher_outbox_dead", "Dead-lettered events in the outbox"),

@@ -20,7 +20,7 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{
-    deadline,
+    Timer, deadline,
     server::module::LONG_HANDLER_TIMEOUT,
     telemetry::{self, Instruments, label},
 };
@@ -66,8 +66,6 @@ const CONCURRENT_BATCHES_IN_PROCESS: usize = 128;
 /// broker may take four times 10 s for it, from the wait for the connection to the last confirmation.
 const TURN_WAIT: Duration = Duration::from_secs(20);
 const _: () = assert!(TURN_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
-/// The interval between two measurements of the backlog.
-const MEASURE_INTERVAL: Duration = Duration::from_secs(15);
 /// The time limit for a database query, including the time to reconnect.
 const QUERY_DEADLINE: Duration = Duration::from_secs(15);
 
@@ -80,7 +78,6 @@ impl Relay {
             relay.instruments.published.add(0, &labels);
         }
         relay.release_old_claims().await;
-        let measuring = tokio::spawn(measure(relay.clone()));
         // With a broker, all batches share one channel, and one batch at a time uses it.
         let (concurrency, turns) = match relay.bus {
             Bus::Memory(_) => (CONCURRENT_BATCHES_IN_PROCESS, CONCURRENT_BATCHES_IN_PROCESS),
@@ -127,7 +124,6 @@ impl Relay {
                 next = relay.wait_for_events(&mut batches, &stop).await;
             }
         }
-        measuring.abort();
         batches.join_all().await;
     }
 
@@ -356,20 +352,21 @@ async fn bounded<T>(query: impl Future<Output = Result<T, DbErr>>) -> Result<T, 
     deadline::within(QUERY_DEADLINE, query).await.unwrap_or_else(late)
 }
 
-async fn measure(relay: Arc<Relay>) {
-    loop {
-        if let Ok(backlog) = bounded(outbox::backlog(&relay.database)).await {
-            let labels = [label("service", relay.service)];
-            let age = backlog.oldest.map_or(0.0, |oldest| {
-                (relay.clock.now() - oldest).to_std().unwrap_or_default().as_secs_f64()
-            });
-            relay.instruments.outbox_waiting.record(backlog.waiting, &labels);
-            relay.instruments.outbox_refused.record(backlog.refused, &labels);
-            relay.instruments.outbox_dead.record(backlog.dead, &labels);
-            relay.instruments.outbox_oldest.record(age, &labels);
-        }
-        sleep(MEASURE_INTERVAL).await;
-    }
+/// Returns the measurement of the backlog in a service's outbox.
+pub(crate) fn measurement(service: &'static str, database: Database, clock: Clock) -> Timer {
+    let name = format!("{service}.outbox-metrics");
+    let state = (database, clock, Instruments::new(), [label("service", service)]);
+    Timer::measurement(&name, state, |(database, clock, instruments, labels)| {
+        Box::pin(async move {
+            let backlog = outbox::backlog(database).await?;
+            let age = backlog.oldest.map_or(0.0, |oldest| (clock.now() - oldest).as_seconds_f64());
+            instruments.outbox_waiting.record(backlog.waiting, labels);
+            instruments.outbox_refused.record(backlog.refused, labels);
+            instruments.outbox_dead.record(backlog.dead, labels);
+            instruments.outbox_oldest.record(age.max(0.0), labels);
+            Ok(())
+        })
+    })
 }
 
 #[cfg(test)]

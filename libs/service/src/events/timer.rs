@@ -1,205 +1,171 @@
-//! Timers: scheduled background work that polls for due rows.
+//! Timers: the scheduler of all periodic work, such as reminders, prunes and measurements.
 
-use std::{future::Future, sync::Arc, time::Duration};
+use std::{panic::AssertUnwindSafe, sync::Arc, time::Duration};
 
-use db::DbErr;
-use futures::future::BoxFuture;
+use db::{Database, DbErr};
+use futures::{FutureExt as _, future::BoxFuture};
+use kernel::{Clock, Time};
+use tokio::{sync::Mutex, time::timeout};
 use tokio_util::sync::CancellationToken;
 
-use crate::{
-    deadline,
-    telemetry::{Instruments, label},
-};
+use crate::{Counter, deadline};
 
-/// The default interval between two polls when nothing is due.
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// The longest backoff after consecutive failures, before jitter.
-const BACKOFF_CAP: Duration = Duration::from_secs(30);
-/// The time limit for one run, including the time to reconnect to the database.
-const RUN_DEADLINE: Duration = Duration::from_secs(45);
+/// The backoff after the first failure. It doubles with each further one.
+const FIRST_BACKOFF: Duration = Duration::from_secs(1);
 
-type Work = Arc<dyn Fn() -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync>;
+type Run<'a, T> = BoxFuture<'a, Result<T, DbErr>>;
 
-/// Work that is done when it is due, such as a reminder after some days.
+/// Periodic work. A run that fails, times out or panics is retried with backoff, and stops no other timer.
 ///
-/// The work reads the injected clock, does some of what is due, and returns true if more may be due at once.
-/// Several instances run it at the same time, and a run may be interrupted at any point. So the work must
-/// claim each due row with a conditional update, in the same transaction as its effect.
-#[derive(Clone)]
+/// Its name, as `service.purpose`, appears in logs and metrics. The first run is at the start of the process.
+/// Several instances run the work at the same time, and a run may be interrupted at any point.
 pub struct Timer {
-    name: &'static str,
-    work: Work,
-    poll: Duration,
+    name: String,
+    kind: Kind,
+    schedule: Schedule,
+    work: Box<dyn Fn() -> Run<'static, bool> + Send + Sync>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Polling,
+    Measurement,
+    Hourly,
+}
+
+struct Schedule {
+    interval: Duration,
+    /// The time limit for one run, including the time to reconnect to the database.
+    deadline: Duration,
+    /// The longest backoff, before jitter.
+    backoff_cap: Duration,
+}
+
+impl Kind {
+    fn schedule(self) -> Schedule {
+        let seconds = match self {
+            Self::Polling => [1, 45, 30],
+            Self::Measurement => [10, 10, 10],
+            Self::Hourly => [3_600, 300, 120],
+        };
+        let [interval, deadline, backoff_cap] = seconds.map(Duration::from_secs);
+        Schedule { interval, deadline, backoff_cap }
+    }
 }
 
 impl Timer {
-    /// Creates a timer. Its name, as `service.purpose`, appears in logs and metrics.
-    pub fn new<F>(name: &'static str, work: F) -> Self
-    where
-        F: Fn() -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync + 'static,
-    {
-        Self { name, work: Arc::new(work), poll: POLL_INTERVAL }
+    /// Creates a polling timer from a closure that owns its state.
+    pub fn new(name: &str, work: impl Fn() -> Run<'static, bool> + Send + Sync + 'static) -> Self {
+        Self::polling(name, work, |work| work())
     }
 
-    /// Sets the poll interval, instead of one second.
-    pub fn every(self, poll: Duration) -> Self {
-        Self { poll, ..self }
-    }
-
-    /// Runs the work until `stop` is cancelled, and finishes a run that has begun.
+    /// Creates a timer that looks for due work every second. A shutdown waits for its run.
     ///
-    /// The next run follows at once while there is more to do, otherwise after the poll interval. After consecutive
-    /// failures, the backoff grows to about 30 s.
-    pub(crate) async fn run(self, instruments: Instruments, stop: CancellationToken) {
-        let failed = [label("timer", self.name), label("outcome", "failed")];
-        instruments.timer_runs.add(0, &failed);
-        let mut failures = 0;
+    /// The work reads the injected clock, does some of what is due, and returns true if more may be due at once. It
+    /// must claim each due row with a conditional update, in the same transaction as its effect.
+    pub fn polling<S: Send + Sync + 'static>(
+        name: &str,
+        state: S,
+        work: fn(&S) -> Run<'_, bool>,
+    ) -> Self {
+        Self::of_kind(Kind::Polling, name, state, work, |has_more| has_more)
+    }
+
+    /// Creates a timer that records metrics every ten seconds. A shutdown cancels its run.
+    pub fn measurement<S: Send + Sync + 'static>(
+        name: &str,
+        state: S,
+        work: fn(&S) -> Run<'_, ()>,
+    ) -> Self {
+        Self::of_kind(Kind::Measurement, name, state, work, |()| false)
+    }
+
+    /// Creates an hourly timer. A shutdown cancels its run.
+    ///
+    /// Those of one module take turns, in any order, so that they need only one database connection.
+    pub fn hourly<S: Send + Sync + 'static>(
+        name: &str,
+        state: S,
+        work: fn(&S) -> Run<'_, ()>,
+    ) -> Self {
+        Self::of_kind(Kind::Hourly, name, state, work, |()| false)
+    }
+
+    /// Creates an hourly timer that deletes old rows. The work gets the current time.
+    pub fn prune(
+        name: &str,
+        database: &Database,
+        clock: &Clock,
+        work: fn(&Database, Time) -> Run<'_, ()>,
+    ) -> Self {
+        let state = (database.clone(), clock.clone(), work);
+        Self::hourly(name, state, |(database, clock, work)| work(database, clock.now()))
+    }
+
+    fn of_kind<S: Send + Sync + 'static, T: 'static>(
+        kind: Kind,
+        name: &str,
+        state: S,
+        work: fn(&S) -> Run<'_, T>,
+        has_more: fn(T) -> bool,
+    ) -> Self {
+        let state = Arc::new(state);
+        let work = Box::new(move || {
+            let state = state.clone();
+            async move { work(&state).await.map(has_more) }.boxed()
+        });
+        Self { name: name.to_owned(), kind, schedule: kind.schedule(), work }
+    }
+
+    /// Sets another interval.
+    pub fn every(mut self, interval: Duration) -> Self {
+        self.schedule.interval = interval;
+        self
+    }
+
+    /// Returns true for a timer of [`Self::hourly`] or [`Self::prune`].
+    pub fn is_hourly(&self) -> bool {
+        self.kind == Kind::Hourly
+    }
+
+    /// Runs the work until `stop` is cancelled. All timers of a module share `hourly_turn`.
+    pub(crate) async fn run(self, hourly_turn: Arc<Mutex<()>>, stop: CancellationToken) {
+        let runs = Counter::new("usher_timer_runs", "Timer runs, by outcome");
+        runs.begin_at_zero(&[("timer", &self.name), ("outcome", "failed")]);
+        let mut backoff = FIRST_BACKOFF;
         while !stop.is_cancelled() {
-            let outcome = bounded((self.work)()).await;
-            let word = match outcome {
-                Ok(true) => "more",
-                Ok(false) => "idle",
-                Err(_) => "failed",
+            let outcome = tokio::select! {
+                outcome = self.run_once(&hourly_turn) => outcome,
+                () = stop.cancelled(), if self.kind != Kind::Polling => return,
             };
-            let labels = [label("timer", self.name), label("outcome", word)];
-            instruments.timer_runs.add(1, &labels);
-            let pause = match outcome {
-                Ok(more) => {
-                    failures = 0;
-                    if more { Duration::ZERO } else { self.poll }
-                }
-                Err(error) => {
-                    // Jitter keeps instances that lost the database together from all returning at once.
-                    let pause = backoff_after(failures).mul_f64(rand::random_range(0.5..1.5));
-                    failures += 1;
-                    tracing::warn!(timer = self.name, %error, ?pause, "a timer's run failed");
-                    pause
-                }
+            let (word, pause) = match &outcome {
+                Ok(true) => ("more", Duration::ZERO),
+                Ok(false) => ("idle", self.schedule.interval),
+                // Jitter keeps instances that lost the database together from all returning at once.
+                Err(_) => ("failed", backoff.mul_f64(rand::random_range(0.5..1.5))),
             };
-            let _ = tokio::time::timeout(pause, stop.cancelled()).await;
+            runs.count(&[("timer", &self.name), ("outcome", word)]);
+            if let Err(error) = outcome {
+                tracing::warn!(timer = self.name, %error, ?pause, "a timer's run failed");
+                backoff = self.schedule.backoff_cap.min(backoff * 2);
+            } else {
+                backoff = FIRST_BACKOFF;
+            }
+            let _ = timeout(pause, stop.cancelled()).await;
         }
     }
-}
 
-/// Returns the backoff after a failure: 1 s, 2 s, 4 s, … 30 s. `failures` counts the earlier consecutive ones.
-fn backoff_after(failures: u32) -> Duration {
-    POLL_INTERVAL.saturating_mul(2_u32.saturating_pow(failures)).min(BACKOFF_CAP)
-}
-
-async fn bounded(run: impl Future<Output = Result<bool, DbErr>>) -> Result<bool, DbErr> {
-    let late = || Err(DbErr::Custom("the run timed out after 45 s".to_owned()));
-    deadline::within(RUN_DEADLINE, run).await.unwrap_or_else(late)
+    async fn run_once(&self, hourly_turn: &Mutex<()>) -> Result<bool, String> {
+        // The lock is fair, so a retry waits behind the others. The deadline begins after the wait.
+        let _turn = if self.is_hourly() { Some(hourly_turn.lock().await) } else { None };
+        let limit = self.schedule.deadline;
+        match deadline::within(limit, AssertUnwindSafe((self.work)()).catch_unwind()).await {
+            Some(Ok(outcome)) => outcome.map_err(|error| error.to_string()),
+            Some(Err(_)) => Err("the run panicked".to_owned()),
+            None => Err(format!("the run timed out after {} s", limit.as_secs())),
+        }
+    }
 }
 
 #[cfg(test)]
-mod tests {
-    use std::sync::Mutex;
-
-    use tokio::{sync::Notify, time::Instant};
-
-    use super::*;
-
-    fn failed() -> Result<bool, DbErr> {
-        Err(DbErr::Custom("down".to_owned()))
-    }
-
-    /// Runs a timer with these results, and returns the seconds between one run and the next.
-    async fn pauses(answers: Vec<Result<bool, DbErr>>) -> Vec<f64> {
-        let begun = Instant::now();
-        let stop = CancellationToken::new();
-        let stopping = stop.clone();
-        let runs = Arc::new(Mutex::new(Vec::new()));
-        let answers = Mutex::new(answers.into_iter());
-        let noted = runs.clone();
-        let timer = Timer::new("test.timer", move || {
-            noted.lock().unwrap().push(begun.elapsed().as_secs_f64());
-            let answer = answers.lock().unwrap().next().unwrap_or_else(|| {
-                stopping.cancel();
-                Ok(true)
-            });
-            Box::pin(async { answer })
-        });
-        timer.run(Instruments::new(), stop).await;
-        runs.lock().unwrap().windows(2).map(|runs| runs[1] - runs[0]).collect()
-    }
-
-    fn assert_about(pauses: &[f64], expected: &[f64]) {
-        assert_eq!(pauses.len(), expected.len());
-        for (pause, expected) in pauses.iter().zip(expected) {
-            // The clock ticks in milliseconds.
-            let about = expected * 0.5..=expected * 1.5 + 0.002;
-            assert!(about.contains(pause), "{pauses:?}");
-        }
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn due_work_is_done_at_once_and_then_checked_every_second() {
-        let answers = vec![Ok(true), Ok(true), Ok(false), Ok(false), Ok(true)];
-        let whole: Vec<_> = pauses(answers).await.into_iter().map(f64::round).collect();
-        assert_eq!(whole, [0.0, 0.0, 1.0, 1.0, 0.0]);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn the_backoff_grows_with_failures_and_resets_after_a_success() {
-        let mut answers: Vec<_> = (0..7).map(|_| failed()).collect();
-        answers.extend([Ok(false), failed()]);
-        let pauses = pauses(answers).await;
-        assert_about(&pauses, &[1.0, 2.0, 4.0, 8.0, 16.0, 30.0, 30.0, 1.0, 1.0]);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn timers_that_fail_together_retry_at_different_times() {
-        let failures = || (0..7).map(|_| failed()).collect();
-        assert_ne!(pauses(failures()).await, pauses(failures()).await);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn a_run_that_hangs_is_cancelled_and_retried() {
-        let stop = CancellationToken::new();
-        let runs = Arc::new(Mutex::new(0));
-        let stopping = stop.clone();
-        let begun = Instant::now();
-        let timer = Timer::new("test.timer", move || {
-            let mut runs = runs.lock().unwrap();
-            *runs += 1;
-            match *runs {
-                1 => Box::pin(std::future::pending()),
-                _ => {
-                    stopping.cancel();
-                    Box::pin(async { Ok(false) })
-                }
-            }
-        });
-        timer.run(Instruments::new(), stop).await;
-        let pause = begun.elapsed() - RUN_DEADLINE;
-        assert_about(&[pause.as_secs_f64()], &[1.0]);
-    }
-
-    #[tokio::test]
-    async fn a_stopping_timer_finishes_the_run_that_it_has_begun() {
-        let stop = CancellationToken::new();
-        let begun = Arc::new(Notify::new());
-        let finish = Arc::new(Notify::new());
-        let started = begun.clone();
-        let finished = finish.clone();
-        let timer = Timer::new("test.timer", move || {
-            let started = started.clone();
-            let finished = finished.clone();
-            Box::pin(async move {
-                started.notify_one();
-                finished.notified().await;
-                Ok(true)
-            })
-        });
-        let running = tokio::spawn(timer.run(Instruments::new(), stop.clone()));
-        begun.notified().await;
-        stop.cancel();
-        tokio::task::yield_now().await;
-        assert!(!running.is_finished(), "the timer waits for its run");
-        finish.notify_one();
-        tokio::time::timeout(Duration::from_secs(10), running)
-            .await
-            .expect("the timer ends")
-            .unwrap();
-    }
-}
+mod tests;

@@ -9,7 +9,7 @@ use std::{
 use anyhow::Context as _;
 use axum::middleware;
 use bus::Bus;
-use db::Database;
+use db::{Database, attempts, idempotency, inbox};
 use kernel::Clock;
 use tokio::{net::TcpListener, task::JoinSet};
 use tokio_util::sync::CancellationToken;
@@ -17,10 +17,10 @@ use tonic::{service::Routes, transport::Server};
 use tower::{ServiceExt as _, service_fn};
 
 use crate::{
-    Check, Drain, Infra, Module, PeriodicJob,
+    Check, Drain, Infra, Module, Timer,
     events::attempts::Attempts,
     events::outboxes::Outbox,
-    events::relay::Relay,
+    events::relay::{self, Relay},
     server::grpc_middleware::{self, GrpcMiddleware},
     server::http,
     server::incoming::accept_connections,
@@ -40,8 +40,6 @@ const GRPC_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const DATABASE_CLOSE_WAIT: Duration = Duration::from_millis(500);
 /// Lifetime of a gRPC connection. The client then finishes its calls there, and reconnects.
 const CONNECTION_LIFETIME: Duration = Duration::from_secs(1_800);
-/// The interval between two runs of the periodic jobs.
-const JOB_INTERVAL: Duration = Duration::from_secs(3_600);
 /// Retention of the records by which consumers deduplicate events and count attempts. It exceeds any retry backoff.
 const INBOX_RETENTION: kernel::Duration = kernel::Duration::days(7);
 
@@ -105,9 +103,9 @@ pub async fn run(
 
     for module in modules {
         let Module { name, grpc, public, has_ended, http, .. } = module;
-        let Module { consumers, database, jobs, timers, measurements, .. } = module;
-        let counts = !consumers.is_empty();
-        let has_messages = counts || database.is_some();
+        let Module { consumers, database, jobs, mut timers, measurements, .. } = module;
+        let has_consumers = !consumers.is_empty();
+        let has_messages = has_consumers || database.is_some();
         let dependency_metrics = DependencyMetrics {
             service: name,
             database: database.clone(),
@@ -155,18 +153,11 @@ pub async fn run(
             }
             edges.spawn(infra.bus.consume(queue, handler, stop.clone()));
         }
-        for timer in timers {
-            edges.spawn(timer.run(Instruments::new(), stop.clone()));
+        for job in jobs {
+            timers.push(Timer::hourly(&format!("{name}.jobs"), job, |job| job()));
         }
         if let Some(database) = database {
-            edges.spawn(run_periodic_jobs(
-                name,
-                counts,
-                database.clone(),
-                infra.clock.clone(),
-                jobs,
-                stop.clone(),
-            ));
+            timers.extend(common_timers(name, &database, &infra.clock, has_consumers));
             relays.push(Relay {
                 service: name,
                 database,
@@ -177,6 +168,10 @@ pub async fn run(
                 instruments: Instruments::new(),
                 abandoned: Default::default(),
             });
+        }
+        let hourly_turn = Arc::default();
+        for timer in timers {
+            edges.spawn(timer.run(Arc::clone(&hourly_turn), stop.clone()));
         }
     }
     // The relays start last, because all queues of the in-process bus must be bound first.
@@ -216,29 +211,28 @@ async fn finish<T: 'static>(what: &str, tasks: &mut JoinSet<T>, grace: Duration)
     }
 }
 
-/// Prunes old rows and runs the other hourly jobs of a module. Several instances may do so at once.
-async fn run_periodic_jobs(
+/// Returns the timers for the tables that every service has. Only a service with consumers counts attempts.
+fn common_timers(
     service: &'static str,
-    counts: bool,
-    database: Database,
-    clock: Clock,
-    jobs: Vec<PeriodicJob>,
-    stop: CancellationToken,
-) {
-    while !stop.is_cancelled() {
-        let pruned = db::inbox::prune(&database, clock.now() - INBOX_RETENTION).await;
-        let mut done = vec![pruned];
-        if counts {
-            done.push(db::attempts::prune(&database, clock.now() - INBOX_RETENTION).await);
-        }
-        for job in &jobs {
-            done.push(job().await);
-        }
-        for error in done.into_iter().filter_map(Result::err) {
-            tracing::warn!(service, %error, "a periodic job failed");
-        }
-        let _ = tokio::time::timeout(JOB_INTERVAL, stop.cancelled()).await;
+    database: &Database,
+    clock: &Clock,
+    has_consumers: bool,
+) -> Vec<Timer> {
+    let prune =
+        |rows, work| Timer::prune(&format!("{service}.{rows}-prune"), database, clock, work);
+    let mut timers = vec![
+        relay::measurement(service, database.clone(), clock.clone()),
+        prune("inbox", |it, now| Box::pin(inbox::prune(it, now - INBOX_RETENTION))),
+        prune("idempotency-keys", |it, now| {
+            Box::pin(idempotency::prune(it, now - idempotency::KEY_RETENTION))
+        }),
+    ];
+    if has_consumers {
+        timers.push(prune("attempts", |it, now| {
+            Box::pin(attempts::prune(it, now - INBOX_RETENTION))
+        }));
     }
+    timers
 }
 
 fn take(listeners: &mut Listeners, name: &str) -> anyhow::Result<TcpListener> {
