@@ -25,7 +25,7 @@ pub use auth::keys::Keys;
 pub use auth::token::{ACCESS_TOKEN_SECONDS, Claims, Signer, VerifyingKey};
 pub use events::publish::{Event, publish, republish, republish_all};
 pub use events::root_slots::{RootSlot, RootSlots};
-pub use events::timer::Timer;
+pub use events::timer::{Timer, health::TimerHealth};
 pub use http_client::{HttpClient, HttpError, Proxy, WebhookResponse, http_client_builder};
 pub use idempotency::{RequestKey, RequestKeyError};
 pub use infra::{ENDED_SESSIONS_KNOWN, Infra, ended_session, refused_sms};

@@ -1,14 +1,19 @@
 //! Timers: the scheduler of all periodic work, such as reminders, prunes and measurements.
 
+pub(crate) mod health;
+
 use std::{panic::AssertUnwindSafe, sync::Arc, time::Duration};
 
 use db::{Database, DbErr};
 use futures::{FutureExt as _, future::BoxFuture};
 use kernel::{Clock, Time};
-use tokio::{sync::Mutex, time::timeout};
+use tokio::{
+    sync::Mutex,
+    time::{Instant, timeout},
+};
 use tokio_util::sync::CancellationToken;
 
-use crate::{Counter, deadline};
+use crate::{Counter, TimerHealth, deadline};
 
 /// The backoff after the first failure. It doubles with each further one.
 const FIRST_BACKOFF: Duration = Duration::from_secs(1);
@@ -17,7 +22,7 @@ type Run<'a, T> = BoxFuture<'a, Result<T, DbErr>>;
 
 /// Periodic work. A run that fails, times out or panics is retried with backoff, and stops no other timer.
 ///
-/// Its name, as `service.purpose`, appears in logs and metrics. The first run is at the start of the process.
+/// Its name, as `service.purpose`, appears in logs, metrics and the status. The first run is at the start of the process.
 /// Several instances run the work at the same time, and a run may be interrupted at any point.
 pub struct Timer {
     name: String,
@@ -39,6 +44,8 @@ struct Schedule {
     deadline: Duration,
     /// The longest backoff, before jitter.
     backoff_cap: Duration,
+    /// The time after a failure in which an idle run is no sign of recovery.
+    probation: Duration,
 }
 
 impl Kind {
@@ -49,7 +56,7 @@ impl Kind {
             Self::Hourly => [3_600, 300, 120],
         };
         let [interval, deadline, backoff_cap] = seconds.map(Duration::from_secs);
-        Schedule { interval, deadline, backoff_cap }
+        Schedule { interval, deadline, backoff_cap, probation: Duration::ZERO }
     }
 }
 
@@ -123,6 +130,14 @@ impl Timer {
         self
     }
 
+    /// Sets a time after each failure in which an idle run does not count as a recovery.
+    ///
+    /// Work needs this if a failed row stays leased: the timer is idle between two of its failures.
+    pub fn with_probation(mut self, probation: Duration) -> Self {
+        self.schedule.probation = probation;
+        self
+    }
+
     /// Returns true for a timer of [`Self::hourly`] or [`Self::prune`].
     pub fn is_hourly(&self) -> bool {
         self.kind == Kind::Hourly
@@ -132,6 +147,9 @@ impl Timer {
     pub(crate) async fn run(self, hourly_turn: Arc<Mutex<()>>, stop: CancellationToken) {
         let runs = Counter::new("usher_timer_runs", "Timer runs, by outcome");
         runs.begin_at_zero(&[("timer", &self.name), ("outcome", "failed")]);
+        let mut health = TimerHealth::new(&self.name);
+        let mut probation_end = Instant::now();
+        let haste = u32::from(fault::haste());
         let mut backoff = FIRST_BACKOFF;
         while !stop.is_cancelled() {
             let outcome = tokio::select! {
@@ -142,12 +160,16 @@ impl Timer {
                 Ok(true) => ("more", Duration::ZERO),
                 Ok(false) => ("idle", self.schedule.interval),
                 // Jitter keeps instances that lost the database together from all returning at once.
-                Err(_) => ("failed", backoff.mul_f64(rand::random_range(0.5..1.5))),
+                Err(_) => ("failed", backoff.mul_f64(rand::random_range(0.5..1.5)) / haste),
             };
             runs.count(&[("timer", &self.name), ("outcome", word)]);
+            if outcome != Ok(false) || Instant::now() >= probation_end {
+                health.record(outcome.is_ok());
+            }
             if let Err(error) = outcome {
                 tracing::warn!(timer = self.name, %error, ?pause, "a timer's run failed");
                 backoff = self.schedule.backoff_cap.min(backoff * 2);
+                probation_end = Instant::now() + self.schedule.probation;
             } else {
                 backoff = FIRST_BACKOFF;
             }

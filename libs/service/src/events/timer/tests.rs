@@ -1,7 +1,7 @@
 use std::{future::pending, sync::Mutex};
 
 use futures::future::join_all;
-use tokio::time::Instant;
+use opentelemetry_sdk::metrics::SdkMeterProvider;
 
 use super::*;
 use Step::{Fail, Hang, Idle, More, Panic};
@@ -120,4 +120,34 @@ async fn a_shutdown_waits_only_for_the_run_of_a_polling_timer() {
         tokio::join!(biased; timer.run(Arc::default(), stop.clone()), async { stop.cancel() });
         assert_eq!(script.starts.lock().unwrap()[0].elapsed().as_secs(), seconds);
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_timer_is_failing_from_its_fifth_failure_until_it_recovers() {
+    let registry = prometheus::Registry::new();
+    let exporter = opentelemetry_prometheus::exporter().with_registry(registry.clone());
+    let provider = SdkMeterProvider::builder().with_reader(exporter.build().unwrap());
+    opentelemetry::global::set_meter_provider(provider.build());
+    let is_failing_after = async |seconds, timer| {
+        run_for(seconds, vec![timer]).await;
+        let page = crate::Telemetry::metrics(&registry);
+        let series = r#"usher_timer_failing{service="health",timer="health.timer""#;
+        page.lines().find(|it| it.starts_with(series)).expect(&page).ends_with(" 1")
+    };
+    let timer = |kind, steps: &[Step]| scripted("health.timer", kind, steps).0;
+    for kind in [Kind::Polling, Kind::Measurement, Kind::Hourly] {
+        for step in [Fail, Hang, Panic] {
+            assert!(is_failing_after(1_600, timer(kind, &[step])).await);
+        }
+        assert!(!is_failing_after(60, timer(kind, &[Fail, Fail, Fail, Fail, Fail, Idle])).await);
+    }
+    assert!(!is_failing_after(60, timer(Kind::Hourly, &[Fail, Fail, Fail, Fail, Hang])).await);
+
+    let steps = [Fail, Idle].repeat(5);
+    let leasing =
+        |steps: &[Step]| timer(Kind::Polling, steps).with_probation(Duration::from_secs(60));
+    assert!(!is_failing_after(30, timer(Kind::Polling, &steps)).await);
+    assert!(is_failing_after(30, leasing(&steps)).await);
+    assert!(!is_failing_after(90, leasing(&steps)).await);
+    assert!(!is_failing_after(30, leasing(&[&steps[..], &[More, Idle]].concat())).await);
 }
