@@ -405,6 +405,39 @@ tests:
       - { expr: *firing, eval_time: 9m }
       - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherOrganisationOwnerless"}', value: 1 }] }
 
+  - name: UsherTimerFails
+    interval: 1m
+    input_series:
+      - { series: 'usher_timer_failing{service="identity", timer="identity.key-rotation", instance="a"}', values: 0x5 1x6 0 }
+      - { series: 'usher_timer_failing{service="identity", timer="identity.key-rotation", instance="b"}', values: 0x13 }
+      - { series: 'usher_timer_failing{service="identity", timer="identity.sign-ins"}', values: 0x5 1x3 0x3 }
+      - { series: 'usher_connected{service="identity", to="database"}', values: 1x13 }
+      - { series: 'usher_database_writes_refused_total{reason="full"}', values: 7x13 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 10m }
+      - { expr: *firing, eval_time: 11m, exp_samples: [{ labels: '{alertname="UsherTimerFails"}', value: 1 }] }
+      - { expr: *firing, eval_time: 13m }
+
+  - name: The timers of a service without its database cause no alert, nor until they have retried
+    interval: 1m
+    input_series:
+      - { series: 'usher_connected{service="identity", to="database"}', values: 0x10 1x5 }
+      - { series: 'usher_timer_failing{service="identity", timer="identity.key-rotation"}', values: 1x14 0 }
+      - { series: 'usher_connected{service="organisation", to="cache"}', values: 0x15 }
+      - { series: 'usher_timer_failing{service="organisation", timer="organisation.audit-seal"}', values: 1x15 }
+    promql_expr_test:
+      - expr: count by (timer) (count_over_time(ALERTS{alertname="UsherTimerFails", alertstate="firing"}[15m]))
+        eval_time: 15m
+        exp_samples: [{ labels: '{timer="organisation.audit-seal"}', value: 1 }]
+
+  - name: Timers cause no alert while the database refuses writes
+    interval: 1m
+    input_series:
+      - { series: 'usher_database_writes_refused_total{reason="full"}', values: 0+9x10 }
+      - { series: 'usher_timer_failing{service="organisation", timer="organisation.audit-seal"}', values: 1x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherDatabaseRefusesWrites"}', value: 1 }] }
+
   - name: UsherGroupChangesWait
     interval: 1m
     input_series:

@@ -150,6 +150,19 @@ groups:
           description: "They stay until an operator replays or discards them. Dead letters: {{ $value }}."
           runbook_url: https://example.com/usher/runbooks.md#usherdeadletters
 
+      # An outage that makes timers fail has its own alert. After it, five minutes let every timer retry.
+      - alert: UsherTimerFails
+        expr: |
+          max by (service, timer) (usher_timer_failing) > 0
+          unless on (service) usher_connected{to=~"database|broker|mail-server|keycloak"} == 0
+          unless on () rate(usher_database_writes_refused_total[3m]) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The timer {{ $labels.timer }} keeps failing
+          description: Its background work is not being done. The log of the {{ $labels.service }} service has the error.
+          runbook_url: https://example.com/usher/runbooks.md#ushertimerfails
+
       - alert: UsherDatabaseConnectionsUsedUp
         expr: max by (service) (usher_database_connections / usher_database_connections_limit) > 0.9
         for: 4m

@@ -15,6 +15,20 @@ pub struct Metrics {
     pub(crate) expects_keycloak: bool,
 }
 
+/// One row of a page.
+pub(crate) struct Sample<'a> {
+    labels: &'a str,
+    pub value: f64,
+}
+
+impl<'a> Sample<'a> {
+    /// Returns the value of a label. It must contain no commas, braces or escapes.
+    pub(crate) fn label(&self, key: &str) -> Option<&'a str> {
+        let mut pairs = self.labels.split(['{', ',', '}']);
+        pairs.find_map(|it| it.strip_prefix(key)?.strip_prefix("=\"")?.strip_suffix('"'))
+    }
+}
+
 impl Metrics {
     pub fn new(pages: Vec<String>) -> Self {
         Self { pages, expects_keycloak: false }
@@ -28,16 +42,20 @@ impl Metrics {
         }
     }
 
-    /// Returns the values of a metric in all processes.
-    pub fn values(&self, name: &str, labels: Labels<'_>) -> impl Iterator<Item = f64> {
-        let pairs: Vec<_> =
-            labels.iter().map(|(key, value)| format!("{key}=\"{value}\"")).collect();
+    /// Returns the samples of a metric in all processes.
+    pub(crate) fn samples(&self, name: &str) -> impl Iterator<Item = Sample<'_>> {
         self.pages.iter().flat_map(|page| page.lines()).filter_map(move |line| {
             let (labels, value) = line.strip_prefix(name)?.rsplit_once(' ')?;
             let is_whole_name = labels.is_empty() || labels.starts_with('{');
-            let has = |pair: &String| labels.split(['{', ',', '}']).any(|label| label == pair);
-            value.parse().ok().filter(|_| is_whole_name && pairs.iter().all(has))
+            is_whole_name.then_some(Sample { labels, value: value.parse().ok()? })
         })
+    }
+
+    /// Returns the values of the samples that have these labels.
+    pub fn values(&self, name: &str, labels: Labels<'_>) -> impl Iterator<Item = f64> {
+        self.samples(name)
+            .filter(move |it| labels.iter().all(|(key, value)| it.label(key) == Some(*value)))
+            .map(|it| it.value)
     }
 
     /// Returns a counter: each process counts its own part.

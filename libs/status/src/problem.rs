@@ -1,5 +1,7 @@
 //! The problems that keep invitations from going out, and the verdict that follows from them.
 
+use std::collections::BTreeSet;
+
 use kernel::Time;
 use serde::{Serialize, Serializer};
 
@@ -14,6 +16,8 @@ const MAX_FAILURES_IN_A_ROW: u64 = 5;
 const STALE_SECONDS: u64 = 40;
 /// A refused write counts as a problem for this time.
 const REFUSAL_SECONDS: u64 = 60;
+/// The servers whose outage makes timers fail. The status and the alerts then report only the outage.
+const TIMER_SERVERS: [&str; 4] = ["database", "broker", "mail-server", "keycloak"];
 
 /// The answer to "Do invitations go out?".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -43,6 +47,8 @@ pub enum Problem {
         is_stuck: bool,
     },
     DeadLetters,
+    /// These timers keep failing in at least one process.
+    TimersFailing(Vec<String>),
 }
 
 impl Problem {
@@ -51,7 +57,8 @@ impl Problem {
         match self {
             Self::Disconnected(_, Server::Cache | Server::Sms)
             | Self::OutboxStuck
-            | Self::DeadLetters => Verdict::Yes,
+            | Self::DeadLetters
+            | Self::TimersFailing(_) => Verdict::Yes,
             Self::MailPaused
             | Self::MailThrottled
             | Self::Disconnected(_, Server::Broker | Server::Mail)
@@ -83,6 +90,7 @@ impl Problem {
             Self::EmailsFailed(failures) => format!("the last {failures} emails failed"),
             Self::EmailsDelayed { .. } => "invitation emails are delayed".into(),
             Self::DeadLetters => "messages were dead-lettered".into(),
+            Self::TimersFailing(timers) => format!("background work keeps failing ({})", timers.join(", ")),
         }
     }
 
@@ -103,6 +111,7 @@ impl Problem {
                  retries them now. Usher republishes lost events after three minutes"
             }
             Self::DeadLetters => "run `usher dead-letters list`",
+            Self::TimersFailing(_) => "search the service's log for the timer's name",
         }
     }
 }
@@ -134,7 +143,9 @@ pub(crate) fn problems(metrics: &Metrics, services: &[Service], now: Time) -> Ve
             problems.push(Problem::Disconnected(names, server));
         }
     }
-    if gauge("usher_database_write_refused_timestamp_seconds").abs_diff(now) <= REFUSAL_SECONDS {
+    let refuses_writes =
+        gauge("usher_database_write_refused_timestamp_seconds").abs_diff(now) <= REFUSAL_SECONDS;
+    if refuses_writes {
         problems.push(Problem::WritesRefused);
     }
     let last_count = metrics.max("usher_invitations_counted_timestamp_seconds", &[]);
@@ -160,7 +171,29 @@ pub(crate) fn problems(metrics: &Metrics, services: &[Service], now: Time) -> Ve
     if gauge("usher_dead_letters_waiting") > 0 {
         problems.push(Problem::DeadLetters);
     }
+    let timers = failing_timers(metrics);
+    if !timers.is_empty() && !refuses_writes {
+        problems.push(Problem::TimersFailing(timers));
+    }
     problems
+}
+
+/// Returns the timers that keep failing, except those of a service that has lost one of the [`TIMER_SERVERS`].
+fn failing_timers(metrics: &Metrics) -> Vec<String> {
+    let is_cut_off = |service| {
+        let is_down = |to| {
+            metrics
+                .values("usher_connected", &[("service", service), ("to", to)])
+                .any(|it| it == 0.0)
+        };
+        TIMER_SERVERS.into_iter().any(is_down)
+    };
+    let timers: BTreeSet<_> = metrics
+        .samples("usher_timer_failing")
+        .filter(|it| it.value > 0.0 && !it.label("service").is_some_and(is_cut_off))
+        .filter_map(|it| it.label("timer"))
+        .collect();
+    timers.into_iter().map(str::to_owned).collect()
 }
 
 #[cfg(test)]
@@ -207,6 +240,46 @@ mod tests {
             assert_eq!(report.problems.len(), hint.iter().len(), "{fault}");
             assert!(hint.is_none_or(|hint| report.problems[0].hint().contains(hint)), "{fault}");
         }
+    }
+
+    #[test]
+    fn failing_timers_share_one_line_unless_an_outage_explains_them() {
+        let row = |service| format!("usher_connected{{service=\"{service}\",to=\"cache\"}} 1");
+        let timers = r#"
+usher_timer_failing{service="organisation",timer="organisation.a"} 0
+usher_timer_failing{service="organisation",timer="organisation.a"} 1
+usher_timer_failing{service="organisation",timer="organisation.b"} 0
+usher_timer_failing{service="identity",timer="identity.c"} 1
+usher_timer_failing{service="identity",timer="identity.c"} 1"#;
+        let both = "background work keeps failing (identity.c, organisation.a)";
+        for (fault, verdict, expected) in [
+            ("", Verdict::Yes, &[both][..]),
+            (
+                r#"usher_connected{service="identity",to="cache"} 0"#,
+                Verdict::Yes,
+                &["identity cannot use the cache", both],
+            ),
+            (
+                r#"usher_connected{service="identity",to="database"} 0"#,
+                Verdict::No,
+                &[
+                    "identity cannot use the database",
+                    "background work keeps failing (organisation.a)",
+                ],
+            ),
+            (
+                "usher_database_write_refused_timestamp_seconds 999",
+                Verdict::No,
+                &["the database refuses writes"],
+            ),
+        ] {
+            let pages = vec![SERVICES.map(row).join("\n"), timers.to_owned(), fault.to_owned()];
+            let report = Report::new(&Metrics::new(pages), Time::from_timestamp(1_000, 0).unwrap());
+            assert_eq!(Vec::from_iter(report.problems.iter().map(Problem::message)), expected);
+            assert_eq!(report.verdict, verdict, "{fault}");
+        }
+        let rules = include_str!("../../../deploy/alerts/usher.yaml");
+        assert!(rules.contains(&format!(r#"to=~"{}""#, TIMER_SERVERS.join("|"))));
     }
 
     #[test]

@@ -2485,6 +2485,7 @@ status-unreadable = Einladungen lassen sich nicht lesen. Suchen Sie in der Daten
 status-outbox-stuck = Events hängen in einer Outbox fest. Führen Sie <code>usher outbox status</code> aus.
 status-emails-failed = Die letzten { $count } E-Mails sind fehlgeschlagen. <a href="/platform/deliveries?state=failed">Fehlgeschlagene E-Mails ansehen</a>
 status-emails-delayed = Einladungs-E-Mails verzögern sich. <a href="/platform/deliveries?state=queued">Wartende E-Mails ansehen</a>
+status-timers-failing = Hintergrundaufgaben schlagen wiederholt fehl: { $timers }. Suchen Sie im Log des Dienstes nach dem Namen des Timers.
 status-dead-letters = Nachrichten ließen sich nicht verarbeiten. <a href="#dead-letters">Dead Letters ansehen</a>
 status-emails = E-Mails nach Ergebnis
     .sent = Gesendet

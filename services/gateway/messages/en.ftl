@@ -2485,6 +2485,7 @@ status-unreadable = Invitations cannot be read. Look for locks and slow queries 
 status-outbox-stuck = Events are stuck in an outbox. Run <code>usher outbox status</code>.
 status-emails-failed = The last { $count } emails failed. <a href="/platform/deliveries?state=failed">See failed emails</a>
 status-emails-delayed = Invitation emails are delayed. <a href="/platform/deliveries?state=queued">See waiting emails</a>
+status-timers-failing = Background work keeps failing: { $timers }. Search the service’s log for the timer’s name.
 status-dead-letters = Messages were dead-lettered. <a href="#dead-letters">See dead letters</a>
 status-emails = Emails by outcome
     .sent = Sent

@@ -35,6 +35,8 @@ usher_connected{service="identity",to="cache"} 1
 usher_dependency_latency_seconds{service="identity",to="cache"} 0.0412
 usher_connected{service="identity",to="broker"} 0
 usher_deliveries_failed_in_a_row 7
+usher_timer_failing{service="organisation",timer="organisation.audit-seal"} 1
+usher_timer_failing{service="organisation",timer="organisation.<b>"} 1
 usher_directories{kind="ldap",state="up"} 2
 usher_directories{kind="ldap",state="down"} 1
 "#;
@@ -50,6 +52,8 @@ usher_directories{kind="ldap",state="down"} 1
     page.says("The mailer service is not responding");
     page.says("Broker: unavailable to identity");
     page.says("The last 7 emails failed");
+    page.says("organisation.audit-seal. Search the service’s log");
+    page.does_not_say("organisation.<b>");
     page.says("42 ms");
     page.says("Failing: LDAP.");
     page.says("Servers down: 1 of 3. Run <code>usher doctor identity</code>");

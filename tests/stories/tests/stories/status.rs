@@ -1,5 +1,6 @@
 //! `usher status` shows on one screen whether invitations go out.
 
+use sea_orm::ConnectionTrait as _;
 use stories::{Platform, Process, free_address};
 use testkit::{Reply, eventually};
 
@@ -53,6 +54,36 @@ async fn the_status_says_no_until_the_mail_server_accepts_a_mail_again() {
     assert_eq!(until_shown(&platform, &screen).await, Some(1));
     owner.invite(&root, "ada@example.com", "user").await;
     assert_eq!(until_shown(&platform, &["Do invitations go out? Yes"]).await, Some(0));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn the_status_names_a_failing_timer_until_it_recovers() {
+    let platform = Platform::up(&[("FAULT_HASTE", "20")]).await;
+    let url = db::DatabaseUrl::Sqlite(platform.folder().join("data"));
+    let database = db::Database::connect(&url, "organisation", 1).await.unwrap();
+    let refuse_seals = "CREATE TRIGGER broken BEFORE UPDATE OF hash ON audit_records \
+                        BEGIN SELECT RAISE(ABORT, 'a damaged table'); END";
+    database.write().execute_unprepared(refuse_seals).await.unwrap();
+    platform.owner().await.create_organisation("ABC Holdings", None).await;
+
+    let message = "background work keeps failing (organisation.audit-seal)";
+    let line = format!("✗ {message}: search the service's log for the timer's name");
+    assert_eq!(until_shown(&platform, &["Do invitations go out? Yes", &line]).await, Some(0));
+    let words = ["status", platform.management_of("usher"), "--output", "json"];
+    let output = Process::run(&words, &[], "").await;
+    let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(report["problems"][0]["message"], message);
+    let has_cause =
+        |it: &str| it.contains("organisation.audit-seal") && it.contains("a damaged table");
+    assert!(platform.logs_of("usher").lines().any(has_cause));
+
+    database.write().execute_unprepared("DROP TRIGGER broken").await.unwrap();
+    let has_recovered = async || {
+        let (code, screen) = platform.status().await;
+        (code == Some(0) && !screen.contains('✗')).then_some(())
+    };
+    eventually("the timer recovers", has_recovered).await;
 }
 
 #[tokio::test]

@@ -39,11 +39,12 @@ pub(super) struct Panel {
 /// The first panel says "Late" or "No".
 const VERDICT: Panel = Panel { title: "Do invitations go out?", symptom: ">= 30" };
 const DEAD_LETTERS: Panel = Panel { title: "Dead letters", symptom: "> 0" };
+const TIMERS: Panel = Panel { title: "Failing timers", symptom: "> 0" };
 const SIGN_INS: Panel = Panel { title: "Refused or failed", symptom: "> 10" };
 const CERTIFICATES: Panel = Panel { title: "Certificate expiry", symptom: "< 7 * 86400" };
 
 /// The faults of the services and their servers.
-pub const CAUSES: [Cause; 11] = [
+pub const CAUSES: [Cause; 12] = [
     Cause::new("mailer stopped", VERDICT, &["InvitationsWait", "MailsWait", "ServiceGone"]),
     Cause::new("mailer stuck", VERDICT, &["InvitationsWait"]),
     Cause::new("SMTP down", VERDICT, &["InvitationsWait", "Disconnected"]),
@@ -52,6 +53,7 @@ pub const CAUSES: [Cause; 11] = [
     Cause::new("outbox stuck", VERDICT, &["InvitationsWait", "EventsWait"]),
     Cause::new("database full", VERDICT, &["DatabaseRefusesWrites", "CallsFail", "PagesFail"]),
     Cause::new("table locked", VERDICT, &["DatabaseConnectionsUsedUp"]),
+    Cause::new("table missing", TIMERS, &["TimerFails"]),
     Cause::new("unreadable message", DEAD_LETTERS, &["DeadLetters"]),
     Cause::new("passwords guessed", SIGN_INS, &["SignInsFail"]),
     Cause::new("certificate ends", CERTIFICATES, &["CertificateEnds"]),
@@ -110,6 +112,10 @@ impl Cause {
                 let lock = "SET idle_in_transaction_session_timeout = 0; LOCK TABLE invitations";
                 tx.execute_unprepared(lock).await.expect("a lock");
                 return Box::new(tx);
+            }
+            "table missing" => {
+                let rename = "ALTER TABLE audit_chain RENAME TO missing";
+                database.write().execute_unprepared(rename).await.expect("a renamed table");
             }
             "unreadable message" => put_message(&channel_to(&scene.platform.bus).await).await,
             "passwords guessed" => {

@@ -29,6 +29,9 @@ pub(super) fn problem(problem: &Problem) -> String {
         }
         Problem::EmailsDelayed { .. } => plain("status-emails-delayed"),
         Problem::DeadLetters => plain("status-dead-letters"),
+        Problem::TimersFailing(timers) => {
+            markup_with("status-timers-failing", 0, &[("timers", &timers.join(", "))])
+        }
     }
 }
 
