@@ -191,6 +191,7 @@ async fn attempt(
     let reply = failure.as_ref().map(|failure| failure.reply.clone()).unwrap_or_default();
     if matches!(reply.code, Some(450..=452))
         && matches!(reply.blame(), Blame::Moment | Blame::MailboxFull)
+        && mailer.breaker().note_deferral()
     {
         MailPace::note_deferral(&mailer.cache, cause.id).await;
     }

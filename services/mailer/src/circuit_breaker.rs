@@ -12,6 +12,8 @@ const MAX_CONSECUTIVE_REFUSALS: usize = 3;
 /// The time between two trial emails.
 const TRIAL_INTERVAL: Duration = Duration::minutes(1);
 const REMEMBERED_ADDRESSES: usize = 100;
+/// The deferrals in a row that can pass for greylisting. After more, the mail server probably defers every email.
+const HARMLESS_DEFERRALS: usize = 50;
 
 /// Decides whether emails may go out.
 #[derive(Default)]
@@ -20,6 +22,8 @@ pub(crate) struct CircuitBreaker {
     addresses: VecDeque<EmailAddress>,
     /// `None` unless sending is paused.
     next_trial: Option<Time>,
+    /// The emails that the mail server has deferred since it last accepted one.
+    deferrals: usize,
 }
 
 impl CircuitBreaker {
@@ -61,8 +65,17 @@ impl CircuitBreaker {
         }
     }
 
+    /// Notes a deferral that seems to concern only its email. Returns false if there are too many to believe that.
+    ///
+    /// A backlog then stays in the database, where its links do not run out.
+    pub(crate) fn note_deferral(&mut self) -> bool {
+        self.deferrals += 1;
+        self.deferrals <= HARMLESS_DEFERRALS
+    }
+
     /// Notes that the mail server has accepted an email.
     pub(crate) fn end(&mut self) {
+        self.deferrals = 0;
         self.addresses.clear();
         if self.next_trial.take().is_some() {
             tracing::warn!("sending resumes, because the mail server has accepted an email");
@@ -120,6 +133,23 @@ mod tests {
         // No other email has come.
         fixture.pass(TRIAL_INTERVAL);
         assert_eq!(offer(&fixture, "abcd").await, "abcd");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn a_deferral_makes_room_unless_the_server_defers_every_email() {
+        let fixture = TestService::set(World::default()).await;
+        let makes_room = async || {
+            fixture.sink.reply(&[Reply::Line("451 4.3.0 Try again later")]);
+            let event = fixture.event();
+            fixture.consume(event.clone()).await.unwrap_err();
+            service::MailPace::deferred_among(&fixture.infra.cache, &[event.id]).await == [event.id]
+        };
+        for _ in 0..HARMLESS_DEFERRALS {
+            assert!(makes_room().await);
+        }
+        assert!(!makes_room().await);
+        fixture.consume(fixture.event()).await.unwrap();
+        assert!(makes_room().await);
     }
 
     #[tokio::test(flavor = "multi_thread")]
