@@ -9,11 +9,12 @@ pub(crate) mod member_added;
 use std::{sync::Arc, time::Duration};
 
 use bus::{Bus, Queue};
-use service::{Auth, Consumer, HandlerError, Infra, MAIL_QUEUES, Message};
+use service::{Consumer, HandlerError, Infra, MAIL_QUEUES, Message};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use crate::{
     Mailer,
+    class::Flow,
     peers::token_error,
     turns::{self, Capacity, Turn},
 };
@@ -36,6 +37,15 @@ const THROTTLED_BACKOFF_CAP: Duration = Duration::from_secs(300);
 /// The time for deferring redelivered messages, before one of the others can crash the mailer again.
 const DEFERRAL_HEAD_START: Duration = Duration::from_millis(250);
 
+/// An email that is to be sent.
+struct DueMail {
+    /// The event that first asked for it.
+    cause: Message,
+    flow: Flow,
+    /// For a resend, the address of the first attempt. If the recipient has another one by now, nothing is sent.
+    only_to: Option<String>,
+}
+
 /// Returns the capacity for each of the [`MAIL_QUEUES`].
 ///
 /// `mails_at_once` is the number of invitation emails that are sent at once. For each other kind of email it is
@@ -43,12 +53,11 @@ const DEFERRAL_HEAD_START: Duration = Duration::from_millis(250);
 pub(crate) fn capacities(infra: &Infra) -> [Capacity; 5] {
     let slots = infra.settings.mails_at_once;
     let waiting = service::max_waiting_mails(&infra.bus);
-    let invitations = Capacity { slots, waiting, has_flows: true };
+    let invitations = Capacity { slots, waiting };
     // On the in-process bus, each waiting email keeps one of a relay's batches busy.
     let waiting = if matches!(infra.bus, Bus::Memory(_)) { waiting / 4 } else { waiting };
-    let others = Capacity { slots: slots.div_ceil(8), waiting, has_flows: true };
-    let resends = Capacity { has_flows: false, ..others };
-    [invitations, others, others, others, resends]
+    let others = Capacity { slots: slots.div_ceil(8), waiting };
+    [invitations, others, others, others, others]
 }
 
 /// Builds the consumers. Each kind of email has its own queue, so that none waits behind another.
@@ -93,12 +102,16 @@ async fn handle(mailer: &Mailer, queue: usize, event: Message) -> Result<(), Han
     {
         return Ok(());
     }
+    let mail = match delivery_resent::KEYS.contains(&event.routing_key.as_str()) {
+        true => delivery_resent::due_mail(mailer, &event).await?,
+        false => DueMail { cause: event.clone(), flow: Flow::of(&event), only_to: None },
+    };
     let deadline = turns::deadline(&event);
     let mut place = event.time;
     for _ in 0..THROTTLED_TURNS {
-        let turn = mailer.turns.wait(queue, &event, place, deadline).await?;
+        let turn = mailer.turns.wait(queue, mail.flow.clone(), event.time, place, deadline).await?;
         // In a box, so that waiting emails stay small.
-        let outcome = Box::pin(use_turn(mailer, &turn, &event)).await;
+        let outcome = Box::pin(send(mailer, &turn, &mail)).await;
         if !turn.was_throttled() || matches!(outcome, Err(HandlerError::Reject(_))) {
             return outcome;
         }
@@ -109,23 +122,10 @@ async fn handle(mailer: &Mailer, queue: usize, event: Message) -> Result<(), Han
     Err(HandlerError::Defer(backoff.min(THROTTLED_BACKOFF_CAP), why))
 }
 
-async fn use_turn(mailer: &Mailer, turn: &Turn, event: &Message) -> Result<(), HandlerError> {
+async fn send(mailer: &Mailer, turn: &Turn, mail: &DueMail) -> Result<(), HandlerError> {
     let auth = mailer.peers.own().await.map_err(|status| token_error(&status))?;
-    if delivery_resent::KEYS.contains(&event.routing_key.as_str()) {
-        return delivery_resent::delivery_resent(mailer, auth, turn, event).await;
-    }
-    send(mailer, auth, turn, event, None).await
-}
-
-/// Sends the email that an event asks for. If `only_to` is given, the email is sent only if that is the
-/// recipient's address.
-async fn send(
-    mailer: &Mailer,
-    auth: Auth,
-    turn: &Turn,
-    event: &Message,
-    only_to: Option<&str>,
-) -> Result<(), HandlerError> {
+    let event = &mail.cause;
+    let only_to = mail.only_to.as_deref();
     let key = event.routing_key.as_str();
     if invitation_issued::KEYS.contains(&key) {
         invitation_issued::invitation_issued(mailer, auth, turn, event, only_to).await

@@ -85,12 +85,13 @@ impl Turns {
     pub(crate) async fn wait(
         &self,
         queue: usize,
-        event: &Message,
+        flow: Flow,
+        event_time: Time,
         place: Time,
         deadline: Instant,
     ) -> Result<Turn, HandlerError> {
         let (answer, answered) = oneshot::channel();
-        let waiter = Waiter { queue, flow: Flow::of(event), event_time: event.time, place, answer };
+        let waiter = Waiter { queue, flow, event_time, place, answer };
         let _ = self.inputs.send(Input::Waiter(waiter));
         let defer = |pause, why: &str| Err(HandlerError::Defer(pause, why.to_owned()));
         match timeout_at(deadline, answered).await {

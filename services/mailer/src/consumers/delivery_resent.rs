@@ -6,13 +6,13 @@ use api::notification::v1::{
 };
 use kernel::parse_id;
 use prost::Message as _;
-use service::{Auth, HandlerError, Message};
+use service::{HandlerError, Message};
 
-use super::send;
+use super::DueMail;
 use crate::{
     Mailer,
-    peers::{call_error, incomplete},
-    turns::Turn,
+    class::{Class, Flow},
+    peers::{call_error, incomplete, token_error},
 };
 
 /// The routing keys of these events.
@@ -21,32 +21,32 @@ pub(super) const KEYS: &[&str] = &["notification.delivery.queued.v1"];
 /// The call that returns the event that first asked for the email.
 const CALL: &str = "GetDeliveryCause";
 
-/// Resends an email, in the same way as for the event that first asked for it.
+/// Returns the email that is to be resent, as the event that first asked for it.
 ///
 /// The email has the current contents. Each event sends one email, whatever crashes. No email is sent if it was
 /// sent already or is outdated. The same holds if the account is closed, or has another address by now.
 ///
-/// An early retry has one attempt: the email's first event still waits for the planned ones.
+/// An early retry keeps the email's class, and has one attempt: the first event still waits for the planned ones.
 ///
 /// Event: `notification.delivery.queued.v1`.
-pub(super) async fn delivery_resent(
-    mailer: &Mailer,
-    auth: Auth,
-    turn: &Turn,
-    message: &Message,
-) -> Result<(), HandlerError> {
+pub(super) async fn due_mail(mailer: &Mailer, message: &Message) -> Result<DueMail, HandlerError> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
     parse_id(&event.delivery_id).map_err(|_| HandlerError::unreadable())?;
 
     let request = GetDeliveryCauseRequest { delivery_id: event.delivery_id };
-    let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth.clone()));
+    let auth = mailer.peers.own().await.map_err(|status| token_error(&status))?;
+    let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
     let cause = client.get_delivery_cause(request).await;
     let cause = cause.map_err(|status| call_error(CALL, &status))?.into_inner();
-    let recipient = cause.recipient.clone();
-    let cause = event_of(cause, message)?;
-    let cause = Message { must_arrive: event.reason != "retried", ..cause };
-    send(mailer, auth, turn, &cause, Some(&recipient)).await
+    let only_to = Some(cause.recipient.clone());
+    let is_early_retry = event.reason == "retried";
+    let cause = Message { must_arrive: !is_early_retry, ..event_of(cause, message)? };
+    let mut flow = Flow::of(&cause);
+    if !is_early_retry {
+        flow.class = Class::Bulk;
+    }
+    Ok(DueMail { cause, flow, only_to })
 }
 
 /// Rebuilds the event that first asked for the email.

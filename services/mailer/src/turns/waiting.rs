@@ -21,8 +21,6 @@ pub(crate) struct Capacity {
     pub slots: u16,
     /// The further emails that wait for their turn.
     pub waiting: u16,
-    /// False if all emails of the queue are one flow, so that none has to overtake another.
-    pub has_flows: bool,
 }
 
 pub(super) struct WaitingMails {
@@ -56,14 +54,11 @@ impl WaitingMails {
     /// remaining emails fill much of `shortest_deferral`: at a higher rate, the queue moves by itself.
     pub(super) fn add(&mut self, waiter: Waiter, interval: Duration, shortest_deferral: Duration) {
         let queue = waiter.queue;
-        let Capacity { waiting, has_flows, .. } = self.capacities[queue];
+        let Capacity { waiting, .. } = self.capacities[queue];
         self.waiters.push(waiter);
         let pause = interval * u32::from(waiting);
         let of_queue = self.waiters.iter().enumerate().filter(|(_, it)| it.queue == queue);
-        if !has_flows
-            || pause * 2 < shortest_deferral
-            || of_queue.clone().count() <= usize::from(waiting)
-        {
+        if pause * 2 < shortest_deferral || of_queue.clone().count() <= usize::from(waiting) {
             return;
         }
         let mut lengths = HashMap::<_, usize>::new();
