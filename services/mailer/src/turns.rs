@@ -61,6 +61,7 @@ struct Waiter {
     queue: usize,
     flow: Flow,
     event_time: Time,
+    arrived_at: Instant,
     /// The earliest of a flow goes first.
     place: Time,
     /// The error is the time for which the message is to wait at the broker.
@@ -91,7 +92,7 @@ impl Turns {
         deadline: Instant,
     ) -> Result<Turn, HandlerError> {
         let (answer, answered) = oneshot::channel();
-        let waiter = Waiter { queue, flow, event_time, place, answer };
+        let waiter = Waiter { queue, flow, event_time, arrived_at: Instant::now(), place, answer };
         let _ = self.inputs.send(Input::Waiter(waiter));
         let defer = |pause, why: &str| Err(HandlerError::Defer(pause, why.to_owned()));
         match timeout_at(deadline, answered).await {

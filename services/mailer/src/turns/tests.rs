@@ -96,6 +96,23 @@ async fn a_flood_waits_at_the_broker_and_leaves_room_for_other_tenants() {
 }
 
 #[tokio::test]
+async fn without_a_rate_a_flood_makes_room_only_if_the_mail_server_is_slow() {
+    let fixture = TestService::set(World::default()).await;
+    let turns = scheduler(&fixture, 1, 4);
+    let resets = vec![fixture.account(AccountMail::PasswordReset); 3];
+    for (seconds, kept) in [(1, 3), (3, 2)] {
+        let sending = wait(&turns, &resets[0]).await.unwrap();
+        let code = async {
+            tokio::time::advance(Duration::from_secs(seconds)).await;
+            let code = [fixture.account(AccountMail::SignInCode)];
+            tokio::join!(biased; order(&turns, &code), async { drop(sending) }).0
+        };
+        let (resets, code) = tokio::join!(biased; order(&turns, &resets), code);
+        assert_eq!((resets.len(), code.len()), (kept, 1));
+    }
+}
+
+#[tokio::test]
 async fn bulk_leaves_a_slot_free_and_still_gets_its_share_of_the_last_one() {
     let fixture = TestService::set(World::default()).await;
     let turns = scheduler(&fixture, 10, 64);

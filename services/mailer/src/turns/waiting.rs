@@ -48,19 +48,30 @@ impl WaitingMails {
         }
     }
 
-    /// Adds an email. If too many of its queue wait, the last one of the longest flow returns to the broker.
+    /// Adds an email. If too many of its queue wait, the last ones of the longest flow return to the broker.
     ///
     /// So the queue keeps moving, and an SMS or another tenant's email gets past a flood. That is only done if the
-    /// remaining emails fill much of `shortest_deferral`: at a higher rate, the queue moves by itself.
+    /// remaining emails fill much of `shortest_deferral`, because of the send rate or of a slow mail server. Otherwise
+    /// the mailer would run out of work.
     pub(super) fn add(&mut self, waiter: Waiter, interval: Duration, shortest_deferral: Duration) {
         let queue = waiter.queue;
-        let Capacity { waiting, .. } = self.capacities[queue];
+        let waiting = self.capacities[queue].waiting;
         self.waiters.push(waiter);
-        let pause = interval * u32::from(waiting);
-        let of_queue = self.waiters.iter().enumerate().filter(|(_, it)| it.queue == queue);
-        if pause * 2 < shortest_deferral || of_queue.clone().count() <= usize::from(waiting) {
+        let of_queue = || self.waiters.iter().filter(|it| it.queue == queue);
+        let longest_wait = of_queue().next().map(|it| it.arrived_at.elapsed()).unwrap_or_default();
+        let pause = longest_wait.max(interval * u32::from(waiting));
+        if pause * 2 < shortest_deferral {
             return;
         }
+        // With all slots busy and all places taken, the broker would deliver nothing more.
+        let places = waiting - self.busy[queue].min(waiting / 4);
+        for _ in usize::from(places)..of_queue().count() {
+            self.defer_last(queue, pause);
+        }
+    }
+
+    fn defer_last(&mut self, queue: usize, pause: Duration) {
+        let of_queue = self.waiters.iter().enumerate().filter(|(_, it)| it.queue == queue);
         let mut lengths = HashMap::<_, usize>::new();
         for (_, waiter) in of_queue.clone() {
             *lengths.entry(&waiter.flow).or_default() += 1;
@@ -104,7 +115,8 @@ impl WaitingMails {
     /// Takes the next email of a class, and a slot for it. It is the first of the flow whose last turn is longest ago.
     pub(super) fn take(&mut self, class: Class) -> Option<Waiter> {
         let last_turn = |flow: &Flow| self.last_turns.get(flow).map(|(number, _)| *number);
-        let (index, _) = (self.waiters.iter().enumerate())
+        let waiters = self.waiters.iter().enumerate();
+        let (index, _) = waiters
             .filter(|(_, it)| it.flow.class == class && self.has_slot(it, &self.busy))
             .min_by_key(|(_, it)| (last_turn(&it.flow), it.place))?;
         let waiter = self.waiters.remove(index);
