@@ -23,8 +23,8 @@ pub(crate) use waiting::Capacity;
 /// Time for which a mailer holds a message that waits for its turn. Then the message is deferred, which keeps it within
 /// the broker's consumer timeout and uses no retry step.
 const TURN_TIMEOUT: Duration = Duration::from_secs(180);
-/// The same for a redelivered message. Deferring resets its delivery count, which the crashes that another email causes
-/// would use up.
+/// Time for which a mailer holds a redelivered message. It is short, because each crash of the mailer meanwhile adds to
+/// the message's delivery count. Deferring the message resets that count.
 const REDELIVERED_WAIT: Duration = Duration::from_secs(1);
 
 /// The handle of a mailer's scheduler.

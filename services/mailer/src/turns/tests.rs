@@ -138,7 +138,7 @@ async fn a_long_wait_is_deferred_and_a_redelivered_message_sooner() {
 }
 
 #[tokio::test]
-async fn a_waiting_email_holds_no_claim_and_an_obsolete_one_or_an_sms_takes_no_turn() {
+async fn waiting_holds_no_claim_and_an_sms_or_obsolete_email_takes_no_turn() {
     let fixture = at_rate("1/h").await;
     for superseded in [true, true, false] {
         fixture.world().mail.superseded = superseded;

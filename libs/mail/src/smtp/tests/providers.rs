@@ -178,7 +178,7 @@ async fn an_answer_about_the_account_delays_and_one_about_the_email_refuses() {
 }
 
 #[tokio::test]
-async fn a_reply_has_its_cause_and_only_a_fault_of_the_email_or_its_recipient_is_final() {
+async fn the_cause_of_a_reply_decides_whether_it_is_final() {
     let replies = samples(include_str!("../../blame/replies.txt"));
     for ((cause, text), command) in replies.zip(COMMANDS.into_iter().cycle()) {
         let lines: &str = text.replace("\\n", "\r\n").leak();
