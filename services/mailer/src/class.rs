@@ -57,7 +57,8 @@ impl Flow {
             }
             REISSUED => {
                 let data: InvitationReissued = decode(event);
-                Self::of_tenant(Class::Single, data.root_id, data.organisation_id)
+                let class = if data.bulk { Class::Bulk } else { Class::Single };
+                Self::of_tenant(class, data.root_id, data.organisation_id)
             }
             REMINDED => {
                 let data: InvitationReminded = decode(event);

@@ -8,6 +8,7 @@ pub(crate) mod member_added;
 
 use std::{sync::Arc, time::Duration};
 
+use api::notification::v1::WithdrawalReason;
 use bus::{Bus, Queue};
 use service::{Consumer, HandlerError, Infra, MAIL_QUEUES, Message};
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -15,7 +16,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 use crate::{
     Mailer,
     class::Flow,
-    peers::token_error,
+    peers::{token_error, withdraw},
     turns::{self, Capacity, Turn},
 };
 
@@ -98,8 +99,12 @@ async fn admit<'a>(
 
 /// Sends the email of an event at its turn. A throttled email waits for another turn, behind the others of its tenant.
 async fn handle(mailer: &Mailer, queue: usize, event: Message) -> Result<(), HandlerError> {
-    if invitation_issued::is_superseded(&event) || account_mail::send_if_sms(mailer, &event).await?
-    {
+    if invitation_issued::is_superseded(&event) {
+        // The email of a bulk resend has a delivery already.
+        let auth = mailer.peers.own().await.map_err(|status| token_error(&status))?;
+        return withdraw(mailer, auth, &event, WithdrawalReason::Superseded).await;
+    }
+    if account_mail::send_if_sms(mailer, &event).await? {
         return Ok(());
     }
     let mail = match delivery_resent::KEYS.contains(&event.routing_key.as_str()) {

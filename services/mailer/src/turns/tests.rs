@@ -158,6 +158,7 @@ async fn waiting_holds_no_claim_and_an_sms_or_obsolete_email_takes_no_turn() {
 
     let payload = InvitationCreated { superseded: true, ..Default::default() }.encode_to_vec();
     assert_eq!(fixture.consume(Message { payload, ..fixture.event() }).await, Ok(()));
+    assert_eq!(fixture.world().withdrawn.len(), 3);
     fixture.world().account_mail.recipient_phone = "+442079460000".to_owned();
     for kind in [AccountMail::SignInCode, AccountMail::VerificationCode] {
         let at_gateway = HandlerError::Reject("no SMS gateway is configured".to_owned());
