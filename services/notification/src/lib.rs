@@ -65,12 +65,6 @@ pub const TABLES: Tables = Tables {
     ..Tables::new("notification", include_str!("migration/tables.sql"))
 };
 
-/// The RPCs that need no access token. The credential is the unsubscribe link, or the email provider's signature.
-const PUBLIC: &[&str] = &[
-    "/usher.notification.v1.SuppressionService/Unsubscribe",
-    "/usher.notification.v1.DeliveryService/ReceiveBounceWebhook",
-];
-
 /// The parts that every use case works with.
 struct Notification {
     database: Database,
@@ -156,7 +150,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     Ok(Module {
         grpc: Some(grpc::routes(notification, infra.settings.message_bytes)),
         database: Some(database),
-        public: PUBLIC,
+        public: grpc::PUBLIC,
         timers,
         dead_letters: Some(dead_letters),
         jobs: vec![prune],

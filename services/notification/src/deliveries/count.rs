@@ -1,4 +1,4 @@
-use api::notification::v1::{CountDeliveriesResponse, DeliveryHour};
+use api::notification::v1::{CountDeliveriesRequest, CountDeliveriesResponse, DeliveryHour};
 use kernel::first_id;
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _, sea_query::Expr,
@@ -18,7 +18,9 @@ use crate::{
 pub(crate) async fn count_deliveries(
     notification: &Notification,
     caller: &Caller,
+    request: CountDeliveriesRequest,
 ) -> Result<CountDeliveriesResponse, Error> {
+    let CountDeliveriesRequest {} = request;
     rights::require_operator(notification, caller).await?;
 
     let starts = db::last_24_hours(notification.clock.now());
