@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kernel::Fields;
-use service::Caller;
+use service::{Caller, RequestKeyError};
 use tonic::{Code, Status};
 
 /// The `domain` of every documented reason.
@@ -177,6 +177,15 @@ impl From<Error> for Status {
         };
         metadata.extend(scope.map(|scope| ("scope", scope.to_owned())));
         service::refusal(DOMAIN, code, reason, message, &metadata, retry_after)
+    }
+}
+
+impl From<RequestKeyError> for Error {
+    fn from(error: RequestKeyError) -> Self {
+        match error {
+            RequestKeyError::Reused => Self::RequestIdReused,
+            RequestKeyError::Database(error) => Self::Database(error),
+        }
     }
 }
 

@@ -22,7 +22,6 @@ mod engine;
 mod entity;
 mod error;
 mod grpc;
-mod idempotency;
 mod instruments;
 mod migration;
 mod period;

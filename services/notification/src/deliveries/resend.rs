@@ -1,13 +1,13 @@
 use api::notification::v1::{ResendDeliveryRequest, ResendDeliveryResponse};
 use kernel::{Fields, parse_id};
-use service::Caller;
+use service::{Caller, RequestKey};
 
 use super::{
     find_to_resend, may_see_all,
     resending::{count_mail, requeue, require_needed, require_resendable},
     to_api,
 };
-use crate::{Notification, entity::delivery, error::Error, idempotency::RequestKey};
+use crate::{Notification, entity::delivery, error::Error};
 
 /// Resends a delivery, as a new email with new attempts.
 ///
@@ -38,7 +38,7 @@ pub(crate) async fn resend_delivery(
     let sees_all = may_see_all(notification, caller).await?;
     // Neither a retry nor a resend that is refused may count towards the limit. A first request that has changed
     // `row` is committed by now, so its retry is not refused for that change.
-    if let Some(first) = key.peek(notification).await? {
+    if let Some(first) = key.replay(&notification.database, notification.clock.now()).await? {
         return Ok(first);
     }
     require_resendable(database, &row, force).await?;
@@ -47,7 +47,7 @@ pub(crate) async fn resend_delivery(
     let now = notification.clock.now();
 
     let tx = notification.database.begin().await?;
-    if let Some(first) = key.replay(&tx, now).await? {
+    if let Some(first) = key.claim(&tx, now).await? {
         return Ok(first);
     }
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;

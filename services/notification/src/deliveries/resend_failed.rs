@@ -3,7 +3,7 @@ use api::notification::v1::{
 };
 use db::PageRequest;
 use kernel::{Fields, Malformed, Time};
-use service::{Caller, MailPace, rate_limits::hashed};
+use service::{Caller, MailPace, RequestKey, rate_limits::hashed};
 
 use super::{
     RESEND,
@@ -17,7 +17,6 @@ use crate::{
         scheduled_resend,
     },
     error::Error,
-    idempotency::RequestKey,
     period,
     rights::{PLATFORM, has_permission, require_operator},
 };
@@ -65,7 +64,7 @@ pub(crate) async fn resend_failed_deliveries(
         return Err(Error::PermissionMissing(RESEND).naming_scope(caller, RESEND));
     }
     // A retry must not count towards the limits of the addresses.
-    if let Some(first) = key.peek(notification).await? {
+    if let Some(first) = key.replay(&notification.database, notification.clock.now()).await? {
         return Ok(first);
     }
     let rows = delivery::list_undelivered(notification.database.read(), &period, &page).await?;
@@ -101,7 +100,7 @@ pub(crate) async fn resend_failed_deliveries(
     }
 
     let tx = notification.database.begin().await?;
-    if let Some(first) = key.replay(&tx, now).await? {
+    if let Some(first) = key.claim(&tx, now).await? {
         return Ok(first);
     }
     let mut resent = Vec::new();

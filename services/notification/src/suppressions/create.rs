@@ -1,12 +1,11 @@
 use api::notification::v1::{CreateSuppressionRequest, CreateSuppressionResponse};
 use kernel::{EmailAddress, Fields, Malformed, misleads, visible};
-use service::Caller;
+use service::{Caller, RequestKey};
 
 use crate::{
     Notification,
     entity::suppression::{self, Model, Reason},
     error::Error,
-    idempotency::RequestKey,
     rights,
 };
 
@@ -44,14 +43,14 @@ pub(crate) async fn create_suppression(
     };
 
     let tx = notification.database.begin().await?;
-    if let Some(first) = key.replay(&tx, row.created_at).await? {
+    if let Some(first) = key.claim(&tx, row.created_at).await? {
         return Ok(first);
     }
     suppression::insert_if_absent(&tx, row).await?;
     let row = suppression::find(&tx, email.as_str()).await?;
     // Another call may delete an earlier entry at this moment.
     let row = row.ok_or(Error::SuppressionNotFound)?;
-    key.commit(tx, CreateSuppressionResponse { suppression: Some(row.into()) }).await
+    Ok(key.commit(tx, CreateSuppressionResponse { suppression: Some(row.into()) }).await?)
 }
 
 fn parse_note(note: &str) -> Result<String, Malformed> {
