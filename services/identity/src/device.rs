@@ -24,8 +24,8 @@ impl Device {
     /// Reads the device of a call.
     ///
     /// Errors: see [`ClientNetwork::of`]; a name of more than 200 characters or with control characters.
-    pub(crate) fn of<T>(call: &Request<T>, device: Option<&proto::Device>) -> Result<Self, Error> {
-        let device = device.cloned().unwrap_or_default();
+    pub(crate) fn of<T>(call: &Request<T>, device: &Option<proto::Device>) -> Result<Self, Error> {
+        let device = device.clone().unwrap_or_default();
         let proto::Device { ip_address, token, name, is_browser, remembered_token } = device;
         let mut fields = Fields::default();
         let Some(name) = fields.read("device.name", DisplayName::parse_optional(&name)) else {

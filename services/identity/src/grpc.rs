@@ -1,370 +1,172 @@
-mod device_logins;
-mod directories;
-mod factors;
-mod links;
-mod open_id;
-mod resource_keys;
-mod scim_provisioning;
-mod sessions;
+//! The table of the RPCs. [`service::rpcs!`] explains its rows.
+//!
+//! If a public RPC needs a credential, that is in its request.
 
-use api::identity::v1::{
-    challenge_service_server::ChallengeServiceServer,
-    device_login_service_server::DeviceLoginServiceServer,
-    directory_service_server::DirectoryServiceServer,
-    factor_service_server::FactorServiceServer,
-    key_service_server::{KeyService, KeyServiceServer},
-    open_id_service_server::OpenIdServiceServer,
-    scim_service_server::ScimServiceServer,
-    service_account_service_server::{ServiceAccountService, ServiceAccountServiceServer},
-    session_service_server::SessionServiceServer,
-    user_service_server::{UserService, UserServiceServer},
-    verification_service_server::{VerificationService, VerificationServiceServer},
-    *,
-};
-use api::operations::v1::resource_key_service_server::ResourceKeyServiceServer;
 use service::Caller;
-use tonic::{Request, Response, Status, service::Routes};
+use tonic::Request;
 
 use crate::{
     Identity,
     device::{Device, network::ClientNetwork},
-    email_changes, keys, password_resets, service_accounts, users, verifications,
+    device_logins, directories, email_changes,
+    error::Error,
+    factors, keys, links, openid, password_resets, resource_keys, scim_provisioning,
+    service_accounts, sessions, sign_in, sign_in_history, sign_up, users, verifications,
 };
 
-pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
-    // The largest body, with room for the path and the query.
-    let scim_limit = limit.max(scim::MAX_BODY_BYTES + 256 * 1024);
-    Routes::new(UserServiceServer::new(identity.clone()).max_decoding_message_size(limit))
-        .add_service(SessionServiceServer::new(identity.clone()).max_decoding_message_size(limit))
-        .add_service(
-            DeviceLoginServiceServer::new(identity.clone()).max_decoding_message_size(limit),
-        )
-        .add_service(ChallengeServiceServer::new(identity.clone()).max_decoding_message_size(limit))
-        .add_service(
-            ServiceAccountServiceServer::new(identity.clone()).max_decoding_message_size(limit),
-        )
-        .add_service(
-            VerificationServiceServer::new(identity.clone()).max_decoding_message_size(limit),
-        )
-        .add_service(DirectoryServiceServer::new(identity.clone()).max_decoding_message_size(limit))
-        .add_service(ScimServiceServer::new(identity.clone()).max_decoding_message_size(scim_limit))
-        .add_service(FactorServiceServer::new(identity.clone()).max_decoding_message_size(limit))
-        .add_service(OpenIdServiceServer::new(identity.clone()).max_decoding_message_size(limit))
-        .add_service(
-            ResourceKeyServiceServer::new(identity.clone()).max_decoding_message_size(limit),
-        )
-        .add_service(KeyServiceServer::new(identity).max_decoding_message_size(limit))
-}
+/// The largest SCIM body, with room for the path and the query.
+const SCIM_REQUEST_BYTES: usize = scim::MAX_BODY_BYTES + 256 * 1024;
 
-impl UserService for Identity {
-    async fn get_current_user(
-        &self,
-        request: Request<GetCurrentUserRequest>,
-    ) -> Result<Response<GetCurrentUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::get_current::get_current(self, &caller).await?))
+service::rpcs! {
+    for Identity;
+
+    ChallengeService {
+        propose_name => users::propose_name::propose_name;
+        list_email_changes => email_changes::list::list;
+        resend_email_change => email_changes::resend::resend;
+        cancel_email_change => email_changes::cancel::cancel;
+        replace_email => email_changes::replace::replace(network());
+        request_email_change => email_changes::request::request(network());
+        confirm_email => email_changes::confirm::confirm;
+        #[public] request_password_reset => password_resets::request::request(Device::of(device));
+        #[public] inspect_challenge_link => links::inspect::inspect;
+        #[public] reset_password => password_resets::reset_password::reset_password(Device::of(device));
+        #[public] request_sign_up => sign_up::request::request(Device::of(device));
+        #[public] complete_sign_up => sign_up::complete::complete(Device::of(device));
+        #[public] confirm_name => users::confirm_name::confirm_name;
+        #[public] undo_email_change => email_changes::undo::undo;
     }
 
-    async fn get_user(
-        &self,
-        request: Request<GetUserRequest>,
-    ) -> Result<Response<GetUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::get::get(self, &caller, request.into_inner()).await?))
+    DeviceLoginService {
+        get_device_login => device_logins::get::get;
+        approve_device_login => device_logins::approve::approve;
+        deny_device_login => device_logins::deny::deny;
+        #[public] start_device_login => device_logins::start::start(network());
+        #[public] finish_device_login => device_logins::finish::finish;
     }
 
-    async fn batch_get_users(
-        &self,
-        request: Request<BatchGetUsersRequest>,
-    ) -> Result<Response<BatchGetUsersResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::get::get_many(self, &caller, request.into_inner()).await?))
+    DirectoryService {
+        create_directory => directories::create::create;
+        get_directory => directories::get::get;
+        list_directories => directories::list::list;
+        update_directory => directories::update::update;
+        delete_directory => directories::delete::delete;
+        check_directory => directories::check::check;
+        remove_directory_identity => directories::remove_identity::remove_identity;
+        search_directories => directories::search::search;
+        #[public] find_directory => directories::find::find;
+        #[public] begin_directory_sign_in => directories::begin_sign_in::begin_sign_in(optional_caller(), Device::of(device));
+        #[public] finish_directory_sign_in => directories::finish_sign_in::finish_sign_in(Device::of(device));
     }
 
-    async fn create_invited_user(
-        &self,
-        request: Request<CreateInvitedUserRequest>,
-    ) -> Result<Response<CreateInvitedUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = users::create_invited::create_invited(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
+    FactorService {
+        begin_factor_challenge => sign_in::begin_challenge::begin_challenge;
+        list_factors => factors::list::list;
+        remove_factor => factors::remove::remove;
+        renew_recovery_codes => factors::renew_recovery_codes::renew_recovery_codes;
+        request_factor_reset => factors::request_reset::request_reset;
+        #[public] begin_link_challenge => sign_in::begin_link_challenge::begin_link_challenge;
+        #[public] get_factor_challenge => sign_in::get_challenge::get_challenge;
+        #[public] send_factor_code => sign_in::send_code::send_code;
+        #[public] prepare_passkey => sign_in::prepare_passkey::prepare_passkey(Device::of(device));
+        #[public] answer_factor_challenge => sign_in::answer_challenge::answer_challenge(Device::of(device));
+        #[public] complete_factor_challenge => sign_in::complete_challenge::complete_challenge(Device::of(device));
+        #[public] cancel_factor_reset => factors::cancel_reset::cancel_reset(optional_caller());
     }
 
-    async fn rename_invited_user(
-        &self,
-        request: Request<RenameInvitedUserRequest>,
-    ) -> Result<Response<RenameInvitedUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = users::rename_invited::rename_invited(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
+    KeyService {
+        #[public] get_key_set => keys::get_set::get_set;
     }
 
-    async fn batch_create_invited_users(
-        &self,
-        request: Request<BatchCreateInvitedUsersRequest>,
-    ) -> Result<Response<BatchCreateInvitedUsersResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = users::create_invited::create_many(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
+    OpenIdService {
+        batch_get_user_info => openid::get_user_info::get_user_info_batch;
+        exchange_access_token => openid::exchange_access_token::exchange_access_token;
+        batch_introspect_tokens => openid::introspect::introspect_batch;
+        #[public] authorise => openid::authorise::authorise(optional_caller());
+        #[public] issue_tokens => openid::issue_tokens::issue_tokens;
+        #[public] get_user_info => openid::get_user_info::get_user_info;
+        #[public] introspect_token => openid::introspect::introspect;
+        #[public] revoke_token => openid::revoke::revoke;
+        #[public] check_logout => openid::check_logout::check_logout(optional_caller());
+        #[public] list_id_token_keys => openid::list_keys::list_keys;
     }
 
-    async fn enrol_user(
-        &self,
-        request: Request<EnrolUserRequest>,
-    ) -> Result<Response<EnrolUserResponse>, Status> {
-        let device = Device::of(&request, request.get_ref().device.as_ref())?;
-        Ok(Response::new(users::enrol::enrol(self, device, request.into_inner()).await?))
+    ResourceKeyService {
+        list_resource_keys => resource_keys::list;
+        adopt_resource => resource_keys::adopt;
     }
 
-    async fn list_users(
-        &self,
-        request: Request<ListUsersRequest>,
-    ) -> Result<Response<ListUsersResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::list::list(self, &caller, request.into_inner()).await?))
+    ScimService(SCIM_REQUEST_BYTES) {
+        rotate_scim_token => scim_provisioning::rotate_token::rotate_token;
+        revoke_scim_tokens => scim_provisioning::revoke_tokens::revoke_tokens;
+        get_scim_status => scim_provisioning::get_status::get_status;
+        #[public] check_scim_token => scim_provisioning::check_token::check_token;
+        #[public] answer_scim_request => scim_provisioning::answer_request::answer_request;
     }
 
-    async fn get_sign_in_status(
-        &self,
-        request: Request<GetSignInStatusRequest>,
-    ) -> Result<Response<GetSignInStatusResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer =
-            users::get_sign_in_status::get_sign_in_status(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
+    ServiceAccountService {
+        create_service_account => service_accounts::create::create;
+        get_service_account => service_accounts::get::get;
+        list_service_accounts => service_accounts::list::list;
+        rotate_service_account_secret => service_accounts::rotate_secret::rotate_secret;
+        update_service_account => service_accounts::update::update;
+        set_service_account_scopes => service_accounts::set_scopes::set_scopes;
+        delete_service_account => service_accounts::delete::delete;
+        #[public] issue_service_token => service_accounts::issue_token::issue_token;
     }
 
-    async fn unlock_user(
-        &self,
-        request: Request<UnlockUserRequest>,
-    ) -> Result<Response<UnlockUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = users::unlock::unlock(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
+    SessionService {
+        revoke_current_session => sessions::revoke_current::revoke_current;
+        check_recent_sign_in => sign_in::check_recent::check_recent;
+        list_sessions => sessions::list::list;
+        list_sign_ins => sign_in_history::list::list;
+        count_sign_ins => sign_in_history::count::count_sign_ins;
+        revoke_session => sessions::revoke::revoke;
+        revoke_other_sessions => sessions::revoke_others::revoke_others;
+        revoke_user_sessions => sessions::revoke_of_user::revoke_of_user;
+        check_session => sessions::check::check;
+        #[public] create_session => sign_in::create_session::create_session(Device::of(device));
+        #[public] refresh_session => sign_in::refresh_session::refresh_session;
+        #[public] revoke_refresh_token => sessions::revoke_by_token::revoke_by_token;
     }
 
-    async fn send_password_reset(
-        &self,
-        request: Request<SendPasswordResetRequest>,
-    ) -> Result<Response<SendPasswordResetResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = password_resets::send::send(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
+    UserService {
+        get_current_user => users::get_current::get_current;
+        get_user => users::get::get;
+        batch_get_users => users::get::get_many;
+        create_invited_user => users::create_invited::create_invited;
+        rename_invited_user => users::rename_invited::rename_invited;
+        batch_create_invited_users => users::create_invited::create_many;
+        list_users => users::list::list;
+        get_sign_in_status => users::get_sign_in_status::get_sign_in_status;
+        unlock_user => users::unlock::unlock;
+        send_password_reset => password_resets::send::send;
+        update_user => users::update::update(network());
+        change_password => users::change_password::change_password(network());
+        suspend_user => users::suspend::suspend;
+        resume_user => users::resume::resume;
+        get_account_mail => users::get_mail::get_mail;
+        erase_user => users::erase::erase(network());
+        decide_email_dispute => email_changes::decide_dispute::decide_dispute;
+        dispose_unused_users => users::dispose_unused::dispose_unused;
+        #[public] enrol_user => users::enrol::enrol(Device::of(device));
     }
 
-    async fn update_user(
-        &self,
-        request: Request<UpdateUserRequest>,
-    ) -> Result<Response<UpdateUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let from = ClientNetwork::of(&request, "")?;
-        let answer = users::update::update(self, &caller, from, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn change_password(
-        &self,
-        request: Request<ChangePasswordRequest>,
-    ) -> Result<Response<ChangePasswordResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let from = ClientNetwork::of(&request, "")?;
-        let answer =
-            users::change_password::change_password(self, &caller, from, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn suspend_user(
-        &self,
-        request: Request<SuspendUserRequest>,
-    ) -> Result<Response<SuspendUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::suspend::suspend(self, &caller, request.into_inner()).await?))
-    }
-
-    async fn resume_user(
-        &self,
-        request: Request<ResumeUserRequest>,
-    ) -> Result<Response<ResumeUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::resume::resume(self, &caller, request.into_inner()).await?))
-    }
-
-    async fn get_account_mail(
-        &self,
-        request: Request<GetAccountMailRequest>,
-    ) -> Result<Response<GetAccountMailResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(users::get_mail::get_mail(self, &caller, request.into_inner()).await?))
-    }
-    async fn erase_user(
-        &self,
-        request: Request<EraseUserRequest>,
-    ) -> Result<Response<EraseUserResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let from = ClientNetwork::of(&request, "")?;
-        let answer = users::erase::erase(self, &caller, from, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn decide_email_dispute(
-        &self,
-        request: Request<DecideEmailDisputeRequest>,
-    ) -> Result<Response<DecideEmailDisputeResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            email_changes::decide_dispute::decide_dispute(self, &caller, request.into_inner())
-                .await?,
-        ))
-    }
-
-    async fn dispose_unused_users(
-        &self,
-        request: Request<DisposeUnusedUsersRequest>,
-    ) -> Result<Response<DisposeUnusedUsersResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            users::dispose_unused::dispose_unused(self, &caller, request.into_inner()).await?,
-        ))
+    VerificationService {
+        send_verification_code => verifications::send_code::send_code;
+        check_verification_code => verifications::check_code::check_code;
+        create_registration => verifications::create_registration::create_registration;
+        get_registration => verifications::get_registration::get_registration;
+        #[public] confirm_registration => verifications::confirm_registration::confirm_registration;
     }
 }
 
-impl ServiceAccountService for Identity {
-    async fn create_service_account(
-        &self,
-        request: Request<CreateServiceAccountRequest>,
-    ) -> Result<Response<CreateServiceAccountResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = service_accounts::create::create(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn get_service_account(
-        &self,
-        request: Request<GetServiceAccountRequest>,
-    ) -> Result<Response<GetServiceAccountResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(service_accounts::get::get(self, &caller, request.into_inner()).await?))
-    }
-
-    async fn issue_service_token(
-        &self,
-        request: Request<IssueServiceTokenRequest>,
-    ) -> Result<Response<IssueServiceTokenResponse>, Status> {
-        let answer = service_accounts::issue_token::issue_token(self, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-    async fn list_service_accounts(
-        &self,
-        request: Request<ListServiceAccountsRequest>,
-    ) -> Result<Response<ListServiceAccountsResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(service_accounts::list::list(self, &caller, request.into_inner()).await?))
-    }
-
-    async fn rotate_service_account_secret(
-        &self,
-        request: Request<RotateServiceAccountSecretRequest>,
-    ) -> Result<Response<RotateServiceAccountSecretResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            service_accounts::rotate_secret::rotate_secret(self, &caller, request.into_inner())
-                .await?,
-        ))
-    }
-
-    async fn update_service_account(
-        &self,
-        request: Request<UpdateServiceAccountRequest>,
-    ) -> Result<Response<UpdateServiceAccountResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            service_accounts::update::update(self, &caller, request.into_inner()).await?,
-        ))
-    }
-
-    async fn set_service_account_scopes(
-        &self,
-        request: Request<SetServiceAccountScopesRequest>,
-    ) -> Result<Response<SetServiceAccountScopesResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = service_accounts::set_scopes::set_scopes(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn delete_service_account(
-        &self,
-        request: Request<DeleteServiceAccountRequest>,
-    ) -> Result<Response<DeleteServiceAccountResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            service_accounts::delete::delete(self, &caller, request.into_inner()).await?,
-        ))
-    }
+/// Returns the caller of a public RPC, if it has a valid token and is not an application.
+fn optional_caller<T>(request: &Request<T>) -> Result<Option<Caller>, Error> {
+    Ok(Caller::of(request).ok())
 }
 
-impl KeyService for Identity {
-    async fn get_key_set(
-        &self,
-        _: Request<GetKeySetRequest>,
-    ) -> Result<Response<GetKeySetResponse>, Status> {
-        Ok(Response::new(keys::get_set::get_set(self)))
-    }
-}
-
-impl VerificationService for Identity {
-    async fn send_verification_code(
-        &self,
-        request: Request<SendVerificationCodeRequest>,
-    ) -> Result<Response<SendVerificationCodeResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            verifications::send_code::send_code(self, &caller, request.into_inner()).await?,
-        ))
-    }
-
-    async fn check_verification_code(
-        &self,
-        request: Request<CheckVerificationCodeRequest>,
-    ) -> Result<Response<CheckVerificationCodeResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            verifications::check_code::check_code(self, &caller, request.into_inner()).await?,
-        ))
-    }
-
-    async fn create_registration(
-        &self,
-        request: Request<CreateRegistrationRequest>,
-    ) -> Result<Response<CreateRegistrationResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            verifications::create_registration::create_registration(
-                self,
-                &caller,
-                request.into_inner(),
-            )
-            .await?,
-        ))
-    }
-
-    async fn get_registration(
-        &self,
-        request: Request<GetRegistrationRequest>,
-    ) -> Result<Response<GetRegistrationResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        Ok(Response::new(
-            verifications::get_registration::get_registration(self, &caller, request.into_inner())
-                .await?,
-        ))
-    }
-
-    async fn confirm_registration(
-        &self,
-        request: Request<ConfirmRegistrationRequest>,
-    ) -> Result<Response<ConfirmRegistrationResponse>, Status> {
-        Ok(Response::new(
-            verifications::confirm_registration::confirm_registration(self, request.into_inner())
-                .await?,
-        ))
-    }
+/// Returns the network from which the caller has connected.
+fn network<T>(request: &Request<T>) -> Result<ClientNetwork, Error> {
+    ClientNetwork::of(request, "")
 }

@@ -122,45 +122,6 @@ pub const TABLES: Tables = Tables {
     ..Tables::new("identity", include_str!("migration/tables.sql"))
 };
 
-/// The RPCs that need no access token. Where a credential is needed, it is in the request.
-const PUBLIC: &[&str] = &[
-    "/usher.identity.v1.SessionService/CreateSession",
-    "/usher.identity.v1.SessionService/RefreshSession",
-    "/usher.identity.v1.SessionService/RevokeRefreshToken",
-    "/usher.identity.v1.DeviceLoginService/StartDeviceLogin",
-    "/usher.identity.v1.DeviceLoginService/FinishDeviceLogin",
-    "/usher.identity.v1.ChallengeService/RequestPasswordReset",
-    "/usher.identity.v1.ChallengeService/InspectChallengeLink",
-    "/usher.identity.v1.ChallengeService/ResetPassword",
-    "/usher.identity.v1.ChallengeService/UndoEmailChange",
-    "/usher.identity.v1.ChallengeService/ConfirmName",
-    "/usher.identity.v1.ChallengeService/RequestSignUp",
-    "/usher.identity.v1.ChallengeService/CompleteSignUp",
-    "/usher.identity.v1.FactorService/BeginLinkChallenge",
-    "/usher.identity.v1.FactorService/GetFactorChallenge",
-    "/usher.identity.v1.FactorService/SendFactorCode",
-    "/usher.identity.v1.FactorService/PreparePasskey",
-    "/usher.identity.v1.FactorService/AnswerFactorChallenge",
-    "/usher.identity.v1.FactorService/CompleteFactorChallenge",
-    "/usher.identity.v1.FactorService/CancelFactorReset",
-    "/usher.identity.v1.DirectoryService/FindDirectory",
-    "/usher.identity.v1.DirectoryService/BeginDirectorySignIn",
-    "/usher.identity.v1.DirectoryService/FinishDirectorySignIn",
-    "/usher.identity.v1.ScimService/CheckScimToken",
-    "/usher.identity.v1.ScimService/AnswerScimRequest",
-    "/usher.identity.v1.VerificationService/ConfirmRegistration",
-    "/usher.identity.v1.UserService/EnrolUser",
-    "/usher.identity.v1.ServiceAccountService/IssueServiceToken",
-    "/usher.identity.v1.KeyService/GetKeySet",
-    "/usher.identity.v1.OpenIdService/Authorise",
-    "/usher.identity.v1.OpenIdService/IssueTokens",
-    "/usher.identity.v1.OpenIdService/GetUserInfo",
-    "/usher.identity.v1.OpenIdService/IntrospectToken",
-    "/usher.identity.v1.OpenIdService/RevokeToken",
-    "/usher.identity.v1.OpenIdService/CheckLogout",
-    "/usher.identity.v1.OpenIdService/ListIdTokenKeys",
-];
-
 /// The parts that every use case works with, such as the database and the keys.
 #[derive(Clone)]
 struct Identity {
@@ -321,7 +282,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     ];
     module.has_ended = Some(sessions::ended::check(database.clone()));
     module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
-    module.public = PUBLIC;
+    module.public = grpc::PUBLIC;
     module.database = Some(database);
     Ok((module, owner))
 }

@@ -21,7 +21,7 @@
 
 mod access_token;
 pub(crate) mod authorise;
-pub(crate) mod batch;
+mod batch;
 pub(crate) mod check_logout;
 mod claims;
 pub(crate) mod client;

@@ -16,7 +16,7 @@ const SLOW_REQUEST_WAIT: Duration = Duration::from_secs(1);
 ///
 /// Returns each response by the index of its request. Refused and slow requests are left out. Needs the scope
 /// `sessions.forward`.
-pub(crate) async fn answer_all<R, T, F: Future<Output = Result<T, Error>>>(
+pub(super) async fn answer_all<R, T, F: Future<Output = Result<T, Error>>>(
     caller: &Caller,
     requests: Vec<R>,
     answer: impl Fn(R) -> F,

@@ -1,6 +1,9 @@
-use api::identity::v1::{GetUserInfoRequest, GetUserInfoResponse};
+use api::identity::v1::{
+    BatchGetUserInfoRequest, BatchGetUserInfoResponse, GetUserInfoRequest, GetUserInfoResponse,
+};
+use service::Caller;
 
-use super::{access_token, claims, client};
+use super::{access_token, batch::answer_all, claims, client};
 use crate::{Identity, error::Error};
 
 /// Returns what an application may know about a person (OpenID Connect Core, 5.3 to 5.5).
@@ -28,4 +31,14 @@ pub(crate) async fn get_user_info(
         }
     }
     Ok(known)
+}
+
+/// Answers several requests of [`get_user_info`], by the rules of [`answer_all`].
+pub(crate) async fn get_user_info_batch(
+    identity: &Identity,
+    caller: &Caller,
+    request: BatchGetUserInfoRequest,
+) -> Result<BatchGetUserInfoResponse, Error> {
+    let responses = answer_all(caller, request.requests, |it| get_user_info(identity, it)).await?;
+    Ok(BatchGetUserInfoResponse { responses })
 }

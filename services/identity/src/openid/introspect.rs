@@ -1,13 +1,17 @@
 use api::{
-    identity::v1::{IntrospectTokenRequest, IntrospectTokenResponse},
+    identity::v1::{
+        BatchIntrospectTokensRequest, BatchIntrospectTokensResponse, IntrospectTokenRequest,
+        IntrospectTokenResponse,
+    },
     organisation::v1::GetClientRequest,
 };
 use kernel::{Duration, parse_id};
 use prost_types::Timestamp;
-use service::ACCESS_TOKEN_SECONDS;
+use service::{ACCESS_TOKEN_SECONDS, Caller};
 
 use super::{
     access_token,
+    batch::answer_all,
     client::{self, Client},
     grant::Grant,
     service_token::{self, ServiceToken},
@@ -92,6 +96,16 @@ pub(crate) async fn introspect(
             session.organisation_id.map(|id| id.to_string()).unwrap_or_default();
     }
     Ok(answer)
+}
+
+/// Answers several requests of [`introspect`], by the rules of [`answer_all`].
+pub(crate) async fn introspect_batch(
+    identity: &Identity,
+    caller: &Caller,
+    request: BatchIntrospectTokensRequest,
+) -> Result<BatchIntrospectTokensResponse, Error> {
+    let responses = answer_all(caller, request.requests, |it| introspect(identity, it)).await?;
+    Ok(BatchIntrospectTokensResponse { responses })
 }
 
 /// Answers the application in a service account's token with the access that the account has now.

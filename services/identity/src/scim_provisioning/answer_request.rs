@@ -13,6 +13,7 @@ use super::{
 use crate::{
     Identity,
     entity::{scim_request, scim_token},
+    error::Error,
     rate_limits::SCIM_REQUESTS,
 };
 
@@ -28,7 +29,7 @@ const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OP
 pub(crate) async fn answer_request(
     identity: &Identity,
     request: AnswerScimRequestRequest,
-) -> AnswerScimRequestResponse {
+) -> Result<AnswerScimRequestResponse, Error> {
     let found = tokens::find(identity, &request.token).await;
     let directory = found.as_ref().ok().and_then(Option::as_ref).map(|it| it.directory_id);
     let reply = match found {
@@ -39,12 +40,12 @@ pub(crate) async fn answer_request(
     identity.scim_requests.count(directory, reply.status);
     let location =
         |id: Uuid| format!("{}/{}/{id}", base_url(identity), scim::target(&request.path).0);
-    AnswerScimRequestResponse {
+    Ok(AnswerScimRequestResponse {
         status: reply.status.into(),
         body: reply.body.map(|body| body.to_string().into_bytes()).unwrap_or_default(),
         location: reply.created.map(location).unwrap_or_default(),
         retry_after_seconds: reply.retry_after_seconds,
-    }
+    })
 }
 
 async fn answer_with_token(

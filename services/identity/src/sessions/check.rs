@@ -1,4 +1,4 @@
-use api::identity::v1::CheckSessionResponse;
+use api::identity::v1::{CheckSessionRequest, CheckSessionResponse};
 use service::Caller;
 
 use super::ended::has_ended;
@@ -9,7 +9,9 @@ use crate::{Identity, error::Error};
 pub(crate) async fn check(
     identity: &Identity,
     caller: &Caller,
+    request: CheckSessionRequest,
 ) -> Result<CheckSessionResponse, Error> {
+    let CheckSessionRequest {} = request;
     match caller.session {
         Some(session) if has_ended(&identity.database, session).await? => Err(Error::TokenInvalid),
         _ => Ok(CheckSessionResponse {}),

@@ -1,4 +1,4 @@
-use api::identity::v1::RevokeOtherSessionsResponse;
+use api::identity::v1::{RevokeOtherSessionsRequest, RevokeOtherSessionsResponse};
 use service::Caller;
 
 use super::own_session;
@@ -8,7 +8,9 @@ use crate::{Identity, entity::user, error::Error};
 pub(crate) async fn revoke_others(
     identity: &Identity,
     caller: &Caller,
+    request: RevokeOtherSessionsRequest,
 ) -> Result<RevokeOtherSessionsResponse, Error> {
+    let RevokeOtherSessionsRequest {} = request;
     let current = own_session(caller)?;
     let tx = identity.database.begin().await?;
     user::lock(&tx, caller.subject).await?.ok_or(Error::UserNotFound)?;

@@ -1,4 +1,4 @@
-use api::identity::v1::CheckRecentSignInResponse;
+use api::identity::v1::{CheckRecentSignInRequest, CheckRecentSignInResponse};
 use service::Caller;
 
 use super::{
@@ -22,7 +22,9 @@ use crate::{
 pub(crate) async fn check_recent(
     identity: &Identity,
     caller: &Caller,
+    request: CheckRecentSignInRequest,
 ) -> Result<CheckRecentSignInResponse, Error> {
+    let CheckRecentSignInRequest {} = request;
     let challenge = begin_own(identity, caller, Goal::Confirm, Policy::default()).await?;
     if challenge.step(identity) != Step::Done {
         return Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)));

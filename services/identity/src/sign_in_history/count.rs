@@ -1,4 +1,4 @@
-use api::identity::v1::{CountSignInsResponse, SignInHour, SignInOutcome};
+use api::identity::v1::{CountSignInsRequest, CountSignInsResponse, SignInHour, SignInOutcome};
 use kernel::first_id;
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _, sea_query::Expr,
@@ -19,7 +19,9 @@ const NEEDED: &str = "operations.manage";
 pub(crate) async fn count_sign_ins(
     identity: &Identity,
     caller: &Caller,
+    request: CountSignInsRequest,
 ) -> Result<CountSignInsResponse, Error> {
+    let CountSignInsRequest {} = request;
     require_scope_or(caller, NEEDED, require(identity, caller, NEEDED)).await?;
 
     let starts = db::last_24_hours(identity.clock.now());
