@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use db::DbErr;
 use kernel::{Fields, Uuid};
-use service::{internal, invalid, refusal, unavailable};
+use service::{RequestKeyError, internal, invalid, refusal, unavailable};
 use tonic::{
     Code::{
         Aborted, AlreadyExists, FailedPrecondition, InvalidArgument, NotFound, PermissionDenied,
@@ -188,6 +188,15 @@ impl From<Error> for Status {
 impl From<DbErr> for Error {
     fn from(error: DbErr) -> Self {
         Self::Database(error)
+    }
+}
+
+impl From<RequestKeyError> for Error {
+    fn from(error: RequestKeyError) -> Self {
+        match error {
+            RequestKeyError::Reused => Self::RequestIdReused,
+            RequestKeyError::Database(error) => Self::Database(error),
+        }
     }
 }
 

@@ -14,7 +14,7 @@ use crate::{
     Identity,
     entity::{directory, resource_key, user},
     error::Error,
-    idempotency::RequestKey,
+    idempotency::request_key,
     permissions::require_operator,
 };
 
@@ -27,7 +27,7 @@ pub(crate) async fn create(
     request: CreateDirectoryRequest,
 ) -> Result<CreateDirectoryResponse, Error> {
     let mut fields = Fields::default();
-    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let CreateDirectoryRequest { directory, request_id: _, resource_key } = request;
     let resource_key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
     let wanted = directory.unwrap_or_default();
@@ -48,7 +48,7 @@ pub(crate) async fn create(
     }
 
     let tx = identity.database.begin().await?;
-    if let Some(first) = key.claim(identity, &tx).await? {
+    if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
         return Ok(first);
     }
     // There is one owner, so this lock lets one call count at a time.
@@ -70,5 +70,5 @@ pub(crate) async fn create(
     settings.save_domains(&tx).await?;
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, Vec::new()).await?;
     let directory = Some(describe(identity, settings.row, settings.domains));
-    key.commit(tx, CreateDirectoryResponse { directory }).await
+    Ok(key.commit(tx, CreateDirectoryResponse { directory }).await?)
 }

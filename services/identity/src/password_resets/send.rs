@@ -11,7 +11,7 @@ use crate::{
     },
     error::Error,
     events::publish_names,
-    idempotency::RequestKey,
+    idempotency::request_key,
     links,
     permissions::require_support,
 };
@@ -28,14 +28,14 @@ pub(crate) async fn send(
     request: SendPasswordResetRequest,
 ) -> Result<SendPasswordResetResponse, Error> {
     let mut fields = Fields::default();
-    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let SendPasswordResetRequest { id, request_id: _ } = request;
     let id = fields.read("id", parse_id(&id));
     let (Some(id), []) = (id, fields.violations()) else {
         return Err(Error::Invalid(fields));
     };
     require_support(identity, caller).await?;
-    if let Some(first) = key.replay(identity).await? {
+    if let Some(first) = key.replay(&identity.database, identity.clock.now()).await? {
         return Ok(first);
     }
     let user = resettable(user::Entity::find_by_id(id).one(identity.database.read()).await?)?;
@@ -46,14 +46,14 @@ pub(crate) async fn send(
     }
 
     let tx = identity.database.begin().await?;
-    if let Some(first) = key.claim(identity, &tx).await? {
+    if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
         return Ok(first);
     }
     let user = resettable(user::lock(&tx, id).await?)?;
     links::send_password_link(identity, &tx, &user).await?;
     let fields = vec!["password_reset".to_owned()];
     publish_names(identity, &tx, UserChange::Updated, id, fields, Some(caller)).await?;
-    key.commit(tx, SendPasswordResetResponse {}).await
+    Ok(key.commit(tx, SendPasswordResetResponse {}).await?)
 }
 
 /// Refuses a user whom a new password would not let in.

@@ -12,12 +12,12 @@ use sea_orm::{
     sea_query::{Expr, OnConflict},
 };
 use secrecy::SecretString;
-use service::{Caller, batch};
+use service::{Caller, RequestKey, batch};
 
 use super::activation::new_row;
 use crate::{
     Identity, device::network::ClientNetwork, domain::password, entity::user, error::Error,
-    idempotency::RequestKey,
+    idempotency::request_key,
 };
 
 /// One parsed request for an account.
@@ -40,7 +40,7 @@ pub(crate) async fn create_invited(
     request: CreateInvitedUserRequest,
 ) -> Result<CreateInvitedUserResponse, Error> {
     let mut fields = Fields::default();
-    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let wanted = read(&mut fields, "", request).into_iter().collect();
     require_valid_and_allowed(caller, fields)?;
     let user = replay_or_create(identity, key, wanted).await?.pop().map(Into::into);
@@ -57,7 +57,7 @@ pub(crate) async fn create_many(
     request: BatchCreateInvitedUsersRequest,
 ) -> Result<BatchCreateInvitedUsersResponse, Error> {
     let mut fields = Fields::default();
-    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let BatchCreateInvitedUsersRequest { requests, request_id: _ } = request;
     batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
     let read = |(index, request)| read(&mut fields, &format!("requests[{index}]."), request);
@@ -73,7 +73,9 @@ async fn replay_or_create(
     key: RequestKey,
     wanted: Vec<AccountRequest>,
 ) -> Result<Vec<user::Model>, Error> {
-    if let Some(BatchCreateInvitedUsersResponse { users }) = key.replay(identity).await? {
+    if let Some(BatchCreateInvitedUsersResponse { users }) =
+        key.replay(&identity.database, identity.clock.now()).await?
+    {
         let ids = Vec::from_iter(users.iter().filter_map(|it| parse_id(&it.id).ok()));
         let found = user::Entity::find().filter(user::Column::Id.is_in(ids.iter().copied()));
         let found = found.all(identity.database.read()).await?;
@@ -83,7 +85,13 @@ async fn replay_or_create(
     let accounts = find_or_create(identity, wanted).await?;
     let users = accounts.iter().map(|it| User { id: it.id.to_string(), ..Default::default() });
     let stored = BatchCreateInvitedUsersResponse { users: users.collect() };
-    key.remember(identity, stored).await?;
+    // Creating the accounts twice is harmless, so the key can have a transaction of its own.
+    if key.get().is_some() {
+        let tx = identity.database.begin().await?;
+        if key.claim_encoded(&tx, identity.clock.now()).await?.is_none() {
+            key.commit(tx, stored).await?;
+        }
+    }
     Ok(accounts)
 }
 

@@ -7,7 +7,7 @@ use crate::{
     Identity,
     entity::ticket::{self, Purpose},
     error::Error,
-    idempotency::RequestKey,
+    idempotency::request_key,
     links,
 };
 
@@ -21,7 +21,7 @@ pub(crate) async fn create_registration(
     request: CreateRegistrationRequest,
 ) -> Result<CreateRegistrationResponse, Error> {
     let mut fields = Fields::default();
-    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let CreateRegistrationRequest {
         email,
         display_name,
@@ -40,7 +40,7 @@ pub(crate) async fn create_registration(
         return Err(Error::Invalid(fields));
     };
     require_scope(caller)?;
-    if let Some(first) = key.replay(identity).await? {
+    if let Some(first) = key.replay(&identity.database, identity.clock.now()).await? {
         return Ok(first);
     }
     let application = Application::read(identity, caller, application).await?;
@@ -63,9 +63,9 @@ pub(crate) async fn create_registration(
     });
     let registration = Some(into_registration(link.clone()));
     let tx = identity.database.begin().await?;
-    if let Some(first) = key.claim(identity, &tx).await? {
+    if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
         return Ok(first);
     }
     links::send(identity, &tx, link, AccountMail::Registration).await?;
-    key.commit(tx, CreateRegistrationResponse { registration }).await
+    Ok(key.commit(tx, CreateRegistrationResponse { registration }).await?)
 }

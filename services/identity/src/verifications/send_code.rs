@@ -7,7 +7,7 @@ use crate::{
     Identity,
     entity::ticket::{self, Purpose},
     error::Error,
-    idempotency::RequestKey,
+    idempotency::request_key,
     links::{self, codes::is_phone},
 };
 
@@ -21,7 +21,7 @@ pub(crate) async fn send_code(
     request: SendVerificationCodeRequest,
 ) -> Result<SendVerificationCodeResponse, Error> {
     let mut fields = Fields::default();
-    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
     let SendVerificationCodeRequest { email, phone, locale, application_id, request_id: _ } =
         request;
     let address = read_address(&mut fields, &email, &phone);
@@ -33,7 +33,7 @@ pub(crate) async fn send_code(
         return Err(Error::Invalid(fields));
     };
     require_scope(caller)?;
-    if let Some(first) = key.replay(identity).await? {
+    if let Some(first) = key.replay(&identity.database, identity.clock.now()).await? {
         return Ok(first);
     }
     if is_phone(&address) && !identity.can_send_sms {
@@ -65,9 +65,9 @@ pub(crate) async fn send_code(
         None => code,
     };
     let tx = identity.database.begin().await?;
-    if let Some(first) = key.claim(identity, &tx).await? {
+    if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
         return Ok(first);
     }
     links::send(identity, &tx, code, AccountMail::VerificationCode).await?;
-    key.commit(tx, SendVerificationCodeResponse { expires_at }).await
+    Ok(key.commit(tx, SendVerificationCodeResponse { expires_at }).await?)
 }
