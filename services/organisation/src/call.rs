@@ -1,10 +1,11 @@
-use std::{ops::Deref, sync::OnceLock};
+use std::{
+    ops::Deref,
+    sync::{Arc, OnceLock},
+};
 
-use db::idempotency::Key;
 use kernel::{Fields, Malformed, Strength, Time, Uuid, parse_id};
-use prost::Message;
 use sea_orm::{DbErr, EntityTrait as _};
-use service::{Caller, CallerKind};
+use service::{Caller, CallerKind, RequestKey};
 use tonic::{Request, Status};
 use tracing::Span;
 
@@ -23,116 +24,58 @@ pub(crate) struct Call {
     /// The person that a service account claims to act for. It is written into the audit log and gives no
     /// rights.
     pub on_behalf_of: Option<Uuid>,
-    /// The key by which a retry is recognised. `None` if the request has no `request_id`.
-    request_key: Result<Option<Key>, Malformed>,
+    /// The key by which a retry is recognised.
+    request_key: Result<RequestKey, Malformed>,
     organisation: OnceLock<Uuid>,
     /// The place of the call in its trace. Its events continue there, also if it shares a transaction.
     pub span: Span,
 }
 
-/// What an application can do for the person who is signed in to it, if it has the scope `api`.
-///
-/// All these actions take their rights from [`Call::rights`]. Everything else is refused. For example, people
-/// accept invitations and decide on requests themselves.
-const FOR_APPLICATIONS: &[&str] = &[
-    "invitations.create",
-    "invitations.get",
-    "invitations.list",
-    "invitations.reissue",
-    "invitations.revoke",
-    "invitations.update",
-    "members.create",
-    "members.get",
-    "members.list",
-    "members.remove",
-    "members.resume",
-    "members.suspend",
-    "members.update",
-    "organisations.get",
-    "permissions.batch_check",
-    "permissions.check",
-    "roles.list",
-];
-
-/// What the provisioning account can do: all that a file of `usher apply` can say. Everything else is refused.
-const FOR_PROVISIONING: &[&str] = &[
-    "applications.create",
-    "applications.get",
-    "applications.grant_access",
-    "applications.list_access",
-    "applications.update",
-    "group_mappings.create",
-    "group_mappings.get",
-    "group_mappings.list",
-    "group_mappings.update",
-    "invitations.create",
-    "invitations.get",
-    // It has the scope for this only in development.
-    "invitations.get_mail",
-    "members.create",
-    "members.get",
-    "members.list",
-    "members.update",
-    "organisations.create",
-    "organisations.get",
-    "organisations.update",
-    // Other services ask this in its name. Only memberships count there, so the answer is always no.
-    "permissions.batch_check",
-    "permissions.check",
-    "resource_keys.adopt",
-    "resource_keys.list",
-    "roles.create",
-    "roles.list",
-    "roles.update",
-];
+/// A kind of caller that is refused unless the row of the RPC names it.
+#[derive(PartialEq)]
+pub(crate) enum SpecialCaller {
+    /// Applications with the scope `api`, which act for the person who is signed in to them.
+    ///
+    /// The use case must take its rights from [`Call::rights`]. People accept invitations and decide on requests
+    /// themselves.
+    Applications,
+    /// The provisioning account, which needs all that a file of `usher apply` can say.
+    Provisioning,
+}
 
 /// The header in which a service account names the person that it acts for.
 const ON_BEHALF_OF: &str = "usher-on-behalf-of";
 
 impl Call {
-    /// Creates a call that changes nothing.
-    pub(crate) fn read<T>(request: Request<T>, action: &'static str) -> Result<(Self, T), Status> {
-        let (metadata, extensions, message) = request.into_parts();
-        Ok((Self::new(Request::from_parts(metadata, extensions, ()), action)?, message))
-    }
-
     /// Creates the call of a request. It is not generic, so that all RPCs share its code.
-    fn new(request: Request<()>, action: &'static str) -> Result<Self, Status> {
-        let caller = match FOR_APPLICATIONS.contains(&action) {
+    ///
+    /// `identified` is the `request_id` with the encoded request, if the caller may repeat the call (AIP-155).
+    pub(crate) fn new(
+        request: Request<()>,
+        action: &'static str,
+        admitted: &[SpecialCaller],
+        identified: Option<(&str, Vec<u8>)>,
+    ) -> Result<Arc<Self>, Status> {
+        let caller = match admitted.contains(&SpecialCaller::Applications) {
             true => Caller::or_application(&request)?,
             false => Caller::of(&request)?,
         };
-        if caller.is_provisioning() && !FOR_PROVISIONING.contains(&action) {
+        if caller.is_provisioning() && !admitted.contains(&SpecialCaller::Provisioning) {
             let why = "the provisioning account can only do what a file of `usher apply` can say";
             return Err(Error::from(Denied::Provisioning(why)).into());
         }
         let on_behalf_of = on_behalf_of(&caller, &request)?;
-        let organisation = OnceLock::new();
-        Ok(Self {
+        let request_key = identified.map_or(Ok(RequestKey::default()), |(id, encoded)| {
+            Ok(RequestKey::new(&caller, action, parse_id(id)?, &encoded))
+        });
+        Ok(Arc::new(Self {
             caller,
             action,
             on_behalf_of,
-            request_key: Ok(None),
-            organisation,
+            request_key,
+            organisation: OnceLock::new(),
             span: Span::current(),
-        })
-    }
-
-    /// Creates a call that changes something. The caller may repeat it with the same `request_id` (AIP-155).
-    pub(crate) fn change<T: Message>(
-        request: Request<T>,
-        action: &'static str,
-        request_id: impl FnOnce(&T) -> &str,
-    ) -> Result<(Self, T), Status> {
-        let (mut call, request) = Self::read(request, action)?;
-        let text = request_id(&request);
-        if !text.is_empty() {
-            call.request_key = parse_id(text).map(|request_id| {
-                let fingerprint = kernel::sha256(&request.encode_to_vec());
-                Some(Key { caller: call.caller.subject, request_id, method: action, fingerprint })
-            });
-        }
-        Ok((call, request))
+        }))
     }
 
     /// Creates a call for work that goes on in the background, in the name of a caller who has begun it.
@@ -142,7 +85,7 @@ impl Call {
             caller,
             action,
             on_behalf_of: None,
-            request_key: Ok(None),
+            request_key: Ok(RequestKey::default()),
             organisation,
             span: Span::current(),
         }
@@ -154,7 +97,7 @@ impl Call {
             caller: self.caller.clone(),
             action: self.action,
             on_behalf_of: self.on_behalf_of,
-            request_key: Ok(None),
+            request_key: Ok(RequestKey::default()),
             organisation: OnceLock::new(),
             span: self.span.clone(),
         }
@@ -165,8 +108,8 @@ impl Call {
     /// # Errors
     ///
     /// Returns [`Error::Invalid`] if the `request_id` is not a UUID.
-    pub(crate) fn request_key(&self) -> Result<Option<&Key>, Error> {
-        self.request_key.as_ref().map(Option::as_ref).map_err(|_| {
+    pub(crate) fn request_key(&self) -> Result<&RequestKey, Error> {
+        self.request_key.as_ref().map_err(|_| {
             let mut fields = Fields::default();
             self.add_request_id_violation(&mut fields);
             Error::Invalid(fields)

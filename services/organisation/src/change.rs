@@ -1,6 +1,6 @@
 use std::ops::Deref;
 
-use db::{Transaction, idempotency::RequestStatus};
+use db::Transaction;
 use kernel::{Time, Uuid};
 use prost::Message;
 use sea_orm::DbErr;
@@ -46,12 +46,8 @@ impl Organisations {
         let request_key = call.request_key()?;
         let now = self.clock.now();
         let tx = self.database.begin().await?;
-        if let Some(key) = request_key {
-            match db::idempotency::begin(&tx, key, now).await? {
-                RequestStatus::First => {}
-                RequestStatus::Repeated(answer) => return Err(Error::Repeated(answer)),
-                RequestStatus::Conflict => return Err(Error::RequestIdReused),
-            }
+        if let Some(answer) = request_key.claim_encoded(&tx, now).await? {
+            return Err(Error::Repeated(answer));
         }
         Ok(Change { service: self, actor: Actor::Caller(call), directory: None, tx, now })
     }
@@ -149,10 +145,8 @@ impl Change<'_> {
 
     /// Commits, and returns the answer. A retry of the call gets the same answer.
     pub(crate) async fn commit<R: Message>(self, answer: R) -> Result<R, Error> {
-        if let Actor::Caller(call) = self.actor
-            && let Some(key) = call.request_key()?
-        {
-            db::idempotency::answer(&self.tx, key, answer.encode_to_vec()).await?;
+        if let Actor::Caller(call) = self.actor {
+            return Ok(call.request_key()?.commit(self.tx, answer).await?);
         }
         self.tx.commit().await?;
         Ok(answer)

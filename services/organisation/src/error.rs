@@ -6,7 +6,7 @@ use api::organisation::v1::ReservedRole;
 use db::DbErr;
 use kernel::{Fields, Uuid};
 use sea_orm::SqlErr;
-use service::{internal, invalid, refusal, unavailable};
+use service::{RequestKeyError, internal, invalid, refusal, unavailable};
 use tonic::{
     Code::{self, *},
     Status,
@@ -148,6 +148,8 @@ pub(crate) enum Error {
     LogoNotFound,
     Database(DbErr),
     Peer(Box<Status>),
+    /// A status that the caller gets unchanged, and that stays out of the audit log.
+    Unaudited(Box<Status>),
     Internal(String),
 }
 
@@ -193,12 +195,13 @@ impl Error {
 
     /// The reason of a refusal, if the caller lacks a right. Only these refusals belong in the audit log.
     ///
-    /// What callers may not see answers as if it did not exist, so "not found" counts too. A membership and a
-    /// user are missing only for callers who may see them, and a link only if it was copied wrongly.
+    /// What callers may not see answers as if it did not exist, so "not found" counts too. A membership, an
+    /// access and a user are missing only for callers who may see them, and a link only if it was copied wrongly.
     pub(crate) fn missing_right(&self) -> Option<&'static str> {
         if matches!(
             self,
             Self::MembershipNotFound
+                | Self::AccessNotFound
                 | Self::UserNotFound
                 | Self::DirectoryNotFound
                 | Self::GroupNotFound
@@ -240,7 +243,7 @@ impl Error {
     #[rustfmt::skip]
     fn refusal(&self) -> Option<Refusal> {
         match self {
-            Self::Invalid(_) | Self::Repeated(_) | Self::Database(_) | Self::Peer(_) | Self::Internal(_) => None,
+            Self::Invalid(_) | Self::Repeated(_) | Self::Database(_) | Self::Peer(_) | Self::Unaudited(_) | Self::Internal(_) => None,
             Self::Denied(denied) => of_denied(denied),
             Self::NotPending(state) => of_state(*state),
             Self::RequestIdReused => plain(AlreadyExists, "REQUEST_ID_REUSED", "this request_id was already used for a different request; choose a new one"),
@@ -360,6 +363,7 @@ impl From<Error> for Status {
             Error::Database(error) if refers_to_nothing(&error) => unavailable(error),
             Error::Database(error) => internal(error),
             Error::Peer(status) => peer_unavailable(&status),
+            Error::Unaudited(status) => *status,
             Error::Internal(cause) => internal(cause),
             error => internal(format!("{error:?}")),
         }
@@ -374,6 +378,15 @@ fn peer_unavailable(status: &Status) -> Status {
     tracing::warn!(code = ?status.code(), "another service is unavailable");
     let second = Some(Duration::from_secs(1));
     refusal(DOMAIN, Unavailable, "PEER_UNAVAILABLE", "try again in a moment", &[], second)
+}
+
+impl From<RequestKeyError> for Error {
+    fn from(error: RequestKeyError) -> Self {
+        match error {
+            RequestKeyError::Reused => Self::RequestIdReused,
+            RequestKeyError::Database(error) => Self::Database(error),
+        }
+    }
 }
 
 impl From<Fields> for Error {

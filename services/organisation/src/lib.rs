@@ -97,16 +97,6 @@ pub use user_transfer::{exporter::Exporter, importer::Importer};
 
 const NAME: &str = "organisation";
 
-/// The RPCs that need no access token. The token in a link is their credential, or the sign-in page shows their
-/// answer to everybody.
-const PUBLIC: &[&str] = &[
-    "/usher.organisation.v1.InvitationService/InspectInvitationLink",
-    "/usher.organisation.v1.InvitationService/DeclineInvitationLink",
-    "/usher.organisation.v1.InvitationService/RenewInvitationLink",
-    "/usher.organisation.v1.OrganisationService/GetAppearance",
-    "/usher.organisation.v1.OrganisationService/GetLogo",
-];
-
 /// The state and the settings that every use case works with.
 #[derive(Clone)]
 struct Organisations {
@@ -252,7 +242,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];
     module.drain = Some(organisations.drain.clone());
     module.grpc = Some(grpc::routes(organisations, infra.settings.message_bytes));
-    module.public = PUBLIC;
+    module.public = grpc::PUBLIC;
     module.database = Some(database);
     module
 }

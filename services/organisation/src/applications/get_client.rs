@@ -47,7 +47,7 @@ pub(crate) async fn get_client(
     let database = service.database.read();
     let now = service.clock.now();
     let mut clients = find_clients(database, [query.application]).await?;
-    let client = clients.remove(&query.application).ok_or(Error::ApplicationNotFound)?;
+    let client = clients.remove(&query.application).ok_or_else(unknown_client)?;
     let mut answer = client.describe(&query.secret, now);
     let Some(user) = query.user else { return Ok(answer) };
 
@@ -108,6 +108,11 @@ pub(crate) async fn get_clients(
     Ok(BatchGetClientsResponse { responses: responses.collect() })
 }
 
+/// Returns the error for an unknown client. Anybody can open a sign-in page with one, so it must not fill the audit log.
+fn unknown_client() -> Error {
+    Error::Unaudited(Box::new(Error::ApplicationNotFound.into()))
+}
+
 struct ClientQuery {
     application: Uuid,
     secret: String,
@@ -124,7 +129,7 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     };
     // Anybody can write these two into the address of a sign-in. A malformed identifier is an unknown one,
     // and nobody has access on behalf of the platform.
-    let application = parse_id(&client_id).map_err(|_| Error::ApplicationNotFound)?;
+    let application = parse_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(PLATFORM));
     Ok(ClientQuery { application, secret: client_secret, user, only_at })

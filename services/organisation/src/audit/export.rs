@@ -1,8 +1,9 @@
 use api::organisation::v1::{ExportAuditRecordsRequest, ExportAuditRecordsResponse};
 use db::DbErr;
-use futures::{Stream, stream};
+use futures::stream;
 use kernel::{Fields, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use tonic::codegen::BoxStream;
 
 use super::{filter::Filter, names};
 use crate::{
@@ -30,7 +31,7 @@ pub(crate) async fn export(
     service: &Organisations,
     call: &Call,
     request: ExportAuditRecordsRequest,
-) -> Result<impl Stream<Item = Result<ExportAuditRecordsResponse, Error>> + use<>, Error> {
+) -> Result<BoxStream<ExportAuditRecordsResponse>, Error> {
     let ExportAuditRecordsRequest { filter } = request;
     let mut fields = Fields::default();
     let filter = Filter::parse(&mut fields, filter);
@@ -41,9 +42,9 @@ pub(crate) async fn export(
     let end = head.map_or(0, |head| head.sequence);
     let (service, subject) = (service.clone(), call.subject);
     let export = Export { service, subject, filter, after: 0, end };
-    Ok(stream::try_unfold(export, |mut export| async move {
+    Ok(Box::pin(stream::try_unfold(export, |mut export| async move {
         Ok(export.next().await?.map(|answer| (answer, export)))
-    }))
+    })))
 }
 
 /// The state of an export.

@@ -2,13 +2,13 @@ use std::{sync::Arc, time::Duration};
 
 use api::organisation::v1::{ListChangesResponse, WatchChangesRequest, WatchChangesResponse};
 use cache::RateLimit;
-use futures::{Stream, StreamExt as _, stream};
+use futures::{StreamExt as _, stream};
 use kernel::Fields;
 use tokio::{
     sync::watch::Receiver,
     time::{Instant, timeout_at},
 };
-use tonic::Status;
+use tonic::{Status, codegen::BoxStream};
 
 use super::follower::Follower;
 use crate::{Organisations, call::Call, error::Error, rate_limits::STREAMS};
@@ -26,7 +26,7 @@ pub(crate) async fn watch(
     service: &Organisations,
     call: &Arc<Call>,
     request: WatchChangesRequest,
-) -> Result<impl Stream<Item = Result<WatchChangesResponse, Status>> + use<>, Error> {
+) -> Result<BoxStream<WatchChangesResponse>, Error> {
     let WatchChangesRequest { organisation_id, after, kinds } = request;
     let mut fields = Fields::default();
     let follower = Follower::parse(&mut fields, &organisation_id, &after, &kinds);
@@ -45,7 +45,7 @@ pub(crate) async fn watch(
             watch,
             |mut watch| async move { Ok(Some((watch.next().await?, watch))) },
         );
-    Ok(stream::iter([Ok(WatchChangesResponse { changes, cursor })]).chain(later))
+    Ok(stream::iter([Ok(WatchChangesResponse { changes, cursor })]).chain(later).boxed())
 }
 
 /// The state of a stream.

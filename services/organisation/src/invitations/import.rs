@@ -1,10 +1,10 @@
-use std::{pin::Pin, time::Duration};
+use std::{sync::Arc, time::Duration};
 
 use api::organisation::v1::{ImportInvitationsRequest, ImportInvitationsResponse};
 use futures::{Stream, StreamExt as _, stream};
 use kernel::{Clock, parse_id};
 use service::{Caller, deadline};
-use tonic::{Status, Streaming};
+use tonic::{Status, Streaming, codegen::BoxStream};
 use tracing::Instrument as _;
 
 use super::{
@@ -12,10 +12,6 @@ use super::{
     rows::{DryRunInvitations, Row, check, create},
 };
 use crate::{Organisations, call::Call, domain::permission::Permission, error::Error};
-
-/// The results, in the order of the rows.
-pub(crate) type Results =
-    Pin<Box<dyn Stream<Item = Result<ImportInvitationsResponse, Status>> + Send>>;
 
 /// A row from the caller, or the error that ended the stream.
 type ReceivedRow = Result<ImportInvitationsRequest, Status>;
@@ -50,17 +46,14 @@ const ROW_TIMEOUT: Duration = Duration::from_secs(30);
 /// Rows that arrive together are stored in one transaction. Their outcomes are sent after the commit.
 pub(crate) async fn import(
     service: &Organisations,
-    call: Call,
+    call: &Arc<Call>,
     mut rows: Streaming<ImportInvitationsRequest>,
-) -> Result<Results, Status> {
-    let Some(first) = rows.message().await? else { return Ok(Box::pin(stream::empty())) };
+) -> Result<BoxStream<ImportInvitationsResponse>, Error> {
+    let first = rows.message().await.map_err(|status| Error::Unaudited(Box::new(status)))?;
+    let Some(first) = first else { return Ok(Box::pin(stream::empty())) };
     let dry_run = first.dry_run;
-    if let Err(refused) = require_right(service, &call, &first).await {
-        if let Some(reason) = refused.missing_right() {
-            service.note_refusal(&call, reason).await;
-        }
-        return Err(refused.into());
-    }
+    require_right(service, call, &first).await?;
+    let call = call.clone();
     let (service, span) = (service.clone(), tracing::Span::current());
     let dry_run = dry_run.then(DryRunInvitations::default);
     let rows = receive_rows(first, rows, Caller::clone(&call), service.clock.clone());

@@ -1,9 +1,11 @@
 use api::organisation::v1::{ListPermissionsRequest, ListPermissionsResponse, Permission};
 
-use crate::{domain::permission::CATALOGUE, error::Error};
+use crate::{Organisations, call::Call, domain::permission::CATALOGUE, error::Error};
 
 /// Lists the whole catalogue of permissions. Everybody can read it.
 pub(crate) async fn list_permissions(
+    _: &Organisations,
+    _: &Call,
     request: ListPermissionsRequest,
 ) -> Result<ListPermissionsResponse, Error> {
     let ListPermissionsRequest {} = request;

@@ -34,10 +34,10 @@ fn create_call(caller: &Caller, organisation: &str, name: &str, key: u128) -> Cr
     if key != 0 {
         request.request_id = Uuid::from_u128(key).to_string();
     }
-    let mut request = Request::new(request);
-    request.extensions_mut().insert(caller.clone());
-    let (call, request) = Call::change(request, "invitations.create", |it| &it.request_id).unwrap();
-    CreateCall::new(Arc::new(call), request)
+    let mut head = Request::new(());
+    head.extensions_mut().insert(caller.clone());
+    let identified = api::rpcs::InvitationService::create_invitation::identify(&request);
+    CreateCall::new(Call::new(head, "invitations.create", &[], identified).unwrap(), request)
 }
 
 /// Returns the invited address or the reason of the refusal. Without an outcome, the call goes `alone`.
