@@ -14,6 +14,7 @@ mod tests {
         SuppressionReason, suppression_service_client::SuppressionServiceClient,
     };
     use kernel::Duration;
+    use sea_orm::EntityTrait as _;
     use testkit::{Connection, TestInfra};
     use tonic::Status;
 
@@ -104,6 +105,12 @@ mod tests {
         operator.delete_suppression(delete.clone()).await.unwrap();
         assert_eq!(operator.create_suppression(request.clone()).await.unwrap().into_inner(), first);
         assert_eq!(reason(operator.delete_suppression(delete).await), "SUPPRESSION_NOT_FOUND");
+
+        // During an upgrade, a retry can reach another release. It must find the same key.
+        let stored = db::idempotency::Entity::find().one(fixture.notification.database.read());
+        let stored = stored.await.unwrap().unwrap();
+        assert_eq!(stored.method, "CreateSuppressionRequest");
+        assert_eq!(stored.fingerprint, kernel::sha256(&prost::Message::encode_to_vec(&request)));
 
         let other = CreateSuppressionRequest { note: "other".to_owned(), ..request.clone() };
         assert_eq!(reason(operator.create_suppression(other).await), "REQUEST_ID_REUSED");

@@ -84,7 +84,14 @@ async fn a_retry_reads_the_invited_user_again(test_infra: TestInfra) {
         let rename = RenameInvitedUserRequest { id: user.id, display_name: "Ada".to_owned() };
         users.rename_invited_user(rename).await.unwrap();
     }
-    for stored in db::idempotency::Entity::find().all(fixture.database.read()).await.unwrap() {
+    let requests = db::idempotency::Entity::find().all(fixture.database.read()).await.unwrap();
+    // During an upgrade, a retry can reach another release. It must find the same key.
+    let stored = requests.iter().find(|it| it.method == "CreateInvitedUserRequest").unwrap();
+    let hash = kernel::sha256(&prost::Message::encode_to_vec(&one));
+    let seed = kernel::Sealed { id: kernel::Uuid::from_slice(&hash[..16]).unwrap(), generation: 0 };
+    let secret = fixture.test_infra.infra.seal_key("request-fingerprint");
+    assert_eq!(stored.fingerprint, secret.secret(seed));
+    for stored in requests {
         assert!(!stored.answer.unwrap().contains(&b'@'));
     }
     let id = fixture.id_of("ada@example.com").await;

@@ -57,6 +57,9 @@ async fn a_back_end_reads_the_claims_of_a_token(test_infra: TestInfra) {
     owner.roles().create_role(reader).await.unwrap();
     fixture.grant(&back_end, root.parse().unwrap(), &["reader"]).await;
     assert_eq!(reason(ask(&back_end, about(&application, &ada)).await), "ACCESS_NOT_FOUND");
+    let records = crate::entity::audit_record::Entity::find().all(fixture.service.database.read());
+    let records = records.await.unwrap();
+    assert!(records.iter().all(|it| it.actor_id != Some(back_end.id)), "that is no refusal");
 
     let request = grant(&application, &trust, &ada, &["clerk"]);
     owner.applications().grant_application_access(request).await.unwrap();

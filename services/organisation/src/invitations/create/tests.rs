@@ -288,12 +288,19 @@ async fn a_repeated_request_creates_one_invitation(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let request_id = "01890a5d-ac96-774b-bcce-b302099a8057";
-    let try_invite = async |email: &str| {
-        let request_id = request_id.to_owned();
-        create(&owner, CreateInvitationRequest { request_id, ..request_for(&root, email, |_| {}) })
-            .await
+    let request = |email: &str| CreateInvitationRequest {
+        request_id: request_id.to_owned(),
+        ..request_for(&root, email, |_| {})
     };
+    let try_invite = async |email: &str| create(&owner, request(email)).await;
     let first = try_invite("ada@example.com").await.unwrap();
+    // During an upgrade, a retry can reach another release. It must find the same key.
+    let stored = db::idempotency::Entity::find().one(fixture.service.database.read());
+    let stored = stored.await.unwrap().unwrap();
+    let sent = prost::Message::encode_to_vec(&request("ada@example.com"));
+    assert_eq!(stored.method, "invitations.create");
+    assert_eq!(stored.fingerprint, kernel::sha256(&sent));
+
     assert_eq!(try_invite("ada@example.com").await.unwrap(), first);
     assert_eq!(reason(try_invite("bob@example.com").await), "REQUEST_ID_REUSED");
     // This also applies after the invitee has joined, when a new invitation would be refused.
