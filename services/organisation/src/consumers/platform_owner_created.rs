@@ -28,7 +28,7 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
+pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let event = PlatformOwnerCreated::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let id = parse_id(&event.user_id).map_err(|_| HandlerError::unreadable())?;

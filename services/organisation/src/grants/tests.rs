@@ -12,6 +12,7 @@
 //!
 //! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
 
+mod consequences;
 mod directory;
 mod invariants;
 mod origins;

@@ -38,7 +38,7 @@ impl TestService {
         id
     }
 
-    async fn report_directory(&self, id: Uuid, version: i32, domains: &[&str]) {
+    pub(crate) async fn report_directory(&self, id: Uuid, version: i32, domains: &[&str]) {
         let event = DirectoryChanged {
             directory_id: id.to_string(),
             version,
@@ -66,7 +66,7 @@ impl TestService {
         self.report_account(who, directory, change).await;
     }
 
-    async fn report_account(&self, who: &Account, by: Uuid, change: UserChange) {
+    pub(crate) async fn report_account(&self, who: &Account, by: Uuid, change: UserChange) {
         let is_update = change == UserChange::Updated;
         let event = UserChanged {
             user_id: who.id.to_string(),
@@ -81,7 +81,12 @@ impl TestService {
         self.follow_groups().await;
     }
 
-    fn identity_event(&self, key: &str, subject: Uuid, event: &impl prost::Message) -> Message {
+    pub(crate) fn identity_event(
+        &self,
+        key: &str,
+        subject: Uuid,
+        event: &impl prost::Message,
+    ) -> Message {
         Message {
             id: self.service.clock.new_id(),
             routing_key: key.to_owned(),
@@ -97,7 +102,7 @@ impl TestService {
         }
     }
 
-    fn identity(&self) -> Account {
+    pub(crate) fn identity(&self) -> Account {
         self.account("identity", SCOPE)
     }
 

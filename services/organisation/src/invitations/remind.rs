@@ -26,7 +26,7 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 }
 
 /// Sends the reminders of one batch. Returns true if more may be due.
-async fn remind(service: &Organisations) -> Result<bool, DbErr> {
+pub(crate) async fn remind(service: &Organisations) -> Result<bool, DbErr> {
     let due = invitation::due(Column::RemindAt, service.clock.now());
     // Most runs find nothing. For these, do not take SQLite's write lock.
     if due.one(service.database.read()).await?.is_none() {

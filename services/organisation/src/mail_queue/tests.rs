@@ -28,6 +28,14 @@ testkit::on_both_databases!(
 
 const CREATED: &str = MAIL_EVENTS[0];
 
+impl TestService {
+    /// Forgets the held emails and those in flight, so that the next ones are published at once.
+    pub(crate) async fn empty_mail_queue(&self) {
+        self.service.mail_queue.local().direct.clear();
+        Entity::delete_many().exec(self.service.database.write()).await.unwrap();
+    }
+}
+
 /// A service whose mailers send one email an hour, so that the window is a [`HANDFUL`].
 pub(crate) struct SlowMail {
     pub fixture: TestService,

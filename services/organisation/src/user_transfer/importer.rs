@@ -18,7 +18,7 @@ use crate::{
 
 /// Imports organisations, roles, and the rights of people. It sends no email.
 pub struct Importer {
-    service: Organisations,
+    pub(crate) service: Organisations,
     source: String,
     is_dry_run: bool,
     /// What a dry run would have created.
