@@ -39,29 +39,32 @@ pub(super) async fn due_mail(mailer: &Mailer, message: &Message) -> Result<DueMa
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
     let cause = client.get_delivery_cause(request).await;
     let cause = cause.map_err(|status| call_error(CALL, &status))?.into_inner();
-    let only_to = Some(cause.recipient.clone());
-    let is_early_retry = event.reason == "retried";
-    let cause = Message { must_arrive: !is_early_retry, ..event_of(cause, message)? };
+    rebuild(cause, message, event.reason == "retried")
+}
+
+/// Rebuilds the event that first asked for the email.
+fn rebuild(
+    cause: GetDeliveryCauseResponse,
+    message: &Message,
+    is_early_retry: bool,
+) -> Result<DueMail, HandlerError> {
+    let GetDeliveryCauseResponse { event_id, event_time, routing_key, payload, recipient } = cause;
+    let time = event_time.as_ref().and_then(api::time).unwrap_or(message.time);
+    let id = parse_id(&event_id).map_err(|_| incomplete(CALL))?;
+    let must_arrive = !is_early_retry;
+    let cause = Message { id, routing_key, payload, time, must_arrive, ..message.clone() };
     let mut flow = Flow::of(&cause);
     if !is_early_retry {
         flow.class = Class::Bulk;
     }
-    Ok(DueMail { cause, flow, only_to })
-}
-
-/// Rebuilds the event that first asked for the email.
-fn event_of(cause: GetDeliveryCauseResponse, message: &Message) -> Result<Message, HandlerError> {
-    let GetDeliveryCauseResponse { event_id, event_time, routing_key, payload, recipient: _ } =
-        cause;
-    let time = event_time.as_ref().and_then(api::time).unwrap_or(message.time);
-    let id = parse_id(&event_id).map_err(|_| incomplete(CALL))?;
-    Ok(Message { id, routing_key, payload, time, ..message.clone() })
+    Ok(DueMail { cause, flow, only_to: Some(recipient) })
 }
 
 #[cfg(test)]
 mod tests {
     use api::{
-        identity::v1::UserStatus, notification::v1::WithdrawalReason,
+        identity::v1::{AccountMail, UserStatus},
+        notification::v1::WithdrawalReason,
         organisation::v1::AccessRequestMail,
     };
     use std::collections::VecDeque;
@@ -101,6 +104,16 @@ mod tests {
         assert_eq!(fixture.consume(retried).await, Ok(()));
         assert!(matches!(fixture.consume(resent).await, Err(HandlerError::Retry(_))));
         assert_eq!(fixture.sink.offered().len(), 2);
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_early_retry_of_a_code_is_urgent_and_a_resend_is_bulk() {
+        let fixture = TestService::set(World::default()).await;
+        let event = fixture.resend(&fixture.account(AccountMail::SignInCode));
+        for (is_early_retry, class) in [(true, Class::Urgent), (false, Class::Bulk)] {
+            let mail = rebuild(fixture.world().cause.clone(), &event, is_early_retry).unwrap();
+            assert_eq!(mail.flow.class, class);
+        }
     }
 
     #[tokio::test(flavor = "multi_thread")]

@@ -1,6 +1,5 @@
 use api::{
-    identity::v1::AccountMail,
-    notification::v1::{AttemptOutcome, DeliveryChanged},
+    identity::v1::AccountMail, notification::v1::AttemptOutcome,
     organisation::v1::InvitationCreated,
 };
 use futures::future::join_all;
@@ -71,20 +70,6 @@ async fn codes_go_before_single_invitations_before_bulk_and_tenants_take_turns()
         assert_eq!(order(&scheduler(&fixture, 1, 16), &events).await, [6, 8, 7, 3, 5, 4, 0, 2, 1]);
         tokio::time::resume();
     }
-}
-
-#[tokio::test]
-async fn an_early_retry_of_a_code_overtakes_invitations() {
-    let fixture = at_rate("10/s").await;
-    let code = fixture.account(AccountMail::SignInCode);
-    let mut retry = fixture.resend(&code);
-    let change = DeliveryChanged::decode(retry.payload.as_slice()).unwrap();
-    retry.payload = DeliveryChanged { reason: "retried".to_owned(), ..change }.encode_to_vec();
-    let events = (0..9).map(|_| fixture.event()).chain([retry]);
-    join_all(events.map(|event| fixture.consume(event))).await;
-    let claims = fixture.world().claims.clone();
-    let place = claims.iter().position(|claim| claim.event_id == code.id.to_string());
-    assert!(matches!(place, Some(..9)), "{place:?}");
 }
 
 #[tokio::test]
