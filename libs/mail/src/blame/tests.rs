@@ -53,6 +53,11 @@ fn a_quoted_address_or_domain_blames_nobody() {
             assert_eq!(reply.blame(), Blame::Other, "{reply}");
         }
     }
+    // Only Exchange's exceptions match by their beginning.
+    for quote in ["quotaexceeded@exception.example", "quotaexceeded.example"] {
+        let words = format!("storedrv.submission.exception: {quote} refused");
+        assert_eq!(MailReply { code: Some(550), words }.blame(), Blame::Other, "{quote}");
+    }
 }
 
 #[test]
