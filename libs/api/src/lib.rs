@@ -3,8 +3,6 @@
 pub mod descriptors;
 mod unary;
 
-pub use unary::call_path;
-
 /// The descriptor set of all packages, for reflection and for tests that call every RPC.
 pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
 

@@ -57,11 +57,7 @@ where
 }
 
 /// Calls the unary RPC at a path with an encoded request, and returns the encoded response.
-///
-/// # Errors
-///
-/// The service cannot be reached, or refuses the call.
-pub async fn call_path<T>(service: T, path: &str, request: Vec<u8>) -> Result<Bytes, Status>
+pub(crate) async fn call_path<T>(service: T, path: &str, request: Vec<u8>) -> Result<Bytes, Status>
 where
     T: GrpcService<tonic::body::Body, Future: Send> + Send,
     T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,

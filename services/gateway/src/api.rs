@@ -5,8 +5,9 @@
 //! | Module | Content |
 //! |---|---|
 //! | `call`, `request`, `answer` | from a call to the request of its RPC, and from the response to the answer |
-//! | `proto` | messages as JSON, their schemas, and the table of the names that differ |
 //! | `openapi` | routes with their operations, and the document |
+//!
+//! [`api::descriptors`] turns messages into JSON, so a new field appears in REST and in its document by itself.
 
 mod access_requests;
 mod answer;
@@ -29,7 +30,6 @@ pub(crate) mod openapi;
 mod organisations;
 mod permissions;
 pub(crate) mod personal_data;
-pub(crate) mod proto;
 mod provisioning;
 mod request;
 mod roles;

@@ -38,14 +38,6 @@ use crate::{
     web::language::{markup, markup_with, translate, translate_count, translate_with},
 };
 
-/// The parts of REST that the command line shares, so that both spell fields and values alike.
-pub mod shared {
-    pub use crate::{
-        api::proto::{POOL, command_json, comment, names::of_value as enum_word, reflect},
-        http::input::unknown as describe_unknown,
-    };
-}
-
 /// Builds the gateway as a module that can run.
 ///
 /// The routes of the mailbox exist only if this process has a mailbox.

@@ -8,6 +8,7 @@ mod double;
 mod imports;
 mod invitations;
 mod invite;
+mod json;
 mod lists;
 mod mailbox;
 mod members;

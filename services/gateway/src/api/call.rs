@@ -1,5 +1,6 @@
 use std::{mem, sync::Arc};
 
+use api::descriptors::{self, Json};
 use axum::{
     extract::{FromRequest, FromRequestParts as _, Request},
     response::{IntoResponse as _, Response},
@@ -9,12 +10,7 @@ use prost_reflect::{DynamicMessage, MessageDescriptor, ReflectMessage as _};
 use service::Auth;
 use tonic::Status;
 
-use super::{
-    answer::answer,
-    openapi::Operation,
-    proto::{self, Json},
-    request::RequestBuilder,
-};
+use super::{answer::answer, openapi::Operation, request::RequestBuilder};
 use crate::http::{
     bearer::Bearer,
     clients::Gateway,
@@ -102,7 +98,7 @@ impl Call {
     ///
     /// Errors: 400 with all wrong fields.
     pub fn request<R: Name + Default>(&mut self) -> Result<tonic::Request<R>, Problem> {
-        let message = self.read(proto::descriptor::<R>())?;
+        let message = self.read(descriptors::descriptor::<R>())?;
         message.transcode_to().map(tonic::Request::new).map_err(|_| Problem::internal())
     }
 
@@ -125,7 +121,7 @@ impl Call {
 
     /// Answers with the response of an RPC, or with the part of it that the operation names.
     pub fn answer<T: Name>(&self, response: Result<tonic::Response<T>, Status>) -> Reply {
-        self.show(&proto::reflect(&self.response(response)?))
+        self.show(&descriptors::reflect(&self.response(response)?))
     }
 
     /// Refuses the call if a field is wrong, or was not read.

@@ -8,6 +8,7 @@ mod document;
 mod example;
 mod field;
 mod operation;
+pub(super) mod schema;
 
 use std::sync::{Arc, LazyLock};
 

@@ -1,6 +1,7 @@
 //! The download of a person's own data, collected from the three services.
 
 use api::{
+    descriptors::{Json, reflect},
     identity::v1::{
         CheckRecentSignInRequest, ListFactorsRequest, ListSessionsRequest, ListSignInsRequest,
         PersonalData,
@@ -21,7 +22,6 @@ use tonic::Status;
 use super::{
     call::{Call, Reply},
     openapi::{Operation, Routes},
-    proto::{Json, reflect},
 };
 use crate::http::{clients::Gateway, problem::Problem};
 

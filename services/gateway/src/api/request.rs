@@ -1,13 +1,11 @@
 //! Fills the request of an RPC from the path, the headers, the query and the body of a call.
 
+use api::descriptors::{names, own_message, reflect};
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, MessageDescriptor, ReflectMessage as _, Value,
 };
 
-use super::{
-    openapi::{Field, Kind, Operation},
-    proto::{names, own_message, reflect},
-};
+use super::openapi::{Field, Kind, Operation};
 use crate::http::{
     input::{ChangeHeaders, Object, Query, text_from_query_or_body},
     problem::Problem,
@@ -208,10 +206,9 @@ fn word(field: &FieldDescriptor, number: i32) -> Option<Value> {
 
 #[cfg(test)]
 mod tests {
-    use api::identity::v1::RevokeUserSessionsRequest;
+    use api::{descriptors::descriptor, identity::v1::RevokeUserSessionsRequest};
 
     use super::*;
-    use crate::api::proto::descriptor;
 
     #[test]
     fn a_variable_of_the_path_is_never_left_out() {

@@ -50,23 +50,6 @@ pub(crate) fn is_identifier(name: &str) -> bool {
 
 const IDENTIFIER: &str = "an identifier, or leave it out";
 
-/// Describes the error for an unknown field, and suggests the most similar known name.
-pub fn unknown(name: &str, known: &[String]) -> String {
-    let plain = |name: &str| name.to_lowercase().replace(['_', '-'], "");
-    let likeness = |it: &&String| strsim::jaro_winkler(&plain(name), &plain(it));
-    let nearest = known.iter().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));
-    if let Some(nearest) = nearest.filter(|it| likeness(it) > 0.85) {
-        return format!("is not known here: did you mean {nearest}?");
-    }
-    let mut known = known.to_vec();
-    known.sort();
-    known.dedup();
-    match known.is_empty() {
-        true => "is not known here".to_owned(),
-        false => format!("is not known here: expected one of {}", known.join(", ")),
-    }
-}
-
 /// Finds the value for a name. The error lists all names.
 fn parse_word<T: Copy>(text: &str, words: &Words<T, impl AsRef<str>>) -> Result<T, String> {
     let found = words.iter().find(|(word, _)| word.as_ref() == text);

@@ -11,19 +11,13 @@ pub(crate) struct Stamp(String);
 
 impl Stamp {
     pub fn of(time: &Time) -> Self {
-        Self(stamp(time))
+        Self(api::stamp(time))
     }
 }
 
 /// Converts a timestamp of a service; `None` if it is missing or outside the range of dates.
 pub(crate) fn moment(timestamp: Option<Timestamp>) -> Option<Time> {
-    let Timestamp { seconds, nanos } = timestamp?;
-    Time::from_timestamp(seconds, u32::try_from(nanos).ok()?)
-}
-
-/// Formats a time as RFC 3339 in UTC with milliseconds and `Z`.
-pub(crate) fn stamp(time: &Time) -> String {
-    time.format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()
+    api::time(&timestamp?)
 }
 
 /// Converts a timestamp of a service for a response; `None`, which becomes `null`, if it is not set.

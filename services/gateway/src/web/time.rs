@@ -8,7 +8,7 @@ use super::{
     language::{self, translate, translate_count, translate_with},
     request_context,
 };
-use crate::http::timestamp::{moment, stamp};
+use crate::http::timestamp::moment;
 
 /// Returns a message with the variable `when`, such as "joined 3 days ago", as markup. Its title is the exact time.
 pub(crate) fn said(message: &str, at: &Option<Timestamp>) -> String {
@@ -47,7 +47,7 @@ pub(crate) fn backlog_end(at: Option<Time>) -> String {
 fn element(at: &Time, words: &str) -> String {
     format!(
         "<time datetime=\"{}\" title=\"{}\">{words}</time>",
-        stamp(at),
+        api::stamp(at),
         language::date_and_time(at)
     )
 }

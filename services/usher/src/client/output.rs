@@ -1,5 +1,6 @@
 use std::io::{self, Write};
 
+use api::descriptors::{Json, reflect};
 use clap::ValueEnum;
 use kernel::misleads;
 use serde::Serialize;
@@ -73,7 +74,8 @@ pub(super) fn json_line(out: Out<'_>, value: &impl Serialize) -> io::Result<()> 
 
 /// Prints messages as JSON, with the fields that REST shows.
 pub(super) fn json_list(out: Out<'_>, messages: &[impl prost::Name]) -> io::Result<()> {
-    json(out, &messages.iter().map(gateway::shared::command_json).collect::<Vec<_>>())
+    let objects = messages.iter().map(|it| Json::with_exact_times(&reflect(it)));
+    json(out, &objects.collect::<Vec<_>>())
 }
 
 /// Prints a value as indented JSON.

@@ -1,6 +1,9 @@
 use std::borrow::Cow;
 
-use api::organisation::v1::Invitation;
+use api::{
+    descriptors::{self, Json, names},
+    organisation::v1::Invitation,
+};
 use axum::http::StatusCode;
 use serde::Serialize;
 use utoipa::{
@@ -14,11 +17,9 @@ use utoipa::{
 use crate::{
     api::{
         answer::answer,
-        call::Call,
-        call::Reply,
-        openapi::Field,
-        proto::{
-            self, Json, names,
+        call::{Call, Reply},
+        openapi::{
+            Field,
             schema::{self, Components},
         },
     },
@@ -52,7 +53,7 @@ impl View {
     pub fn of(self, invitation: Invitation) -> InvitationView {
         match self {
             Self::Basic => InvitationView::Basic(invitation.into()),
-            Self::Full => InvitationView::Full(Json::of(&proto::reflect(&invitation))),
+            Self::Full => InvitationView::Full(Json::of(&descriptors::reflect(&invitation))),
         }
     }
 
@@ -119,7 +120,7 @@ impl From<Invitation> for BasicInvitation {
 }
 
 fn state_enum() -> prost_reflect::EnumDescriptor {
-    let field = proto::descriptor::<Invitation>().get_field_by_name("state");
+    let field = descriptors::descriptor::<Invitation>().get_field_by_name("state");
     field
         .and_then(|it| it.kind().as_enum().cloned())
         .unwrap_or_else(|| unreachable!("an invitation has a state"))
@@ -134,7 +135,7 @@ fn states() -> Object {
 /// The full view comes first, because generated clients take the first one that fits.
 impl PartialSchema for InvitationView {
     fn schema() -> RefOr<Schema> {
-        let full = proto::descriptor::<Invitation>();
+        let full = descriptors::descriptor::<Invitation>();
         let views =
             [names::of_message(&full), &*BasicInvitation::name()].map(Ref::from_schema_name);
         views.into_iter().fold(AnyOfBuilder::new(), |choice, view| choice.item(view)).into()
@@ -149,7 +150,7 @@ impl ToSchema for InvitationView {
     fn schemas(schemas: &mut Components) {
         schemas.push((BasicInvitation::name().into_owned(), BasicInvitation::schema()));
         BasicInvitation::schemas(schemas);
-        schema::add(&proto::descriptor::<Invitation>(), schemas);
+        schema::add(&descriptors::descriptor::<Invitation>(), schemas);
     }
 }
 

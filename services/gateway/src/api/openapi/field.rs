@@ -1,3 +1,4 @@
+use api::descriptors::{self, names};
 use prost::Name;
 use prost_reflect::FieldDescriptor;
 use utoipa::openapi::{
@@ -6,10 +7,7 @@ use utoipa::openapi::{
     schema::{Schema, SchemaType},
 };
 
-use crate::{
-    api::proto::{self, names},
-    http::input::{Words, is_identifier},
-};
+use crate::http::input::{Words, is_identifier};
 
 /// A field of a body, or a parameter of a query. It says how the field is read, and describes it in the document.
 #[derive(Clone)]
@@ -41,7 +39,7 @@ pub(crate) enum Kind {
 impl Field {
     /// Returns the fields of a request, except these and those that come from headers or from the body as a whole.
     pub fn all<R: Name>(except: &[&str]) -> Vec<Self> {
-        let request = proto::descriptor::<R>();
+        let request = descriptors::descriptor::<R>();
         let is_wanted = |field: &FieldDescriptor| {
             !except.contains(&field.name())
                 && !["request_id", "update_mask"].contains(&field.name())
@@ -51,7 +49,7 @@ impl Field {
 
     /// Returns the fields of a creating request, except these and those that its resource does not have.
     pub fn shared<R: Name, M: Name>(except: &[&str]) -> Vec<Self> {
-        let resource = proto::descriptor::<M>();
+        let resource = descriptors::descriptor::<M>();
         let is_shared =
             |field: &FieldDescriptor| resource.get_field_by_name(field.name()).is_some();
         let mut fields = Self::all::<R>(except);
@@ -61,7 +59,7 @@ impl Field {
 
     /// Returns these fields of a message.
     pub fn some<M: Name>(names: &[&str]) -> Vec<Self> {
-        let message = proto::descriptor::<M>();
+        let message = descriptors::descriptor::<M>();
         let find = |name: &&str| {
             message
                 .get_field_by_name(name)
@@ -72,7 +70,7 @@ impl Field {
 
     fn of(field: FieldDescriptor) -> Self {
         use prost_reflect::Kind as Proto;
-        let inner = proto::own_message(&field).map(|it| it.fields().map(Self::of).collect());
+        let inner = descriptors::own_message(&field).map(|it| it.fields().map(Self::of).collect());
         let kind = match (field.kind(), inner) {
             (_, Some(fields)) if field.is_list() => Kind::Objects(fields),
             (_, Some(fields)) => Kind::Object(fields),
@@ -86,7 +84,7 @@ impl Field {
             (Proto::Bool, _) => Kind::Flag,
             (Proto::Int32, _) => Kind::Number,
             (Proto::Message(it), _) if it.name() == "Duration" => Kind::Number,
-            _ if proto::is_time(&field) => Kind::Time,
+            _ if descriptors::is_time(&field) => Kind::Time,
             (other, _) => {
                 unreachable!("REST cannot read {other:?} yet, the type of {}", field.full_name())
             }
@@ -140,7 +138,7 @@ impl Field {
 
     fn about(&self) -> Option<String> {
         let Some(field) = &self.proto else { return Some(self.about.to_owned()) };
-        let comment = proto::comment(&field.parent_file(), field.path());
+        let comment = descriptors::comment(&field.parent_file(), field.path());
         match self.name.as_str() {
             "page_token" => Some("The `next_page_token` of the previous page.".to_owned()),
             "expires_in" => Some(format!("In seconds. {}", comment?)),

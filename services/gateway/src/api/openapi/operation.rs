@@ -1,5 +1,6 @@
 use std::collections::BTreeMap;
 
+use api::descriptors;
 use axum::http::StatusCode;
 use kernel::{Fields, Malformed};
 use prost::Name;
@@ -17,14 +18,11 @@ use utoipa::{
     },
 };
 
-use super::field::{self, Field};
-use crate::{
-    api::proto::{
-        self,
-        schema::{self, Components},
-    },
-    http::problem::Problem,
+use super::{
+    field::{self, Field},
+    schema::{self, Components},
 };
+use crate::http::problem::Problem;
 
 pub(crate) const JSON: &str = "application/json";
 
@@ -134,7 +132,7 @@ impl Operation {
 
     /// Sets the response body to this message of the proto: the response of the RPC, or one of its fields.
     pub fn answers<M: Name>(mut self) -> Self {
-        self.answer = Some(ResponseBody::Message(proto::descriptor::<M>()));
+        self.answer = Some(ResponseBody::Message(descriptors::descriptor::<M>()));
         self
     }
 

@@ -1,3 +1,4 @@
+use api::descriptors::describe_unknown;
 use axum::{
     body::Bytes,
     extract::{FromRequest, Request, rejection::BytesRejection},
@@ -7,7 +8,7 @@ use kernel::Fields;
 use prost_types::Timestamp;
 use serde_json::{Map, Value};
 
-use super::{IDENTIFIER, Words, is_identifier, json::StrictJson, parse_word, unknown};
+use super::{IDENTIFIER, Words, is_identifier, json::StrictJson, parse_word};
 use crate::http::{problem::Problem, timestamp::parse_stamp};
 
 /// The JSON object in a request's body, whose fields are read one by one.
@@ -55,7 +56,7 @@ impl Object {
 
     fn refuse_unknown(&mut self) {
         for name in self.members.keys() {
-            self.fields.reject(format!("{}{name}", self.path), unknown(name, &self.known));
+            self.fields.reject(format!("{}{name}", self.path), describe_unknown(name, &self.known));
         }
     }
 

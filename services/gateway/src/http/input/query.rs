@@ -1,3 +1,4 @@
+use api::descriptors::describe_unknown;
 use axum::{
     extract::{FromRequestParts, Query as Pairs},
     http::request::Parts,
@@ -5,7 +6,7 @@ use axum::{
 use kernel::Fields;
 use prost_types::Timestamp;
 
-use super::{IDENTIFIER, Words, ensure_valid, is_identifier, parse_word, unknown};
+use super::{IDENTIFIER, Words, ensure_valid, is_identifier, parse_word};
 use crate::http::{problem::Problem, timestamp::parse_stamp};
 
 /// The query parameters of a request, which are read one by one.
@@ -26,7 +27,7 @@ impl Query {
     /// everything.
     pub fn finish(mut self) -> Fields {
         for (name, _) in self.pairs.iter().filter(|(name, _)| !self.known.contains(name)) {
-            self.fields.reject(name, unknown(name, &self.known));
+            self.fields.reject(name, describe_unknown(name, &self.known));
         }
         self.fields
     }

@@ -13,11 +13,7 @@ use super::{
     link::{Link, LinkToken},
 };
 use crate::{
-    http::{
-        clients::Gateway,
-        headers::allow_redirects,
-        timestamp::{moment, stamp},
-    },
+    http::{clients::Gateway, headers::allow_redirects, timestamp::moment},
     markup_with,
     pages::{own_invitations, rights::role_list, second_factor::step_up},
     translate_with,
@@ -155,7 +151,7 @@ pub(super) async fn join(
             (StatusCode::SEE_OTHER, [(LOCATION, location)]).into_response()
         }
         (_, begins) => {
-            let begins = begins.map(|from| (language::date(&from), stamp(&from)));
+            let begins = begins.map(|from| (language::date(&from), api::stamp(&from)));
             let invitation = accepted;
             let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
             allow_redirects(page(

@@ -9,12 +9,7 @@ use service::Auth;
 
 use super::tabs;
 use crate::{
-    http::{
-        clients::Gateway,
-        input::Query,
-        problem::Problem,
-        timestamp::{moment, stamp},
-    },
+    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
     pages::{
         answers::{Answer, FormResults, for_each_ticked},
         form_messages,
@@ -178,7 +173,7 @@ pub(super) async fn export(
         }
     };
     let cells = |it: Delivery, _| {
-        let time = moment(it.created_at).map(|at| stamp(&at)).unwrap_or_default();
+        let time = moment(it.created_at).map(|at| api::stamp(&at)).unwrap_or_default();
         [it.recipient.clone(), subject_in_words(&it), state_in_words(&it), time]
     };
     let titles = ["address", "column-subject", "state", "delivery-asked"];

@@ -1,6 +1,9 @@
 use std::io;
 
-use api::organisation::v1::{Application, ApplicationRegistration};
+use api::{
+    descriptors::{Json, reflect},
+    organisation::v1::{Application, ApplicationRegistration},
+};
 use serde::Serialize;
 
 use crate::client::output::{Out, Output, Table, format_time, json, json_list, plain};
@@ -45,7 +48,7 @@ pub(super) fn one(
     if output == Output::Json {
         return Ok(json(
             out,
-            &WithSecrets { application: gateway::shared::command_json(&application), secrets },
+            &WithSecrets { application: Json::with_exact_times(&reflect(&application)), secrets },
         )?);
     }
     let registration = match application.registration() {

@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, btree_map};
 
-use api::organisation::v1::ApplicationRegistration;
-use gateway::shared::describe_unknown;
+use api::{descriptors::describe_unknown, organisation::v1::ApplicationRegistration};
 use kernel::{EmailAddress, MailDomain};
 use prost_reflect::Value;
 

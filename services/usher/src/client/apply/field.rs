@@ -1,6 +1,6 @@
 //! The fields that a file can set. They come from the descriptors, so a new field of the proto needs no work here.
 
-use gateway::shared::comment;
+use api::descriptors::comment;
 use prost_reflect::{FieldDescriptor, MessageDescriptor};
 
 use super::{kind::Kind, message::descriptor};

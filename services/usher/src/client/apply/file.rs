@@ -6,7 +6,7 @@ use std::{
 };
 
 use anyhow::{anyhow, bail};
-use gateway::shared::describe_unknown;
+use api::descriptors::describe_unknown;
 use kernel::{parse_id, parse_key};
 use prost_reflect::Value;
 use secrecy::SecretString;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use api::organisation::v1::{
-    GroupMapping, ListGroupMappingsRequest, MappedApplication, MappingImpact,
+use api::{
+    descriptors::reflect,
+    organisation::v1::{GroupMapping, ListGroupMappingsRequest, MappedApplication, MappingImpact},
 };
-use gateway::shared::reflect;
 use kernel::Uuid;
 use prost_reflect::{DynamicMessage, Value};
 use serde::Serialize;

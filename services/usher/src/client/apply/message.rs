@@ -1,6 +1,6 @@
 //! Reads and writes the fields of messages by their paths, such as `invitation_policy.life_hours`.
 
-use gateway::shared::{POOL, enum_word};
+use api::descriptors::{POOL, names};
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, MessageDescriptor, ReflectMessage as _, Value,
 };
@@ -62,7 +62,7 @@ pub(super) fn show(field: &FieldDescriptor, value: &Value) -> serde_json::Value 
         Value::I32(number) => json!(number),
         Value::EnumNumber(number) => {
             let value = field.kind().as_enum().and_then(|it| it.get_value(*number));
-            json!(value.and_then(|it| enum_word(&it)))
+            json!(value.and_then(|it| names::of_value(&it)))
         }
         Value::Message(time) => {
             json!(time.transcode_to::<prost_types::Timestamp>().ok().map(|it| it.to_string()))

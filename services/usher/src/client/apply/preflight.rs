@@ -1,10 +1,10 @@
 //! Checks the entries of a file against the platform, before anything changes.
 
 use api::{
+    descriptors::describe_unknown,
     identity::v1::{ListDirectoriesRequest, ListServiceAccountsRequest},
     organisation::v1::{GetOrganisationRequest, GetOrganisationResponse, ListMembershipsRequest},
 };
-use gateway::shared::describe_unknown;
 use kernel::Uuid;
 
 use super::{

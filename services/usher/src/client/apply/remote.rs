@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context as _, anyhow};
+use anyhow::anyhow;
 use api::{
+    descriptors::{self, reflect},
     identity::v1::{GetDirectoryRequest, GetServiceAccountRequest},
     operations::v1::{
         AdoptResourceRequest, ListResourceKeysRequest,
@@ -14,9 +15,8 @@ use api::{
         GetOrganisationRequest, ListApplicationAccessRequest, ListRolesRequest,
     },
 };
-use gateway::shared::{POOL, reflect};
 use kernel::Uuid;
-use prost::{Message as _, Name};
+use prost::Name;
 use prost_reflect::{DynamicMessage, ReflectMessage as _, Value};
 use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
@@ -69,18 +69,12 @@ impl Remote {
 
     /// Calls the RPC that takes this request.
     pub async fn call(&mut self, request: &DynamicMessage) -> anyhow::Result<DynamicMessage> {
-        let input = request.descriptor();
-        let mut services = POOL.services();
-        let method = services.find_map(|it| it.methods().find(|it| it.input() == input));
-        let method = method.context("no RPC takes this request")?;
-        let connection = match input.package_name() {
+        let connection = match request.descriptor().package_name() {
             "usher.identity.v1" => self.session.identity().await?,
             "usher.notification.v1" => self.session.notification().await?,
             _ => self.session.organisation().await?,
         };
-        let path = format!("/{}/{}", method.parent_service().full_name(), method.name());
-        let response = api::call_path(connection, &path, request.encode_to_vec()).await?;
-        Ok(DynamicMessage::decode(method.output(), response)?)
+        Ok(descriptors::call(connection, request).await?)
     }
 
     /// Calls the RPC that takes this generated request.

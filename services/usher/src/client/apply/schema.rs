@@ -1,6 +1,6 @@
 //! The JSON Schema of a file, for editors.
 
-use gateway::shared::enum_word;
+use api::descriptors::names;
 use prost_reflect::{FieldDescriptor, Kind as Type};
 use serde_json::{Map, Value, json};
 
@@ -70,7 +70,7 @@ fn scalar(field: &FieldDescriptor) -> Value {
         Type::Bool => json!({ "type": "boolean" }),
         Type::Int32 => json!({ "type": "integer" }),
         Type::Enum(words) => {
-            json!({ "enum": words.values().filter_map(|it| enum_word(&it)).collect::<Vec<_>>() })
+            json!({ "enum": words.values().filter_map(|it| names::of_value(&it)).collect::<Vec<_>>() })
         }
         _ => return json!({ "type": "string" }),
     };

@@ -2,7 +2,7 @@
 
 use std::{io::Read as _, path::Path};
 
-use gateway::shared::{describe_unknown, enum_word, reflect};
+use api::descriptors::{describe_unknown, names, reflect};
 use prost_reflect::{FieldDescriptor, Kind as Type, Value};
 use secrecy::SecretString;
 use toml::de::DeValue;
@@ -47,9 +47,10 @@ impl Source<'_> {
             }
             Type::Enum(values) => {
                 let text = self.text(value)?;
-                let found = values.values().find(|it| enum_word(it).as_ref() == Some(&text));
+                let found = values.values().find(|it| names::of_value(it).as_ref() == Some(&text));
                 found.map(|it| Value::EnumNumber(it.number())).ok_or_else(|| {
-                    let words: Vec<_> = values.values().filter_map(|it| enum_word(&it)).collect();
+                    let words: Vec<_> =
+                        values.values().filter_map(|it| names::of_value(&it)).collect();
                     format!("{text:?} {}", describe_unknown(&text, &words))
                 })
             }

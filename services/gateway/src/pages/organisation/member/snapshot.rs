@@ -1,7 +1,7 @@
 use api::organisation::v1::{Membership, MembershipState};
 
 use crate::{
-    http::timestamp::{moment, parse_stamp, stamp},
+    http::timestamp::{moment, parse_stamp},
     translate, translate_with,
     web::{Form, language},
 };
@@ -23,7 +23,7 @@ impl MemberSnapshot {
         Self {
             etag: member.etag.clone(),
             roles: member.roles.join(" "),
-            until: moment(member.expires_at).map(|at| stamp(&at)).unwrap_or_default(),
+            until: moment(member.expires_at).map(|at| api::stamp(&at)).unwrap_or_default(),
             is_suspended: member.state() == MembershipState::Suspended,
         }
     }

@@ -1,9 +1,14 @@
-use api::{identity::v1::*, notification::v1::*, organisation::v1::*};
+//! Messages as JSON.
+
+use api::{
+    descriptors::{Json, reflect},
+    identity::v1::*,
+    notification::v1::*,
+    organisation::v1::*,
+};
 use prost::Name;
 use prost_types::Timestamp;
 use serde_json::{Value, json};
-
-use crate::api::proto::{Json, reflect};
 
 fn text(message: &impl Name) -> String {
     serde_json::to_string(&Json::of(&reflect(message))).unwrap()

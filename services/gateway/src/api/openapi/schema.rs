@@ -1,16 +1,15 @@
-//! The schemas of the answers that [`super::Json`] writes.
+//! The schemas of the answers that [`api::descriptors::Json`] writes.
 
+use api::descriptors::{
+    comment, is_time,
+    names::{self, Form},
+    own_message,
+};
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 use serde_json::Value;
 use utoipa::openapi::{
     ArrayBuilder, ObjectBuilder, OneOfBuilder, Ref, RefOr, SchemaFormat, Type,
     schema::{Schema, SchemaType},
-};
-
-use super::{
-    comment, is_time,
-    names::{self, Form},
-    own_message,
 };
 
 /// Schemas with their names.
