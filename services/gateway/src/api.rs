@@ -1,6 +1,7 @@
 //! The REST endpoints, and their OpenAPI document.
 //!
-//! Each resource has one file. There, each endpoint is a short handler and its [`openapi::Operation`].
+//! Each resource has one file. There, each endpoint is one entry: an [`openapi::Operation`] that ends with the request
+//! of its RPC, or with a handler if it does more than forward. The proto documents what the RPC does.
 //!
 //! | Module | Content |
 //! |---|---|
@@ -43,28 +44,28 @@ use openapi::Routes;
 
 pub(crate) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .merge(sessions::routes())
-        .merge(me::routes())
-        .merge(personal_data::routes())
-        .merge(users::routes())
-        .merge(factors::routes())
-        .merge(directories::routes())
-        .merge(provisioning::routes())
-        .merge(verifications::routes())
-        .merge(service_accounts::routes())
-        .merge(organisations::routes())
-        .merge(onboarding::routes())
-        .merge(members::routes())
-        .merge(roles::routes())
-        .merge(permissions::routes())
-        .merge(invitations::routes())
-        .merge(invitation_imports::routes())
-        .merge(access_requests::routes())
-        .merge(applications::routes())
-        .merge(audit::routes())
-        .merge(changes::routes())
-        .merge(mail_templates::routes())
-        .merge(mail_sender::routes())
-        .merge(keys::routes())
+        .add("sessions", sessions::endpoints())
+        .add("sessions", me::endpoints())
+        .add("sessions", personal_data::endpoints())
+        .add("users", users::endpoints())
+        .add("sessions", factors::endpoints())
+        .add("directories", directories::endpoints())
+        .add("provisioning", provisioning::endpoints())
+        .add("verifications", verifications::endpoints())
+        .add("service accounts", service_accounts::endpoints())
+        .add("organisations", organisations::endpoints())
+        .add("onboarding", onboarding::endpoints())
+        .add("members", members::endpoints())
+        .add("roles", roles::endpoints())
+        .add("permissions", permissions::endpoints())
+        .add("invitations", invitations::endpoints())
+        .add("invitations", invitation_imports::endpoints())
+        .add("access requests", access_requests::endpoints())
+        .add("applications", applications::endpoints())
+        .add("history", audit::endpoints())
+        .add("changes", changes::endpoints())
+        .add("mail templates", mail_templates::endpoints())
+        .add("mail sender", mail_sender::endpoints())
+        .add("sessions", keys::endpoints())
         .map(|router| router.merge(bounce_webhook::routes()))
 }

@@ -27,7 +27,7 @@ use crate::{
 /// `operations.manage`.
 pub(crate) fn routes(mailbox: Mailbox, public_url: &str, operators: Option<Gateway>) -> Routes {
     let own: Arc<str> = public_url.into();
-    let programs = Routes::new().get("/api/mailbox", find::find, find::about()).tagged("mailbox");
+    let programs = Routes::new().add("mailbox", vec![find::endpoint()]);
     programs.map(|router| {
         let mut router =
             router.route("/mailbox", get(list::list)).route("/mailbox/{id}", get(show::show));

@@ -43,21 +43,19 @@ use crate::{
 };
 
 pub(crate) fn routes() -> Routes<Gateway> {
-    let about =
-        Operation::new("getOpenIdConfiguration", "Read the OpenID Connect discovery document", 200)
-            .for_everybody()
-            .answers_object();
-    Routes::new()
-        .get("/.well-known/openid-configuration", discovery::show, about)
-        .tagged("openid")
-        .map(|router| {
-            router
-                .route(authorise::PATH, get_post(authorise::authorise, authorise::authorise))
-                .route(logout::PATH, get_post(logout::sign_out, logout::sign_out))
-                .route("/oauth2/token", post(token::issue))
-                .route("/oauth2/userinfo", get_post(user_info::show, user_info::show))
-                .route("/oauth2/introspect", post(introspect::introspect))
-                .route("/oauth2/revoke", post(revoke::revoke))
-                .route("/oauth2/keys", get(keys::list))
-        })
+    let discovery = Operation::get("/.well-known/openid-configuration", 200)
+        .named("getOpenIdConfiguration", "Read the OpenID Connect discovery document")
+        .for_everybody()
+        .answers_object()
+        .handle(discovery::show);
+    Routes::new().add("openid", vec![discovery]).map(|router| {
+        router
+            .route(authorise::PATH, get_post(authorise::authorise, authorise::authorise))
+            .route(logout::PATH, get_post(logout::sign_out, logout::sign_out))
+            .route("/oauth2/token", post(token::issue))
+            .route("/oauth2/userinfo", get_post(user_info::show, user_info::show))
+            .route("/oauth2/introspect", post(introspect::introspect))
+            .route("/oauth2/revoke", post(revoke::revoke))
+            .route("/oauth2/keys", get(keys::list))
+    })
 }

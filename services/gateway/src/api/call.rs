@@ -1,16 +1,20 @@
 use std::{mem, sync::Arc};
 
-use api::descriptors::{self, Json};
+use api::descriptors::{self, Json, descriptor, reflect, rpc};
 use axum::{
     extract::{FromRequest, FromRequestParts as _, Request},
     response::{IntoResponse as _, Response},
 };
 use prost::Name;
-use prost_reflect::{DynamicMessage, MessageDescriptor, ReflectMessage as _};
+use prost_reflect::{DynamicMessage, MessageDescriptor, MethodDescriptor, ReflectMessage as _};
 use service::Auth;
 use tonic::Status;
 
-use super::{answer::answer, openapi::Operation, request::RequestBuilder};
+use super::{
+    answer::answer,
+    openapi::{Endpoint, Operation},
+    request::RequestBuilder,
+};
 use crate::http::{
     bearer::Bearer,
     clients::Gateway,
@@ -35,6 +39,17 @@ pub(super) struct Call {
     headers: ChangeHeaders,
     /// For errors: the names of fields in the RPC, each with its name in this call.
     pub renames: Vec<(String, String)>,
+}
+
+impl Operation {
+    /// Completes an endpoint that only forwards its calls, to the RPC that takes the request `R`.
+    pub(super) fn forward<R: Name>(self) -> Endpoint {
+        self.forward_to(rpc(&descriptor::<R>()))
+    }
+
+    fn forward_to(self, rpc: &'static MethodDescriptor) -> Endpoint {
+        self.handle(move |call: Call| call.forward_to(rpc))
+    }
 }
 
 impl FromRequest<Gateway> for Call {
@@ -71,6 +86,25 @@ impl FromRequest<Gateway> for Call {
 }
 
 impl Call {
+    /// Reads the request `R`, calls its RPC in the name of the caller, and answers with the response.
+    pub fn forward<R: Name>(self) -> impl Future<Output = Reply> + Send {
+        self.forward_to(rpc(&descriptor::<R>()))
+    }
+
+    /// Forwards the call. It is not generic, so that all RPCs share its code.
+    async fn forward_to(mut self, rpc: &MethodDescriptor) -> Reply {
+        let request = self.read(rpc.input())?;
+        let auth = self.auth.clone();
+        let peer = match rpc.parent_service().package_name() {
+            "usher.identity.v1" => self.gateway.peers.identity(auth),
+            "usher.organisation.v1" => self.gateway.peers.organisation(auth),
+            "usher.notification.v1" => self.gateway.peers.notification(auth),
+            _ => return Err(Problem::internal()),
+        };
+        let response = descriptors::call(peer, &request).await;
+        self.show(&response.map_err(|status| self.problem(status))?)
+    }
+
     /// Returns true if the body has this field, also with the value `null`.
     pub fn has(&self, name: &str) -> bool {
         !self.body.present(&[name]).is_empty()
@@ -98,7 +132,7 @@ impl Call {
     ///
     /// Errors: 400 with all wrong fields.
     pub fn request<R: Name + Default>(&mut self) -> Result<tonic::Request<R>, Problem> {
-        let message = self.read(descriptors::descriptor::<R>())?;
+        let message = self.read(descriptor::<R>())?;
         message.transcode_to().map(tonic::Request::new).map_err(|_| Problem::internal())
     }
 
@@ -121,7 +155,7 @@ impl Call {
 
     /// Answers with the response of an RPC, or with the part of it that the operation names.
     pub fn answer<T: Name>(&self, response: Result<tonic::Response<T>, Status>) -> Reply {
-        self.show(&descriptors::reflect(&self.response(response)?))
+        self.show(&reflect(&self.response(response)?))
     }
 
     /// Refuses the call if a field is wrong, or was not read.

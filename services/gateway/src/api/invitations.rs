@@ -5,12 +5,7 @@
 
 mod view;
 
-use api::organisation::v1::{
-    CorrectInvitationEmailRequest, CreateInvitationRequest, Invitation, ListInvitationsRequest,
-    ListInvitationsResponse, ListOwnInvitationsRequest, ListOwnInvitationsResponse,
-    TakeOverInvitationsRequest, TakeOverInvitationsResponse,
-    invitation_service_client::InvitationServiceClient,
-};
+use api::organisation::v1::{invitation_service_client::InvitationServiceClient, *};
 use axum::http::StatusCode;
 use serde_json::json;
 use service::Peer;
@@ -19,27 +14,144 @@ use self::view::{InvitationView, Invitations, View};
 use super::{
     answer::answer,
     call::{Call, Reply},
-    openapi::{Field, JSON, Operation, Routes},
+    openapi::{Endpoint, Field, JSON, Operation},
 };
-use crate::http::clients::Gateway;
 
-pub(super) fn routes() -> Routes<Gateway> {
-    Routes::new()
-        .post("/api/organisation-invitations", create, about_create())
-        .get("/api/organisation-invitations", list, about_list())
-        .get("/api/organisation-invitations/{id}", get, about_get())
-        .patch("/api/organisation-invitations/{id}", update, about_update())
-        .post("/api/organisation-invitations/{id}/reissue", reissue, about_reissue())
-        .post("/api/organisation-invitations/{id}/resend", resend, about_resend())
-        .post(
-            "/api/organisation-invitations/{id}/correct-email",
-            correct_email,
-            about_correct_email(),
-        )
-        .post("/api/organisation-invitations/take-over", take_over, about_take_over())
-        .get("/api/me/invitations", list_own, about_list_own())
-        .get("/api/users/{id}/invitations", list_own, about_list_of_user())
-        .tagged("invitations")
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        Operation::post("/api/organisation-invitations", 201)
+            .named("createInvitation", "Invite an email address to an organisation")
+            .idempotent()
+            .query(Field::some::<Invitation>(&["organisation_id"]))
+            .query([View::field()])
+            .body(Field::some::<Invitation>(&["organisation_id", "email", "display_name"]))
+            .body(Field::all::<CreateInvitationRequest>(&["invitation"]))
+            .body(offer())
+            .body_example(json!({
+                "organisation_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715",
+                "email": "invitee@example.com",
+                "role": "user"
+            }))
+            .required(&["email"])
+            .answers_as::<InvitationView>(JSON)
+            .with_etag()
+            .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+            .refuses(403, &["CALLBACK_NOT_REGISTERED"])
+            .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+            .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
+            .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED"])
+            .refuses(409, &["ORGANISATION_ARCHIVED", "APPLICATION_WITHOUT_REDIRECT"])
+            .refuses(429, &["TOO_MANY_INVITATIONS"])
+            .handle(create),
+        Operation::get("/api/organisation-invitations", 200)
+            .named("listInvitations", "List the invitations of an organisation")
+            .query(Field::all::<ListInvitationsRequest>(&[]))
+            .query([View::field()])
+            .required(&["organisation_id"])
+            .answers_as::<Invitations>(JSON)
+            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .handle(list),
+        Operation::get("/api/organisation-invitations/{id}", 200)
+            .named("getInvitation", "Read an invitation")
+            .query([View::field()])
+            .answers_as::<InvitationView>(JSON)
+            .with_etag()
+            .refuses(404, &["INVITATION_NOT_FOUND"])
+            .handle(get),
+        Operation::patch("/api/organisation-invitations/{id}", 200)
+            .named("updateInvitation", "Accept, decline, revoke or change an invitation")
+            .idempotent()
+            .conditional()
+            .query([View::field()])
+            .body([
+                Field::one_of("status", &OUTCOMES, "The new status; send no other field with it."),
+                Field::etag(),
+            ])
+            .body(Field::some::<Invitation>(&["expires_at"]))
+            .body(offer())
+            .body_example(json!({"status": "accepted"}))
+            .answers_as::<InvitationView>(JSON)
+            .with_etag()
+            .refuses(403, &["PERMISSION_MISSING", "INVITEE_REQUIRED", "GRANT_CEILING_EXCEEDED"])
+            .refuses(403, &["ROLE_NOT_INVITABLE", "CALLBACK_NOT_REGISTERED"])
+            .refuses(404, &["INVITATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+            .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_EXPIRED"])
+            .refuses(409, &["INVITATION_DECLINED", "INVITER_LOST_RIGHT", "ORGANISATION_ARCHIVED"])
+            .refuses(409, &["DOMAIN_NOT_ALLOWED", "APPLICATION_WITHOUT_REDIRECT"])
+            .refuses(409, &["MEMBERSHIP_SUSPENDED", "SECOND_FACTOR_REQUIRED"])
+            .refuses(409, &["DIRECTORY_REQUIRED", "ROLE_FROM_GROUP", "LAST_OWNER"])
+            .handle(update),
+        Operation::post("/api/organisation-invitations/{id}/reissue", 200)
+            .named("reissueInvitation", "Resend an invitation with a new link")
+            .idempotent()
+            .query([View::field()])
+            .answers_as::<InvitationView>(JSON)
+            .with_etag()
+            .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+            .refuses(404, &["INVITATION_NOT_FOUND", "ROLE_NOT_FOUND"])
+            .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
+            .refuses(409, &["INVITATION_PENDING", "ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
+            .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED", "MEMBERSHIP_SUSPENDED"])
+            .refuses(409, &["INVITER_LOST_RIGHT"])
+            .refuses(429, &["TOO_MANY_INVITATIONS"])
+            .handle(reissue),
+        Operation::post("/api/organisation-invitations/{id}/resend", 200)
+            .named("resendInvitation", "Resend an invitation in the name of its inviter")
+            .idempotent()
+            .query([View::field()])
+            .answers_as::<InvitationView>(JSON)
+            .with_etag()
+            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(404, &["INVITATION_NOT_FOUND"])
+            .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
+            .refuses(409, &["INVITATION_PENDING", "INVITATION_SUPERSEDED", "INVITER_LOST_RIGHT"])
+            .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED", "MEMBERSHIP_SUSPENDED"])
+            .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
+            .refuses(429, &["TOO_MANY_INVITATIONS"])
+            .handle(resend),
+        Operation::post("/api/organisation-invitations/{id}/correct-email", 201)
+            .named("correctInvitationEmail", "Revoke an invitation and invite the correct address")
+            .idempotent()
+            .query([View::field()])
+            .body(Field::some::<CorrectInvitationEmailRequest>(&["email"]))
+            .required(&["email"])
+            .answers_as::<InvitationView>(JSON)
+            .with_etag()
+            .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+            .refuses(403, &["CALLBACK_NOT_REGISTERED"])
+            .refuses(404, &["INVITATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+            .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
+            .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
+            .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED"])
+            .refuses(409, &["ORGANISATION_ARCHIVED", "APPLICATION_WITHOUT_REDIRECT"])
+            .refuses(429, &["TOO_MANY_INVITATIONS"])
+            .handle(correct_email),
+        Operation::post("/api/organisation-invitations/take-over", 200)
+            .named(
+                "takeOverInvitations",
+                "Take over the invitations of those who may no longer invite",
+            )
+            .idempotent()
+            .query(Field::all::<TakeOverInvitationsRequest>(&[]))
+            .required(&["organisation_id"])
+            .answers::<TakeOverInvitationsResponse>()
+            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(409, &["ORGANISATION_ARCHIVED"])
+            .forward::<TakeOverInvitationsRequest>(),
+        Operation::get("/api/me/invitations", 200)
+            .named("listOwnInvitations", "List the invitations to the caller")
+            .query(Field::all::<ListOwnInvitationsRequest>(&["user_id"]))
+            .answers::<ListOwnInvitationsResponse>()
+            .forward::<ListOwnInvitationsRequest>(),
+        Operation::get("/api/users/{id}/invitations", 200)
+            .named("listUserInvitations", "List the invitations to a person")
+            .query(Field::all::<ListOwnInvitationsRequest>(&["user_id"]))
+            .answers::<ListOwnInvitationsResponse>()
+            .refuses(403, &["PERMISSION_MISSING"])
+            .forward::<ListOwnInvitationsRequest>(),
+    ]
 }
 
 /// Our names of some fields, each with a second name that some clients send.
@@ -56,7 +168,7 @@ enum Outcome {
 const OUTCOMES: [(&str, Outcome); 3] =
     [("accepted", Outcome::Accept), ("declined", Outcome::Decline), ("revoked", Outcome::Revoke)];
 
-/// `POST /api/organisation-invitations`: invites an address, to which one email goes out.
+/// Invites an address, to which one email goes out.
 ///
 /// `organisation_id` may be in the query, in the body, or in both with the same value.
 async fn create(mut call: Call) -> Reply {
@@ -69,32 +181,7 @@ async fn create(mut call: Call) -> Reply {
     view.answer(&call, call.response(response)?.invitation)
 }
 
-fn about_create() -> Operation {
-    Operation::new("createInvitation", "Invite an email address to an organisation", 201)
-        .idempotent()
-        .query(Field::some::<Invitation>(&["organisation_id"]))
-        .query([View::field()])
-        .body(Field::some::<Invitation>(&["organisation_id", "email", "display_name"]))
-        .body(Field::all::<CreateInvitationRequest>(&["invitation"]))
-        .body(offer())
-        .body_example(json!({
-            "organisation_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715",
-            "email": "invitee@example.com",
-            "role": "user"
-        }))
-        .required(&["email"])
-        .answers_as::<InvitationView>(JSON)
-        .with_etag()
-        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
-        .refuses(403, &["CALLBACK_NOT_REGISTERED"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
-        .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
-        .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED", "ORGANISATION_ARCHIVED"])
-        .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
-        .refuses(429, &["TOO_MANY_INVITATIONS"])
-}
-
-/// `GET /api/organisation-invitations`: lists the invitations of an organisation, newest last.
+/// Lists the invitations of an organisation, newest last.
 ///
 /// `recursive` adds those of the organisations below it. Without `status` the list has invitations in every state.
 async fn list(mut call: Call) -> Reply {
@@ -106,17 +193,7 @@ async fn list(mut call: Call) -> Reply {
     Ok(answer(StatusCode::OK, Invitations { invitations, next_page_token, total_size }, "", ""))
 }
 
-fn about_list() -> Operation {
-    Operation::new("listInvitations", "List the invitations of an organisation", 200)
-        .query(Field::all::<ListInvitationsRequest>(&[]))
-        .query([View::field()])
-        .required(&["organisation_id"])
-        .answers_as::<Invitations>(JSON)
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
-}
-
-/// `GET /api/organisation-invitations/{id}`: returns one invitation.
+/// Returns one invitation.
 ///
 /// An invitation that the caller may not see gets the same response as one that does not exist.
 async fn get(mut call: Call) -> Reply {
@@ -125,15 +202,7 @@ async fn get(mut call: Call) -> Reply {
     view.answer(&call, call.response(response)?.invitation)
 }
 
-fn about_get() -> Operation {
-    Operation::new("getInvitation", "Read an invitation", 200)
-        .query([View::field()])
-        .answers_as::<InvitationView>(JSON)
-        .with_etag()
-        .refuses(404, &["INVITATION_NOT_FOUND"])
-}
-
-/// `PATCH /api/organisation-invitations/{id}`: accepts, declines, revokes or changes an invitation.
+/// Accepts, declines, revokes or changes an invitation.
 ///
 /// `{"status": "accepted" | "declined"}` is for the invitee, `{"status": "revoked"}` for everybody who may revoke
 /// invitations there. `status` cannot be combined with other fields.
@@ -162,31 +231,7 @@ async fn update(mut call: Call) -> Reply {
     view.answer(&call, call.response(response)?)
 }
 
-fn about_update() -> Operation {
-    Operation::new("updateInvitation", "Accept, decline, revoke or change an invitation", 200)
-        .idempotent()
-        .conditional()
-        .query([View::field()])
-        .body([
-            Field::one_of("status", &OUTCOMES, "The new status; send no other field with it."),
-            Field::etag(),
-        ])
-        .body(Field::some::<Invitation>(&["expires_at"]))
-        .body(offer())
-        .body_example(json!({"status": "accepted"}))
-        .answers_as::<InvitationView>(JSON)
-        .with_etag()
-        .refuses(403, &["PERMISSION_MISSING", "INVITEE_REQUIRED", "GRANT_CEILING_EXCEEDED"])
-        .refuses(403, &["ROLE_NOT_INVITABLE", "CALLBACK_NOT_REGISTERED"])
-        .refuses(404, &["INVITATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
-        .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_EXPIRED"])
-        .refuses(409, &["INVITATION_DECLINED", "INVITER_LOST_RIGHT", "ORGANISATION_ARCHIVED"])
-        .refuses(409, &["DOMAIN_NOT_ALLOWED", "APPLICATION_WITHOUT_REDIRECT"])
-        .refuses(409, &["MEMBERSHIP_SUSPENDED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"])
-        .refuses(409, &["ROLE_FROM_GROUP", "LAST_OWNER"])
-}
-
-/// `POST /api/organisation-invitations/{id}/reissue`: sends a new email with a new link.
+/// Sends a new email with a new link.
 ///
 /// The earlier link stops working.
 async fn reissue(mut call: Call) -> Reply {
@@ -195,114 +240,19 @@ async fn reissue(mut call: Call) -> Reply {
     view.answer(&call, call.response(response)?.invitation)
 }
 
-fn about_reissue() -> Operation {
-    Operation::new("reissueInvitation", "Resend an invitation with a new link", 200)
-        .idempotent()
-        .query([View::field()])
-        .answers_as::<InvitationView>(JSON)
-        .with_etag()
-        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
-        .refuses(404, &["INVITATION_NOT_FOUND", "ROLE_NOT_FOUND"])
-        .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
-        .refuses(409, &["INVITATION_PENDING", "ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
-        .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
-        .refuses(409, &["MEMBERSHIP_SUSPENDED", "INVITER_LOST_RIGHT"])
-        .refuses(429, &["TOO_MANY_INVITATIONS"])
-}
-
-/// `POST /api/organisation-invitations/{id}/resend`: sends a new email with a new link, and keeps the inviter.
+/// Sends a new email with a new link, and keeps the inviter.
 async fn resend(mut call: Call) -> Reply {
     let view = View::read(&mut call.query);
     let response = service(&call).resend_invitation(call.request()?).await;
     view.answer(&call, call.response(response)?.invitation)
 }
 
-fn about_resend() -> Operation {
-    Operation::new("resendInvitation", "Resend an invitation in the name of its inviter", 200)
-        .idempotent()
-        .query([View::field()])
-        .answers_as::<InvitationView>(JSON)
-        .with_etag()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["INVITATION_NOT_FOUND"])
-        .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
-        .refuses(409, &["INVITATION_PENDING", "INVITATION_SUPERSEDED", "INVITER_LOST_RIGHT"])
-        .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED", "MEMBERSHIP_SUSPENDED"])
-        .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
-        .refuses(429, &["TOO_MANY_INVITATIONS"])
-}
-
-/// `POST /api/organisation-invitations/{id}/correct-email`: replaces an invitation with one to a corrected address.
+/// Replaces an invitation with one to a corrected address.
 /// Returns the new invitation.
 async fn correct_email(mut call: Call) -> Reply {
     let view = View::read(&mut call.query);
     let response = service(&call).correct_invitation_email(call.request()?).await;
     view.answer(&call, call.response(response)?.invitation)
-}
-
-fn about_correct_email() -> Operation {
-    Operation::new(
-        "correctInvitationEmail",
-        "Revoke an invitation and invite the correct address",
-        201,
-    )
-    .idempotent()
-    .query([View::field()])
-    .body(Field::some::<CorrectInvitationEmailRequest>(&["email"]))
-    .required(&["email"])
-    .answers_as::<InvitationView>(JSON)
-    .with_etag()
-    .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
-    .refuses(403, &["CALLBACK_NOT_REGISTERED"])
-    .refuses(404, &["INVITATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
-    .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
-    .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
-    .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED", "ORGANISATION_ARCHIVED"])
-    .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
-    .refuses(429, &["TOO_MANY_INVITATIONS"])
-}
-
-/// `POST /api/organisation-invitations/take-over`: makes the caller the inviter of pending invitations whose
-/// inviter has left or may no longer offer them.
-///
-/// Links keep working, and no email goes out.
-async fn take_over(mut call: Call) -> Reply {
-    let response = service(&call).take_over_invitations(call.request()?).await;
-    call.answer(response)
-}
-
-fn about_take_over() -> Operation {
-    Operation::new(
-        "takeOverInvitations",
-        "Take over the invitations of those who may no longer invite",
-        200,
-    )
-    .idempotent()
-    .query(Field::all::<TakeOverInvitationsRequest>(&[]))
-    .required(&["organisation_id"])
-    .answers::<TakeOverInvitationsResponse>()
-    .refuses(403, &["PERMISSION_MISSING"])
-    .refuses(404, &["ORGANISATION_NOT_FOUND"])
-    .refuses(409, &["ORGANISATION_ARCHIVED"])
-}
-
-/// `GET /api/me/invitations` and `GET /api/users/{id}/invitations`: list the invitations to a person.
-async fn list_own(mut call: Call) -> Reply {
-    let response = service(&call).list_own_invitations(call.request()?).await;
-    call.answer(response)
-}
-
-fn about_list_own() -> Operation {
-    Operation::new("listOwnInvitations", "List the invitations to the caller", 200)
-        .query(Field::all::<ListOwnInvitationsRequest>(&["user_id"]))
-        .answers::<ListOwnInvitationsResponse>()
-}
-
-fn about_list_of_user() -> Operation {
-    Operation::new("listUserInvitations", "List the invitations to a person", 200)
-        .query(Field::all::<ListOwnInvitationsRequest>(&["user_id"]))
-        .answers::<ListOwnInvitationsResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
 }
 
 fn service(call: &Call) -> InvitationServiceClient<Peer> {

@@ -11,14 +11,17 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::openapi::{Operation, Routes};
+use super::openapi::{Endpoint, Operation};
 use crate::http::{clients::Gateway, problem::Problem};
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let about = Operation::new("getKeySet", "Read the keys that verify access tokens (JWKS)", 200)
-        .for_everybody()
-        .answers_as::<KeySet>("application/jwk-set+json");
-    Routes::new().get("/.well-known/jwks.json", keys, about).tagged("sessions")
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        Operation::get("/.well-known/jwks.json", 200)
+            .named("getKeySet", "Read the keys that verify access tokens (JWKS)")
+            .for_everybody()
+            .answers_as::<KeySet>("application/jwk-set+json")
+            .handle(keys),
+    ]
 }
 
 /// A JWK Set (RFC 7517, section 5).
@@ -38,7 +41,7 @@ struct Key {
     x: String,
 }
 
-/// `GET /.well-known/jwks.json` → 200: returns the key set, which clients may cache for five minutes.
+/// Returns the key set, which clients may cache for five minutes.
 ///
 /// So every client knows a new key at most five minutes after the change. That is half the lifetime of an access
 /// token.

@@ -13,17 +13,15 @@ pub(super) mod schema;
 use std::sync::{Arc, LazyLock};
 
 use axum::{
-    Extension, Router,
-    http::header::CONTENT_TYPE,
-    middleware::from_extractor,
-    routing::{MethodFilter, MethodRouter},
+    Extension, Router, extract::DefaultBodyLimit, http::header::CONTENT_TYPE,
+    middleware::from_extractor, routing::MethodRouter,
 };
-use utoipa::openapi::HttpMethod;
 
 pub(crate) use field::{Field, Kind};
 pub(crate) use operation::{JSON, Operation};
 
 use crate::http::{
+    clients::Gateway,
     input::NoQuery,
     routing::{Handler, get},
 };
@@ -31,15 +29,28 @@ use crate::http::{
 /// Routes for API clients, with their descriptions for the OpenAPI document.
 pub(crate) struct Routes<S = ()> {
     router: Router<S>,
-    operations: Vec<Endpoint>,
+    operations: Vec<Operation>,
 }
 
-/// One operation with its method.
-struct Endpoint {
-    method: HttpMethod,
-    /// The group of the API to which it belongs.
-    tag: &'static str,
+/// An operation with its handler.
+pub(crate) struct Endpoint<S = Gateway> {
     operation: Operation,
+    handler: MethodRouter<S>,
+}
+
+impl Operation {
+    /// Completes an endpoint that has a handler of its own.
+    pub fn handle<T, S>(self, handler: impl Handler<T, S>) -> Endpoint<S> {
+        let (filter, _) = self.method.spellings();
+        Endpoint { handler: handler.on(filter), operation: self }
+    }
+}
+
+impl Endpoint {
+    /// Replaces the limit for the size of the request's body.
+    pub fn with_body_limit(self, bytes: usize) -> Self {
+        Self { handler: self.handler.layer(DefaultBodyLimit::max(bytes)), ..self }
+    }
 }
 
 impl<S: Clone + Send + Sync + 'static> Routes<S> {
@@ -47,73 +58,16 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
         Self { router: Router::new(), operations: Vec::new() }
     }
 
-    pub fn get<T>(
-        self,
-        path: &'static str,
-        handler: impl Handler<T, S>,
-        operation: Operation,
-    ) -> Self {
-        self.add(path, HttpMethod::Get, handler.on(MethodFilter::GET), operation)
-    }
-
-    pub fn post<T>(
-        self,
-        path: &'static str,
-        handler: impl Handler<T, S>,
-        operation: Operation,
-    ) -> Self {
-        self.add(path, HttpMethod::Post, handler.on(MethodFilter::POST), operation)
-    }
-
-    pub fn put<T>(
-        self,
-        path: &'static str,
-        handler: impl Handler<T, S>,
-        operation: Operation,
-    ) -> Self {
-        self.add(path, HttpMethod::Put, handler.on(MethodFilter::PUT), operation)
-    }
-
-    pub fn patch<T>(
-        self,
-        path: &'static str,
-        handler: impl Handler<T, S>,
-        operation: Operation,
-    ) -> Self {
-        self.add(path, HttpMethod::Patch, handler.on(MethodFilter::PATCH), operation)
-    }
-
-    pub fn delete<T>(
-        self,
-        path: &'static str,
-        handler: impl Handler<T, S>,
-        operation: Operation,
-    ) -> Self {
-        self.add(path, HttpMethod::Delete, handler.on(MethodFilter::DELETE), operation)
-    }
-
-    fn add(
-        mut self,
-        path: &'static str,
-        method: HttpMethod,
-        handler: MethodRouter<S>,
-        mut operation: Operation,
-    ) -> Self {
-        operation.path = path;
-        let handler = match operation.query.is_empty() {
-            true => handler.layer(from_extractor::<NoQuery>()),
-            false => handler,
-        };
-        self.router =
-            self.router.route(path, handler.layer(Extension(Arc::new(operation.clone()))));
-        self.operations.push(Endpoint { method, tag: "", operation });
-        self
-    }
-
-    /// Sets the group of the API to which these routes belong.
-    pub fn tagged(mut self, tag: &'static str) -> Self {
-        for endpoint in &mut self.operations {
-            endpoint.tag = tag;
+    /// Adds endpoints to the group of the API that has this tag.
+    pub fn add(mut self, tag: &'static str, endpoints: Vec<Endpoint<S>>) -> Self {
+        for Endpoint { mut operation, mut handler } in endpoints {
+            operation.tag = tag;
+            if operation.query.is_empty() {
+                handler = handler.layer(from_extractor::<NoQuery>());
+            }
+            handler = handler.layer(Extension(Arc::new(operation.clone())));
+            self.router = self.router.route(operation.path, handler);
+            self.operations.push(operation);
         }
         self
     }
@@ -134,11 +88,12 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
 /// at `/api/docs`.
 pub(crate) fn serve(routes: Routes) -> Router {
     let Routes { router, mut operations } = routes;
-    let mut operation = Operation::new("getOpenApiDocument", "Read this document", 200)
+    let mut operation = Operation::get("/api/openapi.json", 200)
+        .named("getOpenApiDocument", "Read this document")
         .for_everybody()
         .answers_object();
-    operation.path = "/api/openapi.json";
-    operations.push(Endpoint { method: HttpMethod::Get, tag: "about", operation });
+    operation.tag = "about";
+    operations.push(operation);
     // Most processes are never asked for it.
     let document = Arc::new(LazyLock::new(move || document::to_json(operations)));
     let json = document.clone();

@@ -21,7 +21,7 @@ use tonic::Status;
 
 use super::{
     call::{Call, Reply},
-    openapi::{Operation, Routes},
+    openapi::{Endpoint, Operation},
 };
 use crate::http::{clients::Gateway, problem::Problem};
 
@@ -29,20 +29,20 @@ use crate::http::{clients::Gateway, problem::Problem};
 const MAX_EXPORTED_ENTRIES: usize = 1_000;
 const PAGE_SIZE: u8 = 100;
 
-pub(super) fn routes() -> Routes<Gateway> {
-    Routes::new().get("/api/me/data", get, about_get()).tagged("sessions")
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        Operation::get("/api/me/data", 200)
+            .named("exportOwnData", "Download the caller's data, after a recent sign-in")
+            .answers::<PersonalData>()
+            .refuses(409, &["RECENT_SIGN_IN_REQUIRED", "SECOND_FACTOR_REQUIRED"])
+            .handle(get),
+    ]
 }
 
-/// `GET /api/me/data`: returns the caller's data as a file.
+/// Returns the caller's data as a file.
 async fn get(mut call: Call) -> Reply {
     call.request::<CheckRecentSignInRequest>()?;
     download(&call.gateway, &call.auth).await
-}
-
-fn about_get() -> Operation {
-    Operation::new("exportOwnData", "Download the caller's data, after a recent sign-in", 200)
-        .answers::<PersonalData>()
-        .refuses(409, &["RECENT_SIGN_IN_REQUIRED", "SECOND_FACTOR_REQUIRED"])
 }
 
 /// Answers with a person's data as a JSON file.

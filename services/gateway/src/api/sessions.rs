@@ -1,17 +1,13 @@
 //! Sign-in, refresh and sign-out.
 
-use api::identity::v1::{
-    CreateSessionRequest, RefreshSessionRequest, RequestPasswordResetRequest, SessionTokens,
-    session_service_client::SessionServiceClient,
-};
+use api::identity::v1::*;
 use axum::{Json, extract::State, http::StatusCode, response::IntoResponse as _};
 use serde::Serialize;
-use service::Peer;
 use utoipa::ToSchema;
 
 use super::{
     call::{Call, Reply},
-    openapi::{Field, JSON, Operation, Routes},
+    openapi::{Endpoint, Field, JSON, Operation},
 };
 use crate::http::{
     clients::Gateway,
@@ -20,16 +16,49 @@ use crate::http::{
     visitor::Visitor,
 };
 
-pub(super) fn routes() -> Routes<Gateway> {
-    Routes::new()
-        .post("/api/sessions", create, about_create())
-        .post("/api/sessions/refresh", refresh, about_refresh())
-        .post("/api/forgotten-password", forgotten_password, about_forgotten_password())
-        .delete("/api/sessions/current", sign_out, about_sign_out())
-        .tagged("sessions")
+pub(super) fn endpoints() -> Vec<Endpoint> {
+    vec![
+        Operation::post("/api/sessions", 201)
+            .named("createSession", "Sign in")
+            .for_everybody()
+            .body(Field::all::<CreateSessionRequest>(&["device"]))
+            .body([Field::text(
+                "device_token",
+                "The `device_token` of an earlier sign-in at this device.",
+            )])
+            .required(&["email", "password"])
+            .answers_as::<Tokens>(JSON)
+            .refuses(401, &["CREDENTIALS_INVALID"])
+            .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED"])
+            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
+            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .handle(create),
+        Operation::post("/api/sessions/refresh", 200)
+            .named("refreshSession", "Exchange a refresh token for new tokens")
+            .for_everybody()
+            .body(Field::all::<RefreshSessionRequest>(&[]))
+            .required(&["refresh_token"])
+            .answers_as::<Tokens>(JSON)
+            .refuses(401, &["REFRESH_TOKEN_INVALID", "REFRESH_TOKEN_REUSED"])
+            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
+            .handle(refresh),
+        Operation::post("/api/forgotten-password", 204)
+            .named(
+                "requestPasswordReset",
+                "Email a password reset link; the response is the same for every address",
+            )
+            .for_everybody()
+            .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
+            .required(&["email"])
+            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .handle(forgotten_password),
+        Operation::delete("/api/sessions/current", 204)
+            .named("endCurrentSession", "Sign out")
+            .forward::<RevokeCurrentSessionRequest>(),
+    ]
 }
 
-/// `POST /api/sessions`: signs a user in.
+/// Signs a user in.
 ///
 /// The `device_token` of an earlier sign-in protects the user from being blocked when other people enter wrong
 /// passwords for their address.
@@ -44,39 +73,14 @@ async fn create(State(gateway): State<Gateway>, visitor: Visitor, mut body: Obje
         .into_response())
 }
 
-fn about_create() -> Operation {
-    Operation::new("createSession", "Sign in", 201)
-        .for_everybody()
-        .body(Field::all::<CreateSessionRequest>(&["device"]))
-        .body([Field::text(
-            "device_token",
-            "The `device_token` of an earlier sign-in at this device.",
-        )])
-        .required(&["email", "password"])
-        .answers_as::<Tokens>(JSON)
-        .refuses(401, &["CREDENTIALS_INVALID"])
-        .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED", "SECOND_FACTOR_REQUIRED"])
-        .refuses(429, &["TOO_MANY_ATTEMPTS"])
-}
-
-/// `POST /api/sessions/refresh`: exchanges a refresh token for new tokens. Each refresh token works once.
+/// Exchanges a refresh token for new tokens. Each refresh token works once.
 async fn refresh(mut call: Call) -> Reply {
-    let response = service(&call).refresh_session(call.request()?).await;
+    let response = call.gateway.sessions(call.auth.clone()).refresh_session(call.request()?).await;
     let tokens = call.response(response)?.tokens.ok_or_else(Problem::internal)?;
     Ok(Json(Tokens::from(tokens)).into_response())
 }
 
-fn about_refresh() -> Operation {
-    Operation::new("refreshSession", "Exchange a refresh token for new tokens", 200)
-        .for_everybody()
-        .body(Field::all::<RefreshSessionRequest>(&[]))
-        .required(&["refresh_token"])
-        .answers_as::<Tokens>(JSON)
-        .refuses(401, &["REFRESH_TOKEN_INVALID", "REFRESH_TOKEN_REUSED"])
-        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-}
-
-/// `POST /api/forgotten-password`: emails a link for a new password, if an account has the address.
+/// Emails a link for a new password, if an account has the address.
 async fn forgotten_password(
     State(gateway): State<Gateway>,
     visitor: Visitor,
@@ -86,32 +90,6 @@ async fn forgotten_password(
     ensure_valid([body.finish()])?;
     gateway.request_password_reset(&visitor, &email, "").await?;
     Ok(StatusCode::NO_CONTENT.into_response())
-}
-
-fn about_forgotten_password() -> Operation {
-    Operation::new(
-        "requestPasswordReset",
-        "Email a password reset link; the response is the same for every address",
-        204,
-    )
-    .for_everybody()
-    .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
-    .required(&["email"])
-    .refuses(429, &["TOO_MANY_ATTEMPTS"])
-}
-
-/// `DELETE /api/sessions/current`: ends the session of the caller's token at once.
-async fn sign_out(mut call: Call) -> Reply {
-    let response = service(&call).revoke_current_session(call.request()?).await;
-    call.answer(response)
-}
-
-fn about_sign_out() -> Operation {
-    Operation::new("endCurrentSession", "Sign out", 204)
-}
-
-fn service(call: &Call) -> SessionServiceClient<Peer> {
-    call.gateway.sessions(call.auth.clone())
 }
 
 /// The tokens of a session, with the names of RFC 6749, section 5.1.

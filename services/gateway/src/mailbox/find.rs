@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use super::{read::mails, recipient};
 use crate::{
-    api::openapi::{Field, Operation},
+    api::openapi::{Endpoint, Field, Operation},
     http::{
         input::{Query, ensure_valid},
         problem::Problem,
@@ -26,7 +26,7 @@ pub(super) struct Mail {
 }
 
 /// `GET /api/mailbox?to=` → 200: lists the newest emails, at most 100, to one recipient or to all.
-pub(super) async fn find(
+async fn find(
     State(mailbox): State<Mailbox>,
     mut query: Query,
 ) -> Result<Json<Vec<Mail>>, Problem> {
@@ -43,10 +43,12 @@ impl From<MailboxEntry> for Mail {
     }
 }
 
-pub(super) fn about() -> Operation {
-    Operation::new("listMails", "List the emails in the local mailbox (embedded mode only)", 200)
+pub(super) fn endpoint() -> Endpoint<Mailbox> {
+    Operation::get("/api/mailbox", 200)
+        .named("listMails", "List the emails in the local mailbox (embedded mode only)")
         .for_everybody()
         .query([Field::text("to", "Only emails to this address.")])
         .answers_list::<Mail>()
         .refuses(421, &["HOST_UNKNOWN"])
+        .handle(find)
 }

@@ -8,11 +8,11 @@ use utoipa::{
     },
 };
 
-use super::{Endpoint, example};
+use super::{Operation, example};
 use crate::http::problem::Document;
 
 /// Builds the OpenAPI 3.1 document as JSON.
-pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
+pub(super) fn to_json(operations: Vec<Operation>) -> Bytes {
     let mut paths = Paths::new();
     let token = SecurityScheme::Http(
         HttpBuilder::new()
@@ -23,9 +23,10 @@ pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
     );
     let mut schemas = vec![(Document::name().into_owned(), Document::schema())];
     Document::schemas(&mut schemas);
-    for Endpoint { method, tag, operation } in operations {
+    for operation in operations {
         let path = operation.path;
-        paths.add_path_operation(path, vec![method], operation.into_openapi(tag, &mut schemas));
+        let (_, method) = operation.method.spellings();
+        paths.add_path_operation(path, vec![method], operation.into_openapi(&mut schemas));
     }
     let components =
         ComponentsBuilder::new().security_scheme("access_token", token).schemas_from_iter(schemas);

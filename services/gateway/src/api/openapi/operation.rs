@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
 use api::descriptors;
-use axum::http::StatusCode;
+use axum::{http::StatusCode, routing::MethodFilter};
 use kernel::{Fields, Malformed};
 use prost::Name;
 use prost_reflect::MessageDescriptor;
@@ -9,8 +9,8 @@ use serde_json::Value;
 use utoipa::{
     ToSchema,
     openapi::{
-        ArrayBuilder, Content, HeaderBuilder, ObjectBuilder, Ref, RefOr, Required, ResponseBuilder,
-        Type,
+        ArrayBuilder, Content, HeaderBuilder, HttpMethod, ObjectBuilder, Ref, RefOr, Required,
+        ResponseBuilder, Type,
         path::{self, OperationBuilder, Parameter, ParameterBuilder, ParameterIn},
         request_body::RequestBodyBuilder,
         schema::Schema,
@@ -31,6 +31,9 @@ pub(crate) const JSON: &str = "application/json";
 pub(crate) struct Operation {
     id: &'static str,
     summary: &'static str,
+    /// The group of the API to which it belongs.
+    pub(super) tag: &'static str,
+    pub(super) method: Method,
     pub path: &'static str,
     pub status: StatusCode,
     pub query: Vec<Field>,
@@ -47,6 +50,29 @@ pub(crate) struct Operation {
     pub has_etag: bool,
 }
 
+#[derive(Clone, Copy, Default)]
+pub(super) enum Method {
+    #[default]
+    Get,
+    Post,
+    Put,
+    Patch,
+    Delete,
+}
+
+impl Method {
+    /// Returns the method for the router, and for the document.
+    pub fn spellings(self) -> (MethodFilter, HttpMethod) {
+        match self {
+            Self::Get => (MethodFilter::GET, HttpMethod::Get),
+            Self::Post => (MethodFilter::POST, HttpMethod::Post),
+            Self::Put => (MethodFilter::PUT, HttpMethod::Put),
+            Self::Patch => (MethodFilter::PATCH, HttpMethod::Patch),
+            Self::Delete => (MethodFilter::DELETE, HttpMethod::Delete),
+        }
+    }
+}
+
 /// The body of a successful response.
 #[derive(Clone)]
 enum ResponseBody {
@@ -56,12 +82,37 @@ enum ResponseBody {
 }
 
 impl Operation {
+    pub fn get(path: &'static str, status: u16) -> Self {
+        Self::new(Method::Get, path, status)
+    }
+
+    pub fn post(path: &'static str, status: u16) -> Self {
+        Self::new(Method::Post, path, status)
+    }
+
+    pub fn put(path: &'static str, status: u16) -> Self {
+        Self::new(Method::Put, path, status)
+    }
+
+    pub fn patch(path: &'static str, status: u16) -> Self {
+        Self::new(Method::Patch, path, status)
+    }
+
+    pub fn delete(path: &'static str, status: u16) -> Self {
+        Self::new(Method::Delete, path, status)
+    }
+
     /// Creates an operation that needs an access token and returns this status if it succeeds.
-    ///
-    /// `id` is the `operationId`. Generated clients name their methods after it, so a released one never changes.
-    pub fn new(id: &'static str, summary: &'static str, status: u16) -> Self {
+    fn new(method: Method, path: &'static str, status: u16) -> Self {
         let status = StatusCode::from_u16(status).unwrap_or_default();
-        Self { id, summary, status, needs_token: true, ..Self::default() }
+        Self { method, path, status, needs_token: true, ..Self::default() }
+    }
+
+    /// Sets the `operationId` and the summary.
+    ///
+    /// Generated clients name their methods after `id`, so a released one never changes.
+    pub fn named(self, id: &'static str, summary: &'static str) -> Self {
+        Self { id, summary, ..self }
     }
 
     /// Marks the operation as usable without an access token.
@@ -176,12 +227,12 @@ impl Operation {
     }
 
     /// Converts the description into the OpenAPI format, and adds the schemas that its response needs.
-    pub fn into_openapi(mut self, tag: &str, components: &mut Components) -> path::Operation {
+    pub fn into_openapi(mut self, components: &mut Components) -> path::Operation {
         self.add_common_refusals();
         let mut builder = OperationBuilder::new()
             .operation_id(Some(self.id))
             .summary(Some(self.summary))
-            .tag(tag)
+            .tag(self.tag)
             .security(match self.needs_token {
                 true => SecurityRequirement::new("access_token", [""; 0]),
                 false => SecurityRequirement::default(),
