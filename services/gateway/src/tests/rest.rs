@@ -207,6 +207,14 @@ async fn an_invitation_is_created_as_the_caller_and_returned_as_in_the_source() 
 }
 
 #[tokio::test]
+async fn a_corrected_invitation_has_its_own_location() {
+    let double = Double::start().await;
+    let path = "/api/organisation-invitations/i0/correct-email";
+    let answer = call(&double.gateway, "POST", path, r#"{"email":"ada@example.com"}"#).await;
+    assert_eq!(answer.header("location"), "/api/organisation-invitations/i1");
+}
+
+#[tokio::test]
 async fn a_refusal_keeps_its_reason_and_its_fields() {
     let double = Double::start().await;
     let mut fields = kernel::Fields::default();

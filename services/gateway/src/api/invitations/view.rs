@@ -62,7 +62,7 @@ impl View {
         let invitation = invitation.ok_or_else(Problem::internal)?;
         let etag = invitation.etag.clone();
         let location = match call.operation.status {
-            StatusCode::CREATED => format!("{}/{}", call.operation.path, invitation.id),
+            StatusCode::CREATED => format!("/api/organisation-invitations/{}", invitation.id),
             _ => String::new(),
         };
         Ok(answer(call.operation.status, self.of(invitation), &etag, &location))
