@@ -32,7 +32,7 @@ use api::{
     },
 };
 use ipnet::IpNet;
-use kernel::{Clock, Uuid};
+use kernel::{Clock, Permission, Uuid};
 use service::{Auth, Peer, Peers, StatusTarget, batch::Batches, deadline};
 use tonic::Status;
 
@@ -66,7 +66,11 @@ pub(crate) struct Gateway {
 
 impl Gateway {
     /// Returns true if the caller holds a permission at the platform itself, above all organisations.
-    pub async fn allows_at_platform(&self, who: Auth, permission: &str) -> Result<bool, Status> {
+    pub async fn allows_at_platform(
+        &self,
+        who: Auth,
+        permission: Permission,
+    ) -> Result<bool, Status> {
         self.allows(who, &Uuid::nil().to_string(), permission).await
     }
 
@@ -75,12 +79,12 @@ impl Gateway {
         &self,
         who: Auth,
         organisation: &str,
-        permission: &str,
+        permission: Permission,
     ) -> Result<bool, Status> {
         let request = CheckPermissionRequest {
             subject_id: String::new(),
             organisation_id: organisation.to_owned(),
-            permission: permission.to_owned(),
+            permission: permission.as_str().to_owned(),
         };
         Ok(self.permissions(who).check_permission(request).await?.into_inner().allowed)
     }

@@ -6,6 +6,7 @@ use axum::{
     middleware::Next,
     response::{IntoResponse as _, Response},
 };
+use kernel::Permission;
 use tonic::Code;
 
 use crate::{
@@ -14,7 +15,7 @@ use crate::{
 };
 
 /// The permission to read the mailbox of a platform in production.
-const OPERATE: &str = "operations.manage";
+const OPERATE: Permission = Permission::OperationsManage;
 
 /// Refuses a request whose host name is not one of ours.
 ///
@@ -59,7 +60,7 @@ pub(crate) async fn require_operator(
         Ok(false) => {
             let detail = "Only operators of the platform can read the mailbox.";
             let mut problem = Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail);
-            problem.metadata.insert("permission".to_owned(), OPERATE.to_owned());
+            problem.metadata.insert("permission".to_owned(), OPERATE.as_str().to_owned());
             problem.into_response()
         }
         Err(status) if is_page && status.code() == Code::Unauthenticated => {

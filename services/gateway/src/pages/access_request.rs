@@ -12,6 +12,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 use service::{Auth, deadline};
 
 use super::{
@@ -81,7 +82,7 @@ impl Page {
         let is_own = user_id == request.requester_id;
         let decides_on_others = is_own
             && gateway
-                .allows(person.clone(), &request.organisation_id, "requests.decide")
+                .allows(person.clone(), &request.organisation_id, Permission::RequestsDecide)
                 .await
                 .unwrap_or_default();
         Ok(Self {

@@ -2,6 +2,7 @@
 
 use api::organisation::v1::{GetDirectoryNoticesRequest, GetDirectoryNoticesResponse};
 use askama::Template;
+use kernel::Permission;
 use service::Auth;
 
 use crate::{http::clients::Gateway, web::request_context::user};
@@ -33,7 +34,7 @@ impl DirectoryNotices {
 
     /// Reads all notices, if the person manages accounts. A refused call would be in the audit log.
     pub async fn for_staff(gateway: &Gateway, person: &Auth) -> Self {
-        match gateway.allows_at_platform(person.clone(), "users.manage").await {
+        match gateway.allows_at_platform(person.clone(), Permission::UsersManage).await {
             Ok(true) => Self::read(gateway, person, "").await,
             Ok(false) | Err(_) => Self::default(),
         }

@@ -7,6 +7,7 @@ use api::organisation::v1::{
 };
 use askama::Template;
 use axum::{Extension, Router, extract::State, http::StatusCode, response::Response};
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -86,7 +87,7 @@ async fn home(
             requests::waiting(&gateway, &person, String::new()),
             organisations.list_organisations(own),
             invite(&gateway, &person),
-            gateway.allows_at_platform(person.clone(), "organisations.read"),
+            gateway.allows_at_platform(person.clone(), Permission::OrganisationsRead),
             approvals(&gateway, &person),
             inactive(&gateway, &person),
             applications(&gateway, &person),
@@ -124,7 +125,7 @@ async fn home(
 async fn invite(gateway: &Gateway, person: &Auth) -> Result<Option<String>, Status> {
     let request = ListOrganisationsRequest {
         recursive: true,
-        permission: "invitations.create".to_owned(),
+        permission: Permission::InvitationsCreate.as_str().to_owned(),
         page_size: 2,
         ..Default::default()
     };

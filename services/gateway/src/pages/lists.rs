@@ -8,7 +8,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use kernel::TimeZone;
+use kernel::{Permission, TimeZone};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, PercentEncode, utf8_percent_encode};
 use prost_types::Timestamp;
 use service::Auth;
@@ -135,7 +135,7 @@ pub(super) async fn applications(
     person: &Auth,
     tabs: &Tabs,
 ) -> Result<Choices, Status> {
-    if tabs.is_platform || !tabs.may("organisations.read") {
+    if tabs.is_platform || !tabs.may(Permission::OrganisationsRead) {
         return Ok(Vec::new());
     }
     let request = ListApplicationsRequest {

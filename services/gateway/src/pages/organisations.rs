@@ -5,6 +5,7 @@ mod create;
 use api::organisation::v1::{ListOrganisationsRequest, Organisation};
 use askama::Template;
 use axum::{Router, extract::State, http::StatusCode, response::Response};
+use kernel::Permission;
 
 use crate::{
     http::{
@@ -54,7 +55,7 @@ async fn list(
     let mut organisations = gateway.organisations(person.clone());
     let (found, may_create) = tokio::try_join!(
         organisations.list_organisations(request),
-        gateway.allows_at_platform(person, "organisations.create"),
+        gateway.allows_at_platform(person, Permission::OrganisationsCreate),
     )?;
     let found = found.into_inner();
     let organisations = found.organisations;

@@ -16,7 +16,7 @@ use api::{
         ListSubjectMembershipsRequest, Membership,
     },
 };
-use kernel::{Duration, Time};
+use kernel::{Duration, Permission, Time};
 use service::Auth;
 use tonic::Status;
 
@@ -138,11 +138,11 @@ impl Profile {
             .chain(invitations.iter().map(|it| &*it.invitation.organisation_id))
             .collect();
         // A permission of the platform holds everywhere but in archived organisations.
-        let archived = match tabs.may("users.support") {
-            true => denied_at(gateway, person, "users.support", places).await?,
+        let archived = match tabs.may(Permission::UsersSupport) {
+            true => denied_at(gateway, person, Permission::UsersSupport, places).await?,
             false => HashSet::new(),
         };
-        if !user.provisioned_by_id.is_empty() && tabs.may("members.read") {
+        if !user.provisioned_by_id.is_empty() && tabs.may(Permission::MembersRead) {
             read::origins(gateway, person, &user.id, &mut listed.memberships, &archived).await;
         }
         let profile = Self {
@@ -178,7 +178,11 @@ impl Profile {
         let here = &tabs.organisation.id;
         // The emails of the platform are those of accounts.
         let shows_emails = !member.email.is_empty()
-            && tabs.may(if tabs.is_platform { "users.support" } else { "deliveries.read" });
+            && tabs.may(if tabs.is_platform {
+                Permission::UsersSupport
+            } else {
+                Permission::DeliveriesRead
+            });
         let emails = async {
             let email = if shows_emails { &*member.email } else { "" };
             Ok(read::emails(gateway, person, here, email).await)
@@ -247,7 +251,7 @@ impl Profile {
 
     /// Returns true if the reader can open the pages of one of the person's organisations.
     pub fn may_open(&self, tabs: &Tabs, organisation: &str) -> bool {
-        !self.is_archived(organisation) || tabs.may("organisations.archive")
+        !self.is_archived(organisation) || tabs.may(Permission::OrganisationsArchive)
     }
 
     /// Returns the path of a membership's page.

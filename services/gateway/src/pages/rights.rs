@@ -5,6 +5,7 @@ use std::collections::HashSet;
 use api::organisation::v1::{
     BatchCheckPermissionsRequest, CheckPermissionRequest, ListRolesRequest, ReservedRole, Role,
 };
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -20,7 +21,7 @@ use crate::{
 pub(super) async fn denied_at(
     gateway: &Gateway,
     person: &Auth,
-    permission: &str,
+    permission: Permission,
     organisations: HashSet<&str>,
 ) -> Result<HashSet<String>, Status> {
     let mut denied = HashSet::new();
@@ -29,7 +30,7 @@ pub(super) async fn denied_at(
             .iter()
             .map(|id| CheckPermissionRequest {
                 organisation_id: (*id).to_owned(),
-                permission: permission.to_owned(),
+                permission: permission.as_str().to_owned(),
                 ..Default::default()
             })
             .collect();

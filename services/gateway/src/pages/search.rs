@@ -16,6 +16,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 
 use super::{rights::role_list, tabs::name_or_address};
 use crate::{
@@ -123,7 +124,7 @@ async fn search(
     let (people, places, is_staff) = tokio::try_join!(
         async { Ok(memberships.list_memberships(of_people).await?.into_inner()) },
         async { Ok(organisations.list_organisations(of_organisations).await?.into_inner()) },
-        gateway.allows_at_platform(person.clone(), "users.support"),
+        gateway.allows_at_platform(person.clone(), Permission::UsersSupport),
     )?;
     let mut found = SearchResults {
         query: query.clone(),

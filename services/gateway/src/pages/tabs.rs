@@ -5,6 +5,7 @@ use api::organisation::v1::{
 };
 use askama::Template;
 use axum::http::StatusCode;
+use kernel::Permission::{self, *};
 use service::Auth;
 use tonic::Status;
 
@@ -23,51 +24,43 @@ static TABS: [Tab; 8] = [
         name: "overview",
         icon: "home",
         path: "",
-        permissions: &["organisations.read", "members.read"],
+        permissions: &[OrganisationsRead, MembersRead],
     },
-    Tab { name: "members", icon: "people", path: "/members", permissions: &["members.read"] },
+    Tab { name: "members", icon: "people", path: "/members", permissions: &[MembersRead] },
     Tab {
         name: "invitations",
         icon: "mail",
         path: "/invitations",
-        permissions: &["invitations.read"],
+        permissions: &[InvitationsRead],
     },
-    Tab {
-        name: "requests",
-        icon: "inbox",
-        path: "/requests",
-        permissions: &["organisations.read"],
-    },
+    Tab { name: "requests", icon: "inbox", path: "/requests", permissions: &[OrganisationsRead] },
     Tab {
         name: "organisations",
         icon: "tree",
         path: "/organisations",
-        permissions: &["organisations.read"],
+        permissions: &[OrganisationsRead],
     },
     Tab {
         name: "applications",
         icon: "apps",
         path: "/applications",
-        permissions: &["applications.manage", "applications.grant"],
+        permissions: &[ApplicationsManage, ApplicationsGrant],
     },
     Tab {
         name: "settings",
         icon: "settings",
         path: "/settings",
         permissions: &[
-            "organisations.update",
-            "organisations.create",
-            "organisations.archive",
-            "organisations.move",
-            "roles.manage",
-            "templates.read",
+            OrganisationsUpdate,
+            OrganisationsCreate,
+            OrganisationsArchive,
+            OrganisationsMove,
+            RolesManage,
+            TemplatesRead,
         ],
     },
-    Tab { name: "history", icon: "log", path: "/history", permissions: &["audit.read"] },
+    Tab { name: "history", icon: "log", path: "/history", permissions: &[AuditRead] },
 ];
-
-/// A permission that only the platform owner has. The identity service knows it by the account.
-pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
 static PLATFORM_TABS: [Tab; 11] = [
@@ -75,67 +68,62 @@ static PLATFORM_TABS: [Tab; 11] = [
         name: "status",
         icon: "pulse",
         path: "/platform/status",
-        permissions: &["operations.manage"],
+        permissions: &[OperationsManage],
     },
     Tab {
         name: "users",
         icon: "people",
         path: "/platform/users",
-        permissions: &["users.manage", "users.support"],
+        permissions: &[UsersManage, UsersSupport],
     },
     Tab {
         name: "requests",
         icon: "inbox",
         path: "/organisations/00000000-0000-0000-0000-000000000000/requests",
-        permissions: &["requests.read"],
+        permissions: &[RequestsRead],
     },
     Tab {
         name: "organisations",
         icon: "tree",
         path: "/organisations",
-        permissions: &["organisations.read"],
+        permissions: &[OrganisationsRead],
     },
     Tab {
         name: "members",
         icon: "people",
         path: "/organisations/00000000-0000-0000-0000-000000000000",
-        permissions: &["members.read"],
+        permissions: &[MembersRead],
     },
     Tab {
         name: "invitations",
         icon: "mail",
         path: "/organisations/00000000-0000-0000-0000-000000000000/invitations",
-        permissions: &["invitations.read"],
+        permissions: &[InvitationsRead],
     },
     Tab {
         name: "service-accounts",
         icon: "key",
         path: "/platform/service-accounts",
-        permissions: &[OWNER_ALONE],
+        permissions: &[],
     },
-    Tab {
-        name: "directories",
-        icon: "shield",
-        path: "/platform/directories",
-        permissions: &[OWNER_ALONE],
-    },
+    Tab { name: "directories", icon: "shield", path: "/platform/directories", permissions: &[] },
     Tab {
         name: "deliveries",
         icon: "mail",
         path: "/platform/deliveries",
-        permissions: &["operations.manage", "users.support"],
+        permissions: &[OperationsManage, UsersSupport],
     },
     Tab {
         name: "settings",
         icon: "settings",
         path: "/organisations/00000000-0000-0000-0000-000000000000/settings/help",
-        permissions: &["organisations.update"],
+        permissions: &[OrganisationsUpdate],
     },
     Tab {
         name: "history",
         icon: "log",
         path: "/organisations/00000000-0000-0000-0000-000000000000/history",
-        permissions: &["audit.read"],
+        permissions: &[AuditRead],
     },
 ];
 
@@ -145,7 +133,8 @@ pub(super) struct Tab {
     pub icon: &'static str,
     /// The end of the path, after that of the organisation. The tabs of the platform have whole paths.
     pub path: &'static str,
-    pub permissions: &'static [&'static str],
+    /// Empty for a tab of the platform owner alone.
+    pub permissions: &'static [Permission],
 }
 
 /// A button that leads to another page.
@@ -163,6 +152,8 @@ pub(super) struct Tabs {
     pub permissions: Vec<SubjectPermission>,
     /// True for the platform, which has other tabs.
     pub is_platform: bool,
+    /// True at the platform, for its owner. No permission gives their rights.
+    pub is_platform_owner: bool,
 }
 
 /// The header of a page. That of a page inside a tab has only the links to the pages above it.
@@ -199,10 +190,10 @@ impl Tabs {
 
     /// Returns the settings that the person may use: the end of each page's path, and the message of its title.
     fn settings(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let may_update = self.may("organisations.update");
+        let may_update = self.may(OrganisationsUpdate);
         let is_tenant = !self.is_platform;
         // Only roots have roles of their own.
-        let manages_roles = is_tenant && self.organisation.root && self.may("roles.manage");
+        let manages_roles = is_tenant && self.organisation.root && self.may(RolesManage);
         let pages = [
             ("", "settings-general", is_tenant),
             ("/invitations", "settings-rules", is_tenant && may_update),
@@ -211,7 +202,7 @@ impl Tabs {
             ("/help", "settings-help", may_update),
             ("/colleagues", "settings-colleagues", manages_roles),
             ("/roles", "settings-roles", manages_roles),
-            ("/mails", "settings-mails", is_tenant && self.may("templates.read")),
+            ("/mails", "settings-mails", is_tenant && self.may(TemplatesRead)),
             ("/move", "settings-move", self.organisation.may_move),
         ];
         pages.into_iter().filter_map(|(path, title, is_shown)| is_shown.then_some((path, title)))
@@ -241,7 +232,7 @@ impl Tabs {
             parent_id: organisation.parent_id.clone(),
             name: organisation.display_name.clone(),
             may_create_below: organisation.can_have_sub_organisations
-                && self.may("organisations.create"),
+                && self.may(OrganisationsCreate),
             links: self.visible().map(link).collect(),
         }
     }
@@ -265,23 +256,19 @@ impl Tabs {
         let organisation = organisation.into_inner().organisation;
         let mut organisation = organisation.ok_or_else(|| Status::internal("no organisation"))?;
         set_appearance(organisation.effective_appearance.clone());
-        let mut permissions = own.into_inner().permissions;
+        let permissions = own.into_inner().permissions;
         let is_platform = *id == kernel::Uuid::nil().to_string();
         if is_platform {
             // Its own name is that of the program, which is on every page.
             organisation.display_name = translate("platform");
         }
-        // Other organisations must not offer this permission for their roles.
-        if is_platform && user().is_some_and(|user| user.is_platform_owner) {
-            let permission = OWNER_ALONE.to_owned();
-            permissions.push(SubjectPermission { permission, grounds: None });
-        }
-        let mut tabs = Self { organisation, tab, permissions, is_platform };
+        let is_platform_owner = is_platform && user().is_some_and(|user| user.is_platform_owner);
+        let mut tabs = Self { organisation, tab, permissions, is_platform, is_platform_owner };
         // People who may not see the members get their own roles at that path.
-        if tab == "members" && !is_platform && !tabs.may("members.read") {
+        if tab == "members" && !is_platform && !tabs.may(MembersRead) {
             tabs.tab = "overview";
         }
-        let may_decide = tabs.may("requests.read") && tabs.may("requests.decide");
+        let may_decide = tabs.may(RequestsRead) && tabs.may(RequestsDecide);
         navbar::change(|calls| calls.enter(tabs.place(), may_decide));
         Ok(tabs)
     }
@@ -291,10 +278,10 @@ impl Tabs {
         let id = &self.organisation.id;
         let action = |path, message| Some(Action { path, words: translate(message) });
         match self.tab {
-            "overview" | "members" | "invitations" if self.may("invitations.create") => {
+            "overview" | "members" | "invitations" if self.may(InvitationsCreate) => {
                 action(format!("/invite/{id}"), "invite-people")
             }
-            "applications" if self.may("applications.manage") => {
+            "applications" if self.may(ApplicationsManage) => {
                 action(format!("/organisations/{id}/applications/new"), "application-add")
             }
             "directories" => action("/platform/directories/new".to_owned(), "directory-new"),
@@ -306,17 +293,23 @@ impl Tabs {
     }
 
     /// Returns true if the person has this permission at the organisation.
-    pub fn may(&self, permission: &str) -> bool {
-        self.permissions.iter().any(|held| held.permission == permission)
+    pub fn may(&self, permission: Permission) -> bool {
+        self.holds(permission.as_str())
+    }
+
+    /// Returns true if the person has the permission with this key, which may be one of a newer release.
+    pub fn holds(&self, key: &str) -> bool {
+        self.permissions.iter().any(|held| held.permission == key)
     }
 
     /// Refuses people without this permission (403), before they see a form that the service would refuse.
-    pub fn require(&self, permission: &str) -> Result<(), Problem> {
-        if self.may(permission) {
-            return Ok(());
-        }
-        let detail = "You lack the permission for this page.";
-        Err(Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail))
+    pub fn require(&self, permission: Permission) -> Result<(), Problem> {
+        self.may(permission).then_some(()).ok_or_else(forbidden)
+    }
+
+    /// Refuses everybody but the platform owner (403).
+    pub fn require_platform_owner(&self) -> Result<(), Problem> {
+        self.is_platform_owner.then_some(()).ok_or_else(forbidden)
     }
 
     /// Returns the path of a tab.
@@ -333,11 +326,19 @@ impl Tabs {
         let tabs: &'static [Tab] = if self.is_platform { &PLATFORM_TABS } else { &TABS };
         let organisation = &self.organisation;
         let has_below = organisation.has_sub_organisations
-            || organisation.can_have_sub_organisations && self.may("organisations.create");
+            || organisation.can_have_sub_organisations && self.may(OrganisationsCreate);
         let is_useful =
             move |tab: &&Tab| self.is_platform || has_below || tab.name != "organisations";
-        tabs.iter().filter(is_useful).filter(|tab| tab.permissions.iter().any(|it| self.may(it)))
+        tabs.iter().filter(is_useful).filter(|tab| match tab.permissions {
+            [] => self.is_platform_owner,
+            permissions => permissions.iter().any(|it| self.may(*it)),
+        })
     }
+}
+
+fn forbidden() -> Problem {
+    let detail = "You lack the permission for this page.";
+    Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail)
 }
 
 /// Returns the name of a person, or the address if there is no name.

@@ -11,6 +11,7 @@ use api::organisation::v1::{
 };
 use askama::Template;
 use axum::http::Uri;
+use kernel::Permission;
 use service::{Auth, deadline};
 use tokio::task::JoinHandle;
 use tracing::Instrument as _;
@@ -208,14 +209,14 @@ async fn menu(gateway: Gateway, person: Auth, parent_id: String) -> Menu {
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let allows = async |permission: &'static str| {
+    let allows = async |permission: Permission| {
         let check = gateway.allows_at_platform(person.clone(), permission);
         matches!(deadline::within(OPTIONAL_CALL_TIMEOUT, check).await, Some(Ok(true)))
     };
     let (listed, may_create, is_staff) = tokio::join!(
         deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.list_organisations(request)),
-        allows("organisations.create"),
-        allows("organisations.read"),
+        allows(Permission::OrganisationsCreate),
+        allows(Permission::OrganisationsRead),
     );
     Menu {
         organisations: listed

@@ -1,5 +1,6 @@
 //! Examples for the OpenAPI document, generated from its schemas, so that they always fit.
 
+use kernel::Permission;
 use serde_json::{Map, Value, json};
 
 /// The optional fields of requests that only the operator chooses. Nobody must copy a secret from an example.
@@ -88,7 +89,7 @@ fn text(name: &str) -> &'static str {
         "from" => "usher@example.com",
         "role" | "default_role" | "replacement" | "role_display_name" => "user",
         "key" => "teacher",
-        "permission" => "invitations.create",
+        "permission" => Permission::InvitationsCreate.as_str(),
         "display_name" | "organisation_display_name" => "ABC Holdings",
         "application_display_name" => "Timetable",
         "first_name" => "Ada",
@@ -113,7 +114,7 @@ fn text(name: &str) -> &'static str {
         "callback_url" => "https://example.com/callback",
         "callback_secret" => "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwxxxxxxxxxxx=",
         "client_secret" => "MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSwxxxxxxxxxxx",
-        "action" => "invitations.create",
+        "action" => kernel::AuditAction::InvitationsCreate.as_str(),
         "external_id" => "136742",
         "token_type" => "Bearer",
         name if name == "id" || name.ends_with("_id") => "4703c390-b36e-433a-95b1-d794b9f59b9c",

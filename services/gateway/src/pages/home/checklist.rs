@@ -1,6 +1,7 @@
 //! The first three steps of a new owner.
 
 use api::organisation::v1::{ListApplicationsRequest, ListInvitationsRequest, Organisation};
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -31,13 +32,16 @@ pub(super) async fn read(
         organisation.created_at.is_some_and(|it| it.seconds > since) && !organisation.archived
     };
     match own {
-        [] if gateway.allows_at_platform(person.clone(), "organisations.create").await? => {
+        [] if gateway
+            .allows_at_platform(person.clone(), Permission::OrganisationsCreate)
+            .await? =>
+        {
             Ok(steps(None, false, false))
         }
         [only]
             if may_invite
                 && is_new(only)
-                && gateway.allows(person.clone(), &only.id, "owners.manage").await? =>
+                && gateway.allows(person.clone(), &only.id, Permission::OwnersManage).await? =>
         {
             let mut invitations = gateway.invitations(person.clone());
             let mut applications = gateway.applications(person.clone());

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 
 use crate::{
     http::{
@@ -37,7 +38,7 @@ pub(super) async fn choose(
     let request = ListOrganisationsRequest {
         recursive: true,
         query: query.clone(),
-        permission: "invitations.create".to_owned(),
+        permission: Permission::InvitationsCreate.as_str().to_owned(),
         order_by: "display_name".to_owned(),
         page_token: parameters.text("page_token"),
         ..Default::default()
@@ -46,7 +47,7 @@ pub(super) async fn choose(
     let found = gateway.organisations(person.clone()).list_organisations(request).await?;
     let found = found.into_inner();
     let has_none = found.organisations.is_empty() && query.is_empty();
-    if has_none && gateway.allows_at_platform(person, "organisations.create").await? {
+    if has_none && gateway.allows_at_platform(person, Permission::OrganisationsCreate).await? {
         return Ok(Redirect::to("/organisations/new").into_response());
     }
     let organisations = found.organisations;

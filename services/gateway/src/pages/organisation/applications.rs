@@ -16,6 +16,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -107,7 +108,7 @@ impl ApplicationTabs {
 
     /// Returns true if the person may change the application. Only the organisation that runs it can.
     fn may_manage(&self) -> bool {
-        self.is_run_here() && self.tabs.may("applications.manage")
+        self.is_run_here() && self.tabs.may(Permission::ApplicationsManage)
     }
 
     fn is_run_here(&self) -> bool {

@@ -19,6 +19,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use prost_types::Timestamp;
 
 use self::{filter::Choice, names::Names, part::Part};
@@ -105,7 +106,7 @@ async fn list(
             .map(|it| &*it.organisation_id)
             .filter(|it| !it.is_empty() && *it != id)
             .collect();
-        let hidden = denied_at(&gateway, &person, "organisations.read", below).await?;
+        let hidden = denied_at(&gateway, &person, Permission::OrganisationsRead, below).await?;
         content.days = by_day(&names, &id, &listed.records, &hidden);
         content.next_page_token = listed.next_page_token;
     }

@@ -8,6 +8,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -34,8 +35,8 @@ pub(super) struct Table {
 pub(super) struct Column {
     /// The message of the heading.
     pub heading: &'static str,
-    /// The beginning of the permission to read it.
-    pub list: &'static str,
+    /// The permission to read it.
+    permission: Permission,
     /// The end of the path of a page that covers the same organisations as the figure.
     pub path: &'static str,
     number: fn(&OrganisationCounts) -> i32,
@@ -44,19 +45,19 @@ pub(super) struct Column {
 static COLUMNS: [Column; 3] = [
     Column {
         heading: "members",
-        list: "members",
+        permission: Permission::MembersRead,
         path: "/members?below=1",
         number: |it| it.members,
     },
     Column {
         heading: "overview-invited",
-        list: "invitations",
+        permission: Permission::InvitationsRead,
         path: "",
         number: |it| it.invitations,
     },
     Column {
         heading: "requests",
-        list: "requests",
+        permission: Permission::RequestsRead,
         path: "/requests",
         number: |it| it.access_requests,
     },
@@ -69,8 +70,7 @@ impl Table {
         organisations: Vec<Organisation>,
         counted: &GetOrganisationOverviewResponse,
     ) -> Self {
-        let columns: Vec<_> =
-            COLUMNS.iter().filter(|it| tabs.may(&format!("{}.read", it.list))).collect();
+        let columns: Vec<_> = COLUMNS.iter().filter(|it| tabs.may(it.permission)).collect();
         let row = |organisation: Organisation| {
             let counts = counted.counts.get(&organisation.id).copied().unwrap_or_default();
             (organisation, columns.iter().map(|it| figure((it.number)(&counts))).collect())
@@ -151,7 +151,8 @@ impl Below {
 
     /// Returns true if the person may create an organisation below this one.
     fn may_create(&self) -> bool {
-        self.tabs.may("organisations.create") && self.tabs.organisation.can_have_sub_organisations
+        self.tabs.may(Permission::OrganisationsCreate)
+            && self.tabs.organisation.can_have_sub_organisations
     }
 }
 

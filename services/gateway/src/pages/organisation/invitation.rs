@@ -12,6 +12,7 @@ use axum::{
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
 };
+use kernel::Permission;
 use service::Auth;
 
 use self::mails::{Mail, read_mails};
@@ -66,7 +67,7 @@ impl OneInvitation {
             invitations.get_invitation(GetInvitationRequest { id: id.clone() }),
         )?;
         let invitation = found.into_inner().invitation.ok_or_else(Problem::internal)?;
-        let mails = match tabs.may("deliveries.read") {
+        let mails = match tabs.may(Permission::DeliveriesRead) {
             true => read_mails(gateway, person, &invitation).await,
             false => None,
         };
@@ -89,14 +90,14 @@ impl OneInvitation {
     fn may_invite_again(&self) -> bool {
         let state = self.invitation.state();
         let has_ended = [InvitationState::Declined, InvitationState::Revoked].contains(&state);
-        has_ended && self.tabs.may("invitations.create")
+        has_ended && self.tabs.may(Permission::InvitationsCreate)
     }
 
     /// Returns true if the member can get an email that leads to the application of their invitation.
     fn may_remind(&self) -> bool {
         self.invitation.state() == InvitationState::Accepted
             && !self.invitation.application_id.is_empty()
-            && self.tabs.may("invitations.reissue")
+            && self.tabs.may(Permission::InvitationsReissue)
     }
 
     fn roles(&self) -> String {
@@ -109,7 +110,7 @@ impl OneInvitation {
         let newest = self.mails.as_ref()?.first().filter(|_| has_bounced && self.is_open());
         newest
             .map(Mail::id)
-            .filter(|_| self.tabs.may("deliveries.resend") && self.invitation.may_reissue)
+            .filter(|_| self.tabs.may(Permission::DeliveriesResend) && self.invitation.may_reissue)
     }
 
     /// Returns the first and the last day of the membership, if it has them, each with its label.

@@ -13,6 +13,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use futures::future::try_join_all;
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -163,8 +164,8 @@ impl Invitations {
 
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
-        let may_change =
-            self.tabs.may("invitations.reissue") || self.tabs.may("invitations.revoke");
+        let may_change = self.tabs.may(Permission::InvitationsReissue)
+            || self.tabs.may(Permission::InvitationsRevoke);
         may_change && self.group.word != "settled"
     }
 

@@ -18,6 +18,7 @@ use axum::{
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
 };
+use kernel::Permission;
 use service::Auth;
 
 use self::{
@@ -85,7 +86,7 @@ impl Invite {
             ..Default::default()
         };
         let is_offered = typed.is_for_application
-            && tabs.may("applications.grant")
+            && tabs.may(Permission::ApplicationsGrant)
             && offers.applications.iter().any(|it| it.id == typed.application);
         let application_roles =
             if is_offered { list_roles(gateway, person, request).await? } else { Vec::new() };
@@ -247,7 +248,7 @@ pub(super) async fn show(
         typed.language = language::tag().to_owned();
     }
     let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
-    content.tabs.require("invitations.create")?;
+    content.tabs.require(Permission::InvitationsCreate)?;
     if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
         content.typed.role = content.offers.first_choice(&content.tabs.organisation).to_owned();
     }

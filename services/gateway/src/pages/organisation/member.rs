@@ -20,6 +20,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -106,7 +107,7 @@ impl Member {
         let (mut profile, waiting, is_staff) = tokio::try_join!(
             Profile::of_member(gateway, person, &tabs, &member, allowed.may_resume),
             waiting_requests(gateway, person, &tabs, user_id),
-            gateway.allows_at_platform(person.clone(), "users.support"),
+            gateway.allows_at_platform(person.clone(), Permission::UsersSupport),
         )?;
         // A membership does not say why it is suspended, and only staff can read the account.
         if is_staff && member.state() == MembershipState::Suspended && !member.is_service_account {
@@ -213,7 +214,7 @@ async fn waiting_requests(
     tabs: &Tabs,
     member: &str,
 ) -> Result<HashMap<String, String>, Status> {
-    if !tabs.may("requests.read") {
+    if !tabs.may(Permission::RequestsRead) {
         return Ok(HashMap::new());
     }
     let request = ListAccessRequestsRequest {

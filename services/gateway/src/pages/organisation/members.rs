@@ -12,6 +12,7 @@ use axum::{
     extract::{Path, State},
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 
 use super::own;
@@ -94,8 +95,8 @@ impl Members {
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
         match self.shows_removed() {
-            true => self.tabs.may("members.create"),
-            false => !self.offered.is_empty() || self.tabs.may("members.remove"),
+            true => self.tabs.may(Permission::MembersCreate),
+            false => !self.offered.is_empty() || self.tabs.may(Permission::MembersRemove),
         }
     }
 
@@ -134,7 +135,7 @@ impl Members {
 
     /// Returns the removals that were just done, if one form can undo them all.
     fn removed(&self) -> Vec<&Answer> {
-        let may_undo = self.done.is_removal && self.tabs.may("members.create");
+        let may_undo = self.done.is_removal && self.tabs.may(Permission::MembersCreate);
         let removed = self.done.answers.iter().filter(|answer| may_undo && answer.is_done);
         if removed.clone().count() > MAX_SELECTED_ROWS { Vec::new() } else { removed.collect() }
     }
@@ -224,7 +225,7 @@ pub(super) async fn show(
     mut done: FormResults,
 ) -> Result<Response, Problem> {
     let tabs = Tabs::read(gateway, person, id, "members").await?;
-    if !tabs.may("members.read") {
+    if !tabs.may(Permission::MembersRead) {
         return own::show(gateway, person, tabs).await;
     }
     let shows_removed = list.get("state") == "removed";
@@ -247,7 +248,7 @@ pub(super) async fn show(
     let of_roles = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
     let grantable = ListRolesRequest { grantable: true, ..of_roles.clone() };
     let offered = async {
-        if tabs.may("members.update") {
+        if tabs.may(Permission::MembersUpdate) {
             list_roles(gateway, person, grantable).await
         } else {
             Ok(Vec::new())

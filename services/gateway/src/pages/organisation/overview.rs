@@ -12,6 +12,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 
 use super::{
     below::{Table, count, figure},
@@ -97,7 +98,7 @@ async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
     let tabs = Tabs::read(&gateway, &person, &id, "overview").await?;
-    if !tabs.may("members.read") {
+    if !tabs.may(Permission::MembersRead) {
         return own::show(&gateway, &person, tabs).await;
     }
     let request = ListOrganisationsRequest {
@@ -113,7 +114,7 @@ async fn show(
     };
     let charts = async {
         // The audit log would record a refused call.
-        match tabs.may("invitations.read") {
+        match tabs.may(Permission::InvitationsRead) {
             true => charts::read(&gateway, &person, &id).await,
             false => Vec::new(),
         }
@@ -143,8 +144,8 @@ fn tasks(tabs: &Tabs, counted: &GetOrganisationOverviewResponse) -> Vec<Task> {
         let backlog = backlog.as_ref()?;
         let at = backlog.organisation.as_ref()?;
         let (icon, tone, permission, action) = match group {
-            "undelivered" => ("alert", "back", "invitations.update", "overview-correct"),
-            _ => ("clock", "wait", "invitations.reissue", "invitation-again"),
+            "undelivered" => ("alert", "back", Permission::InvitationsUpdate, "overview-correct"),
+            _ => ("clock", "wait", Permission::InvitationsReissue, "invitation-again"),
         };
         let place = match at.id == *id && backlog.count == backlog.count_there {
             true => String::new(),

@@ -7,6 +7,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 
 use crate::{
@@ -46,7 +47,7 @@ impl Proposal {
             Tabs::read(gateway, person, organisation, "members"),
             memberships.get_membership(request),
         )?;
-        tabs.require("members.update")?;
+        tabs.require(Permission::MembersUpdate)?;
         let member = found.into_inner().membership.filter(|it| !it.is_service_account);
         let member = member.ok_or_else(Problem::path_unknown)?;
         let name = member.display_name.clone();

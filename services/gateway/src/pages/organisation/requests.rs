@@ -11,6 +11,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 
 use crate::{
@@ -105,7 +106,7 @@ async fn list(
     let own = own.into_inner().access_requests;
     let (mut requests, mut next_page_token) = Default::default();
     let mut chart = None;
-    if tabs.may("requests.read") {
+    if tabs.may(Permission::RequestsRead) {
         chart = read_chart(&gateway, &person, &id).await;
         let is_waiting = in_state == AccessRequestState::Pending;
         let request = ListAccessRequestsRequest {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use api::organisation::v1::{ListMembershipsRequest, MembershipState};
-use kernel::EmailAddress;
+use kernel::{EmailAddress, Permission};
 use service::{Auth, deadline};
 
 use crate::{
@@ -66,7 +66,7 @@ pub(super) async fn find(
     let mut known = domains(user().iter().map(|user| user.email.as_str()));
     let policy = tabs.organisation.effective_invitation_policy.iter();
     known.extend(policy.flat_map(|it| it.allowed_domains.iter().cloned()));
-    if !typed.is_subset(&known) && tabs.may("members.read") {
+    if !typed.is_subset(&known) && tabs.may(Permission::MembersRead) {
         let request = ListMembershipsRequest {
             organisation_id: tabs.organisation.id.clone(),
             state: MembershipState::Active.into(),

@@ -8,7 +8,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
-use kernel::DisplayName;
+use kernel::{DisplayName, Permission};
 use prost_types::FieldMask;
 use service::Auth;
 use tonic::Status;
@@ -62,7 +62,7 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
-    if !gateway.allows_at_platform(person, "organisations.create").await? {
+    if !gateway.allows_at_platform(person, Permission::OrganisationsCreate).await? {
         let detail = "You may not create organisations here.";
         return Err(Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail));
     }

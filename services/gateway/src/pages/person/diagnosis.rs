@@ -4,6 +4,7 @@ use api::{
     notification::v1::Delivery,
     organisation::v1::{InvitationDeliveryState, InvitationState, Membership, MembershipState},
 };
+use kernel::Permission;
 use prost_types::Timestamp;
 
 use super::{OpenInvitation, Profile, email_state, email_subject, is_blocked};
@@ -112,11 +113,11 @@ impl Profile {
         let values = [("organisation", &*member.organisation_display_name), ("date", &*date)];
         let path = self.path_of(member);
         let is_here = path == self.path;
-        let may_invite = tabs.may("invitations.create");
+        let may_invite = tabs.may(Permission::InvitationsCreate);
         Some(match member.state() {
             MembershipState::Suspended if !self.is_account_suspended => {
                 Diagnosis::new("alert", "diagnosis-membership-suspended", &values)
-                    .advice(!tabs.may("members.suspend"), "diagnosis-ask-organisation")
+                    .advice(!tabs.may(Permission::MembersSuspend), "diagnosis-ask-organisation")
                     .button(
                         is_here && self.may_resume,
                         "member-resume",
@@ -169,8 +170,9 @@ impl Profile {
         };
         // Another email to a blocked address would not be sent.
         let may_resend = open.may_resend && !is_blocked(reason);
-        let may_correct =
-            is_lost && tabs.may("invitations.revoke") && tabs.may("invitations.create");
+        let may_correct = is_lost
+            && tabs.may(Permission::InvitationsRevoke)
+            && tabs.may(Permission::InvitationsCreate);
         // An organisation cannot lift a block by the platform.
         let needs_organisation = !may_resend && !may_correct && reason != "manual";
         let resend = ("resend", &*invitation.id);
@@ -196,8 +198,9 @@ impl Profile {
     fn diagnose_email(&self, tabs: &Tabs, email: &Delivery) -> Diagnosis {
         let subject = email_subject(email);
         let state = email_state(email);
-        let may_allow =
-            !self.is_account && has_bounced(&email.reason) && tabs.may("deliveries.resend");
+        let may_allow = !self.is_account
+            && has_bounced(&email.reason)
+            && tabs.may(Permission::DeliveriesResend);
         let path = format!("/platform/deliveries/{}", email.id);
         Diagnosis::new("mail", "diagnosis-email", &[("subject", &subject), ("state", &state)])
             .advice(may_allow, "allow-member-about")

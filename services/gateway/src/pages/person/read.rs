@@ -10,6 +10,7 @@ use api::{
     },
 };
 use futures::future::join_all;
+use kernel::Permission;
 use service::{Auth, deadline};
 use tonic::Status;
 
@@ -32,7 +33,7 @@ pub(super) async fn memberships(
     let organisation_display_name = tabs.organisation.display_name.clone();
     let mut own = Membership { organisation_display_name, ..member.clone() };
     // People can open their own page without this permission.
-    if !tabs.may("members.read") {
+    if !tabs.may(Permission::MembersRead) {
         let request = ListSubjectMembershipsRequest {
             show_applications: true,
             page_size: 100,
@@ -93,7 +94,10 @@ pub(super) async fn invitations(
     tabs: &Tabs,
     email: &str,
 ) -> Result<Vec<OpenInvitation>, Status> {
-    if email.is_empty() || !tabs.may("invitations.read") || !tabs.may("organisations.read") {
+    if email.is_empty()
+        || !tabs.may(Permission::InvitationsRead)
+        || !tabs.may(Permission::OrganisationsRead)
+    {
         return Ok(Vec::new());
     }
     let request = ListInvitationsRequest {
@@ -145,7 +149,7 @@ pub(super) async fn activity(
     tabs: &Tabs,
     user: &str,
 ) -> Result<Vec<Activity>, Status> {
-    if !tabs.may("audit.read") {
+    if !tabs.may(Permission::AuditRead) {
         return Ok(Vec::new());
     }
     let filter = AuditFilter {

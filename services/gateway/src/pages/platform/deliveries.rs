@@ -4,7 +4,7 @@ use api::notification::v1::{
 };
 use askama::Template;
 use axum::{extract::State, response::Response};
-use kernel::EmailAddress;
+use kernel::{EmailAddress, Permission};
 use service::Auth;
 
 use super::tabs;
@@ -50,7 +50,7 @@ impl Deliveries {
     fn may_resend(&self, delivery: &Delivery) -> bool {
         use DeliveryState::{Bounced, Failed, Suppressed};
         matches!(delivery.state(), Failed | Bounced | Suppressed)
-            && self.tabs.may("deliveries.resend")
+            && self.tabs.may(Permission::DeliveriesResend)
     }
 
     fn has_ticks(&self) -> bool {

@@ -20,11 +20,8 @@ use super::{organisation_field::find_organisation, tabs};
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
     pages::{
-        directory::lead,
-        directory_notices::DirectoryNotices,
-        form_messages,
-        second_factor::ReturnTo,
-        tabs::{OWNER_ALONE, Tabs},
+        directory::lead, directory_notices::DirectoryNotices, form_messages,
+        second_factor::ReturnTo, tabs::Tabs,
     },
     web::{Form, FormErrors, FormRejection, SignedIn, Submitted, page},
 };
@@ -71,7 +68,7 @@ impl OneDirectory {
         typed: Option<Directory>,
     ) -> Result<Self, Problem> {
         let tabs = tabs(gateway, person, "directories").await?;
-        tabs.require(OWNER_ALONE)?;
+        tabs.require_platform_owner()?;
         let stored = match id {
             NEW => None,
             id => {

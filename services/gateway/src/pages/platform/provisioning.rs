@@ -33,7 +33,7 @@ use crate::{
         directory_notices::DirectoryNotices,
         form_messages, overlap,
         rights::{application_role_list, role_name},
-        tabs::{OWNER_ALONE, Tabs},
+        tabs::Tabs,
     },
     web::{FormErrors, FormRejection, SignedIn, Submitted, page},
 };
@@ -48,7 +48,7 @@ impl Place {
     /// Reads a directory. Only the platform owner may do this.
     pub async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let tabs = tabs(gateway, person, "directories").await?;
-        tabs.require(OWNER_ALONE)?;
+        tabs.require_platform_owner()?;
         let request = GetDirectoryRequest { id: id.to_owned() };
         let found = gateway.directories(person.clone()).get_directory(request).await?;
         let directory = found.into_inner().directory.ok_or_else(Problem::internal)?;

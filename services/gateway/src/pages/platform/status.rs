@@ -12,7 +12,7 @@ use axum::{
     http::{StatusCode, request::Parts},
     response::{IntoResponse as _, Response},
 };
-use kernel::Time;
+use kernel::{Permission, Time};
 use service::{Auth, StatusTarget, deadline};
 use status::{Report, Scrape, Server, Verdict};
 
@@ -119,6 +119,6 @@ pub(super) async fn show(
 async fn authorise(gateway: &Gateway, parts: &mut Parts) -> Result<(Auth, Tabs), Response> {
     let SignedIn(person) = SignedIn::from_request_parts(parts, gateway).await?;
     let tabs = tabs(gateway, &person, "status").await.map_err(Problem::into_response)?;
-    tabs.require("operations.manage").map_err(Problem::into_response)?;
+    tabs.require(Permission::OperationsManage).map_err(Problem::into_response)?;
     Ok((person, tabs))
 }

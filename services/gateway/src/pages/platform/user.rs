@@ -12,6 +12,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 
 pub(super) use self::change::{apply, change};
@@ -31,7 +32,7 @@ use crate::{
         challenge::{email_changes, list_factors},
         person::{Diagnosis, NEWEST, Profile},
         sign_ins::SignIns,
-        tabs::{OWNER_ALONE, Tabs},
+        tabs::Tabs,
     },
     translate,
     web::{FormErrors, SignedIn, language, page, request_context},
@@ -127,7 +128,7 @@ impl OneUser {
     fn diagnoses(&self) -> Vec<Diagnosis> {
         let Self { sign_in, profile: Profile { path, .. }, .. } = self;
         let mut diagnoses = Vec::new();
-        let is_owner = self.tabs.may(OWNER_ALONE);
+        let is_owner = self.tabs.is_platform_owner;
         if is_deactivated(&self.user) {
             let has_directory = !self.user.provisioned_by_id.is_empty();
             diagnoses.push(Diagnosis::new("alert", "diagnosis-deactivated", &[]).link(
@@ -183,7 +184,7 @@ impl OneUser {
 
     /// Returns false for the help desk, which changes no account.
     fn is_manager(&self) -> bool {
-        self.tabs.may("users.manage")
+        self.tabs.may(Permission::UsersManage)
     }
 
     fn may_change(&self) -> bool {

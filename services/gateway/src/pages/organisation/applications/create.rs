@@ -7,6 +7,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 
 use super::{ApplicationForm, audience, has_rare_error, lines, list_possible_apis};
 use crate::{
@@ -54,7 +55,7 @@ pub(super) async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
     let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
-    tabs.require("applications.manage")?;
+    tabs.require(Permission::ApplicationsManage)?;
     let request_id = gateway.clock.new_id().to_string();
     let others = list_possible_apis(&gateway, &person, &id).await?;
     // People who are invited "to use" an application expect that they can.

@@ -13,6 +13,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 
 use super::ApplicationTabs;
@@ -107,7 +108,7 @@ impl People {
             request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),
         };
-        if !content.place.tabs.may("members.read") {
+        if !content.place.tabs.may(Permission::MembersRead) {
             return Ok(content);
         }
         let request =
@@ -176,7 +177,7 @@ impl People {
     }
 
     fn may_grant(&self) -> bool {
-        self.place.tabs.may("applications.grant")
+        self.place.tabs.may(Permission::ApplicationsGrant)
     }
 
     fn role_choices(&self) -> Choices {
@@ -188,7 +189,9 @@ impl People {
         let at = format!("/organisations/{}", one.organisation_id);
         match one.invitation_id.as_str() {
             "" => format!("{at}/applications/{}/members/{}", one.application_id, one.user_id),
-            id if self.place.tabs.may("invitations.read") => format!("{at}/invitations/{id}"),
+            id if self.place.tabs.may(Permission::InvitationsRead) => {
+                format!("{at}/invitations/{id}")
+            }
             _ => String::new(),
         }
     }
@@ -197,7 +200,7 @@ impl People {
     fn switches(&self, one: &ApplicationAccess) -> Vec<&Role> {
         let tabs = &self.place.tabs;
         let is_changeable = match one.state() {
-            ApplicationAccessState::Invited => tabs.may("invitations.update"),
+            ApplicationAccessState::Invited => tabs.may(Permission::InvitationsUpdate),
             ApplicationAccessState::Expired => false,
             ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => true,
         };

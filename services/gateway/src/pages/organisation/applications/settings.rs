@@ -10,6 +10,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -69,7 +70,7 @@ impl Settings {
             ),
             list_roles(gateway, person, of_application),
             list_possible_apis(gateway, person, organisation),
-            gateway.allows_at_platform(person.clone(), "applications.manage"),
+            gateway.allows_at_platform(person.clone(), Permission::ApplicationsManage),
         )?;
         others.retain(|other| other.id != *application);
         Ok(Self {

@@ -1,5 +1,5 @@
 use api::organisation::v1::{AuditFilter, AuditPerson, FindAuditPeopleRequest};
-use kernel::parse_id;
+use kernel::{Permission, parse_id};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use prost_types::Timestamp;
 use service::Auth;
@@ -71,7 +71,7 @@ impl Choice {
         person: &Auth,
         tabs: &Tabs,
     ) -> Result<Vec<AuditPerson>, Problem> {
-        if self.who.is_empty() || !tabs.may("members.read") {
+        if self.who.is_empty() || !tabs.may(Permission::MembersRead) {
             self.who.clear();
             return Ok(Vec::new());
         }

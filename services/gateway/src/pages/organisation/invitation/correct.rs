@@ -7,6 +7,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 use service::Auth;
 
 use crate::{
@@ -66,8 +67,8 @@ pub(in super::super) async fn show(
     Path(ids): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     let content = Correction::read(&gateway, &person, &ids).await?;
-    content.tabs.require("invitations.revoke")?;
-    content.tabs.require("invitations.create")?;
+    content.tabs.require(Permission::InvitationsRevoke)?;
+    content.tabs.require(Permission::InvitationsCreate)?;
     if !matches!(content.invitation.state(), InvitationState::Pending | InvitationState::Expired) {
         let its_page = format!("/organisations/{}/invitations/{}", ids.0, ids.1);
         return Ok(Redirect::to(&its_page).into_response());

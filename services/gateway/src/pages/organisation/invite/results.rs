@@ -4,7 +4,7 @@ use api::organisation::v1::{
     CreateInvitationRequest, GetInvitationRequest, Invitation, Membership,
 };
 use futures::{StreamExt as _, stream};
-use kernel::parse_id;
+use kernel::{Permission, parse_id};
 use service::Auth;
 
 use super::{TypedInvitation, member::give_at_once, offers::Offers, recipients::Recipient};
@@ -193,7 +193,10 @@ pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results)
         return None;
     }
     let Results { invited, pending, members, changed, left, .. } = results;
-    if typed.is_for_application && left.is_empty() && pending.is_empty() && tabs.may("members.read")
+    if typed.is_for_application
+        && left.is_empty()
+        && pending.is_empty()
+        && tabs.may(Permission::MembersRead)
     {
         let people = format!(
             "/organisations/{}/applications/{}",
@@ -203,7 +206,7 @@ pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results)
         return Some(format!("{people}?done=invite"));
     }
     let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
-    let first = invited.first().filter(|_| is_all && tabs.may("invitations.read"))?;
+    let first = invited.first().filter(|_| is_all && tabs.may(Permission::InvitationsRead))?;
     let list = format!("/organisations/{}/invitations", tabs.organisation.id);
     Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))
 }

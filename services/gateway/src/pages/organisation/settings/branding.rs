@@ -7,7 +7,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use kernel::{Colour, DisplayName, TimeZone};
+use kernel::{Colour, DisplayName, Permission, TimeZone};
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -46,7 +46,7 @@ struct Branding {
 impl Branding {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let tabs = Tabs::read(gateway, person, id, "settings").await?;
-        tabs.require("organisations.update")?;
+        tabs.require(Permission::OrganisationsUpdate)?;
         let own = tabs.organisation.appearance.clone().unwrap_or_default();
         let present = tabs.organisation.effective_appearance.clone().unwrap_or_default().colour;
         let colour = if present.is_empty() { USUAL_COLOUR.to_owned() } else { present };

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -16,8 +17,10 @@ use crate::{
 };
 
 /// The permission of each tick, with its message.
-const TICKS: [(&str, &str); 2] =
-    [("members.read", "colleagues-see"), ("invitations.create", "colleagues-invite")];
+const TICKS: [(&str, &str); 2] = [
+    (Permission::MembersRead.as_str(), "colleagues-see"),
+    (Permission::InvitationsCreate.as_str(), "colleagues-invite"),
+];
 
 #[derive(Template)]
 #[template(path = "organisation/settings/colleagues.html")]
@@ -35,7 +38,7 @@ impl Colleagues {
             Tabs::read(gateway, person, id, "settings"),
             list_roles(gateway, person, of_root)
         )?;
-        tabs.require("roles.manage")?;
+        tabs.require(Permission::RolesManage)?;
         let user = roles.into_iter().filter(|it| it.key == "user").min_by_key(|it| it.built_in);
         let user = user.filter(|_| tabs.organisation.root).ok_or_else(Problem::path_unknown)?;
         Ok(Self { tabs, user, errors: FormErrors::default() })

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -26,7 +27,7 @@ struct Help {
 impl Help {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let tabs = Tabs::read(gateway, person, id, "settings").await?;
-        tabs.require("organisations.update")?;
+        tabs.require(Permission::OrganisationsUpdate)?;
         let help_text = tabs.organisation.help_text.clone();
         Ok(Self { tabs, help_text, errors: FormErrors::default() })
     }

@@ -10,6 +10,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -76,7 +77,8 @@ impl Rules {
     /// Returns the effective invitation policy. `None` if the form shows the same: a root has only
     /// its own policy.
     fn effective(&self) -> Option<&InvitationPolicy> {
-        let is_in_form = self.tabs.organisation.root && self.tabs.may("organisations.update");
+        let is_in_form =
+            self.tabs.organisation.root && self.tabs.may(Permission::OrganisationsUpdate);
         let rules = self.tabs.organisation.effective_invitation_policy.as_ref();
         rules.filter(|_| !is_in_form)
     }

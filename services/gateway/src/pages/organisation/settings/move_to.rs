@@ -9,6 +9,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
@@ -123,14 +124,14 @@ async fn choose(
         query: query.clone(),
         order_by: "display_name".to_owned(),
         page_token,
-        permission: "organisations.move".to_owned(),
+        permission: Permission::OrganisationsMove.as_str().to_owned(),
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
     let (tabs, listed, at_platform) = tokio::try_join!(
         Tabs::read(gateway, person, id, "settings"),
         organisations.list_organisations(request),
-        gateway.allows_at_platform(person.clone(), "organisations.move"),
+        gateway.allows_at_platform(person.clone(), Permission::OrganisationsMove),
     )?;
     if tabs.organisation.archived {
         let detail = "The organisation is archived.";

@@ -7,7 +7,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use kernel::fold;
+use kernel::{Permission, fold};
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -23,7 +23,8 @@ use crate::{
 };
 
 /// The permissions that have an effect only at the platform.
-const AT_PLATFORM: &[&str] = &["operations.manage", "users.manage", "users.support"];
+const AT_PLATFORM: &[Permission] =
+    &[Permission::OperationsManage, Permission::UsersManage, Permission::UsersSupport];
 
 /// The page of one role, or of a new one.
 #[derive(Template)]
@@ -60,9 +61,12 @@ impl RolePage {
             Tabs::read(gateway, person, id, "settings"),
             list_roles(gateway, person, grantable),
         )?;
-        tabs.require("roles.manage")?;
+        tabs.require(Permission::RolesManage)?;
         let mut role = if at == "new" {
-            Role { permissions: vec!["organisations.read".to_owned()], ..Role::default() }
+            Role {
+                permissions: vec![Permission::OrganisationsRead.as_str().to_owned()],
+                ..Role::default()
+            }
         } else if REPLACEABLE.contains(&&**at) {
             let usual = others.iter().find(|role| role.built_in && role.key == *at).cloned();
             // Somebody else may have replaced it in the meantime.
@@ -90,8 +94,9 @@ impl RolePage {
     /// Returns the permissions that the person has, by subject. Nobody can grant others.
     fn groups(&self) -> Vec<Group> {
         let mut groups = Vec::<Group>::new();
-        let has_effect =
-            |key: &&String| self.tabs.is_platform || !AT_PLATFORM.contains(&key.as_str());
+        let has_effect = |key: &&String| {
+            self.tabs.is_platform || AT_PLATFORM.iter().all(|it| it.as_str() != *key)
+        };
         let held = self.tabs.permissions.iter().map(|held| &held.permission);
         for key in held.filter(has_effect) {
             let noun = key.split('.').next().unwrap_or_default();

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 
 use super::Tabs;
 use crate::{
@@ -31,8 +32,8 @@ struct Roles {
 impl Roles {
     /// Returns the end of the path of a role's page. `None` if the person may not change the role.
     fn page_of(&self, role: &Role) -> Option<String> {
-        let may_give = role.permissions.iter().all(|it| self.tabs.may(it));
-        match (may_give && self.tabs.may("roles.manage"), role.built_in) {
+        let may_give = role.permissions.iter().all(|it| self.tabs.holds(it));
+        match (may_give && self.tabs.may(Permission::RolesManage), role.built_in) {
             (false, _) => None,
             (true, false) => Some(role.id.clone()),
             (true, true) => REPLACEABLE.contains(&&*role.key).then(|| role.key.clone()),

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use service::Auth;
 
 use super::{Tabs, own_etag, saved};
@@ -39,7 +40,7 @@ impl SenderPage {
             Tabs::read(gateway, person, id, "settings"),
             get(false),
             get(true),
-            gateway.allows_at_platform(person.clone(), "templates.update"),
+            gateway.allows_at_platform(person.clone(), Permission::TemplatesUpdate),
         )?;
         let applies = applies.into_inner();
         let mut typed = applies.sender.unwrap_or_default();

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
+use kernel::Permission;
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -49,7 +50,7 @@ const PASSWORDS: &[&str] = &["inherit", "allowed", "refused"];
 impl SignInRules {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let tabs = Tabs::read(gateway, person, id, "settings").await?;
-        tabs.require("organisations.update")?;
+        tabs.require(Permission::OrganisationsUpdate)?;
         let chosen = shown(&tabs.organisation);
         Ok(Self { tabs, chosen, errors: FormErrors::default() })
     }

@@ -9,7 +9,7 @@ use crate::{
     pages::{
         form_messages,
         platform::{organisation_field::find_organisation, programs::scope_in_words, tabs},
-        tabs::{OWNER_ALONE, Tabs},
+        tabs::Tabs,
     },
     web::{Form, FormErrors, FormRejection, SignedIn, Submitted, page},
 };
@@ -53,7 +53,7 @@ pub(in crate::pages::platform) async fn show(
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
     let tabs = tabs(&gateway, &person, "service-accounts").await?;
-    tabs.require(OWNER_ALONE)?;
+    tabs.require_platform_owner()?;
     let (typed, errors) = Default::default();
     Ok(page(StatusCode::OK, NewAccount { tabs, typed, errors }))
 }

@@ -10,6 +10,7 @@ use api::{
 use askama::Template;
 use axum::{extract::State, response::Redirect};
 use futures::future::join_all;
+use kernel::Permission;
 use service::{Auth, deadline};
 use tonic::Code;
 
@@ -72,7 +73,7 @@ pub(super) async fn read(
     tabs: &Tabs,
     page_token: String,
 ) -> Result<Option<DeadLetters>, Problem> {
-    let show_recipients = tabs.may("deliveries.read");
+    let show_recipients = tabs.may(Permission::DeliveriesRead);
     let request = ListDeadLettersRequest {
         page_size: MAX_DEAD_LETTERS.into(),
         page_token,
@@ -94,7 +95,7 @@ pub(super) async fn read(
         async move {
             // The email about an expiry goes to the inviter.
             let is_to_invitee = letter.queue == "mailer.invitations"
-                && letter.r#type != "organisation.invitation.expired.v1";
+                && letter.r#type != api::events::INVITATION_EXPIRED;
             if show_recipients && recipients.is_empty() && is_to_invitee {
                 recipients.extend(invitee(gateway, person, &letter.subject).await);
             }

@@ -5,6 +5,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::Permission;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
@@ -31,7 +32,7 @@ pub(in crate::pages::platform) async fn show(
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
     let tabs = tabs(&gateway, &person, "deliveries").await?;
-    tabs.require("operations.manage")?;
+    tabs.require(Permission::OperationsManage)?;
     let (email, note, errors) = Default::default();
     Ok(page(StatusCode::OK, NewSuppression { tabs, email, note, errors }))
 }
