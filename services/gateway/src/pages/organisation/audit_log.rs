@@ -2,6 +2,7 @@
 
 mod export;
 mod filter;
+mod message;
 mod names;
 mod note;
 mod part;

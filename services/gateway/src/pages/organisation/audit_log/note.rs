@@ -1,6 +1,7 @@
 //! The second sentence of a record: which request, template or settings were meant.
 
 use api::organisation::v1::AuditRecord;
+use kernel::AuditAction::{self, *};
 
 use super::{
     names::{Names, application, detail},
@@ -13,18 +14,22 @@ use crate::{
 
 impl Names {
     /// Says which thing a record means. Empty if its details do not tell, as in records of earlier releases.
-    pub fn note(&self, record: &AuditRecord) -> Vec<Part> {
-        let (message, mut what) = match record.target_kind.as_str() {
-            "access_request" => {
+    pub fn note(&self, action: AuditAction, record: &AuditRecord) -> Vec<Part> {
+        let (message, mut what) = match (record.target_kind.as_str(), action) {
+            ("access_request", _) => {
                 let keys: Vec<_> = detail(record, "roles").split_whitespace().collect();
                 ("history-note-request", self.role_list(record, &keys).text)
             }
-            "template" => {
+            ("template", _) => {
                 let name = mail_in_words(detail(record, "template"));
                 let language = language_name(detail(record, "language"));
                 ("history-note-template", format!("{name}, {language}"))
             }
-            _ if record.action.ends_with(".update") => ("history-setting", settings(record)),
+            (
+                _,
+                ApplicationsUpdate | DirectoriesUpdate | OrganisationsUpdate | RolesUpdate
+                | UsersUpdate,
+            ) => ("history-setting", settings(record)),
             _ => return Vec::new(),
         };
         if what.is_empty() {

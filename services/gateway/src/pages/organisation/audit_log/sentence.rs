@@ -1,58 +1,49 @@
 //! Records in words. Each action has a message for what was done, and one for an attempt that was refused.
 
-use api::organisation::v1::{ActorKind, AuditRecord};
-use kernel::Uuid;
+use api::organisation::v1::AuditRecord;
+use kernel::AuditAction;
 
 use super::{
-    names::{Names, application, detail},
+    message::{done, given, taken, tried},
+    names::{Names, detail},
     part::{Part, fill, plain},
 };
 use crate::{translate, web::language::find_message};
 
 impl Names {
-    /// Writes a record as a sentence.
+    /// Writes a record as a sentence. One of a newer release gets a neutral sentence.
     pub fn sentence(&self, record: &AuditRecord) -> Vec<Part> {
         let who = self.actor(record);
-        let action = record.action.replace(['.', '_'], "-");
+        let action = AuditAction::parse(&record.action);
         if !record.refusal.is_empty() {
-            let attempt = find_message(&format!("history-try-{action}"));
+            let attempt = action.and_then(|it| find_message(&tried(it)));
             let attempt = attempt.unwrap_or_else(|| translate("history-try-other"));
             return fill("history-refused", 1, &[("who", who), ("what", plain(attempt))]);
         }
-        let roles = detail(record, "roles");
-        let before = detail(record, "before");
-        let given = missing(roles, before);
-        let taken = missing(before, roles);
-        let whom = self.person(record);
-        let message = match message(record) {
-            "" => format!("history-{action}"),
-            "history-changed" if !given.is_empty() && taken.is_empty() => "history-gave".to_owned(),
-            "history-changed" if given.is_empty() && !taken.is_empty() => "history-took".to_owned(),
-            "history-changed" if given.is_empty() => "history-members-update".to_owned(),
-            message => message.to_owned(),
+        let Some((action, message)) = action.and_then(|it| Some((it, done(it, record)?))) else {
+            return fill("history-other", 1, &[("who", who)]);
         };
-        let known = find_message(&message).is_some();
-        let message = if known { &message } else { "history-other" };
-        let shown = match message {
-            "history-gave" => given,
-            "history-took" => taken,
-            _ => roles.split_whitespace().collect(),
+        let before = detail(record, "before");
+        let shown = match message.as_str() {
+            "history-gave" => given(record),
+            "history-took" => taken(record),
+            _ => detail(record, "roles").split_whitespace().collect(),
         };
         let count = shown.len();
         let place = self.names.get(detail(record, "to"));
         let values = [
             ("who", who),
-            ("whom", whom),
+            ("whom", self.person(record)),
             ("thing", self.thing(record)),
             ("group", plain(kernel::isolate(detail(record, "group")).into_owned())),
             ("place", plain(place.cloned().unwrap_or_else(|| translate("history-elsewhere")))),
             ("roles", self.role_list(record, &shown)),
             ("before", self.role_list(record, &before.split_whitespace().collect::<Vec<_>>())),
         ];
-        let mut parts = fill(message, count, &values);
+        let mut parts = fill(&message, count, &values);
         // A new request says in its own sentence what it asks for.
-        let note = self.note(record);
-        if !note.is_empty() && record.action != "access_requests.create" {
+        let note = self.note(action, record);
+        if !note.is_empty() && action != AuditAction::AccessRequestsCreate {
             parts.push(plain(" ".to_owned()));
             parts.extend(note);
         }
@@ -60,126 +51,91 @@ impl Names {
     }
 }
 
-/// Returns the message for an effect that is not the plain one of its action. Empty for the plain one.
-///
-/// One call can have several effects, each with its own record. For example, people who accept an invitation
-/// become members.
-fn message(record: &AuditRecord) -> &'static str {
-    let noun = record.action.split('.').next().unwrap_or_default();
-    let was_accepted = detail(record, "state") == "accepted";
-    match (record.target_kind.as_str(), record.action.as_str()) {
-        ("membership", "members.update") => "history-changed",
-        ("membership", "members.remove") if record.target_id == record.actor_id => "history-left",
-        ("membership", "invitations.accept") => "history-joined",
-        ("membership", "access_requests.approve") => "history-gave",
-        ("membership", _) if noun != "members" => "history-left",
-        ("application_access", _) if noun != "applications" => "history-access",
-        ("invitation", _) if detail(record, "reason") == "joined" => "history-invitation-joined",
-        ("invitation", "users.suspend") => "history-invitation-deactivated",
-        ("access_request", "users.suspend") => "history-request-deactivated",
-        ("invitation", "users.correct_email") => "history-invitation-misdirected",
-        ("invitation", _) if noun != "invitations" && was_accepted => "history-needless",
-        ("invitation", "invitations.accept") => "history-needless",
-        ("invitation", "invitations.correct_email") if detail(record, "state") == "revoked" => {
-            "history-invitations-revoke"
-        }
-        ("group", _) if record.actor_kind() == ActorKind::Usher => "history-group-erased",
-        ("organisation", "invitations.import") => "history-accounts-told",
-        ("invitation", _) if noun != "invitations" => "history-invitation-ended",
-        ("access_request", _) if detail(record, "reason") == "granted" => "history-request-granted",
-        ("access_request", "invitations.accept") => "history-waits",
-        ("access_request", "roles.delete" | "applications.remove" | "organisations.move") => {
-            "history-request-gone"
-        }
-        ("access_request", _) if noun != "access_requests" => "history-request-ended",
-        // Only a request that proposes a role for another member names that member.
-        ("access_request", "access_requests.create") if !detail(record, "member").is_empty() => {
-            "history-proposed"
-        }
-        ("access_request", "access_requests.create") if application(record).is_some() => {
-            "history-asked-application"
-        }
-        ("access_request", _) if record.details.iter().any(|it| it == "overdue") => {
-            "history-overdue"
-        }
-        ("organisation", "organisations.move")
-            if detail(record, "to") == Uuid::nil().to_string() =>
-        {
-            "history-became-root"
-        }
-        _ => "",
-    }
-}
-
-/// Returns the words of `all` that `some` does not have.
-fn missing<'a>(all: &'a str, some: &str) -> Vec<&'a str> {
-    all.split_whitespace().filter(|word| !some.split_whitespace().any(|it| it == *word)).collect()
-}
-
 #[cfg(test)]
 mod tests {
-    use std::{
-        collections::{BTreeSet, HashMap},
-        fs,
-        path::Path,
-    };
+    use std::collections::HashMap;
+
+    use api::organisation::v1::ActorKind;
 
     use super::*;
+    use crate::web::language::{Reader, follow_mail};
 
-    /// Returns the non-test sources of the organisation service, which writes the audit log.
-    fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
-        for entry in fs::read_dir(folder).unwrap() {
-            let path = entry.unwrap().path();
-            let name = path.display().to_string();
-            if path.is_dir() && !path.ends_with("tests") {
-                sources(&path, found);
-            } else if name.ends_with(".rs") && !name.ends_with("tests.rs") {
-                let text = fs::read_to_string(&path).unwrap();
-                found.push((name, text.split("#[cfg(test)]").next().unwrap().to_owned()));
-            }
-        }
-    }
-
-    /// Returns the literals such as `"members.create"`, each with the text before it.
-    fn actions(text: &str) -> impl Iterator<Item = (&str, &str)> {
-        text.match_indices('"').filter_map(|(at, _)| {
-            let literal = text[at + 1..].split('"').next()?;
-            let (noun, verb) = literal.split_once('.')?;
-            let is_word = |it: &str| {
-                !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_')
-            };
-            (is_word(noun) && is_word(verb)).then_some((text[..at].trim_end(), literal))
-        })
+    /// Tells what Grace did to Ada, from the action, the kind of target and the details.
+    fn tell(words: &str) -> String {
+        let mut words = words.split(' ').map(str::to_owned);
+        let record = AuditRecord {
+            actor_id: "g".to_owned(),
+            action: words.next().unwrap(),
+            target_kind: words.next().unwrap(),
+            target_id: "a".to_owned(),
+            details: words.collect(),
+            ..Default::default()
+        };
+        let names =
+            [("g", "Grace"), ("a", "Ada")].map(|(id, name)| (id.into(), name.into())).into();
+        text(&Names { names, ..Names::default() }.sentence(&record))
     }
 
     #[test]
-    fn every_action_has_its_sentence() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../organisation/src");
-        let mut files = Vec::new();
-        let mut wanted = BTreeSet::new();
-        sources(&folder, &mut files);
-        for (name, text) in &files {
-            for (before, action) in actions(text) {
-                let action = action.replace(['.', '_'], "-");
-                if name.contains("/grpc/") {
-                    wanted.insert(format!("history-try-{action}"));
-                    let call = before.rsplit("Call::").next().unwrap();
-                    if call.starts_with("change") {
-                        wanted.insert(format!("history-{action}"));
-                    }
-                }
-                let by_usher = before.ends_with("_as_usher(");
-                let is_name = before.ends_with("name:");
-                if by_usher || (name.contains("/consumers/") && !is_name) {
-                    wanted.insert(format!("history-{action}"));
-                }
-            }
+    fn an_unforeseen_record_gets_a_neutral_sentence() {
+        let refusal = AuditRecord {
+            action: "members.transfer".to_owned(),
+            refusal: "PERMISSION_MISSING".to_owned(),
+            ..Default::default()
+        };
+        let refused = text(&Names::default().sentence(&refusal));
+        assert_eq!(refused, "Somebody tried to do something, but was refused.");
+        for record in [
+            "reviews.close membership",
+            "reviews.close invitation state=accepted",
+            "reviews.update review field=name",
+            "organisations.move membership",
+            "members.remove application_access",
+            "members.remove device",
+            "members.list membership",
+            "organisations.archive invitation state=revoked reason=archived",
+            "invitations.accept invitation state=revoked",
+            "invitations.accept access_request state=withdrawn",
+            "organisations.archive access_request state=withdrawn reason=archived",
+        ] {
+            assert_eq!(tell(record), "Grace changed something.", "{record}");
+            Reader::current().scope(|| {
+                follow_mail("de");
+                assert_eq!(tell(record), "Grace hat etwas geändert.", "{record}");
+            });
         }
-        for known in ["members-create", "invitations-expire", "templates-update", "users-erase"] {
-            assert!(wanted.contains(&format!("history-{known}")), "{known} is not in {wanted:?}");
+    }
+
+    #[test]
+    fn a_side_effect_is_told_with_its_cause() {
+        for (record, expected) in [
+            ("users.erase membership", "because the account was deleted"),
+            ("users.dispose membership", "because the account was deleted"),
+            ("service_accounts.delete membership", "because the account was deleted"),
+            ("invitations.accept membership roles=user", "an invitation and is now Member"),
+            ("members.update membership changed=expires_at", "begins or ends"),
+            ("members.update membership changed=roles", "updated the membership"),
+            ("members.restore application_access", "Ada got access"),
+            ("invitations.accept application_access", "Ada got access"),
+            ("access_requests.approve application_access", "Ada got access"),
+            ("resource_keys.adopt invitation", "under the control of usher apply"),
+            ("members.suspend invitation reason=membership_ended", "was suspended"),
+            ("users.suspend invitation reason=membership_ended", "or the account"),
+            ("invitations.revoke invitation reason=membership_ended", "Grace revoked"),
+            ("invitations.replace_owner invitation reason=replaced", "Grace replaced"),
+            ("users.correct_email invitation reason=address_replaced", "another address"),
+            ("members.resume invitation state=revoked reason=joined", "no longer needed"),
+            ("applications.grant_access invitation state=accepted", "nothing new"),
+            ("users.import invitation state=accepted", "nothing new"),
+            ("invitations.accept access_request", "waits for an approval"),
+            ("members.suspend access_request reason=membership_ended", "was suspended"),
+            ("members.end access_request reason=membership_ended", "a membership ended"),
+            ("access_requests.withdraw access_request reason=membership_ended", "withdrew"),
+            ("roles.delete access_request reason=role_deleted", "no longer available"),
+            ("access_requests.remind_and_expire access_request overdue", "in time"),
+        ] {
+            assert!(tell(record).contains(expected), "{record}: {}", tell(record));
         }
-        let missing: Vec<_> = wanted.iter().filter(|id| find_message(id).is_none()).collect();
-        assert!(missing.is_empty(), "add these messages: {missing:?}");
     }
 
     fn text(parts: &[Part]) -> String {
@@ -238,11 +194,7 @@ mod tests {
                 "user",
                 "Grace Hopper changed the roles of Ada Lovelace: Member instead of Approver.",
             ),
-            (
-                "user",
-                "user",
-                "Grace Hopper changed when the membership of Ada Lovelace begins or ends.",
-            ),
+            ("user", "user", "Grace Hopper updated the membership of Ada Lovelace."),
         ] {
             let [before, after] = &roles(before, after);
             assert_eq!(text(&tell("members.update", ada, &[before, after])), expected);
@@ -272,8 +224,8 @@ mod tests {
             (
                 "members.remove",
                 invitation,
-                &["state=revoked"],
-                "The invitation of eve@example.com ended together with a membership.",
+                &["state=revoked", "reason=membership_ended"],
+                "The invitation of eve@example.com ended together with a membership or the account.",
             ),
             (
                 "access_requests.create",
@@ -374,10 +326,10 @@ mod tests {
                 "Grace Hopper changed a directory. Changed: new SCIM token.",
             ),
             (
-                "users.suspend",
-                invitation,
-                &["state=revoked"],
-                "The invitation of eve@example.com ended, because Grace Hopper deactivated the account.",
+                "members.create",
+                ("membership", "g"),
+                &["roles=owner"],
+                "Grace Hopper joined as Owner.",
             ),
             ("roles.delete", ("role", "r"), &["key=old"], "Grace Hopper deleted the role old."),
             ("members.remove", ("membership", "gone"), &[], "Grace Hopper removed somebody."),
