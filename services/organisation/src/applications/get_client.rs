@@ -108,7 +108,7 @@ pub(crate) async fn get_clients(
     Ok(BatchGetClientsResponse { responses: responses.collect() })
 }
 
-/// Returns the error for an unknown client. Anybody can open a sign-in page with one, so it must not fill the audit log.
+/// Returns the error for an unknown client. Anybody can send one to the sign-in page, so it is not audited.
 fn unknown_client() -> Error {
     Error::Unaudited(Box::new(Error::ApplicationNotFound.into()))
 }

@@ -5,6 +5,7 @@ use api::{
     organisation::v1::{CreateInvitationRequest, Invitation},
 };
 use kernel::Duration;
+use sea_orm::EntityTrait as _;
 use testkit::{TestInfra, race};
 
 use crate::{
@@ -182,7 +183,7 @@ async fn an_application_needs_a_redirect_url(test_infra: TestInfra) {
     let answer = try_invite(&root, "bob@example.com", &foreign).await;
     assert_eq!(violations(answer), ["invitation.application_id"]);
     use crate::entity::application::{Column, Entity};
-    use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
+    use sea_orm::{ColumnTrait as _, QueryFilter as _, sea_query::Expr};
     let id: kernel::Uuid = shop.parse().unwrap();
     let silent = Entity::update_many().col_expr(Column::RedirectUrls, Expr::value(""));
     let silent = silent.filter(Column::Id.eq(id)).exec(fixture.service.database.write());
