@@ -102,6 +102,8 @@ pub(crate) async fn add(change: &Change<'_>, mails: Vec<Model>) -> Result<(), Db
     let (direct, held): (Vec<_>, Vec<_>) =
         mails.into_iter().partition(|mail| change.service.mail_queue.admit(mail, change.now));
     change.publish(Vec::from_iter(direct.iter().map(|mail| mail.event(false)))).await?;
+    // The metrics count an invitation at its creation, not at its turn.
+    change.note_events(held.iter().map(|mail| mail.routing_key().to_owned()));
     insert(change, held).await
 }
 

@@ -11,6 +11,9 @@ use super::{
     organisation,
 };
 
+const REMINDED: &str = "organisation.invitation.reminded.v1";
+const EXPIRED: &str = "organisation.invitation.expired.v1";
+
 /// An email about an invitation. It is *held* until its event is published, and then *in flight* until its outcome.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "mail_queue")]
@@ -67,14 +70,17 @@ impl Model {
         }
     }
 
-    /// Returns the event that asks for the email. If it is `superseded`, only other subscribers need it.
-    pub(crate) fn event(&self, superseded: bool) -> Event {
-        let key = match self.kind {
+    pub(crate) fn routing_key(&self) -> &'static str {
+        match self.kind {
             Kind::Link => MAIL_EVENTS[usize::from(self.issue > 1)],
-            Kind::Reminder => "organisation.invitation.reminded.v1",
-            Kind::Expiry => "organisation.invitation.expired.v1",
-        };
-        // The messages of the other three events have the same fields, except `bulk`.
+            Kind::Reminder => REMINDED,
+            Kind::Expiry => EXPIRED,
+        }
+    }
+
+    /// Returns the event that asks for the email. If it is `superseded`, the mailer sends nothing.
+    pub(crate) fn event(&self, superseded: bool) -> Event {
+        // The messages of all four events have the same fields, but only links have `bulk`.
         let data = proto::InvitationCreated {
             invitation_id: self.invitation_id.to_string(),
             organisation_id: self.organisation_id.to_string(),
@@ -83,7 +89,8 @@ impl Model {
             bulk: self.is_bulk && self.kind == Kind::Link,
             superseded,
         };
-        Event::required(key, self.invitation_id, &data).stored_as(self.id, self.traceparent.clone())
+        Event::required(self.routing_key(), self.invitation_id, &data)
+            .stored_as(self.id, self.traceparent.clone())
     }
 }
 

@@ -230,7 +230,7 @@ async fn apply(service: &Organisations, row: &Model, verdict: Verdict) -> Result
         let root = organisation::root(&tx, row.organisation_id).await?;
         let single = queued_mail::Model::link(row, root, now);
         let mail = queued_mail::Entity::find_by_id(single.id).one(&*tx).await?.unwrap_or(single);
-        service::republish(&tx, &service.clock, mail.event(false)).await?;
+        service::republish_all(&tx, &service.clock, vec![mail.event(false)]).await?;
     }
     tx.commit().await?;
     Ok(true)

@@ -51,20 +51,19 @@ pub(super) async fn advance(
 
     let turns: HashSet<_> = turns.iter().map(|mail| mail.id).collect();
     let mut events = Vec::new();
-    // The reconciler of Usher 0.3.0 takes held events for lost. So these may be in the outbox, and others were sent.
-    let mut repeats = Vec::new();
     let mut extended = Vec::new();
     let mut staying = Vec::new();
     for mut mail in taken {
         let Some(row) = locked.get_mut(&mail.invitation_id) else { continue };
         let is_link = mail.kind == Kind::Link;
+        // The reconciler of Usher 0.3.0 takes held events for lost, so the email may have been sent.
         if is_link && row.issue == mail.issue && row.delivery_state != Some(DeliveryState::Queued) {
             continue;
         }
         // The invitee has been told the expiry, so a reminder does not move it.
         let is_late = mail.kind == Kind::Reminder && row.expires_at <= now + transit;
         if is_late || row.email.is_empty() || !is_current(&mail, row.state, row.issue) {
-            repeats.extend(mail.released_at.is_none().then(|| mail.event(true)));
+            events.extend(mail.released_at.is_none().then(|| mail.event(true)));
             continue;
         }
         let wait = now - mail.extended_at;
@@ -77,9 +76,7 @@ pub(super) async fn advance(
         mail.extend_at = is_link.then(|| queued_mail::extend_at(row, now));
         if turns.contains(&mail.id) {
             mail.released_at = Some(now);
-            let list =
-                if is_link && row.reconcile_at.is_some() { &mut repeats } else { &mut events };
-            list.push(mail.event(false));
+            events.push(mail.event(false));
         }
         staying.push(mail);
     }
@@ -93,9 +90,6 @@ pub(super) async fn advance(
         QueryTrait::query(&mut update).from(TableRef::ValuesList(extended, "extended".into()));
         feed_queue::update_invitations(change, update).await?;
     }
-    change.publish(events).await?;
-    for event in repeats {
-        service::republish(change, &change.service.clock, event).await?;
-    }
+    service::republish_all(change, &change.service.clock, events).await?;
     super::insert(change, staying).await
 }

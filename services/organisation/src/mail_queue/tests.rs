@@ -127,6 +127,8 @@ async fn many_instances_release_each_email_once_and_a_few_at_a_time(test_infra: 
     let child = mail.fixture.organisation(&mail.owner, "Child", &mail.root).await;
     let ids = mail.import(&child, 17).await;
     assert_eq!(mail.released().await.len(), HANDFUL);
+    let counted = || mail.fixture.service.database.published()[CREATED];
+    assert_eq!(counted(), 17, "held invitations count");
     let before = mail.row(&ids[16]).await;
     mail.fixture.pass(Duration::seconds(59));
     for sent in [2, 4, 6] {
@@ -143,7 +145,7 @@ async fn many_instances_release_each_email_once_and_a_few_at_a_time(test_infra: 
     }
     mail.send_all().await;
     let events = mail.events(CREATED).await;
-    assert_eq!(events.len(), 17);
+    assert_eq!((events.len(), counted()), (17, 17));
     assert!(events.iter().all(|it| it.bulk && !it.superseded && it.root_id == mail.root));
     assert!(mail.received.messages(CREATED).iter().any(|it| Some(it.id) == before.mail_event_id));
     assert_eq!(mail.row(&ids[16]).await.expires_at, before.expires_at, "the wait is negligible");
@@ -256,7 +258,7 @@ async fn an_email_that_an_earlier_release_has_sent_is_not_asked_for_again(test_i
     let link = Model::link(&row, Uuid::nil(), mail.fixture.now());
     let tx = service.database.begin().await.unwrap();
     row.into_active_model().reset_all().update(&*tx).await.unwrap();
-    service::republish(&tx, &service.clock, link.event(false)).await.unwrap();
+    service::republish_all(&tx, &service.clock, vec![link.event(false)]).await.unwrap();
     let stuck = db::outbox::Entity::update_many().filter(db::outbox::Column::Id.eq(link.id));
     stuck.col_expr(db::outbox::Column::Dead, Expr::value("stuck")).exec(&*tx).await.unwrap();
     tx.commit().await.unwrap();
