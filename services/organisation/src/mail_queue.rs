@@ -26,8 +26,7 @@ use crate::{
     change::Change,
     domain::mail_window::{HANDFUL, Window},
     entity::{
-        invitation::{self, DeliveryState},
-        mail_progress, organisation,
+        invitation, mail_progress, organisation,
         queued_mail::{self, Column, Entity, Kind, Model},
     },
 };
@@ -128,20 +127,9 @@ pub(crate) async fn supersede(change: &Change<'_>, invitation: Uuid) -> Result<(
     let held = Entity::delete_many()
         .filter(Column::InvitationId.eq(invitation))
         .filter(Column::ReleasedAt.is_null());
-    for mail in held.exec_with_returning(change.connection()).await? {
-        // The reconciler of Usher 0.3.0 may have put the event into the outbox.
-        service::republish(change, &change.service.clock, mail.event(true)).await?;
-        // No delivery will report this.
-        invitation::Entity::update_many()
-            .col_expr(invitation::Column::DeliveryState, Expr::value(DeliveryState::Suppressed))
-            .col_expr(invitation::Column::DeliveryReason, Expr::value("superseded"))
-            .filter(invitation::Column::Id.eq(invitation))
-            .filter(invitation::Column::Issue.eq(mail.issue))
-            .filter(invitation::Column::DeliveryState.eq(DeliveryState::Queued))
-            .exec(change.connection())
-            .await?;
-    }
-    Ok(())
+    let held = held.exec_with_returning(change.connection()).await?;
+    let events = held.iter().map(|mail| mail.event(true)).collect();
+    service::republish_all(change, &change.service.clock, events).await
 }
 
 /// Notes that a locked invitation has a new expiry, which the wait so far must not extend.

@@ -1,6 +1,6 @@
 use api::organisation::v1::{AcceptInvitationRequest, AcceptInvitationResponse};
 use kernel::{EmailAddress, Fields, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::entity::prelude::*;
 use service::CallerKind;
 
 use super::{
@@ -128,10 +128,7 @@ async fn set_accepted(
     invitee: Uuid,
     id: Uuid,
 ) -> Result<Option<invitation::Model>, DbErr> {
-    let mut accepted = invitation::Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Accepted))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
+    let mut accepted = invitation::settle(State::Accepted, change.now)
         .filter(Column::Id.eq(id))
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))

@@ -1,7 +1,7 @@
-//! Finds the emails in flight that have left.
+//! Finds the emails that are no longer in flight.
 //!
-//! The outcome is read from the invitation. So it counts whoever has stored it: another instance, an earlier release
-//! or the reconciler.
+//! Outcomes are read from the invitations' delivery states, because another instance, an earlier release or the
+//! reconciler may have stored them.
 
 use std::collections::{HashMap, HashSet};
 
@@ -92,10 +92,13 @@ pub(super) async fn find_finished(
             *credit += OVERTAKEN_PER_SENT;
             finished.overtaken_until = released_at.max(finished.overtaken_until);
         }
-        let is_tried = outcome.is_some() || deferred.contains(&mail.id);
+        let is_needed = is_current(mail, row.state, row.issue);
+        // Revoking an invitation is no progress of the mailers.
+        let is_cancelled = !is_needed && outcome == Some(DeliveryState::Suppressed);
+        let is_tried = outcome.is_some() && !is_cancelled || deferred.contains(&mail.id);
         finished.tried += usize::from(is_tried);
         let is_abandoned = window.now - released_at > IN_FLIGHT_TIMEOUT;
-        if is_tried || is_abandoned || !is_current(mail, row.state, row.issue) {
+        if is_tried || is_abandoned || !is_needed {
             finished.ids.insert(mail.id);
         } else if !(window.has_long_wait && window.is_fresh(released_at)) {
             open.push((released_at, mail));

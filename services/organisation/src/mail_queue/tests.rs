@@ -23,6 +23,7 @@ testkit::on_both_databases!(
     only_a_sent_email_takes_silent_ones_out_of_the_window,
     a_greylisted_email_makes_room_at_once,
     a_late_reminder_is_dropped_and_a_held_notice_keeps_the_account,
+    revoking_suppresses_an_email_that_waits_in_a_mailer,
     an_import_knows_when_its_last_email_leaves,
 );
 
@@ -109,6 +110,12 @@ impl SlowMail {
         while self.backlog().await.count() > 0 {
             self.report(&self.released().await, DeliveryState::Sent).await;
         }
+    }
+
+    async fn revoke(&self, id: &str) -> Invitation {
+        let request = RevokeInvitationRequest { id: id.to_owned(), ..Default::default() };
+        let answer = self.owner().invitations().revoke_invitation(request).await;
+        answer.unwrap().into_inner().invitation.unwrap()
     }
 
     async fn backlog(&self) -> Backlog {
@@ -223,8 +230,7 @@ async fn a_held_event_is_published_once_if_its_invitation_changes(test_infra: Te
     let mail = SlowMail::set(test_infra).await;
     let ids = mail.import(&mail.root, 10).await;
     let mut client = mail.owner().invitations();
-    let request = RevokeInvitationRequest { id: ids[5].clone(), ..Default::default() };
-    client.revoke_invitation(request).await.unwrap();
+    mail.revoke(&ids[5]).await;
     let request = ReissueInvitationRequest { id: ids[6].clone(), ..Default::default() };
     client.reissue_invitation(request).await.unwrap();
     let invitee = mail.fixture.person(&mail.row(&ids[7]).await.email);
@@ -240,9 +246,9 @@ async fn a_held_event_is_published_once_if_its_invitation_changes(test_infra: Te
     assert_eq!((reissued.issue, &reissued.root_id, reissued.superseded), (2, &mail.root, false));
 
     // Usher 0.3.0 revokes without a look at the queue.
-    let change = mail.fixture.service.begin_as_usher("invitations.revoke").await.unwrap();
-    crate::offers::settlement::revoke(&change, ids[8].parse().unwrap()).await.unwrap();
-    change.commit_as_usher().await.unwrap();
+    let revoked = invitation::Model { state: State::Revoked, ..mail.row(&ids[8]).await };
+    let database = mail.fixture.service.database.write();
+    revoked.into_active_model().reset_all().update(database).await.unwrap();
     mail.send_all().await;
     let events = mail.events(CREATED).await;
     assert_eq!((events.len(), events.iter().filter(|it| it.superseded).count()), (10, 4));
@@ -316,6 +322,23 @@ async fn a_late_reminder_is_dropped_and_a_held_notice_keeps_the_account(test_inf
     let mut identity = mail.fixture.account("identity", "users.dispose").memberships();
     let unused = identity.find_unused_users(FindUnusedUsersRequest { user_ids }).await;
     assert_eq!(unused.unwrap().into_inner().users.len(), HANDFUL);
+}
+
+async fn revoking_suppresses_an_email_that_waits_in_a_mailer(test_infra: TestInfra) {
+    let mail = SlowMail::set(test_infra).await;
+    let ids = mail.import(&mail.root, 3).await;
+    let single = mail.fixture.invite(&mail.owner, &mail.root, "ada@example.com").await;
+    mail.report(&ids[..1], DeliveryState::Sent).await;
+    let moved_at = mail.backlog().await.moved_at;
+    mail.fixture.pass(Duration::seconds(1));
+    assert_eq!(mail.revoke(&ids[0]).await.delivery_state(), InvitationDeliveryState::Sent);
+    for id in [&ids[1], &single] {
+        assert_eq!(mail.revoke(id).await.delivery_state(), InvitationDeliveryState::Suppressed);
+    }
+    mail.fixture.wait_for_relay().await;
+    assert_eq!(mail.backlog().await.moved_at, moved_at, "no email has left");
+    mail.report(&ids[1..2], DeliveryState::Sent).await;
+    assert_eq!(mail.row(&ids[1]).await.delivery_state, Some(DeliveryState::Sent));
 }
 
 async fn an_import_knows_when_its_last_email_leaves(test_infra: TestInfra) {

@@ -52,11 +52,8 @@ pub(crate) async fn publish_settled(
 
 /// Declines a pending invitation if `is_meant` is true for its row. Returns false if nothing changed.
 pub(crate) async fn decline(change: &Change<'_>, id: Uuid, is_meant: Expr) -> Result<bool, DbErr> {
-    let declined = Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Declined))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
+    let declined = invitation::settle(State::Declined, change.now)
         .col_expr(Column::DeletedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
         .filter(is_meant)
         .filter(Column::State.eq(State::Pending))
@@ -68,11 +65,8 @@ pub(crate) async fn decline(change: &Change<'_>, id: Uuid, is_meant: Expr) -> Re
 
 /// Revokes a pending or expired invitation. Returns false if it is neither.
 pub(crate) async fn revoke(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    let revoked = Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Revoked))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
+    let revoked = invitation::settle(State::Revoked, change.now)
         .col_expr(Column::DeletedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
         .filter(Column::State.is_in([State::Pending, State::Expired]))
         .exec(change.connection())
@@ -131,10 +125,7 @@ pub(crate) async fn revoke_each(
 /// The audit record names Usher as the actor. Events: those of [`publish_settled`], and
 /// `organisation.invitation.expired.v1` at its turn in the [`mail_queue`].
 pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bool, DbErr> {
-    let expired = Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Expired))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
+    let expired = invitation::settle(State::Expired, change.now)
         .filter(Column::Id.eq(invitation.id))
         .filter(invitation::is_due(Column::ExpiresAt, change.now))
         .exec(change.connection())
@@ -369,10 +360,7 @@ pub(crate) async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<
 
 /// Marks a pending invitation as accepted. Returns false if it is no longer pending.
 async fn accept(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    let accepted = Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Accepted))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
+    let accepted = invitation::settle(State::Accepted, change.now)
         .filter(Column::Id.eq(id))
         .filter(Column::State.eq(State::Pending))
         .exec(change.connection())
