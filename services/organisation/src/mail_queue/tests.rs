@@ -1,6 +1,9 @@
 use std::collections::HashSet;
 
-use api::organisation::v1::*;
+use api::{
+    identity::v1::{UserChange, UserChanged, UserStatus},
+    organisation::v1::*,
+};
 use kernel::Duration;
 use prost::Message as _;
 use service::MailPace;
@@ -8,6 +11,7 @@ use testkit::{TestInfra, eventually};
 
 use super::{backlog::Backlog, *};
 use crate::{
+    consumers,
     entity::invitation::{DeliveryState, DeliveryUpdate, MAIL_EVENTS, State},
     invitations::{expire::expire, tests::request_for},
     testing::{Account, ReceivedEvents, TestService},
@@ -24,6 +28,7 @@ testkit::on_both_databases!(
     a_greylisted_email_makes_room_at_once,
     a_late_reminder_is_dropped_and_a_held_notice_keeps_the_account,
     revoking_suppresses_an_email_that_waits_in_a_mailer,
+    an_erased_or_corrected_address_gets_no_held_email,
     an_import_knows_when_its_last_email_leaves,
 );
 
@@ -116,6 +121,22 @@ impl SlowMail {
         let request = RevokeInvitationRequest { id: id.to_owned(), ..Default::default() };
         let answer = self.owner().invitations().revoke_invitation(request).await;
         answer.unwrap().into_inner().invitation.unwrap()
+    }
+
+    fn message(&self, payload: Vec<u8>) -> service::Message {
+        service::Message {
+            id: self.fixture.service.clock.new_id(),
+            routing_key: String::new(),
+            source: String::new(),
+            subject: Uuid::nil(),
+            time: self.fixture.now(),
+            payload,
+            traceparent: None,
+            must_arrive: true,
+            attempt: 1,
+            queue: None,
+            redelivered: false,
+        }
     }
 
     async fn backlog(&self) -> Backlog {
@@ -339,6 +360,30 @@ async fn revoking_suppresses_an_email_that_waits_in_a_mailer(test_infra: TestInf
     assert_eq!(mail.backlog().await.moved_at, moved_at, "no email has left");
     mail.report(&ids[1..2], DeliveryState::Sent).await;
     assert_eq!(mail.row(&ids[1]).await.delivery_state, Some(DeliveryState::Sent));
+}
+
+async fn an_erased_or_corrected_address_gets_no_held_email(test_infra: TestInfra) {
+    let mail = SlowMail::set(test_infra).await;
+    let held = mail.import(&mail.root, HANDFUL + 2).await.split_off(HANDFUL);
+    let invitee = mail.fixture.person(&mail.row(&held[0]).await.email);
+    mail.fixture.set_account_status(&invitee, UserStatus::Disposed);
+    let change = UserChange::Erased.into();
+    let erased = UserChanged { user_id: invitee.id.to_string(), change, ..Default::default() };
+    let message = mail.message(erased.encode_to_vec());
+    consumers::user_changed::handle(&mail.fixture.service, message).await.unwrap();
+    assert_eq!(mail.row(&held[0]).await.email, "");
+
+    let email = "right@example.com".to_owned();
+    let request =
+        CorrectInvitationEmailRequest { id: held[1].clone(), email, ..Default::default() };
+    let corrected = mail.owner().invitations().correct_invitation_email(request).await;
+    let corrected = corrected.unwrap().into_inner().invitation.unwrap().id;
+
+    let events = mail.events(CREATED).await;
+    let later = events[HANDFUL..].iter().map(|it| (&it.invitation_id, it.superseded));
+    let expected = HashSet::from([(&held[0], true), (&held[1], true), (&corrected, false)]);
+    assert_eq!(later.collect::<HashSet<_>>(), expected);
+    assert_eq!(mail.backlog().await.count(), HANDFUL as i64);
 }
 
 async fn an_import_knows_when_its_last_email_leaves(test_infra: TestInfra) {
