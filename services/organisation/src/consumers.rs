@@ -2,6 +2,7 @@
 
 pub(crate) mod access_callback;
 pub(crate) mod delivery_changed;
+pub(crate) mod delivery_held;
 pub(crate) mod invitation_callback;
 pub(crate) mod platform_owner_created;
 pub(crate) mod remote_audit;

@@ -210,6 +210,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module.consumers = vec![
         consumers::platform_owner_created::consumer(organisations.clone()),
         consumers::delivery_changed::consumer(organisations.clone()),
+        consumers::delivery_held::consumer(organisations.clone()),
         consumers::remote_audit::consumer(organisations.clone()),
         consumers::user_changed::consumer(organisations.clone()),
         consumers::user_signed_in::consumer(organisations.clone()),

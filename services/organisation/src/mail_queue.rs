@@ -122,6 +122,12 @@ pub(crate) async fn add_notices(
     add(change, invitations.iter().map(notice).collect()).await
 }
 
+/// Holds an email of a locked invitation that was asked for before. If it is still held, nothing changes.
+pub(crate) async fn hold_again(change: &Change<'_>, mail: Model) -> Result<(), DbErr> {
+    queued_mail::delete_released(change, vec![mail.id]).await?;
+    insert(change, vec![mail]).await
+}
+
 /// Publishes the held events of a locked invitation as superseded. Call it before the event that makes them so.
 pub(crate) async fn supersede(change: &Change<'_>, invitation: Uuid) -> Result<(), DbErr> {
     let held = Entity::delete_many()

@@ -52,7 +52,7 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Handler
 }
 
 /// Returns the delivery update of an event, or `None` if the event is malformed.
-fn parse(event: DeliveryChanged) -> Option<DeliveryUpdate> {
+pub(super) fn parse(event: DeliveryChanged) -> Option<DeliveryUpdate> {
     // Reasons are short words.
     if event.reason.len() > 64 {
         return None;

@@ -7,7 +7,7 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    invitation::{self, MAIL_EVENTS},
+    invitation::{self, MAIL_EVENTS, State},
     organisation,
 };
 
@@ -46,6 +46,17 @@ pub(crate) enum Kind {
     Expiry,
 }
 
+impl Kind {
+    /// Returns the kind of email that an event asks for.
+    pub(crate) fn of_event(routing_key: &str) -> Option<Self> {
+        match routing_key {
+            REMINDED => Some(Self::Reminder),
+            EXPIRED => Some(Self::Expiry),
+            _ => MAIL_EVENTS.contains(&routing_key).then_some(Self::Link),
+        }
+    }
+}
+
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
 pub(crate) enum Relation {}
 
@@ -68,6 +79,12 @@ impl Model {
             extend_at: Some(extend_at(invitation, now)),
             released_at: None,
         }
+    }
+
+    /// Returns true if the email is still about the invitation's state and link.
+    pub(crate) fn is_current(&self, state: State, issue: i32) -> bool {
+        let expected = if self.kind == Kind::Expiry { State::Expired } else { State::Pending };
+        state == expected && issue == self.issue
     }
 
     pub(crate) fn routing_key(&self) -> &'static str {
@@ -103,6 +120,12 @@ pub(crate) fn extend_at(invitation: &invitation::Model, now: Time) -> Time {
 
 pub(crate) fn held() -> Select<Entity> {
     Entity::find().filter(Column::ReleasedAt.is_null())
+}
+
+/// Deletes those of the emails that are in flight. A resend may have held one again since it was read.
+pub(crate) async fn delete_released(tx: &db::Transaction, ids: Vec<Uuid>) -> Result<(), DbErr> {
+    let released = Entity::delete_many().filter(Column::ReleasedAt.is_not_null());
+    released.filter(Column::Id.is_in(ids)).exec(&**tx).await.map(drop)
 }
 
 /// Selects the invitations whose new link is among these emails.

@@ -137,8 +137,7 @@ async fn run_class(
     }
     let change = service.begin_as_usher("invitations.update").await?;
     if progress.store(&change).await? {
-        let delete = Entity::delete_many().filter(Column::Id.is_in(finished.ids));
-        delete.exec(change.connection()).await?;
+        queued_mail::delete_released(&change, Vec::from_iter(finished.ids)).await?;
         release::advance(&change, &turns, &due, timeout).await?;
         change.commit_as_usher().await?;
     }

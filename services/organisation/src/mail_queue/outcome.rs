@@ -45,12 +45,6 @@ pub(super) struct Finished {
     pub overtaken_until: Time,
 }
 
-/// Returns true if the email is still about the invitation's state and link.
-pub(super) fn is_current(mail: &Model, state: State, issue: i32) -> bool {
-    let expected = if mail.kind == Kind::Expiry { State::Expired } else { State::Pending };
-    state == expected && issue == mail.issue
-}
-
 /// Finds the emails that have an outcome, are deferred or superseded, or were overtaken by their own root.
 pub(super) async fn find_finished(
     service: &Organisations,
@@ -92,7 +86,7 @@ pub(super) async fn find_finished(
             *credit += OVERTAKEN_PER_SENT;
             finished.overtaken_until = released_at.max(finished.overtaken_until);
         }
-        let is_needed = is_current(mail, row.state, row.issue);
+        let is_needed = mail.is_current(row.state, row.issue);
         // Revoking an invitation is no progress of the mailers.
         let is_cancelled = !is_needed && outcome == Some(DeliveryState::Suppressed);
         let is_tried = outcome.is_some() && !is_cancelled || deferred.contains(&mail.id);

@@ -9,7 +9,6 @@ use sea_orm::{
     sea_query::{IntoValueTuple as _, LockBehavior, LockType, TableRef},
 };
 
-use super::outcome::is_current;
 use crate::{
     change::Change,
     entity::{
@@ -62,7 +61,7 @@ pub(super) async fn advance(
         }
         // The invitee has been told the expiry, so a reminder does not move it.
         let is_late = mail.kind == Kind::Reminder && row.expires_at <= now + transit;
-        if is_late || row.email.is_empty() || !is_current(&mail, row.state, row.issue) {
+        if is_late || row.email.is_empty() || !mail.is_current(row.state, row.issue) {
             events.extend(mail.released_at.is_none().then(|| mail.event(true)));
             continue;
         }

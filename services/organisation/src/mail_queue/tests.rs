@@ -2,6 +2,7 @@ use std::collections::HashSet;
 
 use api::{
     identity::v1::{UserChange, UserChanged, UserStatus},
+    notification::v1::{self as notification, DeliveryChanged, DeliveryHeld},
     organisation::v1::*,
 };
 use kernel::Duration;
@@ -29,6 +30,8 @@ testkit::on_both_databases!(
     a_late_reminder_is_dropped_and_a_held_notice_keeps_the_account,
     revoking_suppresses_an_email_that_waits_in_a_mailer,
     an_erased_or_corrected_address_gets_no_held_email,
+    a_wave_of_resends_leaves_by_progress_and_no_link_expires,
+    a_resend_repeats_its_own_event_or_is_superseded,
     an_import_knows_when_its_last_email_leaves,
 );
 
@@ -137,6 +140,23 @@ impl SlowMail {
             queue: None,
             redelivered: false,
         }
+    }
+
+    /// Reports that a bulk resend has queued the email of an invitation's event.
+    async fn resend(&self, id: &str, key: &str) {
+        let delivery = DeliveryChanged {
+            event_id: self.row(id).await.mail_event_id.unwrap().to_string(),
+            organisation_id: self.root.clone(),
+            invitation_id: id.to_owned(),
+            state: notification::DeliveryState::Queued.into(),
+            issue: 1,
+            changed_at: Some(api::timestamp(self.fixture.now())),
+            version: 2,
+            ..Default::default()
+        };
+        let event = DeliveryHeld { delivery: Some(delivery), cause_routing_key: key.to_owned() };
+        let message = self.message(event.encode_to_vec());
+        consumers::delivery_held::handle(&self.fixture.service, message).await.unwrap();
     }
 
     async fn backlog(&self) -> Backlog {
@@ -384,6 +404,51 @@ async fn an_erased_or_corrected_address_gets_no_held_email(test_infra: TestInfra
     let expected = HashSet::from([(&held[0], true), (&held[1], true), (&corrected, false)]);
     assert_eq!(later.collect::<HashSet<_>>(), expected);
     assert_eq!(mail.backlog().await.count(), HANDFUL as i64);
+}
+
+async fn a_wave_of_resends_leaves_by_progress_and_no_link_expires(test_infra: TestInfra) {
+    const WAVE: usize = 200;
+    let mail = SlowMail::set(test_infra).await;
+    let ids = mail.import(&mail.root, WAVE).await;
+    mail.report(&ids, DeliveryState::Failed).await;
+    mail.fixture.pass(Duration::hours(8));
+    for id in &ids {
+        mail.resend(id, CREATED).await;
+    }
+    assert_eq!(mail.released().await[HANDFUL..].len(), HANDFUL);
+
+    mail.fixture.pass(Duration::hours(72));
+    mail.resend(&ids[100], CREATED).await;
+    expire(&mail.fixture.service).await.unwrap();
+    assert_eq!(mail.released().await[HANDFUL..].len(), HANDFUL + 1, "one probe");
+    let row = mail.row(&ids[100]).await;
+    assert_eq!((row.state, row.delivery_state), (State::Pending, Some(DeliveryState::Queued)));
+    assert_eq!(row.expires_at, mail.fixture.now() + Duration::hours(48 - 8));
+
+    // The provider's block ends, and the rest leaves without waiting for the clock.
+    mail.fixture.pass(Duration::seconds(1));
+    let hour = std::time::Duration::from_secs(3_600);
+    mail.fixture.service.cache.set("usher:mail:interval", 1, hour).await.unwrap();
+    mail.send_all().await;
+    let resent = mail.events(CREATED).await.split_off(HANDFUL);
+    assert_eq!(resent.len(), WAVE);
+    assert!(resent.iter().all(|it| it.bulk && !it.superseded && it.root_id == mail.root));
+    assert!(mail.received.messages(CREATED).iter().any(|it| Some(it.id) == row.mail_event_id));
+}
+
+async fn a_resend_repeats_its_own_event_or_is_superseded(test_infra: TestInfra) {
+    const REMINDED: &str = "organisation.invitation.reminded.v1";
+    let mail = SlowMail::set(test_infra).await;
+    let ids = mail.import(&mail.root, 3).await;
+    mail.resend(&ids[0], CREATED).await;
+    assert_eq!(mail.released().await[3..], ids[..1], "the event in flight may be lost");
+    mail.report(&ids[1..], DeliveryState::Failed).await;
+    mail.resend(&ids[1], REMINDED).await;
+    assert_eq!(mail.events(REMINDED).await.len(), 1);
+    mail.revoke(&ids[2]).await;
+    mail.resend(&ids[2], CREATED).await;
+    assert!(mail.events(CREATED).await[4].superseded);
+    assert_eq!(mail.row(&ids[2]).await.delivery_state, Some(DeliveryState::Failed));
 }
 
 async fn an_import_knows_when_its_last_email_leaves(test_infra: TestInfra) {
