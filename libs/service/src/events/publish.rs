@@ -14,6 +14,7 @@ pub struct Event {
     payload: Vec<u8>,
     traceparent: Option<String>,
     must_arrive: bool,
+    queue: Option<String>,
 }
 
 impl Event {
@@ -26,6 +27,7 @@ impl Event {
             payload: data.encode_to_vec(),
             traceparent: current_traceparent(),
             must_arrive: true,
+            queue: None,
         }
     }
 
@@ -39,6 +41,11 @@ impl Event {
         Self { id: Some(id), traceparent, ..self }
     }
 
+    /// Sends the event to one queue, as a replay that other subscribers do not see.
+    pub fn only_for(self, queue: &str) -> Self {
+        Self { queue: Some(queue.to_owned()), ..self }
+    }
+
     /// Returns the event as the outbox takes it. With a later `at`, it waits there until that time.
     pub fn into_row(self, clock: &Clock) -> outbox::Event {
         outbox::Event {
@@ -49,7 +56,7 @@ impl Event {
             traceparent: self.traceparent,
             at: clock.now(),
             must_arrive: self.must_arrive,
-            queue: None,
+            queue: self.queue,
             source: None,
         }
     }
