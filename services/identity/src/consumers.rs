@@ -15,10 +15,10 @@ use crate::{Identity, entity::user, users::disposal};
 const QUEUE: Queue = Queue {
     name: "identity.deliveries",
     bindings: &[
-        "notification.delivery.sent.v1",
-        "notification.delivery.failed.v1",
-        "notification.delivery.bounced.v1",
-        "notification.delivery.suppressed.v1",
+        api::events::DELIVERY_SENT,
+        api::events::DELIVERY_FAILED,
+        api::events::DELIVERY_BOUNCED,
+        api::events::DELIVERY_SUPPRESSED,
     ],
     // Each email has such an event, and the broker works less if it can deliver many at once.
     concurrency: 48,

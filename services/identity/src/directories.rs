@@ -161,7 +161,7 @@ pub(crate) async fn publish_change(
     service::publish(
         tx,
         &identity.clock,
-        [Event::required("identity.directory.changed.v1", row.id, &event)],
+        [Event::required(api::events::DIRECTORY_CHANGED, row.id, &event)],
     )
     .await
 }

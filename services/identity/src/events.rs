@@ -29,7 +29,7 @@ impl Identity {
         service::publish(
             tx,
             &self.clock,
-            [Event::required("identity.account.mail.v1", subject, &event)],
+            [Event::required(api::events::ACCOUNT_MAIL, subject, &event)],
         )
         .await
     }
@@ -127,7 +127,7 @@ async fn publish_event(
     service::publish(
         tx,
         &identity.clock,
-        [Event::required("identity.user.changed.v1", user, &event)],
+        [Event::required(api::events::USER_CHANGED, user, &event)],
     )
     .await
 }

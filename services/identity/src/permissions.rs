@@ -1,6 +1,6 @@
 //! Authorisation: who may manage accounts and the platform.
 
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, Permission, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
 use tonic::Code;
@@ -8,9 +8,9 @@ use tonic::Code;
 use crate::{Identity, entity::user, error::Error};
 
 /// The permission at the platform to manage the accounts of other people.
-const MANAGE: &str = "users.manage";
+const MANAGE: &str = Permission::UsersManage.as_str();
 /// The permission at the platform to read accounts, and to help people sign in.
-const SUPPORT: &str = "users.support";
+const SUPPORT: &str = Permission::UsersSupport.as_str();
 
 /// Requires a permission at the platform. The organisation service knows who has it.
 pub(crate) async fn require(

@@ -107,7 +107,7 @@ async fn publish_event(
     account: Uuid,
     event: &ServiceAccountChanged,
 ) -> Result<(), DbErr> {
-    let key = "identity.service_account.changed.v1";
+    let key = api::events::SERVICE_ACCOUNT_CHANGED;
     service::publish(tx, &identity.clock, [Event::required(key, account, event)]).await
 }
 

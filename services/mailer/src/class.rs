@@ -9,11 +9,7 @@ use api::{
 };
 use service::Message;
 
-use crate::consumers::{
-    access_request_mail, account_mail,
-    invitation_issued::{CREATED, EXPIRED, REISSUED, REMINDED},
-    member_added,
-};
+use crate::consumers::{access_request_mail, account_mail, member_added};
 
 /// The priority of an email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -50,21 +46,21 @@ impl Flow {
     /// Returns the flow of an event. An unreadable event has one too: its consumer rejects it.
     pub(crate) fn of(event: &Message) -> Self {
         match event.routing_key.as_str() {
-            CREATED => {
+            api::events::INVITATION_CREATED => {
                 let data: InvitationCreated = decode(event);
                 let class = if data.bulk { Class::Bulk } else { Class::Single };
                 Self::of_tenant(class, data.root_id, data.organisation_id)
             }
-            REISSUED => {
+            api::events::INVITATION_REISSUED => {
                 let data: InvitationReissued = decode(event);
                 let class = if data.bulk { Class::Bulk } else { Class::Single };
                 Self::of_tenant(class, data.root_id, data.organisation_id)
             }
-            REMINDED => {
+            api::events::INVITATION_REMINDED => {
                 let data: InvitationReminded = decode(event);
                 Self::of_tenant(Class::Bulk, data.root_id, data.organisation_id)
             }
-            EXPIRED => {
+            api::events::INVITATION_EXPIRED => {
                 let data: InvitationExpired = decode(event);
                 Self::of_tenant(Class::Bulk, data.root_id, data.organisation_id)
             }

@@ -6,7 +6,7 @@ use anyhow::{Context as _, ensure};
 use api::organisation::v1::{
     CheckPermissionRequest, permission_service_client::PermissionServiceClient,
 };
-use kernel::Clock;
+use kernel::{Clock, Permission};
 use prometheus::Registry;
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
@@ -135,10 +135,10 @@ impl Scenario<'_> {
         sibling: &str,
     ) -> anyhow::Result<()> {
         for (place, organisation, permission, expected) in [
-            ("in Child 1", child, "organisations.read", true),
-            ("in Child 1", child, "invitations.create", false),
-            ("in ABC Holdings", root, "organisations.read", false),
-            ("in Child 2", sibling, "organisations.read", false),
+            ("in Child 1", child, Permission::OrganisationsRead.as_str(), true),
+            ("in Child 1", child, Permission::InvitationsCreate.as_str(), false),
+            ("in ABC Holdings", root, Permission::OrganisationsRead.as_str(), false),
+            ("in Child 2", sibling, Permission::OrganisationsRead.as_str(), false),
         ] {
             let allowed = self.check(ada, organisation, permission).await?;
             ensure!(allowed == expected, "{permission} {place}: allowed is {allowed}");

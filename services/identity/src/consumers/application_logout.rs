@@ -10,7 +10,7 @@ use service::{Consumer, HandlerError, HttpClient, HttpError, Message, RootSlots,
 use crate::{Identity, entity::client_session, openid::logout_token};
 
 pub(crate) const QUEUE: Queue =
-    Queue { name: "identity.logouts", bindings: &["identity.session.logout.v1"], concurrency: 64 };
+    Queue { name: "identity.logouts", bindings: &[api::events::SESSION_LOGOUT], concurrency: 64 };
 
 /// Returns the consumer that tells an application to sign a person out (OpenID Connect Back-Channel Logout,
 /// section 2.5).

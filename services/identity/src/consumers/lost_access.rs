@@ -24,13 +24,13 @@ use crate::{
 const QUEUE: Queue = Queue {
     name: "identity.access",
     bindings: &[
-        "organisation.application_access.withdrawn.v1",
-        "organisation.membership.updated.v1",
-        "organisation.membership.suspended.v1",
-        "organisation.membership.ended.v1",
-        "organisation.membership.removed.v1",
-        "organisation.application.updated.v1",
-        "organisation.organisation.archived.v1",
+        api::events::APPLICATION_ACCESS_WITHDRAWN,
+        api::events::MEMBERSHIP_UPDATED,
+        api::events::MEMBERSHIP_SUSPENDED,
+        api::events::MEMBERSHIP_ENDED,
+        api::events::MEMBERSHIP_REMOVED,
+        api::events::APPLICATION_UPDATED,
+        api::events::ORGANISATION_ARCHIVED,
     ],
     concurrency: 4,
 };

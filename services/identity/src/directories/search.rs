@@ -1,7 +1,7 @@
 use api::identity::v1::{SearchDirectoriesRequest, SearchDirectoriesResponse};
 use cache::RateLimited;
 use futures::future::join_all;
-use kernel::{Fields, fold, parse_id};
+use kernel::{Fields, Permission, fold, parse_id};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Caller;
 
@@ -30,7 +30,7 @@ pub(crate) async fn search(
     let enabled = !directories.is_empty()
         && identity
             .peers
-            .allow(caller, organisation, "invitations.create")
+            .allow(caller, organisation, Permission::InvitationsCreate.as_str())
             .await
             .map_err(|status| Error::Peer(Box::new(status)))?;
     let mut answer = SearchDirectoriesResponse { enabled, ..Default::default() };

@@ -1,12 +1,13 @@
-use kernel::{Fields, Malformed, SCOPES};
+use kernel::{Fields, Malformed, Permission, SCOPES};
 
 /// The scopes that the account of one organisation can have. All others hold on the whole platform.
 const BOUND: &[&str] = &["verifications.create"];
 
 /// The scopes of a service's own account. `None` if there is no service with this name.
 pub(crate) fn built_in(account: &str) -> Option<&'static [&'static str]> {
+    const READ_DELIVERIES: &str = Permission::DeliveriesRead.as_str();
     Some(match account {
-        "organisation" => &["users.invite", "users.read", "deliveries.read", "names.propose"],
+        "organisation" => &["users.invite", "users.read", READ_DELIVERIES, "names.propose"],
         "notification" => &["permissions.check", "invitations.mail"],
         "mailer" => &[
             "invitations.mail",

@@ -83,7 +83,7 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
     service::publish(
         &tx,
         &identity.clock,
-        [Event::required("identity.platform_owner.created.v1", id, &event)],
+        [Event::required(api::events::PLATFORM_OWNER_CREATED, id, &event)],
     )
     .await?;
     tx.commit().await?;

@@ -92,7 +92,7 @@ impl Identity {
                 user_id: user.to_string(),
                 application_id: application.to_string(),
             };
-            Event::required("identity.session.logout.v1", session, &event)
+            Event::required(api::events::SESSION_LOGOUT, session, &event)
         };
         for part in logouts.chunks(EVENTS) {
             service::publish(tx, &self.clock, Vec::from_iter(part.iter().map(event))).await?;

@@ -1,5 +1,5 @@
 use api::identity::v1::{CountSignInsRequest, CountSignInsResponse, SignInHour, SignInOutcome};
-use kernel::first_id;
+use kernel::{Permission, first_id};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _, sea_query::Expr,
 };
@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// The name of both a permission and a scope.
-const NEEDED: &str = "operations.manage";
+const NEEDED: &str = Permission::OperationsManage.as_str();
 
 /// Counts the sign-in attempts of the last 24 hours by outcome. Needs `operations.manage` at the platform.
 pub(crate) async fn count_sign_ins(

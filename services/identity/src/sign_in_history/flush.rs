@@ -96,7 +96,7 @@ pub(super) async fn store(
     signed_in.retain(|id, at| before[id].as_ref().map(day) < Some(day(at)));
     let event = |(id, at): (Uuid, Time)| {
         let data = UserSignedIn { user_id: id.to_string(), signed_in_at: Some(api::timestamp(at)) };
-        Event::optional("identity.user.signed_in.v1", id, &data)
+        Event::optional(api::events::USER_SIGNED_IN, id, &data)
     };
     if !signed_in.is_empty() {
         service::publish(tx, &identity.clock, Vec::from_iter(signed_in.into_iter().map(event)))

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The routing keys of the events that ask for these emails.
-pub(crate) const KEYS: &[&str] = &["organisation.access_request.mail.v1"];
+pub(crate) const KEYS: &[&str] = &[api::events::ACCESS_REQUEST_MAIL];
 
 /// The call that returns the contents of an email.
 const CALL: &str = "GetAccessRequestMail";

@@ -25,7 +25,7 @@ use crate::{
 };
 
 /// The routing keys of the events that ask for these emails.
-pub(crate) const KEYS: &[&str] = &["identity.account.mail.v1"];
+pub(crate) const KEYS: &[&str] = &[api::events::ACCOUNT_MAIL];
 
 /// The call that returns the contents of the email.
 const CALL: &str = "GetAccountMail";

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// The routing keys of these events.
-pub(super) const KEYS: &[&str] = &["notification.delivery.queued.v1"];
+pub(super) const KEYS: &[&str] = &[api::events::DELIVERY_QUEUED];
 
 /// The call that returns the event that first asked for the email.
 const CALL: &str = "GetDeliveryCause";

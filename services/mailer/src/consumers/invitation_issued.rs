@@ -21,13 +21,13 @@ use crate::{
     turns::Turn,
 };
 
-pub(crate) const CREATED: &str = "organisation.invitation.created.v1";
-pub(crate) const REISSUED: &str = "organisation.invitation.reissued.v1";
-pub(crate) const REMINDED: &str = "organisation.invitation.reminded.v1";
-pub(crate) const EXPIRED: &str = "organisation.invitation.expired.v1";
-
 /// The routing keys of the events that ask for these emails.
-pub(crate) const KEYS: &[&str] = &[CREATED, REISSUED, REMINDED, EXPIRED];
+pub(crate) const KEYS: &[&str] = &[
+    api::events::INVITATION_CREATED,
+    api::events::INVITATION_REISSUED,
+    api::events::INVITATION_REMINDED,
+    api::events::INVITATION_EXPIRED,
+];
 
 /// Sends one email to the invitee for each event, whatever crashes.
 ///
@@ -146,22 +146,22 @@ enum MailKind {
 fn decode(message: &Message) -> Result<InvitationEvent, HandlerError> {
     let payload = message.payload.as_slice();
     let (invitation_id, issue, kind) = match message.routing_key.as_str() {
-        CREATED => {
+        api::events::INVITATION_CREATED => {
             let event =
                 InvitationCreated::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Link)
         }
-        REISSUED => {
+        api::events::INVITATION_REISSUED => {
             let event =
                 InvitationReissued::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Link)
         }
-        REMINDED => {
+        api::events::INVITATION_REMINDED => {
             let event =
                 InvitationReminded::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Reminder)
         }
-        EXPIRED => {
+        api::events::INVITATION_EXPIRED => {
             let event =
                 InvitationExpired::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Expired)

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The routing keys of the events that ask for these emails.
-pub(crate) const KEYS: &[&str] = &["organisation.membership.mail.v1"];
+pub(crate) const KEYS: &[&str] = &[api::events::MEMBERSHIP_MAIL];
 
 /// The call that returns the contents of the email.
 const CALL: &str = "GetMembershipMail";
