@@ -25,16 +25,14 @@ impl MailBacklog {
     /// Returns `None` if no email waits.
     pub(crate) fn new(metrics: &Metrics, now: Time, is_moving: bool) -> Option<Self> {
         let gauge = |name| metrics.max(name, &[]).unwrap_or_default();
-        let scheduled = gauge("usher_mail_resends_scheduled");
-        let mut count = gauge("usher_mail_backlog") + scheduled;
+        let mut count = gauge("usher_mail_backlog");
         if is_paced(metrics, now) {
-            // Notices and due resends wait in the other queues. Without a broker, resends stay in their outbox.
+            // Notices and their resends wait in the other queues. Without a broker, resends stay in their outbox.
             let depth = |queue: &&str| metrics.max("usher_queue_messages", &[("queue", queue)]);
             let others = MAIL_QUEUES.iter().filter(|it| **it != "mailer.invitations");
-            let outbox = metrics.sum("usher_outbox_waiting", &[("service", "notification")]);
             count += match has_broker(metrics) {
                 true => others.filter_map(depth).sum(),
-                false => outbox.saturating_sub(scheduled),
+                false => metrics.sum("usher_outbox_waiting", &[("service", "notification")]),
             };
             count = count.max(metrics.sum("usher_mail_waiting", &[]));
         }
@@ -154,10 +152,8 @@ mod tests {
     #[test]
     fn resends_count_for_the_expected_end() {
         for resends in [
-            r#"usher_outbox_waiting{service="notification"} 2700
-               usher_mail_resends_scheduled 2000"#,
-            r#"usher_queue_messages{queue="mailer.resends"} 700
-               usher_mail_resends_scheduled 2000
+            r#"usher_outbox_waiting{service="notification"} 2700"#,
+            r#"usher_queue_messages{queue="mailer.resends"} 2700
                usher_queue_messages{queue="mailer.invitations"} 50"#,
         ] {
             let json = serde_json::to_value(report(&(backlog(1_800, 1, 1) + resends))).unwrap();

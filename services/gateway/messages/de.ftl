@@ -2274,6 +2274,7 @@ mail-reason-unsubscribed = die Person möchte keine Erinnerungen
 mail-reason-superseded = die E-Mail wird nicht mehr gebraucht
 mail-reason-account_closed = das Konto ist gesperrt oder wurde gelöscht
 mail-reason-recipient_changed = die Person hat jetzt eine andere Adresse
+mail-reason-held = sie wird noch einmal gesendet, sobald sie an der Reihe ist
 mail-reason-resent = jemand hat sie noch einmal gesendet
 mail-reason-retried = sie hat sich verzögert, und Usher versucht es vorzeitig erneut
 mail-reason-recovered = der Auftrag zum Senden ging verloren, darum hat Usher ihn wiederholt

@@ -2274,6 +2274,7 @@ mail-reason-unsubscribed = the person wants no reminders
 mail-reason-superseded = the email is no longer needed
 mail-reason-account_closed = the account is suspended or was deleted
 mail-reason-recipient_changed = the person has another address now
+mail-reason-held = it waits for its turn to be resent
 mail-reason-resent = somebody has resent it
 mail-reason-retried = it was delayed, and Usher is retrying it early
 mail-reason-recovered = the order to send it was lost, so Usher has repeated it

@@ -24,7 +24,7 @@ mod retry;
 pub(crate) mod retry_now;
 pub(crate) mod withdraw;
 
-use api::notification::v1::{Delivery, DeliveryChanged, DeliveryState};
+use api::notification::v1::{Delivery, DeliveryChanged, DeliveryHeld, DeliveryState};
 use db::{DbErr, Transaction};
 use kernel::Uuid;
 use service::{Caller, Event};
@@ -127,6 +127,10 @@ fn event(row: &Model) -> Option<Event> {
         changed_at: Some(api::timestamp(row.updated_at)),
         version: row.version,
     };
+    if row.is_held() {
+        let held = DeliveryHeld { delivery: Some(event), cause_routing_key: row.cause_key.clone() };
+        return Some(Event::required("notification.delivery.held.v1", row.id, &held));
+    }
     Some(Event::required(routing_key, row.id, &event))
 }
 

@@ -141,11 +141,8 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
             deliveries::prune::prune(&notification).await
         })
     });
-    let measurements = vec![
-        measure_mail_queues(&infra.bus),
-        measure_dead_letters(database.clone()),
-        measure_resends(notification.clone()),
-    ];
+    let measurements =
+        vec![measure_mail_queues(&infra.bus), measure_dead_letters(database.clone())];
     Ok(Module {
         grpc: Some(grpc::routes(notification, infra.settings.message_bytes)),
         database: Some(database),
@@ -169,21 +166,6 @@ fn measure_dead_letters(database: Database) -> PeriodicJob {
         let waiting = waiting.clone();
         Box::pin(async move {
             waiting.set(&[], entity::dead_letter::count_waiting(database.read()).await? as f64);
-            Ok(())
-        })
-    })
-}
-
-/// Returns the measurement of `usher_mail_resends_scheduled`.
-fn measure_resends(notification: Arc<Notification>) -> PeriodicJob {
-    let scheduled =
-        Gauge::new("usher_mail_resends_scheduled", "Emails of a bulk resend that are not due yet");
-    Arc::new(move || {
-        let database = notification.database.clone();
-        let now = notification.clock.now();
-        let scheduled = scheduled.clone();
-        Box::pin(async move {
-            scheduled.set(&[], entity::scheduled_resend::count(database.read(), now).await? as f64);
             Ok(())
         })
     })

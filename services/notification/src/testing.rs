@@ -253,6 +253,7 @@ fn listen(test_infra: &TestInfra) -> Arc<Mutex<Vec<Message>>> {
         "notification.sender.updated.v1",
         "notification.sender.deleted.v1",
         "notification.delivery.queued.v1",
+        "notification.delivery.held.v1",
         "notification.delivery.sent.v1",
         "notification.delivery.failed.v1",
         "notification.delivery.bounced.v1",

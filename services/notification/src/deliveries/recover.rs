@@ -30,7 +30,7 @@ const EMPTY_QUEUE_GRACE: Duration = Duration::minutes(2);
 /// If the message turns up after all, there is still only one email: the first worker that claims the delivery
 /// sends it.
 ///
-/// Events: `notification.delivery.queued.v1`, for which the mailer sends the email, or `….failed.v1`.
+/// Events: `notification.delivery.queued.v1`, for which the mailer sends the email, `….held.v1` or `….failed.v1`.
 pub(crate) fn timer(notification: Arc<Notification>, bus: Bus) -> Timer {
     Timer::new("notification.lost-deliveries", move || {
         let (notification, bus) = (notification.clone(), bus.clone());
@@ -96,6 +96,10 @@ async fn recover_one(
     let wait_until = row.claim_expires_at.map(|at| at + CLAIM_GRACE);
     if let Some(at) = wait_until.filter(|at| *at > now) {
         row.overdue_at = Some(at);
+    } else if row.is_held() {
+        // A backlog can last for days, so the email is only asked for again.
+        row.change_state(State::Queued, Reason::Held, now);
+        publish(&tx, notification, &row).await?;
     } else {
         requeue_or_fail(&tx, &mut row, now).await?;
         publish(&tx, notification, &row).await?;

@@ -7,7 +7,7 @@ use super::{
     resending::{count_mail, requeue, require_needed, require_resendable},
     to_api,
 };
-use crate::{Notification, entity::delivery, error::Error};
+use crate::{Notification, domain::delivery::Reason, entity::delivery, error::Error};
 
 /// Resends a delivery, as a new email with new attempts.
 ///
@@ -52,7 +52,7 @@ pub(crate) async fn resend_delivery(
     }
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
     require_resendable(&tx, &row, force).await?;
-    requeue(&tx, notification, &mut row, None).await?;
+    requeue(&tx, notification, &mut row, Reason::Resent).await?;
     let delivery = Some(to_api(row.clone(), sees_all));
     let response = key.commit(tx, ResendDeliveryResponse { delivery }).await?;
 

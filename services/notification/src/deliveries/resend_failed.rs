@@ -3,7 +3,7 @@ use api::notification::v1::{
 };
 use db::PageRequest;
 use kernel::{Fields, Malformed, Time};
-use service::{Caller, MailPace, RequestKey, rate_limits::hashed};
+use service::{Caller, RequestKey, rate_limits::hashed};
 
 use super::{
     RESEND,
@@ -12,10 +12,7 @@ use super::{
 use crate::{
     Notification,
     domain::{delivery::Reason, template::Template},
-    entity::{
-        delivery::{self, Model, State},
-        scheduled_resend,
-    },
+    entity::delivery::{self, Model, State},
     error::Error,
     period,
     rights::{PLATFORM, has_permission, require_operator},
@@ -25,8 +22,6 @@ use crate::{
 const PAGE_SIZE: i32 = 50;
 /// On a busy machine, a page ends early after this time, so that the call meets its deadline.
 const PAGE_TIME: kernel::Duration = kernel::Duration::seconds(1);
-/// The time between two emails while the mailers report no send rate.
-const DEFAULT_INTERVAL: std::time::Duration = std::time::Duration::from_millis(50);
 
 /// Emails that a person waits for, and can request again. Hours later, they would look like an attack.
 const SHORT_LIVED: [Template; 6] = [
@@ -40,10 +35,11 @@ const SHORT_LIVED: [Template; 6] = [
 
 /// Resends one page of the undelivered emails of a period, and reports on each.
 ///
-/// They wait in the outbox, and leave it at the send rate. In the mailer's queue, they would hold up single resends.
+/// Emails about invitations wait in the organisation service's mail queue. The others go to the mailers at once, as
+/// they did the first time.
 ///
 /// Needs `operations.manage` to list the platform's deliveries, and `deliveries.resend` to resend them, at the
-/// platform or as scopes. Event: `notification.delivery.queued.v1` for each email.
+/// platform or as scopes. Event: `notification.delivery.held.v1` or `….queued.v1` for each email.
 pub(crate) async fn resend_failed_deliveries(
     notification: &Notification,
     caller: &Caller,
@@ -69,22 +65,17 @@ pub(crate) async fn resend_failed_deliveries(
     }
     let rows = delivery::list_undelivered(notification.database.read(), &period, &page).await?;
     let mut page = page.cut(rows, |row| row.id);
-    let interval = MailPace::read(&notification.cache).await.interval.unwrap_or(DEFAULT_INTERVAL);
     let now = notification.clock.now();
-    let mut turn = scheduled_resend::end(notification.database.read(), now).await? + interval;
     let mut results = Vec::new();
     for row in &page.rows {
-        let skip_reason = skip_reason(notification, row, period.start, turn, dry_run).await?;
+        let skip_reason = skip_reason(notification, row, period.start, dry_run).await?;
         results.push(BulkResult {
             email: row.recipient.clone(),
             delivery_id: row.id.to_string(),
             last_error: row.last_error.clone(),
             skip_reason: skip_reason.unwrap_or_default().to_owned(),
-            scheduled_at: (skip_reason.is_none() && !dry_run).then(|| api::timestamp(turn)),
+            scheduled_at: None,
         });
-        if skip_reason.is_none() {
-            turn += interval;
-        }
         if notification.clock.now() - now > PAGE_TIME {
             break;
         }
@@ -105,16 +96,17 @@ pub(crate) async fn resend_failed_deliveries(
     }
     let mut resent = Vec::new();
     for (listed, result) in page.rows.iter().zip(&mut response.results) {
-        let Some(turn) = result.scheduled_at.as_ref().and_then(api::time) else { continue };
+        if !result.skip_reason.is_empty() {
+            continue;
+        }
         match delivery::lock(&tx, listed.id).await? {
             Some(mut row) if row.version == listed.version => {
-                requeue(&tx, notification, &mut row, Some(turn)).await?;
+                let has_issue = row.invitation_id.is_some() && row.issue > 0;
+                let reason = if has_issue { Reason::Held } else { Reason::Resent };
+                requeue(&tx, notification, &mut row, reason).await?;
                 resent.push(row);
             }
-            _ => {
-                result.skip_reason = "changed".to_owned();
-                result.scheduled_at = None;
-            }
+            _ => result.skip_reason = "changed".to_owned(),
         }
     }
     let response = key.commit(tx, response).await?;
@@ -128,7 +120,6 @@ async fn skip_reason(
     notification: &Notification,
     row: &Model,
     since: Time,
-    turn: Time,
     dry_run: bool,
 ) -> Result<Option<&'static str>, Error> {
     if row.state == State::Suppressed && row.reason != Reason::Bounced.as_str() {
@@ -145,18 +136,15 @@ async fn skip_reason(
         Err(Error::DeliveryResentTooOften(_)) => return Ok(Some("resent_too_often")),
         other => other?,
     }
-    let link_end = match require_needed(notification, row).await {
+    match require_needed(notification, row).await {
         Err(Error::DeliverySuperseded) => return Ok(Some("obsolete")),
         other => other?,
-    };
+    }
     if row.invitation_id.is_some() {
         let others = delivery::list_with_same_link(database, row).await?;
         if others.iter().any(|other| is_duplicate(row, other, since)) {
             return Ok(Some("duplicate"));
         }
-    }
-    if link_end.is_some_and(|end| end <= turn) {
-        return Ok(Some("link_expires"));
     }
     let is_limited = if dry_run {
         let limit = notification.emails_per_recipient;
@@ -183,7 +171,7 @@ fn is_duplicate(row: &Model, other: &Model, since: Time) -> bool {
 mod tests {
     use api::notification::v1::{
         AttemptOutcome, ClaimDeliveryRequest, CreateSuppressionRequest, DeliveryChanged,
-        WithdrawDeliveryRequest, WithdrawalReason,
+        DeliveryHeld, WithdrawDeliveryRequest, WithdrawalReason,
     };
     use kernel::Duration;
     use testkit::TestInfra;
@@ -196,7 +184,7 @@ mod tests {
         emails_that_nobody_needs_are_skipped_with_their_reason,
         parallel_runs_over_several_pages_resend_each_email_once,
         neither_a_dry_run_nor_a_retry_counts_towards_the_daily_limit,
-        resends_wait_for_their_turns_also_after_a_restart_and_are_not_lost,
+        a_held_email_is_asked_for_daily_and_others_leave_at_once,
         both_permissions_and_a_period_are_required,
     );
 
@@ -232,11 +220,10 @@ mod tests {
         }
     }
 
-    /// Returns the deliveries that the mailer was asked to resend.
+    /// Returns the deliveries that were handed to the mail queue.
     async fn queued(fixture: &TestService) -> Vec<String> {
-        fixture.pass(Duration::seconds(10));
-        let events = fixture.events::<DeliveryChanged>("notification.delivery.queued.v1").await;
-        events.into_iter().map(|it| it.delivery_id).collect()
+        let events = fixture.events::<DeliveryHeld>("notification.delivery.held.v1").await;
+        events.into_iter().map(|it| it.delivery.unwrap().delivery_id).collect()
     }
 
     async fn the_failures_of_the_period_are_resent_once_and_none_in_a_dry_run(
@@ -352,26 +339,29 @@ mod tests {
         assert_eq!(resend(&fixture, &request).await, ["rate_limited"]);
     }
 
-    async fn resends_wait_for_their_turns_also_after_a_restart_and_are_not_lost(
-        test_infra: TestInfra,
-    ) {
+    async fn a_held_email_is_asked_for_daily_and_others_leave_at_once(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
-        let Notification { database, clock, cache, .. } = &*fixture.notification;
         let request = from_now(&fixture);
-        let pace = MailPace { interval: Duration::days(3).to_std().ok(), ..Default::default() };
-        for expected in ["", "", "link_expires"] {
-            fail(&fixture, &fixture.new_mail()).await;
-            pace.publish(cache).await.unwrap();
-            assert_eq!(resend(&fixture, &request).await, [expected]);
+        let invitation = fixture.new_mail();
+        let notice = ClaimDeliveryRequest {
+            invitation_id: String::new(),
+            issue: 0,
+            user_id: fixture.id().to_string(),
+            ..fixture.new_mail()
+        };
+        let held = fail(&fixture, &invitation).await;
+        let direct = fail(&fixture, &notice).await;
+        assert_eq!(resend(&fixture, &request).await, ["", ""]);
+        fixture.attempt(&notice, AttemptOutcome::Sent, "").await;
+        for _ in 0..4 {
+            fixture.pass(Duration::hours(12));
+            crate::deliveries::recover::recover(&fixture.notification).await.unwrap();
         }
-        db::outbox::release(database, clock.now()).await.unwrap();
-        let due = db::outbox::due(database, clock.now()).all(database.read()).await.unwrap();
-        assert!(due.iter().all(|it| !it.routing_key.contains("queued")));
-        assert_eq!(scheduled_resend::count(database.read(), clock.now()).await.unwrap(), 2);
-
-        fixture.pass(Duration::days(3) + Duration::hours(12));
-        assert_eq!(scheduled_resend::count(database.read(), clock.now()).await.unwrap(), 1);
-        assert!(delivery::overdue(database.read(), clock.now()).await.unwrap().is_empty());
+        assert_eq!(queued(&fixture).await, [held.as_str(); 3]);
+        let events = fixture.events::<DeliveryChanged>("notification.delivery.queued.v1").await;
+        assert_eq!(Vec::from_iter(events.into_iter().map(|it| it.delivery_id)), [direct]);
+        let sent = fixture.attempt(&invitation, AttemptOutcome::Sent, "").await;
+        assert_eq!((sent.id, sent.generation), (held, 2));
     }
 
     async fn both_permissions_and_a_period_are_required(test_infra: TestInfra) {

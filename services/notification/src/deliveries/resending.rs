@@ -4,15 +4,14 @@ use api::organisation::v1::{
     GetInvitationMailRequest, invitation_service_client::InvitationServiceClient,
 };
 use cache::RateLimit;
-use db::{Transaction, outbox};
-use kernel::Time;
+use db::Transaction;
 use service::rate_limits::hashed;
 
-use super::{event, new_message_id};
+use super::{new_message_id, publish};
 use crate::{
     Notification,
     domain::{
-        delivery::{MAX_GENERATIONS, RECOVERY_TIMEOUT, Reason},
+        delivery::{MAX_GENERATIONS, Reason},
         template::Template,
     },
     entity::{
@@ -23,28 +22,22 @@ use crate::{
     error::Error,
 };
 
-/// Queues a locked delivery as a new email. With a `turn`, the event for the mailer waits in the outbox until then.
+/// Queues a locked delivery as a new email.
 pub(super) async fn requeue(
     tx: &Transaction,
     notification: &Notification,
     row: &mut Model,
-    turn: Option<Time>,
+    reason: Reason,
 ) -> Result<(), Error> {
     let now = notification.clock.now();
-    let at = turn.unwrap_or(now);
     // A worker may still be sending an email that has bounced in the meantime. Its record is refused, because the
     // claim is lost.
     attempt::mark_lost(tx, row, now).await?;
     row.claim_id = None;
     row.start_again(new_message_id(notification, row.id)?);
-    row.change_state(State::Queued, Reason::Resent, at);
-    if turn.is_some() {
-        // An import or a falling send rate can put a schedule hours behind, which is no loss.
-        row.overdue_at = Some(at + RECOVERY_TIMEOUT);
-    }
+    row.change_state(State::Queued, reason, now);
     delivery::save(tx, row.clone()).await?;
-    let event = event(row).map(|it| outbox::Event { at, ..it.into_row(&notification.clock) });
-    outbox::insert(tx, Vec::from_iter(event)).await?;
+    publish(tx, notification, row).await?;
     Ok(())
 }
 
@@ -86,26 +79,18 @@ pub(super) async fn require_resendable(
 /// Fails if the email is about an invitation that does not need it any more. No transaction may be open.
 ///
 /// The mailer finds this out, too, and sends nothing. So if the organisation service gives no answer, let the
-/// resend through. Returns the expiry of the invitation's link, if it is known.
-pub(super) async fn require_needed(
-    notification: &Notification,
-    row: &Model,
-) -> Result<Option<Time>, Error> {
-    let Some(invitation) = row.invitation_id.filter(|_| row.issue > 0) else { return Ok(None) };
-    let expired = row.template == Template::InvitationExpired.key();
+/// resend through.
+pub(super) async fn require_needed(notification: &Notification, row: &Model) -> Result<(), Error> {
+    let Some(invitation) = row.invitation_id.filter(|_| row.issue > 0) else { return Ok(()) };
     let request = GetInvitationMailRequest {
         invitation_id: invitation.to_string(),
         issue: row.issue,
-        expired,
+        expired: row.template == Template::InvitationExpired.key(),
     };
-    let Ok(auth) = notification.peers.own().await else { return Ok(None) };
+    let Ok(auth) = notification.peers.own().await else { return Ok(()) };
     let mut client = InvitationServiceClient::new(notification.peers.organisation(auth));
     match client.get_invitation_mail(request).await {
         Ok(answer) if answer.get_ref().superseded => Err(Error::DeliverySuperseded),
-        Ok(answer) => {
-            let invitation = answer.into_inner().invitation.filter(|_| !expired);
-            Ok(invitation.and_then(|it| api::time(&it.expires_at?)))
-        }
-        Err(_) => Ok(None),
+        _ => Ok(()),
     }
 }

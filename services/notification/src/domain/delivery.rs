@@ -18,6 +18,9 @@ pub(crate) const QUEUE_GRACE: Duration = Duration::hours(1);
 /// Time that a recovered delivery waits for a mailer before it fails with the reason `lost`.
 pub(crate) const RECOVERY_TIMEOUT: Duration = Duration::days(1);
 
+/// The time after which the organisation service is asked again for an email that it holds.
+pub(crate) const HOLD_RENEWAL: Duration = Duration::days(1);
+
 /// Consecutive crashes of mailers on one email before its delivery fails. The broker has the same limit for a
 /// message.
 pub(crate) const MAX_CRASHES: i32 = 20;
@@ -73,6 +76,7 @@ pub(crate) enum Reason {
     /// There is no reason to give.
     Nothing,
     Resent,
+    Held,
     Recovered,
     Retried,
     Exhausted,
@@ -105,6 +109,7 @@ impl Reason {
         match self {
             Self::Nothing => "",
             Self::Resent => "resent",
+            Self::Held => "held",
             Self::Recovered => "recovered",
             Self::Retried => "retried",
             Self::Exhausted => "exhausted",

@@ -10,7 +10,7 @@ use sea_orm::{
     sea_query::{Expr, LockType, OnConflict, SimpleExpr},
 };
 
-use crate::domain::delivery::{CLAIM_GRACE, CLAIM_LIFETIME, QUEUE_GRACE, Reason};
+use crate::domain::delivery::{CLAIM_GRACE, CLAIM_LIFETIME, HOLD_RENEWAL, QUEUE_GRACE, Reason};
 
 /// One email to one recipient for one event.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -137,6 +137,11 @@ impl Model {
         self.state == State::Failed && self.reason == Reason::Lost.as_str()
     }
 
+    /// Returns true if the email waits in the organisation service's mail queue.
+    pub(crate) fn is_held(&self) -> bool {
+        self.reason == Reason::Held.as_str()
+    }
+
     /// Changes the state and its reason. The time of a change is never before the last one, even if the
     /// clocks of two machines differ.
     pub(crate) fn change_state(&mut self, state: State, reason: Reason, now: Time) {
@@ -145,6 +150,7 @@ impl Model {
         self.version += 1;
         self.updated_at = now.max(self.updated_at);
         self.overdue_at = match state {
+            State::Queued if reason == Reason::Held => Some(now + HOLD_RENEWAL),
             State::Queued => Some(now + QUEUE_GRACE),
             State::Sending => Some(claim_end(now) + CLAIM_GRACE),
             State::Sent | State::Failed | State::Bounced | State::Suppressed => None,

@@ -156,17 +156,7 @@ impl InvitationService for Peers {
         let GetInvitationMailRequest { invitation_id, issue, expired } = request.into_inner();
         let is_settled = self.0.lock().unwrap().settled.contains(&invitation_id);
         let superseded = is_settled || issue != 1 || expired;
-        // An invitation expires a week after the time in its identifier.
-        let created = kernel::parse_id(&invitation_id).unwrap().as_u128() >> 80;
-        let created = kernel::Time::from_timestamp_millis(created as i64).unwrap();
-        let expires_at = Some(api::timestamp(created + kernel::Duration::days(7)));
-        let invitation =
-            Some(api::organisation::v1::Invitation { expires_at, ..Default::default() });
-        Ok(Response::new(GetInvitationMailResponse {
-            superseded,
-            invitation,
-            ..Default::default()
-        }))
+        Ok(Response::new(GetInvitationMailResponse { superseded, ..Default::default() }))
     }
 }
 

@@ -140,9 +140,6 @@ fn print(results: &[BulkResult], action: &str, out: Out<'_>) -> std::io::Result<
     for (result, count) in counts {
         writeln!(out, "{count} {result}")?;
     }
-    if let Some(last) = results.iter().filter_map(|it| api::time(&it.scheduled_at?)).max() {
-        writeln!(out, "The last email is scheduled for {}.", last.format("%FT%TZ"))?;
-    }
     Ok(())
 }
 

@@ -278,7 +278,7 @@ async fn two_commands_repair_a_wave_of_bounces() {
         (lift, "--output json", r#""skip_reason": "other_status""#),
         (resend, "--dry-run", &format!("{skipped}\n2 would be queued\n")),
         (resend, "--until 1h", "\n0 queued\n"),
-        (resend, "", &format!("2 queued\n{skipped}\nThe last email is scheduled for 2")),
+        (resend, "", &format!("2 queued\n{skipped}\n")),
         (resend, "", &format!("0 queued\n{skipped}\n")),
     ] {
         let line = format!("{command} {flags} --notification {}", platform.notification_url());
