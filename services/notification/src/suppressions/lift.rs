@@ -45,29 +45,35 @@ pub(crate) async fn lift_suppressions(
     let rows = suppression::list(notification.database.read(), None, &page).await?;
     let page = page.cut(rows, |row| row.id);
 
-    let tx = notification.database.begin().await?;
+    let tx = if dry_run { None } else { Some(notification.database.begin().await?) };
+    let connection = tx.as_deref().unwrap_or(notification.database.read());
     let mut results = Vec::new();
     for listed in page.rows.iter().filter(|row| period.contains(&row.created_at)) {
-        // A complaint may have arrived in the meantime.
-        let row = suppression::lock(&tx, &listed.email).await?;
+        let row = match &tx {
+            // A complaint may have arrived in the meantime.
+            Some(tx) => suppression::lock(tx, &listed.email).await?,
+            None => Some(listed.clone()),
+        };
         let Some(row) = row.filter(|row| row.id == listed.id) else { continue };
         let mut result = BulkResult { email: row.email.clone(), ..Default::default() };
         if let Some(id) = row.delivery_id
-            && let Some(cause) = delivery::find(&tx, id).await?
+            && let Some(cause) = delivery::find(connection, id).await?
         {
             result.delivery_id = id.to_string();
             result.last_error = cause.last_error;
         }
         let mismatch = status.and_then(|status| status_mismatch(&result.last_error, status));
-        match (row.without(reason), mismatch) {
-            (Err(kept), _) => result.skip_reason = kept.delivery_reason().as_str().to_owned(),
-            (_, Some(mismatch)) => result.skip_reason = mismatch.to_owned(),
-            _ if dry_run => {}
-            (Ok(remaining), None) => suppression::lift(&tx, &row.email, remaining).await?,
+        match (row.without(reason), mismatch, &tx) {
+            (Err(kept), ..) => result.skip_reason = kept.delivery_reason().as_str().to_owned(),
+            (_, Some(mismatch), _) => result.skip_reason = mismatch.to_owned(),
+            (.., None) => {}
+            (Ok(remaining), None, Some(tx)) => suppression::lift(tx, &row.email, remaining).await?,
         }
         results.push(result);
     }
-    tx.commit().await?;
+    if let Some(tx) = tx {
+        tx.commit().await?;
+    }
     Ok(LiftSuppressionsResponse { results, next_page_token: page.next_page_token })
 }
 
@@ -101,7 +107,8 @@ mod tests {
     use crate::testing::{TestService, reason, violations};
 
     testkit::on_both_databases!(
-        only_bounces_of_the_period_and_status_are_lifted_and_none_in_a_dry_run,
+        only_bounces_of_the_period_and_status_are_lifted,
+        a_dry_run_waits_for_no_lock,
         other_reasons_are_lifted_only_by_name,
         strangers_and_bad_filters_are_refused,
     );
@@ -137,9 +144,7 @@ mod tests {
         Vec::from_iter(results).join(" ")
     }
 
-    async fn only_bounces_of_the_period_and_status_are_lifted_and_none_in_a_dry_run(
-        test_infra: TestInfra,
-    ) {
+    async fn only_bounces_of_the_period_and_status_are_lifted(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         suppress(&fixture, "early", "5.1.90", &[Reason::Bounced]).await;
         let since = now(&fixture);
@@ -165,6 +170,16 @@ mod tests {
         assert_eq!(lift(&fixture, &request).await, kept);
         let always = LiftSuppressionsRequest { since: None, until: None, ..request };
         assert_eq!(lift(&fixture, &always).await, format!("early: {kept} late:"));
+    }
+
+    async fn a_dry_run_waits_for_no_lock(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let request =
+            LiftSuppressionsRequest { since: now(&fixture), dry_run: true, ..Default::default() };
+        suppress(&fixture, "ada", "", &[Reason::Bounced]).await;
+        let tx = fixture.notification.database.begin().await.unwrap();
+        suppression::lock(&tx, "ada@example.com").await.unwrap();
+        assert_eq!(lift(&fixture, &request).await, "ada:");
     }
 
     async fn other_reasons_are_lifted_only_by_name(test_infra: TestInfra) {
