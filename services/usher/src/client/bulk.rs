@@ -126,21 +126,42 @@ async fn run_pages(
 
 fn print(results: &[BulkResult], action: &str, out: Out<'_>) -> std::io::Result<()> {
     let mut table = Table::new(["ADDRESS", "DELIVERY", "RESULT", "LAST ERROR"]);
-    let mut counts = BTreeMap::from([(action.to_owned(), 0)]);
-    for BulkResult { email, delivery_id, last_error, skip_reason, .. } in results {
-        let result = match skip_reason.as_str() {
-            "" => action.to_owned(),
-            reason => format!("skipped: {}", plain(reason)),
-        };
-        table.row([email, delivery_id, &result, last_error]);
-        *counts.entry(result).or_default() += 1;
+    let mut counts = BTreeMap::from([("", 0)]);
+    let result = |skip_reason: &str| match skip_reason {
+        "" => action.to_owned(),
+        reason => format!("skipped: {}", plain(reason)),
+    };
+    for it in results {
+        table.row([&it.email, &it.delivery_id, &result(&it.skip_reason), &it.last_error]);
+        *counts.entry(it.skip_reason.as_str()).or_default() += 1;
     }
     table.print(out)?;
     writeln!(out)?;
-    for (result, count) in counts {
-        writeln!(out, "{count} {result}")?;
+    for (reason, count) in counts {
+        let meaning = meaning(reason).map(|it| format!(" ({it})")).unwrap_or_default();
+        writeln!(out, "{count} {}{meaning}", result(reason))?;
     }
     Ok(())
+}
+
+/// Says why an address or an email was skipped, and what to do about it.
+fn meaning(skip_reason: &str) -> Option<&'static str> {
+    Some(match skip_reason {
+        "bounced" | "complained" | "manual" | "unsubscribed" => {
+            "name it as --reason; for an address with two reasons, use `usher suppressions remove`"
+        }
+        "other_status" => "the stored reply has another status",
+        "unknown_status" => "no status is stored; without --status, only the time counts",
+        "address_suppressed" => "lift the suppression first",
+        "obsolete" => "no longer needed; if its invitation has expired, reissue it",
+        "short_lived" => "a code, password reset or sign-up; the person can request another",
+        "unwanted" => "a complaint, an unsubscribe or an operator stopped the email",
+        "duplicate" => "another email brings the same link",
+        "rate_limited" => "the address has reached mails_per_recipient_day",
+        "resent_too_often" => "the email was resent 19 times",
+        "changed" => "another call has just changed the delivery",
+        _ => return None,
+    })
 }
 
 fn explain(status: Status) -> anyhow::Error {

@@ -270,16 +270,16 @@ async fn two_commands_repair_a_wave_of_bounces() {
 
     let lift = "suppressions lift --since 1d --status 5.1.1";
     let resend = "deliveries resend-failed --since 1d";
-    let skipped = "1 skipped: address_suppressed\n1 skipped: obsolete";
+    let skipped = "1 skipped: address_suppressed (lift the suppression first)\n1 skipped: obsolete";
     for (command, flags, summary) in [
-        (lift, "--dry-run", "1 skipped: other_status\n2 would be lifted\n"),
+        (lift, "--dry-run", "2 would be lifted\n1 skipped: other_status"),
         (lift, "--reason bounced --until 1h", "\n0 lifted\n"),
-        (lift, "", "2 lifted\n1 skipped: other_status\n"),
+        (lift, "", "2 lifted\n1 skipped: other_status"),
         (lift, "--output json", r#""skip_reason": "other_status""#),
-        (resend, "--dry-run", &format!("{skipped}\n2 would be queued\n")),
+        (resend, "--dry-run", &format!("2 would be queued\n{skipped}")),
         (resend, "--until 1h", "\n0 queued\n"),
-        (resend, "", &format!("2 queued\n{skipped}\n")),
-        (resend, "", &format!("0 queued\n{skipped}\n")),
+        (resend, "", &format!("2 queued\n{skipped}")),
+        (resend, "", &format!("0 queued\n{skipped}")),
     ] {
         let line = format!("{command} {flags} --notification {}", platform.notification_url());
         let arguments = Vec::from_iter(line.split_whitespace());
