@@ -592,12 +592,18 @@ impl Platform {
     pub async fn wait_for_deliveries(&self) {
         let owner = self.owner().await;
         eventually("each mail is recorded", async || {
-            let request = ListDeliveriesRequest { page_size: 100, ..Default::default() };
             let mut client = DeliveryServiceClient::new(self.notification());
-            let listed = client.list_deliveries(with_token(owner.token(), request)).await;
-            let deliveries = listed.expect("the deliveries").into_inner().deliveries;
-            let open = [DeliveryState::Queued, DeliveryState::Sending];
-            deliveries.iter().all(|it| !open.contains(&it.state())).then_some(())
+            let mut request = ListDeliveriesRequest { page_size: 100, ..Default::default() };
+            loop {
+                let page = client.list_deliveries(with_token(owner.token(), request.clone())).await;
+                let page = page.expect("the deliveries").into_inner();
+                let open = [DeliveryState::Queued, DeliveryState::Sending];
+                let is_recorded = page.deliveries.iter().all(|it| !open.contains(&it.state()));
+                if !is_recorded || page.next_page_token.is_empty() {
+                    return is_recorded.then_some(());
+                }
+                request.page_token = page.next_page_token;
+            }
         })
         .await;
     }

@@ -3,7 +3,7 @@
 //! `cargo xtask bench pace` measures the times.
 
 use serde_json::json;
-use stories::{Crowd, OWNER, Platform};
+use stories::{Crowd, OWNER, Platform, Process};
 use testkit::{
     MailProvider, Reply, SmtpSink, eventually,
     proxy::{Mode, Proxy},
@@ -135,4 +135,35 @@ async fn the_status_shows_a_moving_backlog_and_says_yes() {
         let backlog = screen.lines().find(|it| it.starts_with("Email backlog:")).expect(&screen);
         assert!(backlog.contains("/min. The last should leave at about"), "{screen}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
+async fn thousands_of_refused_invitations_are_resent_once() {
+    const WAVE: usize = 2_000;
+    let platform = Platform::on_real_servers_with(&LONG_STEPS).await;
+    let sink = sink(&platform);
+    sink.reply_to("", Reply::Line("550 5.1.1 User unknown"), 1);
+    let crowd = Crowd::new(&platform, "import", WAVE).await;
+    crowd.import().await;
+    // Each wait has its own time limit.
+    let steps = || (100..=WAVE).step_by(100);
+    for count in steps() {
+        eventually("refusals", async || (sink.offered().len() >= count).then_some(())).await;
+    }
+    platform.wait_for_deliveries().await;
+    sink.accept_all();
+
+    let line = format!(
+        "deliveries resend-failed --since 1d --notification {}",
+        platform.notification_url()
+    );
+    let arguments = Vec::from_iter(line.split(' '));
+    let owner = platform.owner().await;
+    let ended = Process::run(&arguments, &[("USHER_TOKEN", owner.token())], "").await;
+    assert!(ended.stdout.ends_with(format!("\n{WAVE} queued\n").as_bytes()), "{ended:?}");
+    for count in steps() {
+        until_mailed(&platform, count).await;
+    }
+    expect_one_mail_each(&platform, &crowd).await;
 }
