@@ -2393,7 +2393,7 @@ import-refresh-stop = Nicht mehr aktualisieren
 import-refresh = Seite aktualisieren
 import-paused = Es wurden zu viele Personen auf einmal eingeladen. Die übrigen folgen von selbst ab { $time }.
 import-stopped-about = Die Person, die dies gestartet hat, darf hier niemanden mehr einladen. Sie können in Ihrem eigenen Namen weitermachen.
-import-mails-continue = Wer vor dem Anhalten eingeladen wurde, erhält die E-Mail trotzdem, außer Sie nehmen die Einladung zurück.
+import-mails-continue = Das Anhalten betrifft nur die übrigen Zeilen. Wer schon eingeladen ist, erhält die E-Mail trotzdem, außer Sie nehmen die Einladung zurück.
 import-mails-done = Es wartet keine E-Mail mehr. Jede Einladung zeigt, ob ihre E-Mail gesendet werden konnte.
 import-ignored = Diese Spalten werden nicht verwendet: { $columns }
 import-start = { $count ->
@@ -2444,7 +2444,7 @@ import-result = Ergebnis
 import-download = Ergebnisse herunterladen
 import-deleted = Diese Datei wird am { $day } gelöscht. Die Einladungen bleiben.
 import-delete = Diese Datei löschen
-import-delete-about = Die Liste wird gelöscht. Wer eingeladen ist, bleibt eingeladen.
+import-delete-about = Die Liste wird gelöscht. Wer eingeladen ist, bleibt eingeladen, und wartende E-Mails werden noch gesendet.
 import-delete-button = Jetzt löschen
 
 ## API reference

@@ -2393,7 +2393,7 @@ import-refresh-stop = Stop updating
 import-refresh = Update this page
 import-paused = Too many people were invited at once. The rest follows by itself from { $time } on.
 import-stopped-about = The person who started this may no longer invite people here. You can go on in your own name.
-import-mails-continue = People who were invited before the stop still get their email, unless you revoke their invitation.
+import-mails-continue = Stopping affects only the remaining rows. People who are already invited still get their email, unless you revoke their invitation.
 import-mails-done = No email is waiting any more. Each invitation shows whether its email could be sent.
 import-ignored = These columns are not used: { $columns }
 import-start = Invite { $count ->
@@ -2444,7 +2444,7 @@ import-result = Result
 import-download = Download the results
 import-deleted = This file will be deleted on { $day }. The invitations stay.
 import-delete = Delete this file
-import-delete-about = The list is deleted. People who are invited stay invited.
+import-delete-about = The list is deleted. People who are invited stay invited, and waiting emails are still sent.
 import-delete-button = Delete now
 
 ## API reference

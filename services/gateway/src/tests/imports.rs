@@ -206,6 +206,7 @@ async fn an_import_says_when_its_last_email_should_leave() {
     });
     let page = browse_signed_in(&double.gateway, &format!("{PATH}/f1")).await;
     page.says("25 emails are waiting to be sent.");
+    page.says("stay invited, and waiting emails are still sent");
     page.says("The last email should leave around 2 July 2040, 00:30 CEST.");
     page.says("Update this page");
     let page = browse_signed_in(&double.gateway, &format!("{PATH}/f1?language=de")).await;
@@ -217,7 +218,7 @@ async fn an_import_claims_no_more_about_its_emails_than_is_known() {
     use InvitationImportState::{Finished, Running, Stopped};
     let double = Double::start().await;
     for (state, unsent_count, expected) in [
-        (Running, 0, [false, false, false]),
+        (Running, 0, [false, true, false]),
         (Finished, 1, [true, false, false]),
         (Stopped, 9, [true, true, false]),
         (Finished, 0, [false, false, true]),
