@@ -1,6 +1,6 @@
 //! Finds the separator, and the row with the names of the columns.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     Cancellation, SheetError, Summary,
@@ -171,7 +171,37 @@ fn is_person(rows: &[SampleRow], index: usize, choices: &[(String, String)]) -> 
             && (is_attached && follows_people && !heads_addresses
                 || above.iter().any(|it| !it.has_address() && is_header(it)))
     };
-    !addresses.is_empty() || columns.into_iter().take(ADDRESS_COLUMNS).any(lacks_address)
+    !addresses.is_empty()
+        || columns.into_iter().take(ADDRESS_COLUMNS).any(lacks_address)
+        || is_attached && is_answer(rows, index, is_heading)
+}
+
+/// True if a row continues a table that began above it, and would choose more than the people's names as a header.
+fn is_answer(rows: &[SampleRow], index: usize, is_heading: impl Fn(&str) -> bool) -> bool {
+    let (above, below) = rows.split_at(index);
+    let record = &rows[index].record;
+    let mut counts = BTreeMap::<usize, usize>::new();
+    for column in below.iter().flat_map(|it| &it.addresses) {
+        *counts.entry(*column).or_default() += 1;
+    }
+    let fullest = (counts.into_iter().take(ADDRESS_COLUMNS))
+        .max_by_key(|(column, count)| (*count, is_heading(record.cell(*column))));
+    let Some((column, _)) = fullest else { return false };
+    let heads_addresses = is_heading(record.cell(column));
+    let begins_table = |row: &SampleRow| {
+        let name = row.record.cell(column);
+        // A form names all its columns, whereas a title leaves some empty.
+        let is_header = !row.has_address() && !row.record.cells.contains(&String::new());
+        match heads_addresses {
+            true => is_header && is_heading(name) && is_clearly_own(name),
+            false => is_header || row.addresses.contains(&column),
+        }
+    };
+    let width = record.cells.len();
+    let mut meanings = record.cells.iter().take(SAMPLE_COLUMNS).filter_map(|it| Meaning::of(it));
+    width > 1
+        && above.iter().filter(|it| it.record.cells.len() == width).any(begins_table)
+        && meanings.any(|it| !it.column.ends_with("name"))
 }
 
 fn evidence(row: &Record, choices: &[(String, String)]) -> Evidence {

@@ -59,6 +59,28 @@ fn a_comment_chooses_no_separator_header_or_address_column() {
 }
 
 #[test]
+fn an_answer_without_an_address_is_not_the_header() {
+    let people = |text: &str| -> Vec<_> {
+        let rows = short(text).open().expect(text).flatten();
+        rows.map(|it| format!("{}{:?}", it.invitation.email, it.invitation.roles)).collect()
+    };
+    let texts = [
+        "Kontakt,Sonst\nnone,role\na@,admin\nb@,",
+        "Kontakt,Sonst\na@,\nnone,role\nb@,admin",
+        "Kontakt,Bemerkung\nnone,email\na@,eve@\nb@,",
+        "Your email,Other\nemail,role\na@,admin\nb@,",
+        "a@,\nnone,role\nb@,admin",
+    ];
+    assert_eq!(texts.map(people), [["a@x.org[]", "b@x.org[]"]; 5]);
+    for below_title in
+        ["Choir,\nKontakt,Role", "Choir,2026\nEmail,Role", "Email list,2026\nEmail,Role"]
+    {
+        assert_eq!(people(&format!("{below_title}\na@,admin")), [r#"a@x.org["admin"]"#]);
+    }
+    assert_eq!(first("Choir,2026\nKontakt,Name\na@x.org,Jo").display_name, "Jo");
+}
+
+#[test]
 fn a_comment_chooses_no_encoding() {
     // These are UTF-8, Windows-1250 and MacRoman, as Windows-1252 shows them.
     for word in ["MÃ¼ller\n", "Micha³ ", "MŸller "] {
