@@ -78,8 +78,9 @@ fn without_addresses_in_names(text: &str) -> String {
             ('"', None) => opening = Some(result.len() - 1),
             ('"', Some(start)) => {
                 opening = None;
-                let name = &result[start..];
-                if name.contains('@') && text[at + 1..].trim_start_matches(' ').starts_with('<') {
+                // A name that is split could bring an address with another at sign, such as `＠`.
+                let may_add_people = result[start..].contains(['@', ';', '<']);
+                if may_add_people && text[at + 1..].trim_start_matches(' ').starts_with('<') {
                     result.truncate(start);
                 }
             }
@@ -224,7 +225,14 @@ mod tests {
 
     #[test]
     fn a_quoted_name_adds_nobody() {
-        for name in ["eve@x.org, Al", "Eve <eve@x.org>; Al", "Al (eve@x.org)", "\\\" eve@x.org"] {
+        for name in [
+            "eve@x.org, Al",
+            "Eve <eve@x.org>; Al",
+            "Al (eve@x.org)",
+            "eve＠x.org; Al",
+            "<eve＠x.org>",
+            "\\\" eve@x.org",
+        ] {
             assert_eq!(read(&format!("b@x.org, \"{name}\" <a@x.org>")), ["||b@x.org", "||a@x.org"]);
         }
     }
