@@ -90,11 +90,10 @@ fn parse_reason(number: i32, has_status: bool) -> Result<Reason, Malformed> {
 
 /// Returns the reason to skip a bounce that lacks a status. The status is stored only in the text of the reply.
 fn status_mismatch(reply: &str, status: EnhancedStatus) -> Option<&'static str> {
-    let numbers = reply.split(|it: char| !it.is_ascii_digit() && it != '.');
-    let found: Vec<_> =
-        numbers.filter_map(|it| EnhancedStatus::parse(it.trim_matches('.')).ok()).collect();
-    let mismatch = if found.is_empty() { "unknown_status" } else { "other_status" };
-    (!found.contains(&status)).then_some(mismatch)
+    match mail::enhanced_status(reply) {
+        None => Some("unknown_status"),
+        Some(found) => (found != status.to_string()).then_some("other_status"),
+    }
 }
 
 #[cfg(test)]
