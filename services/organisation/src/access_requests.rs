@@ -2,7 +2,6 @@
 //! An administrator can propose a role for a member.
 
 pub(crate) mod approve;
-pub(crate) mod approvers;
 pub(crate) mod count;
 pub(crate) mod create;
 mod decider;
@@ -10,7 +9,6 @@ pub(crate) mod get;
 pub(crate) mod get_mail;
 pub(crate) mod granted;
 pub(crate) mod leaving;
-pub(crate) mod lifecycle;
 pub(crate) mod list;
 pub(crate) mod list_own;
 pub(crate) mod reject;
@@ -27,6 +25,7 @@ use kernel::{Time, Uuid};
 use sea_orm::EntityTrait as _;
 
 use crate::{
+    approvals::facts::RequestFacts,
     call::Call,
     change::Change,
     domain::{permission::Permission, rights::Rights},
@@ -38,7 +37,6 @@ use crate::{
     grants::Holding,
     offers,
 };
-use decider::RequestFacts;
 
 /// Checks that the caller may decide on the request: see [`RequestFacts::require`].
 ///

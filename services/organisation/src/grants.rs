@@ -17,6 +17,7 @@ mod check;
 pub(crate) mod entitlements;
 mod holding;
 mod member;
+mod offer;
 pub(crate) mod origin;
 pub(crate) mod ownership;
 mod replacement;
@@ -29,4 +30,5 @@ pub(crate) use self::{
     check::{Grant, Grantor, Replacement},
     holding::Holding,
     member::{Member, NewMember},
+    offer::{ResolvedOffer, find_access},
 };

@@ -12,6 +12,8 @@
 //! - `feed`: the change feed, for services that keep a copy.
 //! - `access_webhooks`, `announcements`: webhooks and events about changed memberships and access.
 //! - `mail_queue`: the emails about invitations that wait for their turn.
+//! - `approvals`: opens and settles access requests, and finds their approvers.
+//! - `consequences`: all that follows from a change of rights, and the order of locks.
 //! - `offers`: the steps that invitations, access requests and direct additions share.
 //! - `permissions`: permission checks (RBAC).
 //! - `access_requests`: members ask for roles and applications, and approvers decide.
@@ -39,9 +41,11 @@ mod access_webhooks;
 mod announcements;
 mod application_access;
 mod applications;
+mod approvals;
 pub mod audit;
 mod call;
 mod change;
+mod consequences;
 mod consumers;
 mod domain;
 mod entity;

@@ -3,14 +3,14 @@ use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
 use super::{
-    already_settled, granted, leaving,
-    lifecycle::{self, Decision},
-    reload, require_domain, require_pending, require_to_decide,
+    already_settled, granted, leaving, reload, require_domain, require_pending, require_to_decide,
 };
 use crate::{
     Organisations, access_requests,
+    approvals::lifecycle::{self, Decision},
     call::Call,
     change::Change,
+    consequences::settlement,
     domain::{access_request::Reason, rights::Rights},
     entity::{
         access_request::{Model, State},
@@ -18,10 +18,7 @@ use crate::{
     },
     error::Error,
     grants::Holding,
-    offers::{
-        recipient::{Origin, Recipient, fulfil_invitation},
-        settlement,
-    },
+    offers::recipient::{Origin, Recipient, fulfil_invitation},
 };
 
 /// Approves an access request and grants what it asks for.

@@ -2,12 +2,10 @@ use api::organisation::v1::{CreateAccessRequestRequest, CreateAccessRequestRespo
 use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 
-use super::{
-    lifecycle::{self, NewAccessRequest},
-    require_domain, view,
-};
+use super::{require_domain, view};
 use crate::{
     Organisations,
+    approvals::lifecycle::{self, NewAccessRequest},
     call::Call,
     change::Change,
     domain::{

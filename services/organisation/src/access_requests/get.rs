@@ -1,9 +1,10 @@
 use api::organisation::v1::{GetAccessRequestRequest, GetAccessRequestResponse};
 use kernel::{Fields, parse_id};
 
-use super::{approvers::find_approvers, decider};
+use super::decider;
 use crate::{
-    Organisations, access_requests, call::Call, entity::access_request::State, error::Error,
+    Organisations, access_requests, approvals::approvers::find_approvers, call::Call,
+    entity::access_request::State, error::Error,
 };
 
 /// Returns one access request, and the reason if the caller may not decide on it.

@@ -5,9 +5,10 @@ use db::DbErr;
 use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{approvers::find_approvers, decider::RequestFacts, view};
+use super::view;
 use crate::{
     Organisations,
+    approvals::{approvers::find_approvers, facts::RequestFacts},
     call::Call,
     domain::permission::Permission,
     entity::{

@@ -3,17 +3,15 @@
 use kernel::Uuid;
 use sea_orm::entity::prelude::*;
 
-use super::{
-    leaving::pending_below,
-    lifecycle::{Decision, conclude},
-};
+use super::leaving::pending_below;
 use crate::{
+    approvals::lifecycle::{Decision, conclude},
     change::Change,
+    consequences::settlement,
     entity::{
         access_request::{Model, State},
         application_access, invitation, membership, role,
     },
-    offers::settlement,
 };
 
 /// Closes the pending requests of a user at an organisation and below it that ask for nothing new.

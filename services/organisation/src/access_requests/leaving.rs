@@ -3,8 +3,8 @@
 use kernel::Uuid;
 use sea_orm::entity::prelude::*;
 
-use super::lifecycle::{Decision, conclude};
 use crate::{
+    approvals::lifecycle::{Decision, conclude},
     change::Change,
     entity::{
         access_request::{Column, Entity, Model, State},

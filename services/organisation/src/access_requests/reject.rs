@@ -1,13 +1,10 @@
 use api::organisation::v1::{RejectAccessRequestRequest, RejectAccessRequestResponse};
 use kernel::{Fields, parse_id};
 
-use super::{
-    already_settled,
-    lifecycle::{self, Decision},
-    reload, require_pending, require_to_decide,
-};
+use super::{already_settled, reload, require_pending, require_to_decide};
 use crate::{
     Organisations, access_requests,
+    approvals::lifecycle::{self, Decision},
     call::Call,
     domain::access_request::Reason,
     entity::{access_request::State, membership},

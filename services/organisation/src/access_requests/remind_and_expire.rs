@@ -8,13 +8,13 @@ use sea_orm::{
 };
 use service::Timer;
 
-use super::{
-    approvers::find_approvers,
-    granted,
-    lifecycle::{Decision, announce, conclude, publish_mails, record_of},
-};
+use super::granted;
 use crate::{
     Organisations,
+    approvals::{
+        approvers::find_approvers,
+        lifecycle::{Decision, announce, conclude, publish_mails, record_of},
+    },
     change::Change,
     domain::access_request::Step,
     entity::access_request::{Column, Entity, Model, State},

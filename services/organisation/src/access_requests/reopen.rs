@@ -4,9 +4,10 @@ use api::organisation::v1::{
 use kernel::{Fields, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::{approvers::find_approvers, leaving, lifecycle, reload, require_to_decide};
+use super::{leaving, reload, require_to_decide};
 use crate::{
     Organisations, access_requests,
+    approvals::{approvers::find_approvers, lifecycle},
     call::Call,
     domain::MAX_UNDO_TIME,
     entity::{

@@ -1,13 +1,13 @@
 use api::organisation::v1::{WithdrawAccessRequestRequest, WithdrawAccessRequestResponse};
 use kernel::{Fields, parse_id};
 
-use super::{
-    already_settled,
-    lifecycle::{self, Decision},
-    reload, require_pending,
-};
+use super::{already_settled, reload, require_pending};
 use crate::{
-    Organisations, access_requests, call::Call, entity::access_request::State, error::Error,
+    Organisations, access_requests,
+    approvals::lifecycle::{self, Decision},
+    call::Call,
+    entity::access_request::State,
+    error::Error,
 };
 
 /// Withdraws a pending request. Withdrawing twice has the same effect as withdrawing once.

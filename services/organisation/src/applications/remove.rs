@@ -7,9 +7,8 @@ use service::Event;
 
 use super::find_managed;
 use crate::{
-    Organisations,
-    access_requests::lifecycle::{self, Decision},
-    access_webhooks,
+    Organisations, access_webhooks,
+    approvals::lifecycle::{self, Decision},
     audit::write::Record,
     call::Call,
     change::Change,

@@ -12,10 +12,10 @@ use crate::{
     Organisations, access_webhooks,
     audit::write::{RemoteAction, record_remote_action},
     change::Change,
+    consequences::settlement,
     entity::{audit_record::ActorKind, former_subject, group_queue, organisation::PLATFORM},
     groups::{cleanup, reconciler},
     memberships::changes,
-    offers::settlement,
     people,
 };
 

@@ -15,6 +15,7 @@ use crate::{
     Organisations,
     access_requests::leaving,
     change::Change,
+    consequences::settlement,
     entity::{
         application_access, directory, group_mapping, group_member,
         group_queue::{self, Column, Entity},
@@ -27,7 +28,6 @@ use crate::{
         Holding,
         entitlements::{self, Entitlement},
     },
-    offers::settlement,
 };
 
 /// The most queued changes in one transaction. A deactivation, and each change of a group, waits for it to end.

@@ -13,8 +13,8 @@ use tonic_types::StatusExt as _;
 
 use super::run::{Batch, call_of_inviter, claim, run};
 use crate::{
+    consequences::settlement,
     entity::{invitation, invitation_import, invitation_import_row},
-    offers::settlement,
     people,
     testing::{Account, TestService, reason, violations},
 };

@@ -12,6 +12,7 @@ use crate::{
     access_requests::granted,
     call::Call,
     change::Change,
+    consequences::settlement::publish_settled,
     domain::rights::Rights,
     entity::{
         application, directory,
@@ -21,7 +22,7 @@ use crate::{
     error::Error,
     grants::Grantor,
     memberships::accounts::account_of,
-    offers::{self, recipient::fulfil_invitation, settlement::publish_settled},
+    offers::{self, recipient::fulfil_invitation},
     people,
 };
 

@@ -24,8 +24,8 @@ use crate::{
         role,
     },
     error::Error,
-    grants::{Grantor, Holding},
-    offers::{ResolvedOffer, require_domain},
+    grants::{Grantor, Holding, ResolvedOffer},
+    offers::require_domain,
 };
 
 /// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the

@@ -11,11 +11,11 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    consequences::settlement::{self, publish_settled},
     domain::{permission::Permission, rights::Rights},
     entity::invitation::{Model, State},
     error::Error,
     invitations,
-    offers::settlement::{self, publish_settled},
 };
 
 /// Revokes a pending or expired invitation and invites another address with the same offer, in one transaction.

@@ -7,9 +7,9 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    consequences::settlement::{self, publish_settled},
     entity::invitation::{self, Column, State},
     error::Error,
-    offers::settlement::{self, publish_settled},
 };
 
 /// Declines an invitation, and its link stops working. Declining twice has the same effect as declining once.

@@ -5,9 +5,9 @@ use sea_orm::entity::prelude::*;
 use crate::{
     Organisations,
     audit::write::Record,
+    consequences::settlement::{self, publish_settled},
     entity::invitation::{self, State},
     error::Error,
-    offers::settlement::{self, publish_settled},
 };
 
 /// Declines the invitation of a link, which then stops working. Declining twice has the same effect as

@@ -28,8 +28,8 @@ use crate::{
         membership, organisation, person,
     },
     error::Error,
-    grants::Grantor,
-    offers::{self, ResolvedOffer},
+    grants::{Grantor, ResolvedOffer},
+    offers,
 };
 
 /// An invitation that was checked and may be created.

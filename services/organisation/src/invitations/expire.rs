@@ -3,8 +3,8 @@ use service::Timer;
 
 use crate::{
     Organisations,
+    consequences::settlement,
     entity::invitation::{self, BATCH, Column},
-    offers::settlement,
 };
 
 /// Returns the timer that marks invitations as expired when their time is over.

@@ -5,7 +5,7 @@ use sea_orm::{entity::prelude::*, sea_query::Expr};
 
 use crate::{
     Organisations,
-    access_requests::lifecycle::{self, NewAccessRequest},
+    approvals::lifecycle::{self, NewAccessRequest},
     call::Call,
     change::Change,
     domain::{

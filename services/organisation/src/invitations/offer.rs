@@ -15,8 +15,8 @@ use crate::{
         invitation, last_name, role,
     },
     error::Error,
+    grants::{ResolvedOffer, find_access},
     memberships::validity::{AFTER_BEGINNING, read_moment},
-    offers::{ResolvedOffer, find_access},
     roles,
 };
 

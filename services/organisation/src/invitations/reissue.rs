@@ -19,8 +19,9 @@ use crate::{
         onboarding, organisation, role,
     },
     error::Error,
+    grants::ResolvedOffer,
     invitations,
-    offers::{ResolvedOffer, target_application::find_target_application},
+    offers::target_application::find_target_application,
     people,
 };
 

@@ -6,11 +6,11 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    consequences::settlement::{self, publish_settled},
     domain::permission::Permission,
     entity::invitation::{self, State},
     error::Error,
     invitations,
-    offers::settlement::{self, publish_settled},
 };
 
 /// Revokes a pending or expired invitation, and its link stops working. Revoking twice has the same effect as

@@ -8,6 +8,7 @@ use crate::{
     Organisations,
     audit::write::Record,
     change::Change,
+    consequences::settlement,
     domain::rights::Rights,
     entity::{
         audit_record, feed_queue,
@@ -15,8 +16,7 @@ use crate::{
         membership, organisation, queued_mail,
     },
     error::Error,
-    mail_queue,
-    offers::{self, settlement},
+    mail_queue, offers,
 };
 
 /// The inviter of the new link, with their rights at the organisation.

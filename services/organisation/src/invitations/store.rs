@@ -16,15 +16,14 @@ use crate::{
     },
     call::Call,
     change::Change,
+    consequences::settlement,
     entity::{
         application_access, feed_queue,
         invitation::{self, Column, Entity, Model},
         invitation_word, membership, queued_mail,
     },
     error::Error,
-    mail_queue,
-    offers::settlement,
-    people,
+    mail_queue, people,
 };
 
 /// An invitation that is being created.

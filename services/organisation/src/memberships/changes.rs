@@ -9,6 +9,7 @@ use crate::{
     announcements::announce,
     audit::write::Record,
     change::Change,
+    consequences::settlement,
     domain::role::Roles,
     entity::{
         membership::{self, Column, Entity, Model},
@@ -18,7 +19,6 @@ use crate::{
         ownership::{lock_and_check_owner, lock_if_owner_is_needed},
         withdrawal,
     },
-    offers::settlement,
 };
 
 /// Does what [`lock_and_check_owner`] does, but before a membership ends.

@@ -14,6 +14,7 @@ use crate::{
     announcements::announce,
     audit::write::Record,
     call::Call,
+    consequences::settlement,
     domain::{
         permission::Permission,
         rights::Denied,
@@ -26,8 +27,7 @@ use crate::{
     },
     error::Error,
     grants::{Holding, NewMember},
-    offers::{self, settlement},
-    people, roles,
+    offers, people, roles,
 };
 
 /// Time after self-registration in which a person is added as a member without an email about it.

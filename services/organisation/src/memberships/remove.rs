@@ -7,6 +7,7 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
+    consequences::settlement,
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
@@ -18,7 +19,6 @@ use crate::{
     },
     error::Error,
     grants::{Holding, Member},
-    offers::settlement,
 };
 
 /// Memberships in sub-organisations that one removal lists or ends.

@@ -15,6 +15,7 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
+    consequences::settlement,
     domain::{permission::Permission, rights::Denied, role::Role, validity::Validity},
     entity::{
         application,
@@ -23,7 +24,7 @@ use crate::{
     },
     error::Error,
     grants::{Holding, NewMember},
-    offers::{self, settlement},
+    offers,
 };
 
 /// Undoes a removal within a day, with the member's roles, dates and access to applications.

@@ -6,10 +6,10 @@ use crate::{
     announcements::announce_change,
     audit::write::Record,
     call::Call,
+    consequences::settlement,
     domain::permission::Permission,
     error::Error,
     grants::{Member, ownership, withdrawal},
-    offers::settlement,
 };
 
 /// Suspends a membership: it gives no rights until it is resumed. If it is already suspended, nothing

@@ -3,12 +3,12 @@
 use kernel::Uuid;
 use sea_orm::DbErr;
 
-use super::settlement;
 use crate::{
     Organisations, access_webhooks,
     announcements::{announce, announce_access, announce_change},
     audit::write::Record,
     change::Change,
+    consequences::settlement,
     entity::invitation,
     error::Error,
     grants::{Grantor, Holding, Member, NewMember, bookkeeping, ownership, withdrawal},

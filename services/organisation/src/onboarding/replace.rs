@@ -6,6 +6,7 @@ use super::first_owner;
 use crate::{
     Organisations,
     call::Call,
+    consequences::settlement,
     domain::rights::Denied,
     entity::{
         invitation,
@@ -13,7 +14,6 @@ use crate::{
         organisation,
     },
     error::Error,
-    offers::settlement,
 };
 
 /// Revokes the invitation of a root's first owner, and invites another address.

@@ -13,8 +13,8 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::lifecycle::{self, Decision},
     announcements::announce_access,
+    approvals::lifecycle::{self, Decision},
     audit::write::Record,
     call::Call,
     change::Change,

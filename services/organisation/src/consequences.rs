@@ -1,0 +1,3 @@
+//! What follows from a change of rights.
+
+pub(crate) mod settlement;
