@@ -7,8 +7,6 @@ pub(crate) mod create;
 mod decider;
 pub(crate) mod get;
 pub(crate) mod get_mail;
-pub(crate) mod granted;
-pub(crate) mod leaving;
 pub(crate) mod list;
 pub(crate) mod list_own;
 pub(crate) mod reject;

@@ -12,7 +12,7 @@ use crate::{
     call::Call,
     entity::audit_record,
     error::Error,
-    grants::Grant,
+    grants::{Difference, Grant, NewMember},
 };
 
 /// A transaction with its events, its records in the audit log, and the answer that a retry gets.
@@ -78,19 +78,34 @@ impl Change<'_> {
     /// Makes the following records name a directory as the actor, with this action. So does the change feed.
     pub(crate) fn act_as(&mut self, directory: Uuid, action: &'static str) {
         self.directory = Some((directory, action));
-        self.tx.set_actor(Some(directory));
     }
 
     /// Makes the following records name Usher as the actor, with this action.
     pub(crate) fn act_as_usher(&mut self, action: &'static str) {
         self.directory = None;
-        self.tx.set_actor(None);
         self.actor = Actor::Usher(action);
     }
 
-    /// Writes a grant. Fails if another call has changed the membership since the check.
-    pub(crate) async fn write(&self, grant: &Grant) -> Result<(), Error> {
-        if grant.write(&self.tx, self.now).await? { Ok(()) } else { Err(Error::EtagMismatch) }
+    /// Returns the directory that makes the change, if one does.
+    pub(crate) fn directory(&self) -> Option<Uuid> {
+        self.directory.map(|(id, _)| id)
+    }
+
+    /// Describes a person who joins now, and has agreed to it.
+    pub(crate) fn new_member(&self, subject: Uuid, organisation: Uuid) -> NewMember {
+        NewMember {
+            subject,
+            organisation,
+            id: self.service.clock.new_id(),
+            is_service_account: false,
+            lacks_consent: false,
+            joined_at: self.now,
+        }
+    }
+
+    /// Writes a grant: see [`Grant::write`].
+    pub(crate) async fn write(&self, grant: &Grant) -> Result<Difference, Error> {
+        grant.write(&self.tx, self.directory(), self.now).await
     }
 
     /// Publishes events with the change.
@@ -110,10 +125,10 @@ impl Change<'_> {
             (Some((id, action)), _) => audit_record::Model {
                 actor_id: Some(id),
                 actor_kind: audit_record::ActorKind::ServiceAccount,
-                ..self.usher_row_for(action, record)
+                ..usher_row(self.service, action, record, self.now)
             },
             (None, Actor::Caller(call)) => caller_row(self.service, call, record, self.now),
-            (None, Actor::Usher(action)) => self.usher_row_for(action, record),
+            (None, Actor::Usher(action)) => usher_row(self.service, action, record, self.now),
         };
         insert(&self.tx, records.into_iter().map(row).collect()).await
     }
@@ -126,21 +141,7 @@ impl Change<'_> {
         action: &'static str,
         record: Record,
     ) -> Result<(), DbErr> {
-        insert(&self.tx, vec![self.usher_row_for(action, record)]).await
-    }
-
-    /// Writes any number of records, each with an action of Usher.
-    pub(crate) async fn record_all_as_usher(
-        &self,
-        records: Vec<(&'static str, Record)>,
-    ) -> Result<(), DbErr> {
-        let rows = records.into_iter().map(|(action, it)| self.usher_row_for(action, it).into());
-        db::insert_all::<audit_record::ActiveModel>(&self.tx, rows.collect()).await.map(drop)
-    }
-
-    fn usher_row_for(&self, action: &'static str, record: Record) -> audit_record::Model {
-        let action = action.to_owned();
-        audit_record::Model { action, ..usher_row(self.service, record, self.now) }
+        insert(&self.tx, vec![usher_row(self.service, action, record, self.now)]).await
     }
 
     /// Commits, and returns the answer. A retry of the call gets the same answer.

@@ -1,3 +1,171 @@
-//! What follows from a change of rights.
+//! All that follows from a change of rights: events, audit records, access webhooks, and the end of invitations and
+//! access requests.
+//!
+//! Each write of `grants` returns a [`Difference`]. The use case passes it to [`apply`], with its [`Cause`].
+//!
+//! # Lock order
+//!
+//! A transaction takes the locks that it needs in this order, and keeps them until it ends. It locks the rows of one
+//! table in the order of their keys.
+//!
+//! 1. The row of the idempotent request or of the inbox.
+//! 2. The directory, or the invitation import.
+//! 3. The shape of the tree (`lock_tree`).
+//! 4. The roles of the root (`lock_roles`).
+//! 5. Invitations ([`settlement::lock_offered`]), then their rows in the mail queue.
+//! 6. The copies of people.
+//! 7. Memberships, also the grantor's (`lock_rights`), then their undoable removals.
+//! 8. Applications, and the organisation that must keep an owner.
+//! 9. Access requests.
+//!
+//! A holder of an exclusive lock 4 is alone in its tree, and needs no order after it. Timers skip the due rows that are
+//! locked. The head of the audit log's chain is locked in transactions that take none of the locks above.
+//!
+//! A few changes go against the order. If that ends in a deadlock, PostgreSQL aborts one transaction: its call fails as
+//! `UNAVAILABLE`, or its event or timer runs again.
+//!
+//! - A change of an account and the reconciler of groups lock the person before their invitations.
+//! - A deactivation, and the end of several memberships, settle requests before they have all locks of 7 and 8.
+//! - An acceptance, an approval, a restored membership and a new request lock a membership before the person.
+//! - The removal of an application and `users import` lock the application before 5 to 7.
 
+pub(crate) mod endings;
+mod reports;
+pub(crate) mod requests;
 pub(crate) mod settlement;
+
+use std::{collections::BTreeSet, pin::Pin};
+
+use api::organisation::v1::MembershipMailDue;
+use kernel::{Mask, Uuid};
+use sea_orm::{ColumnTrait as _, DbErr, sea_query::Expr};
+use service::Event;
+
+pub(crate) use self::reports::action_of;
+use self::reports::{announce, records, report};
+use crate::{
+    access_webhooks,
+    audit::write::Record,
+    change::Change,
+    domain::role::Roles,
+    entity::{access_request, application},
+    grants::Difference,
+};
+
+/// The reason why rights have changed.
+pub(crate) enum Cause<'a> {
+    /// The creator of a root, or the platform owner, becomes its first member.
+    Founding,
+    /// A caller adds a member, who may get this email about it.
+    Addition(Option<MembershipMailDue>),
+    /// A caller undoes a removal.
+    Restoration,
+    /// A caller resumes a member, or grants them access.
+    Grant,
+    /// A caller updates these fields of a membership.
+    Update(&'a Mask),
+    /// This invitation was accepted, and needs no further approval.
+    Invitation(Uuid),
+    /// This access request was approved.
+    Approval(Uuid),
+    /// The groups of a member give other roles than before.
+    Groups,
+    /// `users import`, with its records about accounts. They share the statements of the other records.
+    Import(&'a [Record]),
+    /// A membership reaches its start.
+    Start,
+    /// A caller withdraws a member's access.
+    Withdrawal,
+    /// A caller suspends a member.
+    Suspension,
+    /// A member with these roles leaves or is removed, or their account is deleted.
+    Removal(&'a Roles),
+    /// The groups that gave a member these roles no longer do, so the membership ends.
+    GroupsLeft(&'a Roles),
+    /// A membership reaches its end.
+    Expiry,
+    /// A new membership replaces an expired one that the timer has not reached.
+    Renewal,
+    /// An organisation moves away from applications. The condition selects the requests for them.
+    Move(Expr),
+    /// This application is being removed.
+    ApplicationRemoval(&'a application::Model),
+}
+
+/// Carries out the consequences of a difference, in the transaction that has written it.
+///
+/// The future is boxed, so that those of the use cases do not each contain all consequences.
+pub(crate) fn apply<'a>(
+    change: &'a Change<'_>,
+    difference: Difference,
+    cause: Cause<'a>,
+) -> Pin<Box<dyn Future<Output = Result<(), DbErr>> + Send + 'a>> {
+    Box::pin(async move { derive(change, &difference, &cause).await })
+}
+
+async fn derive(
+    change: &Change<'_>,
+    difference: &Difference,
+    cause: &Cause<'_>,
+) -> Result<(), DbErr> {
+    let members = BTreeSet::from_iter(difference.0.iter().map(|(member, _)| *member));
+    match cause {
+        Cause::Founding | Cause::Renewal => {}
+        Cause::Addition(mail) => {
+            for member in members {
+                settlement::settle_offered(change, member.0, member.1).await?;
+                report(change, difference, cause).await?;
+                if let Some(mail) = mail {
+                    let event = Event::required("organisation.membership.mail.v1", member.0, mail);
+                    change.publish([event]).await?;
+                }
+                requests::close_granted(change, member).await?;
+            }
+        }
+        Cause::Restoration | Cause::Invitation(_) | Cause::Approval(_) => {
+            report(change, difference, cause).await?;
+            for member in members {
+                settlement::settle_offered(change, member.0, member.1).await?;
+                requests::close_granted(change, member).await?;
+            }
+        }
+        Cause::Grant | Cause::Update(_) | Cause::Groups => {
+            report(change, difference, cause).await?;
+            for member in members {
+                requests::close_granted(change, member).await?;
+            }
+        }
+        // The outbox sends the events of one organisation one after another, so an event for each person would hold
+        // up invitations. The timer of access requests closes those that are granted.
+        Cause::Import(accounts) => {
+            change.record_each([&records(difference, cause), *accounts].concat()).await?;
+        }
+        Cause::Start => announce(change, difference, cause).await?,
+        Cause::Withdrawal => report(change, difference, cause).await?,
+        Cause::Suspension | Cause::Removal(_) => {
+            for member in members {
+                settlement::revoke_offered(change, member.0, member.1).await?;
+                requests::withdraw(change, requests::is_below(member), "membership_ended").await?;
+            }
+            report(change, difference, cause).await?;
+        }
+        // Nobody has decided against the person, so their invitations stay pending.
+        Cause::GroupsLeft(_) | Cause::Expiry => {
+            for member in members {
+                requests::withdraw_of_former_member(change, member).await?;
+            }
+            report(change, difference, cause).await?;
+        }
+        // The one record about the organisation or the application stands for all members.
+        Cause::Move(is_lost) => {
+            announce(change, difference, cause).await?;
+            requests::withdraw(change, is_lost.clone(), "organisation_moved").await?;
+        }
+        Cause::ApplicationRemoval(application) => {
+            let is_for_it = access_request::Column::ApplicationId.eq(application.id);
+            requests::withdraw(change, is_for_it, "application_removed").await?;
+            access_webhooks::about_removal(change, application).await?;
+        }
+    }
+    Ok(())
+}

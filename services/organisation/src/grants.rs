@@ -3,17 +3,18 @@
 //! 1. A use case locks the [`Member`], and describes their [`Holding`] after the change.
 //! 2. A [`Grantor`] compares it with the holding before. They must be allowed to grant all that is gained.
 //! 3. Only that check returns a [`Grant`], and only a grant can write the change.
+//! 4. The write returns a [`Difference`], from which `consequences` derives all that follows.
 //!
 //! So a longer or resumed membership is checked like a new one, with its roles in applications. Taking rights away
 //! needs no proof ([`withdrawal`]). `tests/architecture` fails if other code writes the three tables. Each write
-//! also adds its rows to the change feed.
+//! also adds its rows to the change feed. Its argument `directory` is the actor there, if a directory makes the change.
 //!
 //! Each role remembers whether a directory's group has given it ([`origin`]). Nobody can take a role away while a
 //! group gives it ([`entitlements`]).
 
 pub(crate) mod bookkeeping;
-mod bulk;
 mod check;
+mod difference;
 pub(crate) mod entitlements;
 mod holding;
 mod member;
@@ -28,6 +29,7 @@ mod write;
 
 pub(crate) use self::{
     check::{Grant, Grantor, Replacement},
+    difference::{Difference, Effect, MemberKey},
     holding::Holding,
     member::{Member, NewMember},
     offer::{ResolvedOffer, find_access},

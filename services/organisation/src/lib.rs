@@ -10,7 +10,7 @@
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
 //! - `resource_keys`: the keys of `usher apply`.
 //! - `feed`: the change feed, for services that keep a copy.
-//! - `access_webhooks`, `announcements`: webhooks and events about changed memberships and access.
+//! - `access_webhooks`: webhooks about changed memberships and access.
 //! - `mail_queue`: the emails about invitations that wait for their turn.
 //! - `approvals`: opens and settles access requests, and finds their approvers.
 //! - `consequences`: all that follows from a change of rights, and the order of locks.
@@ -36,9 +36,11 @@
 //! organisation or above it? A closure table stores the ancestors of each organisation. The query therefore
 //! probes two indexes for each of at most nine nodes, at every depth and for any number of memberships.
 
+// A change of rights without its consequences must not compile.
+#![deny(unused_must_use)]
+
 mod access_requests;
 mod access_webhooks;
-mod announcements;
 mod application_access;
 mod applications;
 mod approvals;

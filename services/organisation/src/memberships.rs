@@ -5,7 +5,6 @@
 
 pub(crate) mod accounts;
 pub(crate) mod begin_and_end;
-pub(crate) mod changes;
 mod consent;
 pub(crate) mod count_managers;
 pub(crate) mod create;

@@ -391,7 +391,7 @@ pub(crate) async fn add_unchecked(
         joined_at,
     };
     let member = Member::lock(tx, subject, organisation).await?;
-    assert!(Grant::unchecked(member, new, offer).write(tx, joined_at).await?);
+    drop(Grant::unchecked(member, new, offer).write(tx, None, joined_at).await.unwrap());
     Ok(())
 }
 

@@ -16,7 +16,7 @@ const LAYERS: [(&str, &[&str]); 3] = [
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "people", "reindex", "call", "audit",
-        "change", "resource_keys", "feed", "access_webhooks", "announcements", "mail_queue", "approvals",
+        "change", "resource_keys", "feed", "access_webhooks", "mail_queue", "approvals",
         "consequences", "offers", "permissions",
         "access_requests", "applications", "roles", "groups", "group_mappings", "memberships", "invitations",
         "invitation_imports", "application_access", "organisations", "onboarding", "user_transfer", "consumers", "grpc",

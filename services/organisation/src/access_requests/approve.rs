@@ -2,15 +2,13 @@ use api::organisation::v1::{ApproveAccessRequestRequest, ApproveAccessRequestRes
 use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{
-    already_settled, granted, leaving, reload, require_domain, require_pending, require_to_decide,
-};
+use super::{already_settled, reload, require_domain, require_pending, require_to_decide};
 use crate::{
     Organisations, access_requests,
     approvals::lifecycle::{self, Decision},
     call::Call,
     change::Change,
-    consequences::settlement,
+    consequences::{Cause, requests, settlement},
     domain::{access_request::Reason, rights::Rights},
     entity::{
         access_request::{Model, State},
@@ -18,7 +16,7 @@ use crate::{
     },
     error::Error,
     grants::Holding,
-    offers::recipient::{Origin, Recipient, fulfil_invitation},
+    offers::recipient::{Recipient, fulfil_invitation},
 };
 
 /// Approves an access request and grants what it asks for.
@@ -58,15 +56,13 @@ pub(crate) async fn approve(
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let invitation = invitation.ok_or(Error::InvitationNotFound)?;
-        fulfil_invitation(service, &change, &invitation, &grantor, offer).await?;
+        fulfil_invitation(&change, &invitation, &grantor, offer).await?;
     } else {
-        let (subject, organisation) = (found.requester_id, found.organisation_id);
-        let origin = Origin::AccessRequest(found.id);
-        let requester = Recipient { subject, organisation, origin, keeps_access: false };
-        requester.give(service, &change, &grantor, offer).await?;
-        settlement::settle_offered(&change, subject, organisation).await?;
+        let subject = found.requester_id;
+        let requester =
+            Recipient { subject, organisation: found.organisation_id, keeps_access: false };
+        requester.give(&change, &grantor, offer, Cause::Approval(id)).await?;
     }
-    granted::close_all(&change, found.requester_id, found.organisation_id).await?;
     let access_request = Some(reload(&change, &found).await?);
     change.commit(ApproveAccessRequestResponse { access_request }).await
 }
@@ -108,7 +104,7 @@ async fn authorise(
         require_domain(change, requester_id, organisation_id).await?;
     }
     let offer = offer.ok_or(Error::RoleNotFound)?;
-    if found.invitation_id.is_none() && !leaving::lock_requester(change, found).await? {
+    if found.invitation_id.is_none() && !requests::lock_requester(change, found).await? {
         return Err(Error::MemberRequired);
     }
     // A proposal is about one membership. The person has not asked for a new one.

@@ -8,7 +8,6 @@ use sea_orm::{
 };
 use service::Timer;
 
-use super::granted;
 use crate::{
     Organisations,
     approvals::{
@@ -16,6 +15,7 @@ use crate::{
         lifecycle::{Decision, announce, conclude, publish_mails, record_of},
     },
     change::Change,
+    consequences::requests,
     domain::access_request::Step,
     entity::access_request::{Column, Entity, Model, State},
 };
@@ -59,7 +59,7 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
     for request in &claimed {
         let Some(planned) = request.next_change_at else { continue };
         // Roles also arrive without a grant to this person: a membership begins, or one role replaces another.
-        if granted::close(&change, request).await? {
+        if requests::close(&change, request).await? {
             continue;
         }
         let (step, next) = request.deadlines().step(planned, change.now);

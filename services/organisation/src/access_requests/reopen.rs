@@ -4,11 +4,12 @@ use api::organisation::v1::{
 use kernel::{Fields, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::{leaving, reload, require_to_decide};
+use super::{reload, require_to_decide};
 use crate::{
     Organisations, access_requests,
     approvals::{approvers::find_approvers, lifecycle},
     call::Call,
+    consequences::requests,
     domain::MAX_UNDO_TIME,
     entity::{
         access_request::{self, Column, Entity, Model, State},
@@ -40,7 +41,7 @@ pub(crate) async fn reopen(
         return Err(Error::NothingToUndo);
     }
     if found.invitation_id.is_none() {
-        if !leaving::lock_requester(&change, &found).await? {
+        if !requests::lock_requester(&change, &found).await? {
             return Err(Error::MemberRequired);
         }
     } else if audit_record::has_changed_member(

@@ -20,8 +20,8 @@ use sea_orm::{
 };
 use tonic::Status;
 
-use super::leaving;
 use crate::{
+    consequences::{Cause, endings},
     entity::{access_request, membership, membership_role},
     testing::{Account, TestService},
 };
@@ -119,11 +119,9 @@ async fn demote(fixture: &TestService, who: &Account, organisation: &str) {
 /// Removes a membership and withdraws the member's requests.
 async fn leave(fixture: &TestService, who: &Account, organisation: &str) {
     let change = fixture.service.begin_as_usher("members.remove").await.unwrap();
-    membership::Entity::delete_by_id((who.id, id(organisation)))
-        .exec(change.connection())
-        .await
-        .unwrap();
-    leaving::withdraw_of_former_member(&change, who.id, id(organisation)).await.unwrap();
+    let member = membership::Entity::find_by_id((who.id, id(organisation)));
+    let member = member.one(change.connection()).await.unwrap().unwrap();
+    endings::end(&change, &member, Cause::Expiry).await.unwrap();
     change.commit_as_usher().await.unwrap();
 }
 

@@ -5,11 +5,9 @@ use sea_orm::EntityTrait as _;
 use super::invited;
 use crate::{
     Organisations,
-    access_requests::granted,
-    announcements::announce_access,
-    audit::write::Record,
     call::Call,
     change::Change,
+    consequences::{self, Cause},
     domain::{
         permission::Permission,
         role::{RoleKey, Roles},
@@ -102,14 +100,9 @@ pub(crate) async fn grant(
     if !application::lock_against_removal(&change, application).await? {
         return Err(Error::ApplicationNotFound);
     }
-    change.write(&grant).await?;
+    let grant = grant.naming(Holding::default().with_access(&found, roles.clone()));
+    consequences::apply(&change, change.write(&grant).await?, Cause::Grant).await?;
     let since = held.and_then(|held| held.since).unwrap_or(change.now);
-    let key = "organisation.application_access.granted.v1";
-    announce_access(&change, key, (subject, organisation, application)).await?;
-    let record = Record::of("application_access", subject, organisation);
-    let details = format!("application={application}\nroles={roles}");
-    change.record(record.detail(details)).await?;
-    granted::close_all(&change, subject, organisation).await?;
     let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
     let key = (subject, organisation, application);
     let source = &found.application.subject_source;

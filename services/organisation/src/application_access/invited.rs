@@ -11,8 +11,6 @@ use crate::{
 };
 
 /// Locks the pending invitation of a person at an organisation, if there is one.
-///
-/// Call it before you lock the membership. An acceptance locks in the same order.
 pub(super) async fn lock_invitation(
     change: &Change<'_>,
     invitee: Uuid,

@@ -4,9 +4,8 @@ use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
 use crate::{
     Organisations,
-    announcements::announce_access,
-    audit::write::Record,
     call::Call,
+    consequences::{self, Cause},
     domain::{permission::Permission, rights::Denied},
     entity::{
         application,
@@ -62,15 +61,13 @@ pub(crate) async fn withdraw(
         .eq(subject)
         .and(Access::OrganisationId.eq(organisation))
         .and(Access::ApplicationId.eq(application));
-    if withdrawal::delete_access(&change, held).await? {
-        group_queue::add_if_provisioned(&change, subject, change.now).await?;
-        let key = "organisation.application_access.withdrawn.v1";
-        announce_access(&change, key, (subject, organisation, application)).await?;
-        let record = Record::of("application_access", subject, organisation);
-        change.record(record.detail(format!("application={application}"))).await?;
-    } else {
+    let difference = withdrawal::delete_access(&change, held).await?;
+    if difference.0.is_empty() {
         let usable = application::find_usable(&change, application, organisation).await?;
         usable.ok_or(Error::ApplicationNotFound)?;
+    } else {
+        group_queue::add_if_provisioned(&change, subject, change.now).await?;
     }
+    consequences::apply(&change, difference, Cause::Withdrawal).await?;
     change.commit(WithdrawApplicationAccessResponse {}).await
 }

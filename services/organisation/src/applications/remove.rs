@@ -7,15 +7,14 @@ use service::Event;
 
 use super::find_managed;
 use crate::{
-    Organisations, access_webhooks,
-    approvals::lifecycle::{self, Decision},
+    Organisations,
     audit::write::Record,
     call::Call,
     change::Change,
+    consequences::{self, Cause},
     entity::{
-        access_request,
         application::{self, Column as Application},
-        application_access, feed_queue,
+        feed_queue,
         invitation::{self, Column as Invitation},
         role,
     },
@@ -26,7 +25,7 @@ use crate::{
 /// Removes an application, with its roles and all access to it.
 ///
 /// Requests for it are withdrawn. Invitations that can still be accepted no longer contain it. Applications that had
-/// it as their API are their own API again. Its access URL gets a last call ([`access_webhooks::about_removal`]).
+/// it as their API are their own API again. Its access URL gets a last call.
 ///
 /// Needs `applications.manage` at its organisation. Event: `organisation.application.removed.v1`.
 pub(crate) async fn remove(
@@ -44,11 +43,10 @@ pub(crate) async fn remove(
     if !application::lock_for_removal(&change, id).await? {
         return Err(Error::ApplicationNotFound);
     }
-    withdraw_requests(&change, id).await?;
     remove_from_invitations(&change, id).await?;
     remove_as_api(&change, &found).await?;
-    withdrawal::delete_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
-    access_webhooks::about_removal(&change, &found).await?;
+    let difference = withdrawal::delete_all_access(&change, id).await?;
+    consequences::apply(&change, difference, Cause::ApplicationRemoval(&found)).await?;
     feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
     feed_queue::add_applications(&change, Application::Id.eq(id)).await?;
     application::Entity::delete_by_id(id).exec(change.connection()).await?;
@@ -65,20 +63,6 @@ pub(crate) async fn remove(
     change.publish([Event::optional("organisation.application.removed.v1", id, &event)]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     change.commit(RemoveApplicationResponse {}).await
-}
-
-async fn withdraw_requests(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
-    let pending = access_request::Entity::find()
-        .filter(access_request::Column::ApplicationId.eq(id))
-        .filter(access_request::Column::State.eq(access_request::State::Pending))
-        .all(change.connection())
-        .await?;
-    for request in pending {
-        let withdrawn = access_request::State::Withdrawn;
-        lifecycle::conclude(change, &request, withdrawn, Decision::because("application_removed"))
-            .await?;
-    }
-    Ok(())
 }
 
 /// Removes the application from pending invitations, and from expired ones, which can become pending again.

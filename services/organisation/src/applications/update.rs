@@ -104,7 +104,8 @@ pub(crate) async fn update(
     let is_access_changed = changed.for_organisations_below != found.for_organisations_below
         || changed.subject_source != found.subject_source;
     if is_access_changed {
-        feed_queue::add_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
+        feed_queue::add_access(&change, application_access::Column::ApplicationId.eq(id), None)
+            .await?;
     }
     let event = ApplicationChanged {
         application_id: id.to_string(),

@@ -17,8 +17,9 @@ use crate::{
 pub(super) const GROUP_DETAIL: &str = "group=";
 
 /// The content of a record about a change, without its author and time. It names people only by identifier.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Record {
+    action: Option<&'static str>,
     organisation: Option<Uuid>,
     target: (&'static str, Option<Uuid>),
     invitation: Option<Uuid>,
@@ -29,13 +30,12 @@ pub(crate) struct Record {
 impl Record {
     /// Creates a record about the thing that was changed and its organisation.
     pub(crate) fn of(kind: &'static str, id: Uuid, organisation: Uuid) -> Self {
-        Self {
-            organisation: Some(organisation),
-            target: (kind, Some(id)),
-            invitation: None,
-            access_request: None,
-            details: Vec::new(),
-        }
+        Self { organisation: Some(organisation), target: (kind, Some(id)), ..Default::default() }
+    }
+
+    /// Names another action than that of the change.
+    pub(crate) fn action(self, action: &'static str) -> Self {
+        Self { action: Some(action), ..self }
     }
 
     /// Adds the invitation that the change belongs to.
@@ -79,13 +79,7 @@ pub(crate) async fn record_refusal(
     call: &Call,
     reason: &str,
 ) -> Result<(), DbErr> {
-    let record = Record {
-        organisation: call.organisation(),
-        target: ("", None),
-        invitation: None,
-        access_request: None,
-        details: Vec::new(),
-    };
+    let record = Record { organisation: call.organisation(), ..Default::default() };
     let mut row = caller_row(service, call, record, service.clock.now());
     row.refusal = reason.to_owned();
     insert(service.database.write(), vec![row]).await
@@ -113,18 +107,11 @@ pub(crate) async fn record_remote_action(
     remote: RemoteAction,
 ) -> Result<(), DbErr> {
     let RemoteAction { actor, action, at, organisation, target, details } = remote;
-    let record = Record {
-        organisation: Some(organisation),
-        target,
-        invitation: None,
-        access_request: None,
-        details,
-    };
+    let record = Record { organisation: Some(organisation), target, details, ..Default::default() };
     let row = audit_record::Model {
         actor_id: Some(actor.0).filter(|id| !id.is_nil()),
         actor_kind: actor.1,
-        action: action.to_owned(),
-        ..usher_row(service, record, at)
+        ..usher_row(service, action, record, at)
     };
     insert(tx, vec![row]).await
 }
@@ -148,13 +135,17 @@ pub(crate) fn caller_row(
         actor_id: Some(call.subject),
         actor_kind,
         on_behalf_of: call.on_behalf_of,
-        action: call.action.to_owned(),
-        ..usher_row(service, record, now)
+        ..usher_row(service, call.action, record, now)
     }
 }
 
-/// Returns the row for an action of Usher itself. The field `action` is empty.
-pub(crate) fn usher_row(service: &Organisations, record: Record, now: Time) -> audit_record::Model {
+/// Returns the row for an action of Usher itself.
+pub(crate) fn usher_row(
+    service: &Organisations,
+    action: &'static str,
+    record: Record,
+    now: Time,
+) -> audit_record::Model {
     audit_record::Model {
         id: service.clock.new_id(),
         sequence: None,
@@ -162,7 +153,7 @@ pub(crate) fn usher_row(service: &Organisations, record: Record, now: Time) -> a
         actor_id: None,
         actor_kind: ActorKind::Usher,
         on_behalf_of: None,
-        action: String::new(),
+        action: record.action.unwrap_or(action).to_owned(),
         refusal: String::new(),
         organisation_id: record.organisation,
         target_kind: record.target.0.to_owned(),
@@ -180,9 +171,6 @@ pub(crate) async fn insert(
     connection: &db::Connection,
     rows: Vec<audit_record::Model>,
 ) -> Result<(), DbErr> {
-    if rows.is_empty() {
-        return Ok(());
-    }
     let rows = rows.into_iter().map(|row| row.into_active_model());
-    audit_record::Entity::insert_many(rows).exec_without_returning(connection).await.map(|_| ())
+    db::insert_all(connection, rows.collect()).await.map(drop)
 }

@@ -75,10 +75,8 @@ pub(crate) async fn revoke(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr>
 }
 
 /// Revokes the invitations of a user in an organisation and below it, because their membership there ended or
-/// was suspended.
-///
-/// Lock first the invitations and then the membership: see [`lock_offered_below`].
-pub(crate) async fn revoke_offered(
+/// was suspended. The caller has locked them with [`lock_offered_below`].
+pub(super) async fn revoke_offered(
     change: &Change<'_>,
     invitee: Uuid,
     organisation: Uuid,
@@ -92,9 +90,7 @@ pub(crate) async fn revoke_offered(
 }
 
 /// Revokes all pending invitations of a user whose account ends.
-///
-/// Call it before locking the memberships, because an acceptance locks in this order.
-pub(crate) async fn revoke_all_offered(change: &Change<'_>, invitee: Uuid) -> Result<(), DbErr> {
+pub(super) async fn revoke_all_offered(change: &Change<'_>, invitee: Uuid) -> Result<(), DbErr> {
     let offered = Entity::find()
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))
@@ -159,11 +155,7 @@ pub(crate) async fn expire_due(
     Ok(())
 }
 
-/// Locks the roles of the tree, and the pending invitations of a user in an organisation, until the end of the
-/// transaction.
-///
-/// Call it before you lock the membership, if the transaction gives roles and then calls [`settle_offered`].
-/// An acceptance locks in the same order.
+/// Locks the roles of the tree, and the pending invitations of a user in an organisation. See the [lock order](super).
 pub(crate) async fn lock_offered(
     tx: &db::Transaction,
     subject: Uuid,
@@ -284,11 +276,7 @@ pub(crate) fn offered_below(invitee: Uuid, organisation: Uuid) -> Select<Entity>
         .order_by_asc(Column::Id)
 }
 
-/// Locks the roles of the tree, and the pending invitations of a user in an organisation and below it, until the
-/// end of the transaction.
-///
-/// Call it before you lock the membership, if you revoke invitations together with it. An acceptance locks in
-/// the same order.
+/// Locks the roles of the tree, and the pending invitations of a user in an organisation and below it.
 pub(crate) async fn lock_offered_below(
     tx: &db::Transaction,
     invitee: Uuid,
@@ -303,7 +291,7 @@ pub(crate) async fn lock_offered_below(
 /// An invitation offers nothing new if the user already has its roles and access to its application. An
 /// expired invitation is revoked instead, and also if the user has joined since. Those to an unverified address stay,
 /// because they may be meant for another person. Event: `organisation.invitation.settled.v1`.
-pub(crate) async fn settle_offered(
+pub(super) async fn settle_offered(
     change: &Change<'_>,
     subject: Uuid,
     organisation: Uuid,
@@ -337,7 +325,7 @@ pub(crate) async fn settle_offered(
 }
 
 /// Returns true if the invitee lacks a role, the application or a role in it that is offered.
-pub(crate) async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
+pub(super) async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
     let subject = offered.invitee_id;
     let organisation = offered.organisation_id;
     let among = role::assignable_at(organisation);

@@ -8,8 +8,10 @@ use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
+    consequences::{self, Cause},
     entity::organisation::PLATFORM,
-    grants::{Grant, NewMember},
+    error::Error,
+    grants::Grant,
     people,
 };
 
@@ -34,23 +36,27 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     let id = parse_id(&event.user_id).map_err(|_| HandlerError::unreadable())?;
     let (email, display_name) = fetch_person(service, id).await?;
 
-    let retry = |error: db::DbErr| HandlerError::Retry(error.to_string());
-    let now = service.clock.now();
-    let tx = service.database.begin().await.map_err(retry)?;
-    if db::inbox::claim(&tx, QUEUE.name, message.id, now).await.map_err(retry)? {
-        people::remember(&tx, id, &email, &display_name, now, now).await.map_err(retry)?;
-        let grant = Grant::of_founder(NewMember {
-            subject: id,
-            organisation: PLATFORM,
-            id: service.clock.new_id(),
-            is_service_account: false,
-            lacks_consent: false,
-            joined_at: now,
-        });
-        // Nobody has rights at the platform before its owner. So a membership there is from an earlier event.
-        grant.write(&tx, now).await.map_err(retry)?;
+    let made = make_owner(service, message.id, id, &email, &display_name).await;
+    made.map_err(|error| HandlerError::Retry(format!("{error:?}")))
+}
+
+async fn make_owner(
+    service: &Organisations,
+    event: Uuid,
+    id: Uuid,
+    email: &str,
+    display_name: &str,
+) -> Result<(), Error> {
+    let change = service.begin_as_usher("members.create").await?;
+    if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
+        people::remember(&change, id, email, display_name, change.now, change.now).await?;
+        match change.write(&Grant::of_founder(change.new_member(id, PLATFORM))).await {
+            // Nobody has rights at the platform before its owner. So a membership there is from an earlier event.
+            Err(Error::AlreadyMember { .. }) => {}
+            difference => consequences::apply(&change, difference?, Cause::Founding).await?,
+        }
     }
-    tx.commit().await.map_err(retry)
+    Ok(change.commit_as_usher().await?)
 }
 
 /// Returns the user's address and name from the identity service. Events do not contain them.

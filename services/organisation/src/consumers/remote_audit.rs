@@ -11,9 +11,9 @@ use service::{Consumer, HandlerError, Message, batch::Batched};
 use crate::{
     Organisations,
     audit::write::{RemoteAction, record_remote_action},
+    consequences::endings,
     entity::{audit_record::ActorKind, directory, organisation::PLATFORM},
     groups::cleanup,
-    memberships::changes,
 };
 
 const TEMPLATE_UPDATED: &str = "notification.template.updated.v1";
@@ -101,7 +101,7 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
         if action.action == ACCOUNT_DELETED
             && let Some(account) = action.target.1
         {
-            changes::end_all(&change, account).await?;
+            endings::end_all(&change, account).await?;
         }
         if let Some(copy) = directory {
             let deleted = copy.domains.is_empty().then_some(copy.id);

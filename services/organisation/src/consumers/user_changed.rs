@@ -12,10 +12,9 @@ use crate::{
     Organisations, access_webhooks,
     audit::write::{RemoteAction, record_remote_action},
     change::Change,
-    consequences::settlement,
+    consequences::{endings, settlement},
     entity::{audit_record::ActorKind, former_subject, group_queue, organisation::PLATFORM},
     groups::{cleanup, reconciler},
-    memberships::changes,
     people,
 };
 
@@ -166,7 +165,7 @@ async fn follow(
         }
         if user.status() == UserStatus::Disposed {
             // A membership may have begun while the account was being erased.
-            changes::end_all(&change, id).await?;
+            endings::end_all(&change, id).await?;
             former_subject::mark_erased(&change, id, change.now).await?;
         }
         if action.action == ERASED {

@@ -45,7 +45,7 @@ pub(crate) async fn domains(connection: &db::Connection) -> Result<Vec<String>, 
 
 /// Locks a directory. Returns false if it is unknown or deleted.
 ///
-/// All that changes its groups, its mappings or the roles that they give takes this lock, before any other.
+/// All that changes its groups, its mappings or the roles that they give takes this lock.
 pub(crate) async fn lock(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
     let found = Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(&**tx).await?;
     Ok(found.is_some_and(|it| !it.domains.is_empty()))

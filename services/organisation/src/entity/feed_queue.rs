@@ -3,7 +3,7 @@
 //! Each function adds the rows that match a condition, with one statement. Call it in the transaction that changes
 //! them: before they are deleted, or cease to match.
 //!
-//! Memberships and access name the transaction's actor, which is a directory. It changes no other kind in its own name.
+//! Memberships and access name the directory that has changed them, if one has. It changes no other kind in its own name.
 
 use sea_orm::{
     ActiveValue::Set,
@@ -62,17 +62,21 @@ pub(crate) async fn add_moved(tx: &db::Connection, top: Uuid, left: &[Uuid]) -> 
 }
 
 /// Adds memberships, and their access to applications.
-pub(crate) async fn add_members(tx: &db::Connection, which: Expr) -> Result<(), DbErr> {
+pub(crate) async fn add_members(
+    tx: &db::Connection,
+    which: Expr,
+    directory: Option<Uuid>,
+) -> Result<(), DbErr> {
     use application_access::Column as Access;
     use membership::Column::{OrganisationId, SubjectId};
     let to_membership = application_access::Entity::belongs_to(membership::Entity)
         .from((Access::SubjectId, Access::OrganisationId))
         .to((SubjectId, OrganisationId));
-    let held = access(tx, which.clone()).join(JoinType::InnerJoin, to_membership.into());
+    let held = access(which.clone(), directory).join(JoinType::InnerJoin, to_membership.into());
     let members = select::<membership::Entity>(Kind::Membership, which)
         .columns([OrganisationId, SubjectId])
         .expr(Expr::value(None::<Uuid>))
-        .expr(Expr::value(tx.actor()));
+        .expr(Expr::value(directory));
     insert(tx, OF_MEMBER, members.into_query().union(UnionType::All, held.into_query()).take())
         .await
 }
@@ -97,8 +101,12 @@ pub(crate) async fn add_new_members(
     db::insert_all(tx, rows).await.map(drop)
 }
 
-pub(crate) async fn add_access(tx: &db::Connection, which: Expr) -> Result<(), DbErr> {
-    insert(tx, OF_MEMBER, access(tx, which).into_query()).await
+pub(crate) async fn add_access(
+    tx: &db::Connection,
+    which: Expr,
+    directory: Option<Uuid>,
+) -> Result<(), DbErr> {
+    insert(tx, OF_MEMBER, access(which, directory).into_query()).await
 }
 
 /// Adds roles. The application of an application's role must exist.
@@ -153,11 +161,11 @@ fn organisations(which: Expr) -> Select<organisation::Entity> {
     select(Kind::Organisation, which).column(organisation::Column::Id)
 }
 
-fn access(tx: &db::Connection, which: Expr) -> Select<application_access::Entity> {
+fn access(which: Expr, directory: Option<Uuid>) -> Select<application_access::Entity> {
     use application_access::Column::{ApplicationId, OrganisationId, SubjectId};
     select(Kind::ApplicationAccess, which)
         .columns([OrganisationId, SubjectId, ApplicationId])
-        .expr(Expr::value(tx.actor()))
+        .expr(Expr::value(directory))
 }
 
 fn select<E: EntityTrait>(kind: Kind, which: Expr) -> Select<E> {

@@ -3,9 +3,10 @@
 use kernel::{Time, Uuid, fold};
 use sea_orm::{ExprTrait as _, QuerySelect as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
+use super::{Difference, Effect};
 use crate::entity::{
     feed_queue, last_name,
-    membership::{self, Column, Entity, Model},
+    membership::{self, Column, Entity, Model, State},
 };
 
 /// Copies the suspension of an account to its memberships.
@@ -23,7 +24,7 @@ pub(crate) async fn copy_suspension(
     if copy.exec(tx).await?.rows_affected == 0 {
         return Ok(());
     }
-    feed_queue::add_members(tx, Column::SubjectId.eq(user)).await
+    feed_queue::add_members(tx, Column::SubjectId.eq(user), None).await
 }
 
 /// Copies the name of an account to its memberships, because lists of members are ordered by it.
@@ -41,7 +42,7 @@ pub(crate) async fn copy_name(
     if copy.exec(tx).await?.rows_affected == 0 {
         return Ok(());
     }
-    feed_queue::add_members(tx, Column::SubjectId.eq(subject)).await?;
+    feed_queue::add_members(tx, Column::SubjectId.eq(subject), None).await?;
     // A person can have thousands of memberships. The timer sets the keys of the rest.
     let first = Entity::find().filter(Column::SubjectId.eq(subject)).limit(20).all(tx).await?;
     set_last_name_keys(tx, first).await
@@ -56,8 +57,7 @@ pub(crate) async fn set_last_name_keys(
         let key = last_name::key_of_member(tx, &member).await?;
         let set = Entity::update_many()
             .col_expr(Column::LastNameKey, Expr::value(key))
-            .filter(Column::SubjectId.eq(member.subject_id))
-            .filter(Column::OrganisationId.eq(member.organisation_id));
+            .filter(is_row(&member));
         set.exec(tx).await?;
     }
     Ok(())
@@ -75,25 +75,25 @@ pub(crate) async fn clear_last_name_keys(
     clear.exec(tx).await.map(drop)
 }
 
-/// Sets the timer of a membership that has begun to its end.
+/// Sets the timer of a membership that has begun to its end. A suspended one begins without an effect.
 pub(crate) async fn schedule_end(
     tx: &db::Connection,
     member: &Model,
     now: Time,
-) -> Result<(), DbErr> {
+) -> Result<Difference, DbErr> {
     let scheduled =
         update(member, now).col_expr(Column::NextChangeAt, Expr::value(member.expires_at));
     scheduled.exec(tx).await?;
-    feed_queue::add_members(tx, membership::has_key(member.subject_id, member.organisation_id))
-        .await
+    feed_queue::add_members(tx, is_row(member), None).await?;
+    let is_active = member.state == State::Active && !member.is_account_suspended;
+    Ok(if is_active { Difference::of(member, Effect::Begun) } else { Difference::default() })
 }
 
 /// Notes that a member has agreed to their membership. See [`Model::lacks_consent`].
 pub(crate) async fn note_consent(tx: &db::Connection, member: &Model) -> Result<(), DbErr> {
     let agreed = Entity::update_many()
         .col_expr(Column::LacksConsent, Expr::value(false))
-        .filter(Column::SubjectId.eq(member.subject_id))
-        .filter(Column::OrganisationId.eq(member.organisation_id));
+        .filter(is_row(member));
     agreed.exec(tx).await.map(drop)
 }
 
@@ -102,7 +102,10 @@ pub(super) fn update(member: &Model, now: Time) -> UpdateMany<Entity> {
     Entity::update_many()
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .col_expr(Column::UpdatedAt, Expr::value(now))
-        .filter(Column::SubjectId.eq(member.subject_id))
-        .filter(Column::OrganisationId.eq(member.organisation_id))
+        .filter(is_row(member))
         .filter(Column::Version.eq(member.version))
+}
+
+pub(super) fn is_row(member: &Model) -> Expr {
+    membership::has_key(member.subject_id, member.organisation_id)
 }

@@ -25,6 +25,8 @@ pub(crate) struct Grantor<'a> {
 pub(crate) struct Grant {
     target: Target,
     after: Holding,
+    /// The roles and the access that the grantor has named. They count as granted even if the member had them.
+    pub(super) named: Holding,
 }
 
 /// The membership that a grant is for.
@@ -84,7 +86,7 @@ impl Grantor<'_> {
     /// Grants a new membership.
     pub(crate) fn admit(&self, new: NewMember, offer: Holding) -> Result<Grant, Denied> {
         self.require(&offer)?;
-        Ok(Grant { target: Target::New(new), after: offer })
+        Ok(Grant::new(Target::New(new), offer))
     }
 
     /// Grants a member another holding. The grantor must be allowed to grant all that the member gains by it.
@@ -96,7 +98,7 @@ impl Grantor<'_> {
     ) -> Result<Grant, Denied> {
         self.require(&after.gained_since(member.holding(), now))?;
         member.require_to_keep_groups(&after)?;
-        Ok(Grant { target: Target::Existing(Box::new(member.clone())), after })
+        Ok(Grant::new(Target::Existing(Box::new(member.clone())), after))
     }
 
     /// Grants a member an offer in addition to what they have. See [`Holding::accepting`] for its time.
@@ -108,7 +110,7 @@ impl Grantor<'_> {
     ) -> Result<Grant, Denied> {
         let after = member.holding().accepting(offer, now)?;
         self.require(&after.gained_since(member.holding(), now))?;
-        Ok(Grant { target: Target::Existing(Box::new(member.clone())), after })
+        Ok(Grant::new(Target::Existing(Box::new(member.clone())), after).naming(offer.clone()))
     }
 
     /// Grants a role to all holders of another one, without an end.
@@ -155,22 +157,26 @@ impl Grantor<'_> {
 }
 
 impl Grant {
+    fn new(target: Target, after: Holding) -> Self {
+        Self { target, after, named: Holding::default() }
+    }
+
+    /// Sets [`Self::named`].
+    pub(crate) fn naming(self, named: Holding) -> Self {
+        Self { named, ..self }
+    }
+
     /// Grants the role `owner` to the creator of a root, or to the platform owner. Nobody had rights there before.
     pub(crate) fn of_founder(new: NewMember) -> Self {
-        let after = Holding::new(BuiltIn::Owner.into(), Validity::default());
-        Self { target: Target::New(new), after }
+        Self::new(Target::New(new), Holding::new(BuiltIn::Owner.into(), Validity::default()))
     }
 
     /// Grants an offer without any check, in addition to the holding of a member.
     #[cfg(test)]
     pub(crate) fn unchecked(member: Option<Member>, new: NewMember, offer: Holding) -> Self {
-        match member {
-            Some(member) => Self {
-                after: member.holding().plus(&offer),
-                target: Target::Existing(Box::new(member)),
-            },
-            None => Self { target: Target::New(new), after: offer },
-        }
+        let Some(member) = member else { return Self::new(Target::New(new), offer) };
+        let after = member.holding().plus(&offer);
+        Self::new(Target::Existing(Box::new(member)), after)
     }
 
     pub(super) fn target(&self) -> &Target {

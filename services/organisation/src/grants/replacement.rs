@@ -43,7 +43,7 @@ impl Replacement {
             .filter(is_holder.clone())
             .exec(&**tx)
             .await?;
-        feed_queue::add_members(tx, is_holder).await?;
+        feed_queue::add_members(tx, is_holder, None).await?;
         membership_role::Entity::delete_many().filter(is_held).exec(&**tx).await.map(drop)
     }
 
@@ -67,7 +67,7 @@ impl Replacement {
             .on_conflict(prefer_direct(key, Access::IsFromGroup))
             .to_owned();
         tx.execute(&insert).await?;
-        feed_queue::add_access(tx, Access::RoleId.eq(self.old())).await?;
+        feed_queue::add_access(tx, Access::RoleId.eq(self.old()), None).await?;
         let old = application_access::Entity::delete_many().filter(Access::RoleId.eq(self.old()));
         old.exec(&**tx).await.map(drop)
     }

@@ -1,30 +1,48 @@
 //! Takes rights away. The use case decides who may do that.
 
+use std::collections::BTreeSet;
+
 use kernel::Time;
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
-use super::bookkeeping::update;
-use crate::entity::{
-    application_access, feed_queue, group_queue, lapsed_membership,
-    membership::{self, Column, Entity, Model, State},
+use super::{
+    Difference, Effect,
+    bookkeeping::{is_row, update},
+};
+use crate::{
+    entity::{
+        application_access, feed_queue, group_queue, lapsed_membership,
+        membership::{Column, Entity, Model, State},
+    },
+    error::Error,
 };
 
-/// Suspends a membership. Returns false if another call has changed it since it was read.
+/// Suspends a membership. Fails if another call has changed it since it was read.
 pub(crate) async fn suspend(
     tx: &db::Transaction,
     member: &Model,
     now: Time,
-) -> Result<bool, DbErr> {
-    add_to_feed(tx, member).await?;
+) -> Result<Difference, Error> {
+    feed_queue::add_members(tx, is_row(member), None).await?;
     let suspended = update(member, now).col_expr(Column::State, Expr::value(State::Suspended));
-    Ok(suspended.exec(&**tx).await?.rows_affected == 1)
+    let is_written = suspended.exec(&**tx).await?.rows_affected == 1;
+    if is_written {
+        Ok(Difference::of(member, Effect::Suspended))
+    } else {
+        Err(Error::EtagMismatch)
+    }
 }
 
-/// Deletes a locked membership, with its roles and its access to applications.
+/// Deletes a locked membership, with its roles and its access to applications. Only `consequences` calls it.
 ///
 /// If a group gives the member roles there, the membership returns with those, and with its suspension.
-pub(crate) async fn delete(tx: &db::Transaction, member: &Model, now: Time) -> Result<(), DbErr> {
-    add_to_feed(tx, member).await?;
+pub(crate) async fn delete(
+    tx: &db::Transaction,
+    member: &Model,
+    directory: Option<Uuid>,
+    now: Time,
+) -> Result<Difference, DbErr> {
+    feed_queue::add_members(tx, is_row(member), directory).await?;
     if group_queue::add_if_provisioned(tx, member.subject_id, now).await? {
         let lapsed = lapsed_membership::Model {
             subject_id: member.subject_id,
@@ -35,17 +53,27 @@ pub(crate) async fn delete(tx: &db::Transaction, member: &Model, now: Time) -> R
         };
         lapsed.keep(tx).await?;
     }
-    Entity::delete_by_id((member.subject_id, member.organisation_id)).exec(&**tx).await.map(drop)
+    Entity::delete_by_id((member.subject_id, member.organisation_id)).exec(&**tx).await?;
+    Ok(Difference::of(member, Effect::Ended))
 }
 
-/// Deletes the access to applications that has this property. Returns false if there was none.
-pub(crate) async fn delete_access(tx: &db::Transaction, property: Expr) -> Result<bool, DbErr> {
-    feed_queue::add_access(tx, property.clone()).await?;
-    let deleted = application_access::Entity::delete_many().filter(property).exec(&**tx).await?;
-    Ok(deleted.rows_affected > 0)
+/// Deletes the access to applications that has this property.
+pub(crate) async fn delete_access(
+    tx: &db::Transaction,
+    property: Expr,
+) -> Result<Difference, DbErr> {
+    feed_queue::add_access(tx, property.clone(), None).await?;
+    let delete = application_access::Entity::delete_many().filter(property);
+    let rows = delete.exec_with_returning(&**tx).await?;
+    let lost = rows.iter().map(|it| ((it.subject_id, it.organisation_id), it.application_id));
+    let lost = BTreeSet::from_iter(lost).into_iter();
+    Ok(Difference(lost.map(|(key, id)| (key, Effect::AccessWithdrawn(id))).collect()))
 }
 
-async fn add_to_feed(tx: &db::Transaction, member: &Model) -> Result<(), DbErr> {
-    feed_queue::add_members(tx, membership::has_key(member.subject_id, member.organisation_id))
-        .await
+/// Deletes all access to an application. The difference names no members, because they can be millions.
+pub(crate) async fn delete_all_access(tx: &db::Transaction, id: Uuid) -> Result<Difference, DbErr> {
+    let is_to_it = application_access::Column::ApplicationId.eq(id);
+    feed_queue::add_access(tx, is_to_it.clone(), None).await?;
+    application_access::Entity::delete_many().filter(is_to_it).exec(&**tx).await?;
+    Ok(Difference::default())
 }

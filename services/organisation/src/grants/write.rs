@@ -1,77 +1,148 @@
+use std::collections::{BTreeSet, HashMap};
+
 use kernel::{Time, Uuid, fold};
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _,
     entity::prelude::*,
-    sea_query::{Expr, LockType, OnConflict},
+    sea_query::{Expr, LockType},
 };
 
-use super::{Grant, Holding, NewMember, bookkeeping::update, check::Target};
+use super::{
+    Difference, Effect, Grant, Holding, Member, MemberKey, NewMember, bookkeeping::update,
+    check::Target,
+};
 use crate::{
-    domain::role::BuiltIn,
+    domain::role::{BuiltIn, Roles},
     entity::{
         application_access, feed_queue, group_queue, last_name,
         membership::{self, Column, State},
         membership_role, onboarding, person,
     },
+    error::Error,
 };
 
 impl Grant {
-    /// Writes the change. Returns false, and writes nothing, if another call has created or changed the membership.
-    pub(crate) async fn write(&self, tx: &db::Transaction, now: Time) -> Result<bool, DbErr> {
+    /// Writes the change.
+    ///
+    /// If another call has created or changed the membership, it writes nothing, and fails with
+    /// [`Error::AlreadyMember`] or [`Error::EtagMismatch`].
+    pub(crate) async fn write(
+        &self,
+        tx: &db::Transaction,
+        directory: Option<Uuid>,
+        now: Time,
+    ) -> Result<Difference, Error> {
         let after = self.holding();
-        let nothing = Holding::default();
-        let (key, before) = match self.target() {
-            Target::New(new) => ((new.subject, new.organisation), &nothing),
-            Target::Existing(member) => {
-                ((member.row().subject_id, member.row().organisation_id), member.holding())
-            }
-        };
+        let (key, before) = self.key_and_before();
         // Access to applications is no part of the membership's etag.
-        let changes_membership = matches!(self.target(), Target::New(_))
-            || before.roles != after.roles
-            || before.validity != after.validity
-            || before.is_suspended != after.is_suspended;
-        let is_written = match self.target() {
+        let changes_membership = before.is_none_or(|before| {
+            before.roles != after.roles
+                || before.validity != after.validity
+                || before.is_suspended != after.is_suspended
+        });
+        let nothing = Holding::default();
+        let before = before.unwrap_or(&nothing);
+        match self.target() {
             Target::New(new) => insert(tx, new, after, now).await?,
-            Target::Existing(member) => {
-                !changes_membership || save(tx, member.row(), before, after, now).await?
-            }
-        };
-        if !is_written {
-            return Ok(false);
+            Target::Existing(it) if changes_membership => save(tx, it, after, now).await?,
+            Target::Existing(_) => {}
         }
         let lost = before.without(after);
         let added = after.without(before);
-        add_access_to_feed(tx, key, &lost).await?;
+        add_access_to_feed(tx, key, &lost, directory).await?;
         delete_roles(tx, key, &lost).await?;
-        insert_roles(tx, key, &added, now).await?;
+        insert_roles(tx, &[(key, &added)], now).await?;
         // A mapping that is saved at this moment may count on the direct grant.
         if !lost.role_ids().is_subset(&before.from_groups) {
             group_queue::add_if_provisioned(tx, key.0, now).await?;
         }
-        if added.roles.contains(BuiltIn::Owner.id()) {
-            onboarding::note_owner(tx, key.1).await?;
-        }
+        let is_member = membership::has_key(key.0, key.1);
         match changes_membership {
-            true => feed_queue::add_members(tx, membership::has_key(key.0, key.1)).await?,
-            false => add_access_to_feed(tx, key, &added).await?,
+            true => feed_queue::add_members(tx, is_member, directory).await?,
+            false => add_access_to_feed(tx, key, &added, directory).await?,
         }
-        Ok(true)
+        Ok(self.difference())
+    }
+
+    /// Writes many grants: those of new memberships with a few statements. The rows of the `people` must be locked.
+    pub(crate) async fn write_all(
+        tx: &db::Transaction,
+        grants: &[Self],
+        people: &HashMap<Uuid, person::Model>,
+        now: Time,
+    ) -> Result<Difference, Error> {
+        let mut effects = Vec::new();
+        let mut members = Vec::new();
+        let mut holdings = Vec::new();
+        let mut feed = Vec::new();
+        for grant in grants {
+            let Target::New(new) = grant.target() else {
+                effects.extend(grant.write(tx, None, now).await?.0);
+                continue;
+            };
+            let holding = grant.holding();
+            let mut row = new_row(new, holding, people.get(&new.subject), now);
+            row.last_name_key = last_name::key("", &row.search_name);
+            members.push(row.into_active_model());
+            holdings.push(((new.subject, new.organisation), holding));
+            feed.push((new.subject, new.organisation, holding.access.keys().copied().collect()));
+            effects.extend(grant.difference().0);
+        }
+        if !db::insert_all(tx, members).await? {
+            return Err(Error::EtagMismatch);
+        }
+        insert_roles(tx, &holdings, now).await?;
+        feed_queue::add_new_members(tx, feed).await?;
+        Ok(Difference(effects))
+    }
+
+    fn difference(&self) -> Difference {
+        let after = self.holding();
+        let (key, before) = self.key_and_before();
+        let updated = |before: &Holding, roles: &Roles| {
+            Some(Effect::Updated { before: before.roles.clone(), roles: roles.clone() })
+        };
+        let mut effects = Vec::from_iter(match before {
+            None => Some(Effect::Created(after.roles.clone())),
+            Some(it) if !self.named.roles.is_empty() => updated(it, &self.named.roles),
+            Some(it) if it.roles != after.roles => updated(it, &after.roles),
+            Some(it) => (it.is_suspended && !after.is_suspended).then_some(Effect::Resumed),
+        });
+        let holdings = before.into_iter().chain([after]);
+        for id in BTreeSet::from_iter(holdings.flat_map(|it| it.access.keys().copied())) {
+            let roles_in = |holding: &Holding| holding.access.get(&id).map(|it| it.roles.clone());
+            effects.push(match (roles_in(&self.named), roles_in(after)) {
+                (None, roles) if roles == before.and_then(roles_in) => continue,
+                (Some(roles), _) | (None, Some(roles)) => Effect::AccessGranted(id, roles),
+                (None, None) => Effect::AccessWithdrawn(id),
+            });
+        }
+        Difference(effects.into_iter().map(|effect| (key, effect)).collect())
+    }
+
+    fn key_and_before(&self) -> (MemberKey, Option<&Holding>) {
+        match self.target() {
+            Target::New(new) => ((new.subject, new.organisation), None),
+            Target::Existing(member) => {
+                ((member.row().subject_id, member.row().organisation_id), Some(member.holding()))
+            }
+        }
     }
 }
 
 async fn add_access_to_feed(
     tx: &db::Transaction,
-    (subject, organisation): (Uuid, Uuid),
+    (subject, organisation): MemberKey,
     changed: &Holding,
+    directory: Option<Uuid>,
 ) -> Result<(), DbErr> {
     use application_access::Column::{ApplicationId, OrganisationId, SubjectId};
     if changed.access.is_empty() {
         return Ok(());
     }
     let of_member = SubjectId.eq(subject).and(OrganisationId.eq(organisation));
-    feed_queue::add_access(tx, of_member.and(ApplicationId.is_in(changed.access.keys().copied())))
-        .await
+    let is_changed = of_member.and(ApplicationId.is_in(changed.access.keys().copied()));
+    feed_queue::add_access(tx, is_changed, directory).await
 }
 
 async fn insert(
@@ -79,17 +150,17 @@ async fn insert(
     new: &NewMember,
     holding: &Holding,
     now: Time,
-) -> Result<bool, DbErr> {
+) -> Result<(), Error> {
     // The lock waits for a change of the account, and makes the next one wait.
     let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(&**tx).await?;
     let mut row = new_row(new, holding, person.as_ref(), now);
     row.last_name_key = last_name::key_of_member(tx, &row).await?;
-    let insert = membership::Entity::insert(row.into_active_model()).on_conflict(ignore());
-    Ok(insert.exec_without_returning(&**tx).await? == 1)
+    let is_new = db::insert_all(tx, vec![row.into_active_model()]).await?;
+    if is_new { Ok(()) } else { Err(Error::AlreadyMember { user: Some(new.subject) }) }
 }
 
 /// Returns the row of a new membership, without the key of its last name.
-pub(super) fn new_row(
+fn new_row(
     new: &NewMember,
     holding: &Holding,
     person: Option<&person::Model>,
@@ -116,24 +187,23 @@ pub(super) fn new_row(
 
 async fn save(
     tx: &db::Transaction,
-    row: &membership::Model,
-    before: &Holding,
+    member: &Member,
     after: &Holding,
     now: Time,
-) -> Result<bool, DbErr> {
-    let mut update = update(row, now).col_expr(Column::State, Expr::value(state_of(after)));
-    if after.validity != before.validity {
+) -> Result<(), Error> {
+    let mut update = update(member.row(), now).col_expr(Column::State, state_of(after).into());
+    if after.validity != member.holding().validity {
         update = update
             .col_expr(Column::ValidFrom, Expr::value(after.validity.valid_from))
             .col_expr(Column::ExpiresAt, Expr::value(after.validity.expires_at))
             .col_expr(Column::NextChangeAt, Expr::value(after.validity.next_change(now)));
     }
-    Ok(update.exec(&**tx).await?.rows_affected == 1)
+    if update.exec(&**tx).await?.rows_affected == 1 { Ok(()) } else { Err(Error::EtagMismatch) }
 }
 
 async fn delete_roles(
     tx: &db::Transaction,
-    (subject, organisation): (Uuid, Uuid),
+    (subject, organisation): MemberKey,
     lost: &Holding,
 ) -> Result<(), DbErr> {
     if !lost.roles.is_empty() {
@@ -156,43 +226,44 @@ async fn delete_roles(
     Ok(())
 }
 
+/// Inserts the roles and the access of these memberships.
 async fn insert_roles(
     tx: &db::Transaction,
-    (subject_id, organisation_id): (Uuid, Uuid),
-    added: &Holding,
+    holdings: &[(MemberKey, &Holding)],
     now: Time,
 ) -> Result<(), DbErr> {
-    if !added.roles.is_empty() {
-        let rows = added.roles.iter().map(|role| {
+    let mut role_rows = Vec::new();
+    let mut access_rows = Vec::new();
+    let mut with_owner = BTreeSet::new();
+    for &((subject_id, organisation_id), added) in holdings {
+        role_rows.extend(added.roles.iter().map(|role| {
             let is_from_group = added.from_groups.contains(&role.id);
             membership_role::Model { subject_id, organisation_id, role_id: role.id, is_from_group }
                 .into_active_model()
-        });
-        let insert = membership_role::Entity::insert_many(rows).on_conflict(ignore());
-        insert.exec_without_returning(&**tx).await?;
+        }));
+        for (application_id, access) in &added.access {
+            access_rows.extend(access.roles.iter().map(|role| {
+                let row = application_access::Model {
+                    subject_id,
+                    organisation_id,
+                    application_id: *application_id,
+                    role_id: role.id,
+                    created_at: access.since.unwrap_or(now),
+                    is_from_group: added.from_groups.contains(&role.id),
+                };
+                row.into_active_model()
+            }));
+        }
+        with_owner.extend(added.roles.contains(BuiltIn::Owner.id()).then_some(organisation_id));
     }
-    for (application_id, access) in &added.access {
-        let rows = access.roles.iter().map(|role| {
-            let row = application_access::Model {
-                subject_id,
-                organisation_id,
-                application_id: *application_id,
-                role_id: role.id,
-                created_at: access.since.unwrap_or(now),
-                is_from_group: added.from_groups.contains(&role.id),
-            };
-            row.into_active_model()
-        });
-        let insert = application_access::Entity::insert_many(rows).on_conflict(ignore());
-        insert.exec_without_returning(&**tx).await?;
+    db::insert_all(tx, role_rows).await?;
+    db::insert_all(tx, access_rows).await?;
+    for organisation in with_owner {
+        onboarding::note_owner(tx, organisation).await?;
     }
     Ok(())
 }
 
 fn state_of(holding: &Holding) -> State {
     if holding.is_suspended { State::Suspended } else { State::Active }
-}
-
-fn ignore() -> OnConflict {
-    OnConflict::new().do_nothing().to_owned()
 }

@@ -13,15 +13,12 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::leaving,
     change::Change,
-    consequences::settlement,
+    consequences::endings,
     entity::{
         application_access, directory, group_mapping, group_member,
         group_queue::{self, Column, Entity},
-        lapsed_membership, membership, membership_role,
-        organisation::{self, PLATFORM},
-        person,
+        lapsed_membership, membership, membership_role, organisation, person,
     },
     error::Error,
     grants::{
@@ -123,7 +120,7 @@ async fn run(
             }
             let due = person.due(&entitlements);
             work += due.len();
-            if person.follow(service, &mut change, directory, due, &mut owned).await? {
+            if person.follow(&mut change, directory, due, &mut owned).await? {
                 losers.push(*id);
             }
         }
@@ -134,7 +131,7 @@ async fn run(
     if !exists {
         cleanup::after_directory(&change, directory).await?;
     }
-    // This locks the organisations: after all memberships, as the suspension of an owner does, and in a fixed order.
+    // This locks the organisations, so it comes after all memberships.
     for organisation in owned {
         alarms::check_owner(&mut change, directory, organisation).await?;
     }
@@ -190,7 +187,6 @@ async fn read(
     for place in BTreeSet::from_iter(mapped.into_iter().chain(places.iter().map(|it| it.1))) {
         organisation::lock_roles(change, place, false).await?;
     }
-    // A change of an account locks the person before their memberships.
     let copies = person::Entity::find().filter(person::Column::UserId.is_in(ids));
     copies.order_by_asc(person::Column::UserId).lock_shared().all(connection).await?;
     Ok((people, entitlements::read(connection, mappings).await?))
@@ -234,7 +230,6 @@ impl Person {
     /// It adds the organisations that may have lost an owner to `owned`.
     async fn follow(
         &self,
-        service: &Organisations,
         change: &mut Change<'_>,
         directory: Uuid,
         due: BTreeMap<Uuid, Holding>,
@@ -248,11 +243,7 @@ impl Person {
         }
         let mut has_lost = self.was_active;
         if self.is_deactivation {
-            // An organisation that has only invited the person does not learn why.
-            change.act_as_usher("invitations.revoke");
-            settlement::revoke_all_offered(change, subject).await?;
-            change.act_as_usher("access_requests.withdraw");
-            leaving::withdraw_all(change, subject, PLATFORM).await?;
+            endings::end_pending(change, subject).await?;
             let own = membership::Entity::find().filter(membership::Column::SubjectId.eq(subject));
             has_lost = has_lost || own.one(change.connection()).await?.is_some();
         }
@@ -263,7 +254,7 @@ impl Person {
         }
         for (organisation, holding) in due {
             let place = Place { directory, subject, organisation, is_leaver };
-            let loss = place.follow(service, change, &holding).await?;
+            let loss = place.follow(change, &holding).await?;
             has_lost |= loss != Loss::Nothing;
             if loss == Loss::Ownership {
                 owned.insert(organisation);

@@ -1,20 +1,16 @@
-//! Makes one membership follow the groups of its member, with the events and records that the API would write.
+//! Makes one membership follow the groups of its member.
 
 use std::collections::BTreeSet;
 
 use sea_orm::entity::prelude::*;
 
 use crate::{
-    Organisations,
-    access_requests::{granted, leaving},
-    access_webhooks,
-    announcements::{announce, announce_access, announce_change},
-    audit::write::Record,
     change::Change,
+    consequences::{self, Cause, endings},
     domain::role::BuiltIn,
-    entity::{application, lapsed_membership, removal, role},
+    entity::{application, lapsed_membership, role},
     error::Error,
-    grants::{Grantor, Holding, Member, NewMember, withdrawal},
+    grants::{Grant, Grantor, Holding, Member},
 };
 
 /// A provisioned person at one organisation.
@@ -38,16 +34,13 @@ impl Place {
     /// Replaces what groups gave by what is due. The membership begins with its first role, and ends with its last.
     pub(super) async fn follow(
         &self,
-        service: &Organisations,
         change: &mut Change<'_>,
         due: &Holding,
     ) -> Result<Loss, Error> {
-        // The change feed takes the actor when a row is written, which is before the action is known.
-        change.act_as(self.directory, "members.update");
         let member = Member::lock(change, self.subject, self.organisation).await?;
         let Some(member) = member else {
             if !due.roles.is_empty() {
-                self.begin(service, change, due).await?;
+                self.begin(change, due).await?;
             }
             return Ok(Loss::Nothing);
         };
@@ -56,13 +49,11 @@ impl Place {
         if after.roles.is_empty() || self.is_leaver && before.rests_on_groups() {
             self.end(change, &member).await?;
             if !due.roles.is_empty() {
-                self.begin(service, change, due).await?;
+                self.begin(change, due).await?;
             }
         } else if after != *before {
-            change
-                .write(&Grantor::of_operator().change(&member, after.clone(), change.now)?)
-                .await?;
-            self.announce(change, Some(before), &after).await?;
+            let grant = Grantor::of_operator().change(&member, after.clone(), change.now)?;
+            self.write(change, &grant).await?;
         }
         let lost = &before.role_ids() - &after.role_ids();
         Ok(if lost.contains(&BuiltIn::Owner.id()) {
@@ -74,23 +65,19 @@ impl Place {
         })
     }
 
-    async fn begin(
-        &self,
-        service: &Organisations,
-        change: &mut Change<'_>,
-        due: &Holding,
-    ) -> Result<(), Error> {
+    async fn begin(&self, change: &mut Change<'_>, due: &Holding) -> Result<(), Error> {
         let holding = self.take_lapsed(change).await?.following(due);
-        let new = NewMember {
-            subject: self.subject,
-            organisation: self.organisation,
-            id: service.clock.new_id(),
-            is_service_account: false,
-            lacks_consent: false,
-            joined_at: change.now,
-        };
-        change.write(&Grantor::of_operator().admit(new, holding.clone())?).await?;
-        Ok(self.announce(change, None, &holding).await?)
+        let new = change.new_member(self.subject, self.organisation);
+        self.write(change, &Grantor::of_operator().admit(new, holding)?).await
+    }
+
+    async fn write(&self, change: &mut Change<'_>, grant: &Grant) -> Result<(), Error> {
+        let difference = grant.write(change, Some(self.directory), change.now).await?;
+        // The records of the requests that this closes need an action, too.
+        if let Some((_, effect)) = difference.0.last() {
+            change.act_as(self.directory, consequences::action_of(effect));
+        }
+        Ok(consequences::apply(change, difference, Cause::Groups).await?)
     }
 
     /// Returns what an earlier membership had besides the roles of groups, and forgets it.
@@ -112,14 +99,12 @@ impl Place {
         Ok(holding)
     }
 
-    /// Ends the membership. Invitations stay pending, because the group did not give them.
+    /// Ends the membership, and keeps what returns with it.
     async fn end(&self, change: &mut Change<'_>, member: &Member) -> Result<(), DbErr> {
         let Self { subject, organisation, .. } = *self;
         let holding = member.holding();
         change.act_as(self.directory, "members.remove");
-        access_webhooks::about_member(change, subject, organisation).await?;
-        withdrawal::delete(change, member.row(), change.now).await?;
-        removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
+        endings::end(change, member.row(), Cause::GroupsLeft(&holding.roles)).await?;
         // Access that had an end must not return without one.
         let may_return = !self.is_leaver && holding.validity.expires_at.is_none();
         let direct = &holding.role_ids() - &holding.from_groups;
@@ -131,59 +116,6 @@ impl Place {
             application_roles: direct.join(" "),
             ended_at: change.now,
         };
-        lapsed.keep(change).await?;
-        leaving::withdraw_of_former_member(change, subject, organisation).await?;
-        announce(change, "organisation.membership.removed.v1", subject, organisation).await?;
-        let record = Record::of("membership", subject, organisation);
-        change.record(record.detail(format!("roles={}", holding.roles))).await
-    }
-
-    async fn announce(
-        &self,
-        change: &mut Change<'_>,
-        before: Option<&Holding>,
-        after: &Holding,
-    ) -> Result<(), DbErr> {
-        let Self { directory, subject, organisation, .. } = *self;
-        let record = Record::of("membership", subject, organisation);
-        let roles = format!("roles={}", after.roles);
-        match before {
-            None => {
-                change.act_as(directory, "members.create");
-                announce(change, "organisation.membership.created.v1", subject, organisation)
-                    .await?;
-                change.record(record.detail(roles)).await?;
-            }
-            Some(before) if before.roles != after.roles => {
-                change.act_as(directory, "members.update");
-                let key = "organisation.membership.updated.v1";
-                announce_change(change, key, subject, organisation).await?;
-                let record = record.detail(format!("changed=roles\nbefore={}", before.roles));
-                change.record(record.detail(roles)).await?;
-            }
-            Some(_) => {}
-        }
-
-        let held = before.map(|it| &it.access);
-        let applications = after.access.keys().chain(held.into_iter().flat_map(|it| it.keys()));
-        for id in BTreeSet::from_iter(applications.copied()) {
-            let roles = after.access.get(&id).map(|it| &it.roles);
-            if roles == held.and_then(|it| it.get(&id)).map(|it| &it.roles) {
-                continue;
-            }
-            let mut record = Record::of("application_access", subject, organisation)
-                .detail(format!("application={id}"));
-            let key = if let Some(roles) = roles {
-                change.act_as(directory, "applications.grant_access");
-                record = record.detail(format!("roles={roles}"));
-                "organisation.application_access.granted.v1"
-            } else {
-                change.act_as(directory, "applications.withdraw_access");
-                "organisation.application_access.withdrawn.v1"
-            };
-            announce_access(change, key, (subject, organisation, id)).await?;
-            change.record(record).await?;
-        }
-        granted::close_all(change, subject, organisation).await
+        lapsed.keep(change).await
     }
 }

@@ -9,7 +9,6 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::granted,
     call::Call,
     change::Change,
     consequences::settlement::publish_settled,
@@ -91,8 +90,7 @@ pub(crate) async fn accept(
             true => Grantor::of_first_owner(),
             false => acceptance::grantor_of(&found, &inviter),
         };
-        fulfil_invitation(service, &change, &found, &grantor, offer).await?;
-        granted::close_all(&change, found.invitee_id, found.organisation_id).await?;
+        fulfil_invitation(&change, &found, &grantor, offer).await?;
     }
     finish(service, change, found).await
 }

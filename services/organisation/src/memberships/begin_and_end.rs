@@ -8,13 +8,9 @@ use service::Timer;
 
 use crate::{
     Organisations,
-    access_requests::leaving,
-    access_webhooks,
-    announcements::{announce, announce_change},
-    audit::write::Record,
-    change::Change,
-    entity::membership::{self, Column, Model, State},
-    grants::{bookkeeping, withdrawal},
+    consequences::{self, Cause, endings},
+    entity::membership::{self, Column},
+    grants::bookkeeping,
 };
 
 /// How many memberships one transaction handles.
@@ -49,9 +45,13 @@ pub(crate) async fn begin_and_end(service: &Organisations) -> Result<bool, DbErr
         .all(change.connection())
         .await?;
     for row in &rows {
-        begin(&change, row).await?;
+        if row.next_change_at == row.valid_from {
+            let difference = bookkeeping::schedule_end(&change, row, change.now).await?;
+            consequences::apply(&change, difference, Cause::Start).await?;
+        }
+        // An owner with an end is no permanent owner, so no root loses its last one.
         if row.expires_at.is_some_and(|until| until <= change.now) {
-            end(&change, row).await?;
+            endings::end(&change, row, Cause::Expiry).await?;
         }
     }
     change.commit_as_usher().await?;
@@ -63,31 +63,4 @@ fn due(now: Time) -> Select<membership::Entity> {
     membership::Entity::find()
         .filter(Column::NextChangeAt.lte(now))
         .order_by_asc(Column::NextChangeAt)
-}
-
-/// Announces that a membership begins, unless it is suspended, and schedules its end.
-async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
-    if row.next_change_at != row.valid_from {
-        return Ok(());
-    }
-    if row.state == State::Active && !row.is_account_suspended {
-        let key = "organisation.membership.begun.v1";
-        announce_change(change, key, row.subject_id, row.organisation_id).await?;
-    }
-    bookkeeping::schedule_end(change, row, change.now).await
-}
-
-/// Removes a membership that has ended, and withdraws the pending access requests that only this membership
-/// allowed.
-///
-/// It need not check for the last owner, because an owner whose membership has an end does not count as a
-/// permanent owner.
-async fn end(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
-    let (subject, organisation) = (row.subject_id, row.organisation_id);
-    access_webhooks::about_member(change, subject, organisation).await?;
-    withdrawal::delete(change, row, change.now).await?;
-    leaving::withdraw_of_former_member(change, subject, organisation).await?;
-    let key = "organisation.membership.ended.v1";
-    announce(change, key, row.subject_id, row.organisation_id).await?;
-    change.record(Record::of("membership", row.subject_id, row.organisation_id)).await
 }

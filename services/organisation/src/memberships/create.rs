@@ -1,6 +1,5 @@
 use api::organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue};
 use kernel::{Duration, Fields, Uuid, parse_id};
-use service::Event;
 
 use super::{
     accounts::{account_of, require_bound_above},
@@ -10,11 +9,8 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::granted,
-    announcements::announce,
-    audit::write::Record,
     call::Call,
-    consequences::settlement,
+    consequences::{self, Cause, settlement},
     domain::{
         permission::Permission,
         rights::Denied,
@@ -112,9 +108,8 @@ pub(crate) async fn create(
         offers::require_domain(&terms.policy, &account.email)?;
         lacks_consent = terms.lacks_consent;
     }
-    let id = service.clock.new_id();
-    let joined_at = change.now;
-    let new = NewMember { subject, organisation, id, is_service_account, lacks_consent, joined_at };
+    let new = change.new_member(subject, organisation);
+    let new = NewMember { is_service_account, lacks_consent, ..new };
     let grant = call.grantor(&rights, subject).admit(new, Holding::new(roles, validity))?;
     let is_registering =
         account.signed_up_at().is_some_and(|at| change.now < at + MAX_SILENT_ADDITION_TIME)
@@ -127,27 +122,18 @@ pub(crate) async fn create(
     if account.is_email_unverified {
         people::sign_in::store_verification(&change, subject, true, read_at).await?;
     }
-    if !grant.write(&change, change.now).await? {
-        return Err(Error::AlreadyMember { user: Some(subject) });
-    }
-    settlement::settle_offered(&change, subject, organisation).await?;
-    let key = "organisation.membership.created.v1";
-    announce(&change, key, subject, organisation).await?;
+    let difference = change.write(&grant).await?;
+    let mut mail = None;
     if !is_service_account && !is_registering {
-        let mail = MembershipMailDue {
+        mail = Some(MembershipMailDue {
             organisation_id: organisation.to_string(),
             user_id: subject.to_string(),
             added_by_id: call.subject.to_string(),
             invitation_id: String::new(),
             root_id: organisation::root(&change, organisation).await?.to_string(),
-        };
-        change
-            .publish([Event::required("organisation.membership.mail.v1", subject, &mail)])
-            .await?;
+        });
     }
-    let record = Record::of("membership", subject, organisation);
-    change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
-    granted::close_all(&change, subject, organisation).await?;
+    consequences::apply(&change, difference, Cause::Addition(mail)).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }

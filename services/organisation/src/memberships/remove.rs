@@ -2,12 +2,12 @@ use api::organisation::v1::{MembershipBelow, RemoveMembershipRequest, RemoveMemb
 use kernel::Time;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{changes, parse_own_or_other_key, rules::Rules};
+use super::{parse_own_or_other_key, rules::Rules};
 use crate::{
     Organisations,
     call::Call,
     change::Change,
-    consequences::settlement,
+    consequences::{Cause, endings, settlement},
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
@@ -18,7 +18,7 @@ use crate::{
         organisation, removal,
     },
     error::Error,
-    grants::{Holding, Member},
+    grants::{Holding, Member, ownership},
 };
 
 /// Memberships in sub-organisations that one removal lists or ends.
@@ -108,7 +108,7 @@ async fn organisations_below(
         .await
 }
 
-/// Locks roles, invitations and memberships, in the order of all other calls.
+/// Locks roles, invitations and memberships, in the [lock order](crate::consequences).
 async fn lock(
     change: &Change<'_>,
     subject: Uuid,
@@ -141,10 +141,12 @@ async fn end(
     let Some(member) = &Member::lock(change, subject, organisation).await? else { return Ok(()) };
     Rules { call, rights, member, now: change.now }.remove()?;
     let roles = &member.holding().roles;
-    if !changes::lock_and_check_other_owner(change, member.row(), roles).await? {
-        return Err(Error::LastOwner);
+    if ownership::lock_if_owner_is_needed(change, member.row(), roles, change.now).await? {
+        let owners = membership::permanent_owners(change, organisation, change.now);
+        let other = owners.filter(Column::SubjectId.ne(subject)).one(change.connection()).await?;
+        other.ok_or(Error::LastOwner)?;
     }
-    changes::end(change, member.row(), roles).await?;
+    endings::end(change, member.row(), Cause::Removal(roles)).await?;
     if subject != call.subject {
         removal::Entity::insert(describe(call, member, change.now).into_active_model())
             .exec_without_returning(change.connection())

@@ -1,10 +1,10 @@
 use api::organisation::v1::{RemoveAllMembershipsRequest, RemoveAllMembershipsResponse};
 use kernel::{Fields, parse_id};
 
-use super::changes;
 use crate::{
     Organisations,
     call::Call,
+    consequences::endings,
     domain::permission::Permission,
     entity::{
         membership,
@@ -32,7 +32,7 @@ pub(crate) async fn remove_all(
         // Nobody takes away rights at the platform that they do not have.
         rights.require_to_hold(&membership::roles(&change, subject, PLATFORM).await?)?;
     }
-    if let Some(ownerless) = changes::end_all(&change, subject).await?.first() {
+    if let Some(ownerless) = endings::end_all(&change, subject).await?.first() {
         let names = organisation::names(&change, &[*ownerless]).await?;
         let organisation = names.into_values().next().unwrap_or_default();
         return Err(Error::LastOwnerOf { organisation });

@@ -10,12 +10,9 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::granted,
-    announcements::{announce, announce_access},
-    audit::write::Record,
     call::Call,
     change::Change,
-    consequences::settlement,
+    consequences::{self, Cause, settlement},
     domain::{permission::Permission, rights::Denied, role::Role, validity::Validity},
     entity::{
         application,
@@ -57,7 +54,6 @@ pub(crate) async fn restore(
 
     let change = service.begin(call).await?;
     settlement::lock_offered(&change, subject, organisation).await?;
-    // A removal locks the membership first, too.
     membership::Entity::find_by_id((subject, organisation))
         .lock(LockType::Update)
         .one(change.connection())
@@ -70,12 +66,10 @@ pub(crate) async fn restore(
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
     let new = NewMember {
-        subject,
-        organisation,
-        id: service.clock.new_id(),
         is_service_account: found.is_service_account,
         lacks_consent: found.lacks_consent,
         joined_at: found.joined_at,
+        ..change.new_member(subject, organisation)
     };
     let grant = call.grantor(&rights, subject).admit(new, lock_holding(&change, &found).await?)?;
     if subject == call.subject {
@@ -89,20 +83,7 @@ pub(crate) async fn restore(
         }
     }
 
-    if !grant.write(&change, change.now).await? {
-        return Err(Error::AlreadyMember { user: Some(subject) });
-    }
-    announce(&change, "organisation.membership.created.v1", subject, organisation).await?;
-    let record = Record::of("membership", subject, organisation);
-    change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
-    for (id, access) in &grant.holding().access {
-        let key = "organisation.application_access.granted.v1";
-        announce_access(&change, key, (subject, organisation, *id)).await?;
-        let record = Record::of("application_access", subject, organisation);
-        change.record(record.detail(format!("application={id}\nroles={}", access.roles))).await?;
-    }
-    settlement::settle_offered(&change, subject, organisation).await?;
-    granted::close_all(&change, subject, organisation).await?;
+    consequences::apply(&change, change.write(&grant).await?, Cause::Restoration).await?;
     removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
 
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;

@@ -2,8 +2,12 @@ use api::organisation::v1::{ResumeMembershipRequest, ResumeMembershipResponse};
 
 use super::{parse_key, rules::Rules, view};
 use crate::{
-    Organisations, access_requests::granted, announcements::announce_change, audit::write::Record,
-    call::Call, domain::permission::Permission, error::Error, grants::Member,
+    Organisations,
+    call::Call,
+    consequences::{self, Cause},
+    domain::permission::Permission,
+    error::Error,
+    grants::Member,
 };
 
 /// Makes a suspended membership active again. If it is not suspended, nothing changes.
@@ -25,11 +29,7 @@ pub(crate) async fn resume(
     let member = &member.ok_or(Error::MembershipNotFound)?;
     let grant = Rules { call, rights: &rights, member, now: change.now }.resume()?;
     if member.holding().is_suspended {
-        change.write(&grant).await?;
-        let key = "organisation.membership.resumed.v1";
-        announce_change(&change, key, subject, organisation).await?;
-        change.record(Record::of("membership", subject, organisation)).await?;
-        granted::close_all(&change, subject, organisation).await?;
+        consequences::apply(&change, change.write(&grant).await?, Cause::Grant).await?;
     }
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(ResumeMembershipResponse { membership }).await

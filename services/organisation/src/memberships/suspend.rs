@@ -1,12 +1,10 @@
 use api::organisation::v1::{SuspendMembershipRequest, SuspendMembershipResponse};
 
-use super::{changes, parse_key, rules::Rules, view};
+use super::{parse_key, rules::Rules, view};
 use crate::{
     Organisations,
-    announcements::announce_change,
-    audit::write::Record,
     call::Call,
-    consequences::settlement,
+    consequences::{self, Cause, settlement},
     domain::permission::Permission,
     error::Error,
     grants::{Member, ownership, withdrawal},
@@ -36,17 +34,12 @@ pub(crate) async fn suspend(
     let member = &member.ok_or(Error::MembershipNotFound)?;
     Rules { call, rights: &rights, member, now: change.now }.suspend()?;
     if !member.holding().is_suspended {
-        if !withdrawal::suspend(&change, member.row(), change.now).await? {
-            return Err(Error::EtagMismatch);
-        }
+        let difference = withdrawal::suspend(&change, member.row(), change.now).await?;
         let roles = &member.holding().roles;
         if !ownership::lock_and_check_owner(&change, member.row(), roles, change.now).await? {
             return Err(Error::LastOwner);
         }
-        changes::revoke_pending(&change, subject, organisation).await?;
-        let key = "organisation.membership.suspended.v1";
-        announce_change(&change, key, subject, organisation).await?;
-        change.record(Record::of("membership", subject, organisation)).await?;
+        consequences::apply(&change, difference, Cause::Suspension).await?;
     }
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(SuspendMembershipResponse { membership }).await

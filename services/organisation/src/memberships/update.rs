@@ -9,14 +9,12 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::granted,
-    announcements::announce_change,
-    audit::write::Record,
     call::Call,
+    consequences::{self, Cause},
     domain::{permission::Permission, role::RoleKey, validity::Validity},
     entity::{organisation, role},
     error::Error,
-    grants::{Member, ownership},
+    grants::{Holding, Member, ownership},
 };
 
 /// Changes the fields of a membership that the mask names: `roles`, `valid_from`, `expires_at` (AIP-134). A
@@ -90,18 +88,11 @@ pub(crate) async fn update(
             return Err(Error::ApprovalRequired);
         }
     }
-    change.write(&grant).await?;
+    let difference = change.write(&grant.naming(Holding::new(after, validity))).await?;
     if !ownership::lock_and_check_owner(&change, found, before, change.now).await? {
         return Err(Error::LastOwner);
     }
-    let key = "organisation.membership.updated.v1";
-    announce_change(&change, key, subject, organisation).await?;
-    let record = Record::of("membership", subject, organisation);
-    let record = record.detail(format!("changed={mask}"));
-    change
-        .record(record.detail(format!("before={before}")).detail(format!("roles={after}")))
-        .await?;
-    granted::close_all(&change, subject, organisation).await?;
+    consequences::apply(&change, difference, Cause::Update(&mask)).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(UpdateMembershipResponse { membership }).await
 }

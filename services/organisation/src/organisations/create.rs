@@ -1,5 +1,5 @@
 use api::organisation::v1::{CreateOrganisationRequest, CreateOrganisationResponse};
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, parse_id};
 
 use super::{
     policy::add_unknown_role,
@@ -9,7 +9,7 @@ use super::{
 use crate::{
     Organisations,
     call::Call,
-    change::Change,
+    consequences::{self, Cause},
     domain::permission::Permission,
     entity::organisation::{self, PLATFORM},
     error::Error,
@@ -74,26 +74,12 @@ pub(crate) async fn create(
     resource_keys::claim(&change, call, resource_keys::ORGANISATION, key.as_deref(), id).await?;
     new.insert(service, &change, call, id, parent, &rights).await?;
     if parent == PLATFORM && !call.is_provisioning() {
-        make_owner(service, call, &change, id).await?;
+        people::remember_caller(&change, call, change.now).await?;
+        let founder = change.new_member(call.subject, id);
+        let grant =
+            Grant::of_founder(NewMember { is_service_account: !call.is_person(), ..founder });
+        consequences::apply(&change, change.write(&grant).await?, Cause::Founding).await?;
     }
     let answer = find_proto(&change, id, &rights).await?;
     change.commit(CreateOrganisationResponse { organisation: Some(answer) }).await
-}
-
-async fn make_owner(
-    service: &Organisations,
-    call: &Call,
-    change: &Change<'_>,
-    root: Uuid,
-) -> Result<(), Error> {
-    people::remember_caller(change, call, change.now).await?;
-    let grant = Grant::of_founder(NewMember {
-        subject: call.subject,
-        organisation: root,
-        id: service.clock.new_id(),
-        is_service_account: !call.is_person(),
-        lacks_consent: false,
-        joined_at: change.now,
-    });
-    change.write(&grant).await
 }

@@ -13,11 +13,10 @@ use super::{
 };
 use crate::{
     Organisations,
-    announcements::announce_access,
-    approvals::lifecycle::{self, Decision},
     audit::write::Record,
     call::Call,
     change::Change,
+    consequences::{self, Cause},
     entity::{
         access_request, ancestor, application, application_access, feed_queue, group_mapping,
         group_queue,
@@ -132,31 +131,13 @@ async fn withdraw_access(change: &Change<'_>, plan: &MovePlan) -> Result<usize, 
     let is_lost = Access::ApplicationId
         .in_subquery(applications.clone())
         .and(Access::OrganisationId.in_subquery(inside()));
-    let lost = application_access::Entity::find()
-        .select_only()
-        .columns([Access::ApplicationId, Access::OrganisationId, Access::SubjectId])
-        .filter(is_lost.clone())
-        .distinct()
-        .into_tuple::<(Uuid, Uuid, Uuid)>()
-        .all(change.connection())
-        .await?;
-    withdrawal::delete_access(change, is_lost).await?;
-    for (application, organisation, subject) in &lost {
-        let key = "organisation.application_access.withdrawn.v1";
-        announce_access(change, key, (*subject, *organisation, *application)).await?;
-    }
-    let pending = access_request::Entity::find()
-        .filter(Request::ApplicationId.in_subquery(applications))
-        .filter(Request::OrganisationId.in_subquery(inside()))
-        .filter(Request::State.eq(access_request::State::Pending))
-        .all(change.connection())
-        .await?;
-    for request in pending {
-        let withdrawn = access_request::State::Withdrawn;
-        lifecycle::conclude(change, &request, withdrawn, Decision::because("organisation_moved"))
-            .await?;
-    }
-    Ok(lost.len())
+    let is_for_lost = Request::ApplicationId
+        .in_subquery(applications)
+        .and(Request::OrganisationId.in_subquery(inside()));
+    let difference = withdrawal::delete_access(change, is_lost).await?;
+    let withdrawn = difference.0.len();
+    consequences::apply(change, difference, Cause::Move(is_for_lost)).await?;
+    Ok(withdrawn)
 }
 
 /// Queues the members of the groups that are mapped to the moved organisations: an application may be in reach again.

@@ -21,7 +21,7 @@ pub(super) async fn store(
     mut accounts: Vec<&Account>,
     now: Time,
 ) -> Result<HashMap<Uuid, Model>, DbErr> {
-    // All transactions lock people in this order, so that they cannot deadlock.
+    // See the lock order in `consequences`.
     accounts.sort_by_key(|account| account.id);
     let known = person::of(tx, &Vec::from_iter(accounts.iter().map(|it| it.id))).await?;
     let (earlier, new): (Vec<_>, Vec<_>) =

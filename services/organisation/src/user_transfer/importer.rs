@@ -141,7 +141,7 @@ impl Importer {
         let mut rights = Rights::read(&change, keys).await?;
         for ((user, entry), offers) in entries.iter_mut().zip(offered) {
             for offer in offers {
-                rights.add(&change, &self.service.clock, (*user, &mut **entry), offer).await?;
+                rights.add(&change, *user, entry, offer).await?;
             }
         }
         rights.record_accounts(&change, &self.source, &entries).await?;

@@ -1,12 +1,9 @@
 //! Grants what no earlier import has granted. So a right that was removed in Usher does not return.
-//!
-//! Only the change feed announces these rights, in batches. The outbox sends the events of one organisation one after
-//! another, so an event for each person would hold up invitations.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use db::{DbErr, by_keys};
-use kernel::{Clock, Time, Uuid};
+use kernel::{Time, Uuid};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QueryOrder as _,
     QuerySelect as _,
@@ -17,36 +14,36 @@ use super::offers::Offer;
 use crate::{
     audit::write::Record,
     change::Change,
+    consequences::{self, Cause},
     domain::role::{Role, Roles},
     entity::{audit_record, imported_membership, membership, organisation::PLATFORM, person},
     error::Error,
-    grants::{Grant, Grantor, Holding, Member, NewMember},
+    grants::{Grant, Grantor, Holding, Member, MemberKey, NewMember},
 };
-
-/// A subject and an organisation.
-type Key = (Uuid, Uuid);
 
 /// The changes of one batch.
 #[derive(Default)]
 pub(super) struct Rights {
-    members: HashSet<Key>,
+    members: HashSet<MemberKey>,
     /// The memberships that the audit log knows, and that do not exist any more.
-    ended: HashSet<Key>,
-    imported: HashMap<Key, BTreeSet<String>>,
+    ended: HashSet<MemberKey>,
+    imported: HashMap<MemberKey, BTreeSet<String>>,
     /// The keys whose entry in `imported` has grown, and whether it was stored before.
-    changed: Vec<(Key, bool)>,
-    new: Vec<Grant>,
-    extended: Vec<Grant>,
-    records: Vec<(&'static str, Record)>,
+    changed: Vec<(MemberKey, bool)>,
+    grants: Vec<Grant>,
+    account_records: Vec<Record>,
 }
 
 impl Rights {
     /// Reads what these subjects have, or had, at these organisations.
-    pub(super) async fn read(connection: &db::Connection, keys: Vec<Key>) -> Result<Self, DbErr> {
+    pub(super) async fn read(
+        connection: &db::Connection,
+        keys: Vec<MemberKey>,
+    ) -> Result<Self, DbErr> {
         use audit_record::Column as Audit;
         let key = [membership::Column::SubjectId, membership::Column::OrganisationId];
         let members = by_keys::<membership::Entity, _>(connection, &key, keys.clone());
-        let members = members.select_only().columns(key).into_tuple::<Key>().all(connection);
+        let members = members.select_only().columns(key).into_tuple::<MemberKey>().all(connection);
         let members = HashSet::from_iter(members.await?);
 
         let key =
@@ -66,7 +63,7 @@ impl Rights {
             .filter(Audit::OrganisationId.is_not_null())
             .select_only()
             .columns([Audit::TargetId, Audit::OrganisationId]);
-        let ended = HashSet::from_iter(ended.into_tuple::<Key>().all(connection).await?);
+        let ended = HashSet::from_iter(ended.into_tuple::<MemberKey>().all(connection).await?);
         Ok(Self { members, ended, imported, ..Self::default() })
     }
 
@@ -74,8 +71,8 @@ impl Rights {
     pub(super) async fn add(
         &mut self,
         change: &Change<'_>,
-        clock: &Clock,
-        (subject, entry): (Uuid, &mut Entry),
+        subject: Uuid,
+        entry: &mut Entry,
         offer: Offer,
     ) -> Result<(), Error> {
         let Offer { organisation, holding, defaults, lacks_consent } = offer;
@@ -101,8 +98,7 @@ impl Rights {
                 return Ok(());
             }
             if after != *before {
-                self.record(key, Some(before), &after);
-                self.extended.push(Grantor::of_operator().change(&member, after, change.now)?);
+                self.grants.push(Grantor::of_operator().change(&member, after, change.now)?);
                 entry.outcome.note_change();
             }
         } else if was_imported || self.ended.contains(&key) {
@@ -112,19 +108,8 @@ impl Rights {
             lose("no role is left for the membership");
             return Ok(());
         } else {
-            let id = clock.new_id();
-            let joined_at = change.now;
-            let is_service_account = false;
-            let new = NewMember {
-                subject,
-                organisation,
-                id,
-                is_service_account,
-                lacks_consent,
-                joined_at,
-            };
-            self.record(key, None, &offered);
-            self.new.push(Grantor::of_operator().admit(new, offered)?);
+            let new = NewMember { lacks_consent, ..change.new_member(subject, organisation) };
+            self.grants.push(Grantor::of_operator().admit(new, offered)?);
             entry.outcome.note_change();
         }
         self.imported.insert(key, names);
@@ -142,12 +127,11 @@ impl Rights {
         entries: &[(Uuid, &mut Entry)],
     ) -> Result<(), DbErr> {
         use audit_record::Column as Audit;
-        let action = "users.import";
         let detail = format!("source={source}");
         let unchanged = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Unchanged);
         let unchanged = Vec::from_iter(unchanged.map(|(user, _)| *user));
         let times = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], unchanged)
-            .filter(Audit::Action.eq(action))
+            .filter(Audit::Action.eq("users.import"))
             .filter(Audit::Details.eq(detail.as_str()))
             .select_only()
             .columns([Audit::TargetId, Audit::At])
@@ -157,32 +141,10 @@ impl Rights {
         for (user, entry) in entries {
             if latest.get(user).is_none_or(|at| Some(*at) < entry.written_at) {
                 let record = Record::of("user", *user, PLATFORM);
-                self.records.push((action, record.detail(detail.as_str())));
+                self.account_records.push(record.detail(detail.as_str()));
             }
         }
         Ok(())
-    }
-
-    /// Adds the records that the API would write for this change.
-    fn record(&mut self, (subject, organisation): Key, before: Option<&Holding>, after: &Holding) {
-        let record = Record::of("membership", subject, organisation);
-        let roles = format!("roles={}", after.roles);
-        match before {
-            None => self.records.push(("members.create", record.detail(roles))),
-            Some(before) if before.roles != after.roles => {
-                let record =
-                    record.detail("changed=roles").detail(format!("before={}", before.roles));
-                self.records.push(("members.update", record.detail(roles)));
-            }
-            Some(_) => {}
-        }
-        for (application, access) in &after.access {
-            if before.and_then(|it| it.access.get(application)) != Some(access) {
-                let record = Record::of("application_access", subject, organisation);
-                let details = format!("application={application}\nroles={}", access.roles);
-                self.records.push(("applications.grant_access", record.detail(details)));
-            }
-        }
     }
 
     /// Writes the planned changes. `people` are locked.
@@ -191,12 +153,7 @@ impl Rights {
         change: &Change<'_>,
         people: &HashMap<Uuid, person::Model>,
     ) -> Result<(), Error> {
-        if !Grant::write_new(change, &self.new, people, change.now).await? {
-            return Err(Error::EtagMismatch);
-        }
-        for grant in &self.extended {
-            change.write(grant).await?;
-        }
+        let difference = Grant::write_all(change, &self.grants, people, change.now).await?;
         let mut rows = Vec::new();
         for (key, was_stored) in self.changed {
             if was_stored {
@@ -208,7 +165,7 @@ impl Rights {
             rows.push(row.into_active_model());
         }
         db::insert_all(change, rows).await?;
-        Ok(change.record_all_as_usher(self.records).await?)
+        Ok(consequences::apply(change, difference, Cause::Import(&self.account_records)).await?)
     }
 }
 

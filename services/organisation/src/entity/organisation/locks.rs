@@ -1,4 +1,4 @@
-//! The locks of organisations and trees.
+//! The locks of organisations and trees. See the [lock order](crate::consequences).
 
 use kernel::Uuid;
 use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::LockType};
@@ -21,9 +21,6 @@ pub(crate) async fn lock_organisation(
 ///
 /// Calls that give or request roles share the lock, and read the roles afterwards. Calls that delete a role or
 /// replace a built-in one need it exclusively. So nobody gets a role that has just been replaced.
-///
-/// Take it before the locks of organisations, invitations, access requests and memberships. Otherwise an
-/// acceptance and the deletion of the offered role could wait for each other.
 pub(crate) async fn lock_roles(
     tx: &db::Transaction,
     organisation: Uuid,

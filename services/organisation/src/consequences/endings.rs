@@ -1,0 +1,58 @@
+//! The end of a membership, and of all that an account has.
+
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
+
+use super::{Cause, apply, requests, settlement};
+use crate::{
+    access_webhooks,
+    change::Change,
+    entity::{
+        membership::{self, Column, Entity, Model},
+        organisation::PLATFORM,
+        removal,
+    },
+    grants::{ownership, withdrawal},
+};
+
+/// Ends a locked membership. There is no other way to end one.
+pub(crate) async fn end(
+    change: &Change<'_>,
+    member: &Model,
+    cause: Cause<'_>,
+) -> Result<(), DbErr> {
+    let Model { subject_id, organisation_id, .. } = *member;
+    // The applications are found by the access, which goes with the membership.
+    access_webhooks::about_member(change, subject_id, organisation_id).await?;
+    let difference = withdrawal::delete(change, member, change.directory(), change.now).await?;
+    if let Cause::Removal(_) | Cause::GroupsLeft(_) = cause {
+        // An earlier removal must not bring back a membership from before this one.
+        let earlier = removal::Entity::delete_by_id((subject_id, organisation_id));
+        earlier.exec(change.connection()).await?;
+    }
+    apply(change, difference, cause).await
+}
+
+/// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.
+pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uuid>, DbErr> {
+    settlement::revoke_all_offered(change, subject).await?;
+    let held = Entity::find().filter(Column::SubjectId.eq(subject));
+    let held = held.order_by_asc(Column::OrganisationId).lock(LockType::NoKeyUpdate);
+    let mut ownerless = Vec::new();
+    for found in held.all(change.connection()).await? {
+        let roles = membership::roles(change, subject, found.organisation_id).await?;
+        end(change, &found, Cause::Removal(&roles)).await?;
+        if !ownership::lock_and_check_owner(change, &found, &roles, change.now).await? {
+            ownerless.push(found.organisation_id);
+        }
+    }
+    Ok(ownerless)
+}
+
+/// Ends the pending invitations and access requests of a person whom their directory has deactivated.
+pub(crate) async fn end_pending(change: &mut Change<'_>, subject: Uuid) -> Result<(), DbErr> {
+    // An organisation that has only invited the person does not learn why.
+    change.act_as_usher("invitations.revoke");
+    settlement::revoke_all_offered(change, subject).await?;
+    change.act_as_usher("access_requests.withdraw");
+    requests::withdraw(change, requests::is_below((subject, PLATFORM)), "membership_ended").await
+}

@@ -1,0 +1,107 @@
+//! The event, the access webhooks and the audit record of each effect.
+
+use api::organisation::v1::{ApplicationAccessChanged, MembershipChanged};
+use db::DbErr;
+use service::Event;
+
+use super::Cause;
+use crate::{
+    access_webhooks,
+    audit::write::Record,
+    change::Change,
+    grants::{Difference, Effect, MemberKey},
+};
+
+/// Announces a difference, and writes it into the audit log.
+pub(super) async fn report(
+    change: &Change<'_>,
+    difference: &Difference,
+    cause: &Cause<'_>,
+) -> Result<(), DbErr> {
+    announce(change, difference, cause).await?;
+    change.record_each(records(difference, cause)).await
+}
+
+/// Publishes the events of a difference, and calls the applications that it concerns.
+pub(super) async fn announce(
+    change: &Change<'_>,
+    difference: &Difference,
+    cause: &Cause<'_>,
+) -> Result<(), DbErr> {
+    for &((subject, organisation), ref effect) in &difference.0 {
+        let key = match effect {
+            Effect::Created(_) => "organisation.membership.created.v1",
+            Effect::Updated { .. } => "organisation.membership.updated.v1",
+            Effect::Begun => "organisation.membership.begun.v1",
+            Effect::Suspended => "organisation.membership.suspended.v1",
+            Effect::Resumed => "organisation.membership.resumed.v1",
+            Effect::Ended if matches!(cause, Cause::Expiry) => "organisation.membership.ended.v1",
+            Effect::Ended => "organisation.membership.removed.v1",
+            Effect::AccessGranted(..) => "organisation.application_access.granted.v1",
+            Effect::AccessWithdrawn(_) => "organisation.application_access.withdrawn.v1",
+        };
+        let organisation_id = organisation.to_string();
+        let subject_id = subject.to_string();
+        if let Effect::AccessGranted(id, _) | Effect::AccessWithdrawn(id) = *effect {
+            let application_id = id.to_string();
+            let event = ApplicationAccessChanged { application_id, organisation_id, subject_id };
+            change.publish([Event::optional(key, id, &event)]).await?;
+            access_webhooks::about_access(change, subject, id).await?;
+            continue;
+        }
+        // A new member's access has effects of its own. That of an ended one is gone: see `endings::end`.
+        if !matches!(effect, Effect::Created(_) | Effect::Ended) {
+            access_webhooks::about_member(change, subject, organisation).await?;
+        }
+        let event = MembershipChanged { organisation_id, subject_id };
+        change.publish([Event::optional(key, organisation, &event)]).await?;
+    }
+    Ok(())
+}
+
+/// Returns the audit records of a difference.
+pub(super) fn records(difference: &Difference, cause: &Cause<'_>) -> Vec<Record> {
+    difference.0.iter().map(|(member, effect)| record(*member, effect, cause)).collect()
+}
+
+/// Returns the action of the call that has this effect, for changes that no such call has made.
+pub(crate) fn action_of(effect: &Effect) -> &'static str {
+    match effect {
+        Effect::Created(_) => "members.create",
+        Effect::Updated { .. } | Effect::Begun => "members.update",
+        Effect::Suspended => "members.suspend",
+        Effect::Resumed => "members.resume",
+        Effect::Ended => "members.remove",
+        Effect::AccessGranted(..) => "applications.grant_access",
+        Effect::AccessWithdrawn(_) => "applications.withdraw_access",
+    }
+}
+
+fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>) -> Record {
+    let member = Record::of("membership", subject, organisation);
+    let access = |id| {
+        Record::of("application_access", subject, organisation).detail(format!("application={id}"))
+    };
+    let record = match (effect, cause) {
+        (Effect::Created(roles), _)
+        | (Effect::Updated { roles, .. }, Cause::Invitation(..) | Cause::Approval(..))
+        | (Effect::Ended, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
+            member.detail(format!("roles={roles}"))
+        }
+        (Effect::Updated { before, roles }, Cause::Update(mask)) => {
+            member.detail(format!("changed={mask}\nbefore={before}\nroles={roles}"))
+        }
+        (Effect::Updated { before, roles }, _) => {
+            member.detail(format!("changed=roles\nbefore={before}\nroles={roles}"))
+        }
+        (Effect::Begun | Effect::Suspended | Effect::Resumed | Effect::Ended, _) => member,
+        (Effect::AccessGranted(id, roles), _) => access(id).detail(format!("roles={roles}")),
+        (Effect::AccessWithdrawn(id), _) => access(id),
+    };
+    match cause {
+        Cause::Invitation(id) => record.invitation(*id),
+        Cause::Approval(id) => record.access_request(*id),
+        Cause::Groups | Cause::Import(_) => record.action(action_of(effect)),
+        _ => record,
+    }
+}

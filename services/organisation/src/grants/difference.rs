@@ -1,0 +1,30 @@
+use kernel::Uuid;
+
+use crate::{domain::role::Roles, entity::membership};
+
+/// The effects of a write on the rights of members.
+#[derive(Debug, Default)]
+#[must_use = "pass it to `consequences::apply`"]
+pub(crate) struct Difference(pub Vec<(MemberKey, Effect)>);
+
+/// The identifiers of a subject and an organisation.
+pub(crate) type MemberKey = (Uuid, Uuid);
+
+/// One change of a membership, or of its access to an application.
+#[derive(Debug)]
+pub(crate) enum Effect {
+    Created(Roles),
+    Updated { before: Roles, roles: Roles },
+    Begun,
+    Suspended,
+    Resumed,
+    Ended,
+    AccessGranted(Uuid, Roles),
+    AccessWithdrawn(Uuid),
+}
+
+impl Difference {
+    pub(super) fn of(member: &membership::Model, effect: Effect) -> Self {
+        Self(vec![((member.subject_id, member.organisation_id), effect)])
+    }
+}
