@@ -190,7 +190,9 @@ async fn a_person_signs_in_first_and_comes_back_to_the_same_request() {
     page.is_page(StatusCode::OK);
     page.says("to go on to <strong>Payroll</strong>");
     page.says("once more");
-    page.does_not_say("Go on as this person");
+    let shortcut = "Continue as";
+    page.does_not_say(shortcut);
+    browse_signed_in(&double.gateway, "/sign-in?next=/invite").await.says(shortcut);
     assert!(!page.header("content-security-policy").contains("form-action"));
     let form = [("email", "ada@example.com"), ("password", "secret"), ("next", &*next)];
     let form = form.map(|(name, value)| {
