@@ -79,16 +79,19 @@ async fn of_several_hosts_only_a_writable_one_is_used() {
 #[tokio::test]
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_connection_that_the_server_has_closed_is_replaced() {
-    let test_infra = TestInfra::postgres().await;
-    let database = test_infra.infra.database("test").await.unwrap();
-    database.ping().await.unwrap();
-    let other = test_infra.infra.database("other").await.unwrap();
-    let close = "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
-        WHERE datname = current_database() AND application_name LIKE 'usher-test %'";
-    other.read().execute_unprepared(close).await.unwrap();
+    let server = postgres().await;
+    let database = connect(&server.url(), 1).await;
+    let closed = backend(database.read()).await;
+    let other = connect(&server.url(), 1).await;
+    let close = format!("SELECT pg_terminate_backend({closed}, 10000)");
+    let answer =
+        other.read().query_one_raw(Statement::from_string(DbBackend::Postgres, close)).await;
+    assert!(answer.unwrap().unwrap().try_get_by_index::<bool>(0).unwrap(), "the backend has ended");
     // The first call may notice that the connection is gone.
-    let _ = database.ping().await;
-    database.ping().await.unwrap();
+    if let Err(error) = database.ping().await {
+        assert!(db::is_unavailable(&error), "{error}");
+    }
+    assert_ne!(backend(database.read()).await, closed);
 }
 
 /// A name can lead to another server while connections to the old one stay open.
