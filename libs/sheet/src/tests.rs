@@ -140,9 +140,8 @@ fn a_column_can_be_renamed() {
     };
     let row = named("email", "kontakt").open().unwrap().next().unwrap().unwrap();
     assert_eq!(row.invitation.email, "ada@example.com");
-    for (ours, theirs) in [("mail", "Kontakt"), ("email", "Kontakte")] {
-        assert!(named(ours, theirs).open().is_err(), "{ours}={theirs}");
-    }
+    assert!(matches!(named("mail", "Kontakt").open(), Err(SheetError::UnknownColumn { .. })));
+    assert!(matches!(named("email", "Kontakte").open(), Err(SheetError::HeaderMissing(_))));
 }
 
 #[test]

@@ -43,12 +43,18 @@ fn the_address_of_another_person_never_wins_without_a_question() {
         "Email,Squad Captain Email\n,b@",
         "Nom,Email (N+1)\nJo,b@",
         "Email,Buddy\n,b@",
-        "Email,Your email address\nanonymous,a@\nb@,c@",
         "Name,Employer email\nJo,b@",
         "Email,Parent Email\njo.x.org,b@",
-        "Mother Email,Father Email\na@,b@",
     ] {
-        assert!(short(text).open().is_err(), "{text}");
+        assert!(matches!(short(text).open(), Err(SheetError::NoAddresses { .. })), "{text}");
+    }
+    for text in
+        ["Email,Your email address\nanonymous,a@\nb@,c@", "Mother Email,Father Email\na@,b@"]
+    {
+        let Err(SheetError::SeveralAddresses { candidates }) = short(text).open() else {
+            panic!("no question: {text}")
+        };
+        assert_eq!(Vec::from_iter(candidates.iter().map(|it| it.number)), [1, 2], "{text}");
     }
 }
 

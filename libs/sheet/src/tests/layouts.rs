@@ -84,7 +84,10 @@ fn an_exact_name_decides_between_addresses() {
     assert_eq!(candidates[1].examples, [ADA]);
     assert_eq!(unclear.headings().unwrap()[..2], candidates);
     assert_eq!(outcomes(&choose(unclear, "email", "#2")), [ADA]);
-    assert!(file("Parent Email,Login,x").open().is_err());
+    assert!(matches!(
+        file("Parent Email,Login,x").open(),
+        Err(SheetError::SeveralAddresses { .. })
+    ));
 }
 
 #[test]
