@@ -187,26 +187,42 @@ fn write(row: &[String; 4], separator: char, line_end: &str) -> String {
     row.each_ref().map(cell).join(&separator.to_string()) + line_end
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 1_000,
+fn config(cases: u32) -> ProptestConfig {
+    ProptestConfig {
+        cases,
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(7),
         ..ProptestConfig::default()
-    })]
+    }
+}
+
+#[test]
+fn any_bytes_are_read_without_a_panic() {
+    read_random_files(200);
+}
+
+#[test]
+#[ignore = "long: cargo xtask test --all"]
+fn many_more_bytes_are_read_without_a_panic() {
+    read_random_files(1_000);
+}
+
+fn read_random_files(count: u32) {
+    proptest!(config(count), |(bytes: Vec<u8>, has_names: bool)| {
+        let names = if has_names { "membership_expires_at,Exit date,phone,role,locale,email\n" } else { "" };
+        let sheet = sheet([names.as_bytes(), &bytes].concat());
+        prop_assert!(sheet.open().map_or(0, Iterator::count) <= bytes.len());
+        prop_assert!(sheet.spellings().unwrap_or_default().len() <= 3);
+    });
+}
+
+proptest! {
+    #![proptest_config(config(1_000))]
 
     #[test]
     fn no_line_takes_the_next_person_with_it(line in "[a@ ,;\t\"ü:.<>]{0,12}") {
         let outcomes = outcomes(&sheet(format!("email,name\n{line}\nada@example.com,Ada")));
         prop_assert_eq!(outcomes.last().unwrap(), "ada@example.com");
-    }
-
-    #[test]
-    fn any_bytes_are_read_without_a_panic(bytes: Vec<u8>, has_names: bool) {
-        let names = if has_names { "membership_expires_at,Exit date,phone,role,locale,email\n" } else { "" };
-        let sheet = sheet([names.as_bytes(), &bytes].concat());
-        prop_assert!(sheet.open().map_or(0, Iterator::count) <= bytes.len());
-        prop_assert!(sheet.spellings().unwrap_or_default().len() <= 3);
     }
 
     #[test]

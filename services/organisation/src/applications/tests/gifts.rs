@@ -22,6 +22,7 @@ use crate::{
 
 /// Most of the 400 gifts are on SQLite, which is quicker.
 #[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
 async fn t31_nobody_gives_roles_of_applications_above_their_own_on_sqlite() {
     give_all(TestInfra::sqlite().await, 300, 31).await;
 }
