@@ -98,6 +98,10 @@ impl Browser {
             "--disable-gpu",
             "--disable-dev-shm-usage",
             "--disable-component-update",
+            // These nearly double the processor time: hidden pages for the address bar, a new frame for each
+            // page, and a spare process.
+            "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,RenderDocument,BackForwardCache,\
+             SpareRendererForSitePerProcess",
             "--hide-scrollbars",
             // A computer with a mouse.
             "--blink-settings=primaryPointerType=4,availablePointerTypes=4",
