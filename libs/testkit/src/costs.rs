@@ -2,6 +2,7 @@
 
 use std::{
     cell::Cell,
+    env,
     sync::atomic::{AtomicBool, Ordering},
 };
 
@@ -41,12 +42,17 @@ pub fn prepare_for_services() {
     }
 }
 
-/// Returns `quick`, or `full` if `USHER_TEST_FULL` is set, as in every suite but the main one.
+/// Returns `quick`, or `full` if `USHER_TEST_FULL` is set, as in every suite but the main one. In a run of
+/// several suites, `USHER_TEST_FULL_NAMES` lists the tests that get `full`.
 ///
 /// Use it for a number that makes a test expensive: of rounds, inputs or connections. With `quick`, the test must
 /// still fail without its guard.
 pub fn size<T>(quick: T, full: T) -> T {
-    let is_full =
-        AS_IN_PRODUCTION.load(Ordering::Relaxed) || std::env::var_os("USHER_TEST_FULL").is_some();
+    let names = env::var("USHER_TEST_FULL_NAMES").unwrap_or_default();
+    // Nextest starts a process for each test, with its name as an argument.
+    let is_named = names.split_whitespace().any(|name| env::args().any(|it| it == name));
+    let is_full = is_named
+        || AS_IN_PRODUCTION.load(Ordering::Relaxed)
+        || env::var_os("USHER_TEST_FULL").is_some();
     if is_full { full } else { quick }
 }

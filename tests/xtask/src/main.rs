@@ -26,6 +26,7 @@ Usage:
   cargo xtask test --ignored        Run only its tests that `cargo test --workspace` ignores.
   cargo xtask test --all            Run every test.
   cargo xtask test --share COMMIT   Run the share of the long tests that CI runs for a commit.
+  cargo xtask test --ci COMMIT      Run that share together with the tests of --ignored.
   cargo xtask test ARGS...          Run the tests of a package, or those with a name.
   cargo xtask tools                 Only install the tools of the main suite.
   cargo xtask servers               Only start the servers, and keep them running.

@@ -50,7 +50,7 @@ impl<'a> Plan<'a> {
     ///
     /// # Errors
     ///
-    /// The value of `--share` is no commit hash, or a suite's flag follows cargo's arguments.
+    /// The value of `--share` or `--ci` is no commit hash, or a suite's flag follows cargo's arguments.
     pub fn parse(mut arguments: &'a [&'a str]) -> Result<Self> {
         let mut suite = None;
         loop {
@@ -60,7 +60,11 @@ impl<'a> Plan<'a> {
                     rest
                 }
                 ["--share", commit, rest @ ..] => {
-                    suite = Some(Suite::share_of(commit)?);
+                    suite = Some(Suite::Share(Suite::share_of(commit)?));
+                    rest
+                }
+                ["--ci", commit, rest @ ..] => {
+                    suite = Some(Suite::Ci(Suite::share_of(commit)?));
                     rest
                 }
                 ["--ignored", rest @ ..] => {
@@ -75,7 +79,7 @@ impl<'a> Plan<'a> {
             ["--", next, ..] if next.starts_with('-') => &arguments[1..],
             all => all,
         };
-        for flag in ["--all", "--ignored", "--share"] {
+        for flag in ["--all", "--ci", "--ignored", "--share"] {
             ensure!(!arguments.contains(&flag), "{flag} must come first");
         }
         let mut parts = arguments.splitn(2, |argument| *argument == "--");
@@ -249,7 +253,10 @@ fn test(
     if plan.for_tests.iter().any(|it| NO_CAPTURE.contains(it)) {
         command.arg("--no-capture");
     }
-    if !matches!(plan.suite, Suite::Main | Suite::Ignored) {
+    if let Suite::Ci(_) = plan.suite {
+        let names = tests.iter().filter(|test| test.is_in_share).map(|test| test.name.as_str());
+        command.env("USHER_TEST_FULL_NAMES", Vec::from_iter(names).join(" "));
+    } else if !matches!(plan.suite, Suite::Main | Suite::Ignored) {
         command.env("USHER_TEST_FULL", "1");
     }
     if env::var_os(THREADS).is_none() {
@@ -283,6 +290,7 @@ mod tests {
         assert_eq!(Plan::parse(&[])?.suite, Suite::Main);
         assert_eq!(Plan::parse(&["--ignored"])?.suite, Suite::Ignored);
         assert_eq!(Plan::parse(&["-p", "bus"])?.suite, Suite::Named);
+        assert_eq!(Plan::parse(&["--ci", "0000002"])?.suite, Suite::Ci(3));
         assert_eq!(Plan::parse(&["--all"])?.suite, Suite::All);
         assert!(Plan::parse(&["-p", "stories", "--all"]).is_err());
         Ok(())

@@ -15,6 +15,8 @@ pub struct Test {
     pub name: String,
     /// `None` if `cargo test` runs it.
     pub mark: Option<Mark>,
+    /// True once a suite has chosen it for its share of the long tests.
+    pub is_in_share: bool,
 }
 
 impl Test {
@@ -84,7 +86,12 @@ fn read_with(listing: &Value, skip: impl Fn(&str, &[&str]) -> Result<String>) ->
             let reason = reasons.get(name.as_str()).copied().unwrap_or_default();
             match (case["ignored"] == true).then(|| Mark::parse(reason)).transpose() {
                 Ok(mark) if case["filter-match"]["status"] == "matches" => {
-                    tests.push(Test { binary: binary.clone(), name: name.clone(), mark });
+                    tests.push(Test {
+                        binary: binary.clone(),
+                        name: name.clone(),
+                        mark,
+                        is_in_share: false,
+                    });
                 }
                 Ok(_) => {}
                 Err(error) => errors.push(format!("\n  {binary} {name}: {error}")),

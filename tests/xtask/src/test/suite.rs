@@ -21,6 +21,8 @@ pub enum Suite {
     Named,
     /// One share of the long tests, counted from 1, without those that download large tools.
     Share(u32),
+    /// `Ignored` and a `Share` in one run, so that short tests use the processor while long ones wait.
+    Ci(u32),
     /// All clients of OpenID Connect, and the generated clients.
     Clients,
     /// The tests with a real Keycloak.
@@ -31,30 +33,33 @@ pub enum Suite {
 
 impl Suite {
     /// Returns the share of the long tests that the first seven digits of a commit hash choose.
-    pub(super) fn share_of(commit: &str) -> Result<Self> {
+    pub(super) fn share_of(commit: &str) -> Result<u32> {
         let number = commit.get(..7).and_then(|digits| u32::from_str_radix(digits, 16).ok());
         let number = number.with_context(|| {
-            format!("--share needs a commit hash of at least seven digits, not `{commit}`")
+            format!("a share needs a commit hash of at least seven digits, not `{commit}`")
         })?;
-        Ok(Self::Share(number % SHARES + 1))
+        Ok(number % SHARES + 1)
     }
 
     /// Returns the tools of the whole suite, if they are known without a list of its tests.
     pub(super) fn tools(self) -> Option<Tools> {
         match self {
-            Self::Main | Self::Ignored => Some(Tools::up_to(Scope::Main)),
+            Self::Main | Self::Ignored | Self::Ci(_) => Some(Tools::up_to(Scope::Main)),
             Self::All => Some(Tools::up_to(Scope::Directories)),
             Self::Named | Self::Share(_) | Self::Clients | Self::Directories => None,
         }
     }
 
     /// Returns the tests that belong to this suite.
-    pub(super) fn choose(self, tests: Vec<Test>) -> Vec<Test> {
-        let tests = tests.into_iter().filter(|test| self.includes(test));
-        match self {
-            Self::Share(share) => tests.skip(share as usize - 1).step_by(SHARES as usize).collect(),
-            _ => tests.collect(),
+    pub(super) fn choose(self, mut tests: Vec<Test>) -> Vec<Test> {
+        if let Self::Share(share) | Self::Ci(share) = self {
+            let long = tests.iter_mut().filter(|test| is_long_or_scaled(test));
+            for test in long.skip(share as usize - 1).step_by(SHARES as usize) {
+                test.is_in_share = true;
+            }
         }
+        tests.retain(|test| self.includes(test));
+        tests
     }
 
     fn includes(self, test: &Test) -> bool {
@@ -64,17 +69,25 @@ impl Suite {
             Self::Main => scope == Scope::Main,
             Self::Ignored => scope == Scope::Main && test.mark.is_some(),
             Self::Named => scope <= Scope::Long,
-            // The main suite runs these at a smaller size.
-            Self::Share(_) if scope == Scope::Main => {
-                needs("Chromium")
-                    || test.package() == "faults"
-                    || ["t09_", "races::"].iter().any(|it| test.name.contains(it))
-            }
-            Self::Share(_) => scope == Scope::Long,
+            Self::Share(_) => test.is_in_share,
+            Self::Ci(_) => test.is_in_share || Self::Ignored.includes(test),
             Self::Clients if scope <= Scope::Long => needs("openid-client") || needs("idpyoidc"),
             Self::Clients => scope == Scope::Clients,
             Self::Directories => scope == Scope::Directories,
             Self::All => true,
+        }
+    }
+}
+
+/// Returns true for the tests that the shares divide among them.
+fn is_long_or_scaled(test: &Test) -> bool {
+    match &test.mark {
+        Some(mark) if mark.scope != Scope::Main => mark.scope == Scope::Long,
+        // The main suite runs these at a smaller size.
+        mark => {
+            mark.as_ref().is_some_and(|it| it.tools.has("Chromium"))
+                || test.package() == "faults"
+                || ["t09_", "races::"].iter().any(|it| test.name.contains(it))
         }
     }
 }
@@ -85,6 +98,7 @@ impl fmt::Display for Suite {
             Self::Main => f.write_str("the main suite"),
             Self::Ignored => f.write_str("the rest of the main suite"),
             Self::Share(share) => write!(f, "share {share} of {SHARES} of the long tests"),
+            Self::Ci(share) => write!(f, "{}, and {}", Self::Ignored, Self::Share(*share)),
             Self::All => f.write_str("all tests"),
             Self::Named | Self::Clients | Self::Directories => f.write_str("the chosen tests"),
         }
@@ -110,6 +124,7 @@ mod tests {
             binary: "stories::stories".to_owned(),
             name: name.to_owned(),
             mark: reason.map(|it| Mark::parse(it).expect("a mark")),
+            is_in_share: false,
         });
         suite.choose(tests.into()).into_iter().map(|it| it.name).collect()
     }
@@ -118,6 +133,8 @@ mod tests {
     fn the_reason_decides_which_suites_run_a_test() {
         assert_eq!(chosen(Suite::Main), ["plain", "server", "browser"]);
         assert_eq!(chosen(Suite::Ignored), ["server", "browser"]);
+        assert_eq!(chosen(Suite::Ci(1)), ["server", "browser"]);
+        assert_eq!(chosen(Suite::Ci(2)), ["server", "browser", "long"]);
         assert_eq!(chosen(Suite::Named), ["plain", "server", "browser", "long", "crawl"]);
         assert_eq!(chosen(Suite::Clients), ["browser", "client"]);
         assert_eq!(chosen(Suite::Directories), ["sso"]);
@@ -134,8 +151,8 @@ mod tests {
     fn commits_choose_every_share_and_a_short_hash_chooses_as_the_long_one() -> Result<()> {
         for number in 0..SHARES {
             let short = format!("{number:07x}");
-            assert_eq!(Suite::share_of(&short)?, Suite::Share(number + 1));
-            assert_eq!(Suite::share_of(&format!("{short}f00d"))?, Suite::Share(number + 1));
+            assert_eq!(Suite::share_of(&short)?, number + 1);
+            assert_eq!(Suite::share_of(&format!("{short}f00d"))?, number + 1);
         }
         for wrong in ["HEAD", "afe81", "my-branch"] {
             assert!(Suite::share_of(wrong).is_err(), "{wrong}");
