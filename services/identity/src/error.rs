@@ -207,11 +207,11 @@ impl From<Fields> for Error {
 }
 
 impl Error {
-    /// Converts the error of a job, and says what follows from it.
-    pub(crate) fn into_job_error(self, consequence: &str) -> DbErr {
+    /// Converts the error of work that no RPC waits for.
+    pub(crate) fn into_db_error(self) -> DbErr {
         match self {
             Self::Database(error) => error,
-            error => DbErr::Custom(format!("{consequence}: {error:?}")),
+            error => DbErr::Custom(format!("{error:?}")),
         }
     }
 }

@@ -34,7 +34,7 @@
 //! - `user_transfer`: `usher users import` and `export`.
 //! - `owner`: the platform owner, created at the first start.
 //! - `consumers`: handlers of events.
-//! - `jobs`: periodic jobs and timers.
+//! - `timers`: the list of all periodic work.
 //! - `grpc`: the RPCs.
 
 mod appearance;
@@ -52,7 +52,6 @@ mod events;
 mod factors;
 mod grpc;
 mod idempotency;
-mod jobs;
 mod keys;
 mod links;
 mod migration;
@@ -69,6 +68,7 @@ mod sessions;
 mod sign_in;
 mod sign_in_history;
 mod sign_up;
+mod timers;
 mod user_transfer;
 mod users;
 mod verifications;
@@ -269,8 +269,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
         move || hashing.waiting() as f64,
     );
     let mut module = Module::new(NAME);
-    module.jobs = jobs::periodic(&identity);
-    module.timers = jobs::timers(&identity);
+    module.timers = timers::all(&identity);
     module.measurements = vec![
         sign_in::metrics::measurement(identity.clone()),
         passwords::metrics::measurement(database.clone()),

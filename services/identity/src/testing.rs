@@ -45,7 +45,7 @@ impl TestService {
 
     /// A service that removes no unused accounts by itself, for tests that do it at a chosen moment.
     pub(crate) async fn without_jobs(test_infra: TestInfra) -> Self {
-        Self::set_with(test_infra, |module| module.jobs.clear()).await
+        Self::set_with(test_infra, |module| module.timers.retain(|it| !it.is_hourly())).await
     }
 
     async fn set_with(mut test_infra: TestInfra, change: impl FnOnce(&mut Module)) -> Self {

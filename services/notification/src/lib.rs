@@ -43,7 +43,7 @@ use db::{
     migration::{Format0, Migration, Step, Tables},
 };
 use kernel::{Clock, MailDomain, SealKey};
-use service::{Gauge, Infra, Module, Peers, PeriodicJob, measure_mail_queues};
+use service::{Gauge, Infra, Module, Peers, PeriodicJob, Timer, measure_mail_queues};
 
 use crate::{
     bounce_webhooks::WebhookReader, branding::BrandingCache, engine::Engine,
@@ -126,20 +126,16 @@ impl Notification {
 pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     let database = infra.tables(&TABLES).await?;
     let notification = Arc::new(Notification::new(infra, database.clone())?);
-    let timers = vec![deliveries::recover::timer(notification.clone(), infra.bus.clone())];
-    let (keeper, pruner) = (notification.clone(), notification.clone());
+    let hourly = |name, work| Timer::hourly(name, notification.clone(), work);
+    let timers = vec![
+        deliveries::recover::timer(notification.clone(), infra.bus.clone()),
+        hourly("notification.dead-letters-prune", |it| Box::pin(dead_letters::keep::prune(it))),
+        hourly("notification.deliveries-prune", |it| Box::pin(deliveries::prune::prune(it))),
+    ];
+    let keeper = notification.clone();
     let dead_letters: DeadLetterHandler = Arc::new(move |dead| {
         let notification = keeper.clone();
         Box::pin(async move { dead_letters::keep::keep(&notification, dead).await })
-    });
-    let prune: PeriodicJob = Arc::new(move || {
-        let notification = pruner.clone();
-        Box::pin(async move {
-            dead_letters::keep::prune(&notification).await?;
-            let until = notification.clock.now() - db::idempotency::KEY_RETENTION;
-            db::idempotency::prune(&notification.database, until).await?;
-            deliveries::prune::prune(&notification).await
-        })
     });
     let measurements =
         vec![measure_mail_queues(&infra.bus), measure_dead_letters(database.clone())];
@@ -149,7 +145,6 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
         public: grpc::PUBLIC,
         timers,
         dead_letters: Some(dead_letters),
-        jobs: vec![prune],
         measurements,
         ..Module::new(NAME)
     })

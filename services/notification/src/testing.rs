@@ -26,7 +26,7 @@ use tonic_types::StatusExt as _;
 
 use crate::testing::peers::Peers;
 
-/// Serves the module without its timer, which would race with a test that moves the clock. Tests call its work.
+/// Serves the module without its timers, which would race with a test that moves the clock. Tests call their work.
 async fn serve(test_infra: &TestInfra) -> Served {
     let mut module = crate::build(&test_infra.infra).await.unwrap();
     module.timers.clear();

@@ -27,7 +27,7 @@
 //! - `organisations`: the tree, its policies and branding.
 //! - `onboarding`: a service account creates a root, and invites its first owner.
 //! - `user_transfer`: `usher users import` and `export`.
-//! - `consumers`, `grpc`: the entry points for events and RPCs.
+//! - `consumers`, `timers`, `grpc`: the entry points for events, periodic work and RPCs.
 //!
 //! A use case takes a `Call`. It writes in a `Change`: one transaction with its events, its records in the
 //! audit log, and the answer that a retry of the call gets.
@@ -75,6 +75,7 @@ mod roles;
 mod testing;
 #[cfg(test)]
 mod tests;
+mod timers;
 mod user_transfer;
 
 use std::sync::{
@@ -86,7 +87,7 @@ use bus::RetrySteps;
 use cache::Cache;
 use db::{Database, DbErr, migration::Migration};
 use kernel::{Clock, Duration, SealKey, Time, Uuid};
-use service::{Check, Drain, HttpClient, Infra, Module, Peers, PeriodicJob, batch::Batches};
+use service::{Check, Drain, HttpClient, Infra, Module, Peers, batch::Batches};
 
 use crate::{
     call::Call,
@@ -223,24 +224,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::invitation_callback::consumer(organisations.clone()),
         consumers::access_callback::consumer(organisations.clone()),
     ];
-    module.jobs = vec![
-        prune_expired(database.clone(), infra.clock.clone()),
-        invitation_imports::expire::job(organisations.clone()),
-    ];
-    module.timers = vec![
-        access_requests::remind_and_expire::timer(organisations.clone()),
-        audit::seal::timer(organisations.clone()),
-        feed::seal::timer(organisations.clone()),
-        groups::reconciler::timer(organisations.clone()),
-        invitation_imports::run::timer(organisations.clone()),
-        invitations::expire::timer(organisations.clone()),
-        invitations::reconcile::timer(organisations.clone(), infra.bus.clone()),
-        invitations::remind::timer(organisations.clone()),
-        mail_queue::dispatch::timer(organisations.clone()),
-        memberships::begin_and_end::timer(organisations.clone()),
-        people::sign_in::timer(organisations.clone()),
-        reindex::timer(database.clone()),
-    ];
+    module.timers = timers::all(&organisations, &infra.bus);
     module.measurements = vec![
         invitations::unsent::measurement(organisations.clone()),
         groups::metrics::measurement(organisations.clone()),
@@ -252,27 +236,6 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module.public = grpc::PUBLIC;
     module.database = Some(database);
     module
-}
-
-/// Deletes the rows whose retention is over.
-fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
-    Arc::new(move || {
-        let database = database.clone();
-        let now = clock.now();
-        Box::pin(async move {
-            entity::feed_entry::prune(&database, now).await?;
-            entity::removal::prune(database.write(), now).await?;
-            entity::removed_application::prune(database.write(), now).await?;
-            entity::webhook_endpoint::prune(database.write(), now).await?;
-            entity::failed_callback::prune(&database, now).await?;
-            entity::former_subject::prune(&database, now).await?;
-            entity::directory_loss::prune(database.write(), now).await?;
-            entity::group_mapping_change::prune(database.write(), now).await?;
-            entity::lapsed_membership::prune(database.write(), now).await?;
-            entity::ownerless_root::prune(database.write(), now).await?;
-            db::idempotency::prune(&database, now - db::idempotency::KEY_RETENTION).await
-        })
-    })
 }
 
 /// Reports the service as ready once it knows the platform owner. Until then nobody can create anything.

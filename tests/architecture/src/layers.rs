@@ -11,7 +11,7 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors",
         "users", "email_changes", "password_resets", "verifications", "service_accounts", "device_logins", "openid",
-        "sign_up", "directories", "scim_provisioning", "resource_keys", "user_transfer", "owner", "consumers", "jobs",
+        "sign_up", "directories", "scim_provisioning", "resource_keys", "user_transfer", "owner", "consumers", "timers",
         "grpc",
     ]),
     ("organisation", &[
@@ -19,7 +19,8 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "change", "resource_keys", "feed", "access_webhooks", "mail_queue", "approvals",
         "consequences", "offers", "permissions",
         "access_requests", "applications", "roles", "groups", "group_mappings", "memberships", "invitations",
-        "invitation_imports", "application_access", "organisations", "onboarding", "user_transfer", "consumers", "grpc",
+        "invitation_imports", "application_access", "organisations", "onboarding", "user_transfer", "consumers",
+        "timers", "grpc",
     ]),
 ];
 

@@ -16,12 +16,8 @@ use crate::{
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) fn timer(identity: Identity) -> Timer {
-    Timer::new("identity.disputes-end", move || {
-        let identity = identity.clone();
-        Box::pin(async move {
-            let ended = end_one(&identity).await;
-            ended.map_err(|error| error.into_job_error("a dispute about an address goes on"))
-        })
+    Timer::polling("identity.disputes-end", identity, |it| {
+        Box::pin(async { end_one(it).await.map_err(Error::into_db_error) })
     })
 }
 

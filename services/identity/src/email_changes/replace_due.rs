@@ -23,14 +23,8 @@ use crate::{
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) fn timer(identity: Identity) -> Timer {
-    Timer::new("identity.addresses-replace", move || {
-        let identity = identity.clone();
-        Box::pin(async move {
-            let done = finish_one(&identity).await;
-            done.map_err(|error| {
-                error.into_job_error("the replacement of an address goes on waiting")
-            })
-        })
+    Timer::polling("identity.addresses-replace", identity, |it| {
+        Box::pin(async { finish_one(it).await.map_err(Error::into_db_error) })
     })
 }
 

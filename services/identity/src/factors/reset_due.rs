@@ -8,11 +8,8 @@ use crate::{Identity, entity::user, error::Error};
 ///
 /// Nobody is signed in by it. Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) fn timer(identity: Identity) -> Timer {
-    Timer::new("identity.factors-reset", move || {
-        let identity = identity.clone();
-        Box::pin(async move {
-            finish_one(&identity).await.map_err(|error| error.into_job_error("lost factors stay"))
-        })
+    Timer::polling("identity.factors-reset", identity, |it| {
+        Box::pin(async { finish_one(it).await.map_err(Error::into_db_error) })
     })
 }
 

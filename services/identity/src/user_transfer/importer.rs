@@ -180,5 +180,5 @@ fn account_of(user: user::Model) -> Account {
 }
 
 fn failure(error: Error) -> anyhow::Error {
-    anyhow!(error.into_job_error("the accounts are not imported"))
+    anyhow!("the accounts are not imported: {}", error.into_db_error())
 }

@@ -1,7 +1,5 @@
-use std::sync::Arc;
-
 use sea_orm::{DbErr, QuerySelect as _, entity::prelude::*};
-use service::PeriodicJob;
+use service::Timer;
 
 use crate::{
     Organisations,
@@ -11,12 +9,9 @@ use crate::{
 /// The maximum of imports that one transaction deletes, each with up to 10,000 rows.
 const BATCH: u64 = 5;
 
-/// Returns the hourly work that deletes imports after their time, with the names and addresses in their rows.
-pub(crate) fn job(service: Organisations) -> PeriodicJob {
-    Arc::new(move || {
-        let service = service.clone();
-        Box::pin(async move { expire(&service).await })
-    })
+/// Returns the timer that deletes imports after their time, with the names and addresses in their rows.
+pub(crate) fn timer(service: Organisations) -> Timer {
+    Timer::hourly("organisation.imports-prune", service, |it| Box::pin(expire(it)))
 }
 
 pub(crate) async fn expire(service: &Organisations) -> Result<(), DbErr> {

@@ -1,0 +1,55 @@
+//! The list of the service's timers.
+
+use db::DbErr;
+use futures::TryFutureExt as _;
+use service::Timer;
+
+use crate::{
+    Identity,
+    authenticators::totp,
+    directories, email_changes,
+    entity::{self, client_session, device_login, remembered_browser, session, ticket},
+    error::Error,
+    factors, openid, sessions, sign_in_history, users,
+};
+
+pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
+    let hourly = |name, work| Timer::hourly(name, identity.clone(), work);
+    let prune = |name, work| Timer::prune(name, &identity.database, &identity.clock, work);
+    vec![
+        sessions::ended::timer(identity.clone()),
+        email_changes::end_due_disputes::timer(identity.clone()),
+        email_changes::replace_due::timer(identity.clone()),
+        factors::reset_due::timer(identity.clone()),
+        directories::health::timer(identity.clone()),
+        sign_in_history::flush::timer(identity.clone()),
+        users::reindex::timer(identity.database.clone()),
+        prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
+        prune("identity.device-logins-prune", |it, now| Box::pin(device_login::prune(it, now))),
+        prune("identity.browsers-prune", |it, now| Box::pin(remembered_browser::prune(it, now))),
+        hourly("identity.sign-ins-prune", |it| {
+            Box::pin(entity::sign_in::prune(&it.database, it.clock.now(), it.sign_in_retention))
+        }),
+        hourly("identity.sessions-prune", |it| Box::pin(prune_sessions(it))),
+        prune("identity.client-sessions-prune", |it, now| Box::pin(client_session::prune(it, now))),
+        hourly("identity.unused-accounts-prune", |it| {
+            Box::pin(users::disposal::run(it, false).map_ok(drop).map_err(Error::into_db_error))
+        }),
+        hourly("identity.key-rotation", |it| {
+            Box::pin(openid::keys::rotate(it).map_err(Error::into_db_error))
+        }),
+        hourly("identity.directories-reencrypt", |it| {
+            Box::pin(directories::secrets::reencrypt(it).map_err(Error::into_db_error))
+        }),
+        hourly("identity.totp-reencrypt", |it| {
+            Box::pin(totp::reencrypt(it).map_err(Error::into_db_error))
+        }),
+    ]
+}
+
+/// Both steps share a timer: a session that is deleted before it is ended would send no logout to its applications.
+async fn prune_sessions(identity: &Identity) -> Result<(), DbErr> {
+    let now = identity.clock.now();
+    identity.end_expired_sessions(now).await?;
+    session::prune(&identity.database, now).await
+}

@@ -1,0 +1,46 @@
+//! The list of the service's timers.
+
+use bus::Bus;
+use service::Timer;
+
+use crate::{
+    Organisations, access_requests, audit,
+    entity::{
+        directory_loss, failed_callback, feed_entry, former_subject, group_mapping_change,
+        lapsed_membership, ownerless_root, removal, removed_application, webhook_endpoint,
+    },
+    feed, groups, invitation_imports, invitations, mail_queue, memberships, people, reindex,
+};
+
+pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
+    let prune = |rows, work| {
+        Timer::prune(&format!("organisation.{rows}-prune"), &service.database, &service.clock, work)
+    };
+    vec![
+        access_requests::remind_and_expire::timer(service.clone()),
+        audit::seal::timer(service.clone()),
+        feed::seal::timer(service.clone()),
+        groups::reconciler::timer(service.clone()),
+        invitation_imports::run::timer(service.clone()),
+        invitations::expire::timer(service.clone()),
+        invitations::reconcile::timer(service.clone(), bus.clone()),
+        invitations::remind::timer(service.clone()),
+        mail_queue::dispatch::timer(service.clone()),
+        memberships::begin_and_end::timer(service.clone()),
+        people::sign_in::timer(service.clone()),
+        reindex::timer(service.database.clone()),
+        invitation_imports::expire::timer(service.clone()),
+        prune("feed", |it, now| Box::pin(feed_entry::prune(it, now))),
+        prune("removals", |it, now| Box::pin(removal::prune(it.write(), now))),
+        prune("removed-applications", |it, now| {
+            Box::pin(removed_application::prune(it.write(), now))
+        }),
+        prune("webhook-endpoints", |it, now| Box::pin(webhook_endpoint::prune(it.write(), now))),
+        prune("failed-webhooks", |it, now| Box::pin(failed_callback::prune(it, now))),
+        prune("former-subjects", |it, now| Box::pin(former_subject::prune(it, now))),
+        prune("directory-losses", |it, now| Box::pin(directory_loss::prune(it.write(), now))),
+        prune("mapping-changes", |it, now| Box::pin(group_mapping_change::prune(it.write(), now))),
+        prune("lapsed-memberships", |it, now| Box::pin(lapsed_membership::prune(it.write(), now))),
+        prune("ownerless-roots", |it, now| Box::pin(ownerless_root::prune(it.write(), now))),
+    ]
+}
