@@ -270,10 +270,6 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     );
     let mut module = Module::new(NAME);
     module.timers = timers::all(&identity);
-    module.measurements = vec![
-        sign_in::metrics::measurement(identity.clone()),
-        passwords::metrics::measurement(database.clone()),
-    ];
     module.consumers = vec![
         consumers::consumer(identity.clone()),
         consumers::lost_access::consumer(identity.clone()),

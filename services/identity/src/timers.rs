@@ -10,10 +10,11 @@ use crate::{
     directories, email_changes,
     entity::{self, client_session, device_login, remembered_browser, session, ticket},
     error::Error,
-    factors, openid, sessions, sign_in_history, users,
+    factors, openid, passwords, sessions, sign_in, sign_in_history, users,
 };
 
 pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
+    let measure = |name, work| Timer::measurement(name, identity.clone(), work);
     let hourly = |name, work| Timer::hourly(name, identity.clone(), work);
     let prune = |name, work| Timer::prune(name, &identity.database, &identity.clock, work);
     vec![
@@ -24,6 +25,10 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         directories::health::timer(identity.clone()),
         sign_in_history::flush::timer(identity.clone()),
         users::reindex::timer(identity.database.clone()),
+        measure("identity.mfa-metrics", |it| Box::pin(sign_in::metrics::measure(it))),
+        measure("identity.password-metrics", |it| {
+            Box::pin(passwords::metrics::measure(&it.database))
+        }),
         prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
         prune("identity.device-logins-prune", |it, now| Box::pin(device_login::prune(it, now))),
         prune("identity.browsers-prune", |it, now| Box::pin(remembered_browser::prune(it, now))),

@@ -119,7 +119,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     });
     mailer.mail.prepare().context("the mailbox cannot be used")?;
     let consumers = consumers::all(&mailer, capacities);
-    let timers = Vec::from_iter(mailer.sms.clone().map(SmsGateway::timer));
-    let measurements = vec![outage::watch(mailer)];
-    Ok(Module { consumers, timers, measurements, drain: Some(drain), ..Module::new(NAME) })
+    let mut timers = Vec::from_iter(mailer.sms.clone().map(SmsGateway::timer));
+    timers.push(outage::timer(mailer));
+    Ok(Module { consumers, timers, drain: Some(drain), ..Module::new(NAME) })
 }

@@ -9,7 +9,7 @@ use api::notification::v1::{
     RetryDeliveriesRequest, delivery_service_client::DeliveryServiceClient,
 };
 use mail::{Mail, MailError};
-use service::PeriodicJob;
+use service::{DbErr, Timer};
 use tokio::sync::Mutex;
 use tonic::Status;
 
@@ -21,20 +21,20 @@ type NextPage = Option<String>;
 /// A mailer retries nothing before it has run for this time, so that a crash loop causes no retries.
 const WARM_UP: Duration = Duration::from_secs(5);
 
-/// Returns the job that runs every ten seconds. It may be cancelled at any point.
-pub(crate) fn watch(mailer: Arc<Mailer>) -> PeriodicJob {
+/// Returns the timer that runs every ten seconds. It may be cancelled at any point.
+pub(crate) fn timer(mailer: Arc<Mailer>) -> Timer {
     // The outage may have ended while no mailer ran.
-    let next_page = Arc::new(Mutex::new(matches!(mailer.mail, Mail::Smtp(_)).then(String::new)));
-    let started_at = Instant::now();
-    Arc::new(move || {
-        let (mailer, next_page) = (mailer.clone(), next_page.clone());
+    let next_page = Mutex::new(matches!(mailer.mail, Mail::Smtp(_)).then(String::new));
+    let state = (mailer, next_page, Instant::now());
+    Timer::measurement("mailer.delayed-emails", state, |(mailer, next_page, started_at)| {
         Box::pin(async move {
             let mut next_page = next_page.lock().await;
-            if is_mail_server_usable(&mailer, &mut next_page).await
+            if is_mail_server_usable(mailer, &mut next_page).await
                 && started_at.elapsed() >= WARM_UP
-                && let Err(status) = retry_delayed(&mailer, &mut next_page).await
             {
-                tracing::debug!(code = ?status.code(), "the delayed emails are retried later");
+                let failed =
+                    |it: Status| DbErr::Custom(format!("RetryDeliveries: {:?}", it.code()));
+                retry_delayed(mailer, &mut next_page).await.map_err(failed)?;
             }
             Ok(())
         })

@@ -36,14 +36,14 @@ mod testing;
 use std::sync::Arc;
 
 use api::notification::v1::Sender;
-use bus::{DeadLetterHandler, RetrySteps};
+use bus::{Bus, DeadLetterHandler, RetrySteps};
 use cache::Cache;
 use db::{
-    Database,
+    Database, DbErr,
     migration::{Format0, Migration, Step, Tables},
 };
 use kernel::{Clock, MailDomain, SealKey};
-use service::{Gauge, Infra, Module, Peers, PeriodicJob, Timer, measure_mail_queues};
+use service::{Gauge, Infra, MAIL_QUEUES, Module, Peers, Timer};
 
 use crate::{
     bounce_webhooks::WebhookReader, branding::BrandingCache, engine::Engine,
@@ -129,6 +129,12 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     let hourly = |name, work| Timer::hourly(name, notification.clone(), work);
     let timers = vec![
         deliveries::recover::timer(notification.clone(), infra.bus.clone()),
+        Timer::measurement("notification.queue-metrics", infra.bus.clone(), |it| {
+            Box::pin(measure_mail_queues(it))
+        }),
+        Timer::measurement("notification.dead-letter-metrics", database.clone(), |it| {
+            Box::pin(measure_dead_letters(it))
+        }),
         hourly("notification.dead-letters-prune", |it| Box::pin(dead_letters::keep::prune(it))),
         hourly("notification.deliveries-prune", |it| Box::pin(deliveries::prune::prune(it))),
     ];
@@ -137,33 +143,40 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
         let notification = keeper.clone();
         Box::pin(async move { dead_letters::keep::keep(&notification, dead).await })
     });
-    let measurements =
-        vec![measure_mail_queues(&infra.bus), measure_dead_letters(database.clone())];
     Ok(Module {
         grpc: Some(grpc::routes(notification, infra.settings.message_bytes)),
         database: Some(database),
         public: grpc::PUBLIC,
         timers,
         dead_letters: Some(dead_letters),
-        measurements,
         ..Module::new(NAME)
     })
 }
 
-/// Returns the measurement of `usher_dead_letters_waiting`.
-fn measure_dead_letters(database: Database) -> PeriodicJob {
+/// Measures the mailer's queues. This service does it, because the mailer may be dead.
+async fn measure_mail_queues(bus: &Bus) -> Result<(), DbErr> {
+    if matches!(bus, Bus::Memory(_)) {
+        return Ok(());
+    }
+    let messages = Gauge::new("usher_queue_messages", "Messages waiting in a queue of the mailer");
+    let consumers = Gauge::new("usher_queue_consumers", "Mailers that consume a queue");
+    for queue in MAIL_QUEUES {
+        // Without a response, the last numbers stay. `usher_connected` shows that the broker is unavailable.
+        if let Some(depth) = bus.depth(queue).await {
+            messages.set(&[("queue", queue)], depth.messages.into());
+            consumers.set(&[("queue", queue)], depth.consumers.into());
+        }
+    }
+    Ok(())
+}
+
+async fn measure_dead_letters(database: &Database) -> Result<(), DbErr> {
     let waiting = Gauge::new(
         "usher_dead_letters_waiting",
         "Dead-lettered messages that nobody has replayed or discarded",
     );
-    Arc::new(move || {
-        let database = database.clone();
-        let waiting = waiting.clone();
-        Box::pin(async move {
-            waiting.set(&[], entity::dead_letter::count_waiting(database.read()).await? as f64);
-            Ok(())
-        })
-    })
+    waiting.set(&[], entity::dead_letter::count_waiting(database.read()).await? as f64);
+    Ok(())
 }
 
 /// Creates the tables, or brings them to the newest format.

@@ -225,11 +225,6 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::access_callback::consumer(organisations.clone()),
     ];
     module.timers = timers::all(&organisations, &infra.bus);
-    module.measurements = vec![
-        invitations::unsent::measurement(organisations.clone()),
-        groups::metrics::measurement(organisations.clone()),
-        applications::webhook_health::measurement(organisations.clone()),
-    ];
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];
     module.drain = Some(organisations.drain.clone());
     module.grpc = Some(grpc::routes(organisations, infra.settings.message_bytes));

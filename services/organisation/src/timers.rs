@@ -4,7 +4,7 @@ use bus::Bus;
 use service::Timer;
 
 use crate::{
-    Organisations, access_requests, audit,
+    Organisations, access_requests, applications, audit,
     entity::{
         directory_loss, failed_callback, feed_entry, former_subject, group_mapping_change,
         lapsed_membership, ownerless_root, removal, removed_application, webhook_endpoint,
@@ -13,6 +13,7 @@ use crate::{
 };
 
 pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
+    let measure = |name, work| Timer::measurement(name, service.clone(), work);
     let prune = |rows, work| {
         Timer::prune(&format!("organisation.{rows}-prune"), &service.database, &service.clock, work)
     };
@@ -29,6 +30,11 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         memberships::begin_and_end::timer(service.clone()),
         people::sign_in::timer(service.clone()),
         reindex::timer(service.database.clone()),
+        invitations::unsent::measurement(service.clone()),
+        measure("organisation.group-metrics", |it| Box::pin(groups::metrics::measure(it))),
+        measure("organisation.webhook-metrics", |it| {
+            Box::pin(applications::webhook_health::measure(it))
+        }),
         invitation_imports::expire::timer(service.clone()),
         prune("feed", |it, now| Box::pin(feed_entry::prune(it, now))),
         prune("removals", |it, now| Box::pin(removal::prune(it.write(), now))),

@@ -1,10 +1,8 @@
 //! The metrics of MFA challenges and lockouts.
 
-use std::sync::Arc;
-
 use kernel::Duration;
 use sea_orm::{ColumnTrait, DbErr, EntityTrait, PaginatorTrait, QueryFilter};
-use service::{Counter, Gauge, PeriodicJob};
+use service::{Counter, Gauge};
 
 use crate::{Identity, entity::user, error::Error};
 
@@ -36,20 +34,14 @@ impl AnswerCounter {
     }
 }
 
-/// Returns the measurement of `usher_mfa_locked_accounts`.
-pub(crate) fn measurement(identity: Identity) -> PeriodicJob {
+/// Measures `usher_mfa_locked_accounts`.
+pub(crate) async fn measure(identity: &Identity) -> Result<(), DbErr> {
     let gauge = Gauge::new(
         "usher_mfa_locked_accounts",
         "Accounts with an MFA lockout in the last 15 minutes, and no right code since",
     );
-    Arc::new(move || {
-        let identity = identity.clone();
-        let gauge = gauge.clone();
-        Box::pin(async move {
-            gauge.set(&[], locked_accounts(&identity).await? as f64);
-            Ok(())
-        })
-    })
+    gauge.set(&[], locked_accounts(identity).await? as f64);
+    Ok(())
 }
 
 /// Counts accounts instead of lockouts, so that one person cannot raise the number.

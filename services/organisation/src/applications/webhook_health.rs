@@ -1,13 +1,11 @@
 //! The health of webhook endpoints, for metrics and `usher doctor`.
 
-use std::sync::Arc;
-
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     ColumnTrait as _, DbErr, EntityTrait as _, PaginatorTrait as _, QueryFilter as _,
     QueryOrder as _, QuerySelect as _,
 };
-use service::{Gauge, Infra, PeriodicJob};
+use service::{Gauge, Infra};
 
 use crate::{
     NAME, Organisations,
@@ -45,9 +43,9 @@ pub async fn failing_webhooks(infra: &Infra) -> anyhow::Result<Vec<FailingWebhoo
     Ok(failures.collect())
 }
 
-/// Returns the measurement of the gauges `usher_webhook_…`.
-pub(crate) fn measurement(service: Organisations) -> PeriodicJob {
-    let gauges = [
+/// Measures the gauges `usher_webhook_…`.
+pub(crate) async fn measure(service: &Organisations) -> Result<(), DbErr> {
+    let [endpoints, seconds, tenants] = [
         Gauge::new(
             "usher_webhook_endpoints",
             "Webhook endpoints that were called in the last day, by their last result",
@@ -61,22 +59,16 @@ pub(crate) fn measurement(service: Organisations) -> PeriodicJob {
             "Root organisations whose webhooks began to fail after the last delivery to anybody",
         ),
     ];
-    Arc::new(move || {
-        let service = service.clone();
-        let [endpoints, seconds, tenants] = gauges.clone();
-        Box::pin(async move {
-            let connection = service.database.read();
-            let now = service.clock.now();
-            let healthy = Entity::find().filter(Column::FailingSince.is_null());
-            endpoints.set(&[("state", "up")], healthy.count(connection).await? as f64);
-            endpoints.set(&[("state", "down")], failing().count(connection).await? as f64);
-            let oldest = failing().order_by_asc(Column::FailingSince).one(connection).await?;
-            let since = oldest.and_then(|it| it.failing_since).unwrap_or(now);
-            seconds.set(&[], (now - since).as_seconds_f64().max(0.0));
-            tenants.set(&[], failing_tenants(connection, now).await? as f64);
-            Ok(())
-        })
-    })
+    let connection = service.database.read();
+    let now = service.clock.now();
+    let healthy = Entity::find().filter(Column::FailingSince.is_null());
+    endpoints.set(&[("state", "up")], healthy.count(connection).await? as f64);
+    endpoints.set(&[("state", "down")], failing().count(connection).await? as f64);
+    let oldest = failing().order_by_asc(Column::FailingSince).one(connection).await?;
+    let since = oldest.and_then(|it| it.failing_since).unwrap_or(now);
+    seconds.set(&[], (now - since).as_seconds_f64().max(0.0));
+    tenants.set(&[], failing_tenants(connection, now).await? as f64);
+    Ok(())
 }
 
 /// Counts the roots whose failures may have a common cause, such as the platform's network.

@@ -1,15 +1,13 @@
 //! The metrics about invitations whose email has not been sent. They show it also while no mailer runs.
 
-use std::sync::Arc;
-
-use service::{Gauge, PeriodicJob};
+use service::{Gauge, Timer};
 
 use crate::{Organisations, entity::invitation, mail_queue::backlog::Backlog};
 
 /// Returns the measurement of the unsent invitations and of the mail queue.
 ///
 /// An email in the queue has waited only since the queue last moved.
-pub(crate) fn measurement(service: Organisations) -> PeriodicJob {
+pub(crate) fn measurement(service: Organisations) -> Timer {
     let waiting = Gauge::new(
         "usher_invitations_waiting",
         "Pending invitations whose email has not been sent",
@@ -31,16 +29,12 @@ pub(crate) fn measurement(service: Organisations) -> PeriodicJob {
         "When the waiting invitations could last be counted, in seconds since 1970",
     );
     last_count.set(&[], service.clock.now().timestamp() as f64);
-    Arc::new(move || {
-        let service = service.clone();
-        let waiting = waiting.clone();
-        let oldest = oldest.clone();
-        let backlog_size = backlog_size.clone();
-        let backlog_time = backlog_time.clone();
-        let last_count = last_count.clone();
+    let gauges = [waiting, oldest, backlog_size, backlog_time, last_count];
+    Timer::measurement("organisation.invitation-metrics", (service, gauges), |(service, gauges)| {
+        let [waiting, oldest, backlog_size, backlog_time, last_count] = gauges;
         Box::pin(async move {
             let (count, since) = invitation::unsent(service.database.read()).await?;
-            let backlog = Backlog::read(&service).await?;
+            let backlog = Backlog::read(service).await?;
             backlog_size.set(&[], backlog.count() as f64);
             let time = backlog.time_for(backlog.count()).unwrap_or_default();
             backlog_time.set(&[], time.as_seconds_f64());
