@@ -12,13 +12,10 @@ const PROBE_INTERVAL: Duration = Duration::from_secs(10);
 /// The readiness check calls nothing, because it runs every second.
 pub(crate) fn probe(service: Arc<Service>) -> (Timer, Check) {
     let (sender, last) = watch::channel(Err("waiting for Keycloak".to_owned()));
-    let connected = Gauge::connected();
-    let timer = Timer::new("keycloak.probe", move || {
-        let service = service.clone();
-        let sender = sender.clone();
-        let connected = connected.clone();
+    let state = (service, sender, Gauge::connected());
+    let timer = Timer::polling("keycloak.probe", state, |(service, sender, connected)| {
         Box::pin(async move {
-            let outcome = check(&service).await;
+            let outcome = check(service).await;
             connected.set(&[("service", NAME), ("to", "keycloak")], f64::from(outcome.is_ok()));
             sender.send_modify(|last| *last = outcome.map_err(|error| format!("{error:#}")));
             Ok(false)

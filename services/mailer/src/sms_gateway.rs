@@ -66,9 +66,7 @@ impl SmsGateway {
             "usher_sms_gateway_up",
             "1 if the SMS gateway answers and accepts the account, otherwise 0",
         );
-        let timer = Timer::new("mailer.sms-probe", move || {
-            let gateway = self.clone();
-            let up = up.clone();
+        let timer = Timer::polling("mailer.sms-probe", (self, up), |(gateway, up)| {
             Box::pin(async move {
                 up.set(&[], f64::from(gateway.is_up().await));
                 Ok(false)

@@ -12,7 +12,8 @@ use crate::{
 };
 
 pub(crate) fn timer(database: Database) -> Timer {
-    let timer = Timer::new("organisation.reindex", move || Box::pin(reindex(database.clone())));
+    let timer =
+        Timer::polling("organisation.reindex", database, |it| Box::pin(reindex(it.clone())));
     timer.every(Duration::from_secs(5))
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Any visitor can make sign-ins fail. So the alert rests on these checks, and not on the count of failures.
 
-use std::{collections::HashMap, sync::Arc, time::Duration};
+use std::{collections::HashMap, time::Duration};
 
 use api::identity::v1::DirectoryFailure::AnswerInvalid;
 use db::DbErr;
@@ -41,13 +41,9 @@ pub(crate) fn timer(identity: Identity) -> Timer {
         "usher_directories",
         "SSO providers and LDAP servers in use, by the result of their health check",
     );
-    let shared = Arc::new((identity, gauge, Mutex::default()));
-    let timer = Timer::new("identity.directory-probe", move || {
-        let shared = shared.clone();
-        Box::pin(async move {
-            let (identity, gauge, state) = &*shared;
-            measure(identity, gauge, &mut *state.lock().await).await.map(|()| false)
-        })
+    let state = (identity, gauge, Mutex::<State>::default());
+    let timer = Timer::polling("identity.directory-probe", state, |(identity, gauge, state)| {
+        Box::pin(async { measure(identity, gauge, &mut *state.lock().await).await.map(|()| false) })
     });
     timer.every(PROBE_INTERVAL)
 }

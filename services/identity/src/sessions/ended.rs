@@ -31,13 +31,8 @@ pub(crate) async fn mark(cache: &Cache, sessions: &[Uuid]) -> Result<(), Unavail
 
 /// Returns the timer that keeps the cache complete.
 pub(crate) fn timer(identity: Identity) -> Timer {
-    let until = Arc::new(Mutex::new(None));
-    Timer::new("identity.ended-sessions", move || {
-        let (identity, until) = (identity.clone(), until.clone());
-        Box::pin(async move {
-            complete(&identity, &until).await?;
-            Ok(false)
-        })
+    Timer::polling("identity.ended-sessions", (identity, Mutex::new(None)), |(identity, until)| {
+        Box::pin(async { complete(identity, until).await.map(|()| false) })
     })
 }
 

@@ -20,10 +20,7 @@ const BATCH_SIZE: usize = 500;
 
 /// Returns the timer that writes the buffered entries.
 pub(crate) fn timer(identity: Identity) -> Timer {
-    Timer::new("identity.sign-ins", move || {
-        let identity = identity.clone();
-        Box::pin(async move { flush(&identity).await })
-    })
+    Timer::polling("identity.sign-ins", identity, |it| Box::pin(flush(it)))
 }
 
 /// Writes a batch, and returns true if there may be more. After an error, the entries wait for the next run.

@@ -7,7 +7,7 @@ use crate::entity::user::{Column, Entity, WORDS};
 
 /// Returns the timer that indexes again the names that an earlier release has stored.
 pub(crate) fn timer(database: Database) -> Timer {
-    let timer = Timer::new("identity.reindex", move || Box::pin(reindex(database.clone())));
+    let timer = Timer::polling("identity.reindex", database, |it| Box::pin(reindex(it.clone())));
     timer.every(Duration::from_secs(5))
 }
 

@@ -32,11 +32,10 @@ const EMPTY_QUEUE_GRACE: Duration = Duration::minutes(2);
 ///
 /// Events: `notification.delivery.queued.v1`, for which the mailer sends the email, `….held.v1` or `….failed.v1`.
 pub(crate) fn timer(notification: Arc<Notification>, bus: Bus) -> Timer {
-    Timer::new("notification.lost-deliveries", move || {
-        let (notification, bus) = (notification.clone(), bus.clone());
+    Timer::polling("notification.lost-deliveries", (notification, bus), |(notification, bus)| {
         Box::pin(async move {
-            recover_late(&notification, are_empty(&bus)).await?;
-            recover(&notification).await
+            recover_late(notification, are_empty(bus)).await?;
+            recover(notification).await
         })
     })
 }

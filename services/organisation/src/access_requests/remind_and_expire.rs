@@ -31,10 +31,7 @@ const BATCH: usize = 10;
 /// Events: `organisation.access_request.overdue.v1` and `….expired.v1`. Emails are sent with the reminder and
 /// the expiry.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.access-requests", move || {
-        let service = service.clone();
-        Box::pin(async move { remind_and_expire(&service).await })
-    })
+    Timer::polling("organisation.access-requests", service, |it| Box::pin(remind_and_expire(it)))
 }
 
 /// Processes one batch. Returns true if more requests may be due.

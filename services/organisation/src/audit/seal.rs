@@ -20,10 +20,7 @@ const BATCH: u64 = 500;
 
 /// Returns the timer that gives new records their place in the chain, every second.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.audit-seal", move || {
-        let service = service.clone();
-        Box::pin(async move { seal(&service).await })
-    })
+    Timer::polling("organisation.audit-seal", service, |it| Box::pin(seal(it)))
 }
 
 /// Gives a batch of records their places and hashes, the oldest first. Returns true if there may be more.

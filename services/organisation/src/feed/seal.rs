@@ -24,11 +24,10 @@ const BATCH: u64 = 500;
 
 /// Returns the timer that gives new changes their place in the feed, every second, and wakes this process's streams.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.feed-seal", move || {
-        let service = service.clone();
+    Timer::polling("organisation.feed-seal", service, |service| {
         Box::pin(async move {
-            let has_more = seal(&service).await?;
-            wake_streams(&service).await?;
+            let has_more = seal(service).await?;
+            wake_streams(service).await?;
             Ok(has_more)
         })
     })

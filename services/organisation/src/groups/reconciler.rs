@@ -38,10 +38,7 @@ const AT_ONCE: usize = 10;
 
 /// Returns the timer that works through the queue.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.groups", move || {
-        let service = service.clone();
-        Box::pin(async move { run_oldest(&service).await })
-    })
+    Timer::polling("organisation.groups", service, |it| Box::pin(run_oldest(it)))
 }
 
 /// Reconciles the oldest changes of each directory, so that none waits for another's. Returns false if there were none.

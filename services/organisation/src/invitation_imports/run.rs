@@ -47,10 +47,7 @@ const STOP: &str = "invitation_imports.stop";
 /// The inviter's rights are read for each batch. Without the right to invite, the import stops. If a limit on
 /// invitations is reached, the import waits. Event: `organisation.invitation.created.v1` for each invitation.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.invitation-imports-run", move || {
-        let service = service.clone();
-        Box::pin(async move { run(&service).await })
-    })
+    Timer::polling("organisation.invitation-imports-run", service, |it| Box::pin(run(it)))
 }
 
 /// Processes one batch of the import that has waited longest. Returns true if more may be due.

@@ -11,10 +11,7 @@ use crate::{
 ///
 /// Callers see them as expired even before that. Events: those of [`settlement::expire`].
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.invitations-expire", move || {
-        let service = service.clone();
-        Box::pin(async move { expire(&service).await })
-    })
+    Timer::polling("organisation.invitations-expire", service, |it| Box::pin(expire(it)))
 }
 
 /// Expires one batch. Returns true if more may be due.

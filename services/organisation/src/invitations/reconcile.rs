@@ -59,11 +59,11 @@ pub(crate) fn timer(service: Organisations, bus: Bus) -> Timer {
     for outcome in ["corrected", "republished", "lost"] {
         repairs.begin_at_zero(&[("outcome", outcome)]);
     }
-    let timer = Timer::new("organisation.invitations-reconcile", move || {
-        let (service, bus, repairs) = (service.clone(), bus.clone(), repairs.clone());
-        Box::pin(async move { reconcile(&service, &bus, &repairs).await })
-    });
-    timer.every(POLL)
+    let state = (service, bus, repairs);
+    Timer::polling("organisation.invitations-reconcile", state, |(service, bus, repairs)| {
+        Box::pin(reconcile(service, bus, repairs))
+    })
+    .every(POLL)
 }
 
 /// Reconciles one batch. Returns true if more may be due at once.

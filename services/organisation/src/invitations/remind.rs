@@ -19,10 +19,7 @@ use crate::{
 ///
 /// Event: `organisation.invitation.reminded.v1`, at its turn in the [`mail_queue`].
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.invitations-remind", move || {
-        let service = service.clone();
-        Box::pin(async move { remind(&service).await })
-    })
+    Timer::polling("organisation.invitations-remind", service, |it| Box::pin(remind(it)))
 }
 
 /// Sends the reminders of one batch. Returns true if more may be due.

@@ -26,8 +26,7 @@ const DIRECT_MEMORY: Duration = Duration::hours(1);
 ///
 /// Events: `organisation.invitation.created.v1`, `….reissued.v1`, `….reminded.v1` and `….expired.v1`.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    let timer = Timer::new("organisation.mail-dispatch", move || {
-        let service = service.clone();
+    let timer = Timer::polling("organisation.mail-dispatch", service, |service| {
         let mut local = service.mail_queue.local();
         let is_due = local.active_at.is_some_and(|at| at.elapsed() < IDLE_POLL * 2)
             || local.polled_at.is_none_or(|at| at.elapsed() >= IDLE_POLL);
@@ -36,7 +35,7 @@ pub(crate) fn timer(service: Organisations) -> Timer {
         }
         drop(local);
         Box::pin(async move {
-            if is_due && dispatch(&service).await? {
+            if is_due && dispatch(service).await? {
                 service.mail_queue.local().active_at = Some(Instant::now());
             }
             Ok(false)

@@ -20,10 +20,7 @@ const BATCH: u64 = 50;
 ///
 /// Rights do not depend on this timer: every check compares the current time.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.memberships", move || {
-        let service = service.clone();
-        Box::pin(async move { begin_and_end(&service).await })
-    })
+    Timer::polling("organisation.memberships", service, |it| Box::pin(begin_and_end(it)))
 }
 
 /// Handles a batch of memberships that begin or end. Returns true if there may be more.

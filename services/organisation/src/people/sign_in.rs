@@ -28,9 +28,8 @@ const BATCH: u64 = 100;
 
 /// Returns the timer. It reads one batch a second, so that an upgrade causes no burst of load.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    Timer::new("organisation.sign-ins", move || {
-        let service = service.clone();
-        Box::pin(async move { refresh_oldest(&service).await.map(|()| false) })
+    Timer::polling("organisation.sign-ins", service, |service| {
+        Box::pin(async move { refresh_oldest(service).await.map(|()| false) })
     })
 }
 
