@@ -1,5 +1,6 @@
 use std::{
     collections::VecDeque,
+    panic::AssertUnwindSafe,
     sync::{
         Arc, Mutex, PoisonError,
         atomic::{AtomicU64, Ordering},
@@ -7,8 +8,9 @@ use std::{
     time::Duration,
 };
 
-use anyhow::ensure;
-use futures::{StreamExt as _, stream};
+use anyhow::{anyhow, ensure};
+use futures::{FutureExt as _, StreamExt as _, stream};
+use service::TimerHealth;
 use tokio::{
     sync::{Notify, watch},
     time::timeout,
@@ -16,6 +18,8 @@ use tokio::{
 
 use crate::{Service, realm::Conflict, reconcile::Reconciler};
 
+/// The name in logs and in the status. The loop is no `Timer`: webhooks wake it, and its time grows with the realm.
+const TIMER: &str = "keycloak.full-sync";
 /// The time between full syncs that no webhook has requested.
 const INTERVAL: Duration = Duration::from_secs(3600);
 const RETRY_INTERVAL: Duration = Duration::from_secs(300);
@@ -84,15 +88,19 @@ impl FullSyncs {
 /// Runs a full sync at startup, then whenever a webhook requests one, and at least every hour.
 pub(crate) async fn run(service: Arc<Service>) {
     let full_syncs = &service.full_syncs;
+    let mut health = TimerHealth::new(TIMER);
     loop {
         let number = full_syncs.started.fetch_add(1, Ordering::SeqCst) + 1;
-        let outcome = sync_all(&service).await;
+        let outcome = AssertUnwindSafe(sync_all(&service)).catch_unwind().await;
+        let outcome = outcome.unwrap_or_else(|_| Err(anyhow!("the run panicked")));
+        health.record(outcome.is_ok());
         full_syncs.end(number, outcome.is_ok());
         let interval = match outcome {
             Ok(0) => INTERVAL,
             Ok(_conflicts) => RETRY_INTERVAL,
             Err(error) => {
                 tracing::warn!(
+                    timer = TIMER,
                     error = format!("{error:#}"),
                     "the full sync with Keycloak is incomplete"
                 );

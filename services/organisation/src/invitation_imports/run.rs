@@ -34,6 +34,9 @@ use crate::{
 const BATCH: u64 = 100;
 /// The time after which another instance repeats a batch that has not been stored.
 const LEASE: Duration = Duration::seconds(60);
+/// A failed batch keeps its lease, and other instances may take its next turns.
+const PROBATION: std::time::Duration =
+    std::time::Duration::from_secs(4 * LEASE.num_seconds().unsigned_abs());
 
 /// The action of an import that stops by itself, as the audit log names it.
 const STOP: &str = "invitation_imports.stop";
@@ -48,6 +51,7 @@ const STOP: &str = "invitation_imports.stop";
 /// invitations is reached, the import waits. Event: `organisation.invitation.created.v1` for each invitation.
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.invitation-imports-run", service, |it| Box::pin(run(it)))
+        .with_probation(PROBATION)
 }
 
 /// Processes one batch of the import that has waited longest. Returns true if more may be due.

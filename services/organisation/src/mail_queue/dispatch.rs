@@ -26,22 +26,25 @@ const DIRECT_MEMORY: Duration = Duration::hours(1);
 ///
 /// Events: `organisation.invitation.created.v1`, `….reissued.v1`, `….reminded.v1` and `….expired.v1`.
 pub(crate) fn timer(service: Organisations) -> Timer {
-    let timer = Timer::polling("organisation.mail-dispatch", service, |service| {
+    Timer::polling("organisation.mail-dispatch", service, |it| Box::pin(poll(it))).every(POLL)
+}
+
+/// Skips most runs while no emails move. It never skips the retry of a failure, which would look like a recovery.
+async fn poll(service: &Organisations) -> Result<bool, DbErr> {
+    let is_due = {
         let mut local = service.mail_queue.local();
-        let is_due = local.active_at.is_some_and(|at| at.elapsed() < IDLE_POLL * 2)
-            || local.polled_at.is_none_or(|at| at.elapsed() >= IDLE_POLL);
-        if is_due {
-            local.polled_at = Some(Instant::now());
+        let is_active = local.active_at.is_some_and(|at| at.elapsed() < IDLE_POLL * 2);
+        local.polled_at.take_if(|at| is_active || at.elapsed() >= IDLE_POLL);
+        local.polled_at.is_none()
+    };
+    if is_due {
+        let started_at = Instant::now();
+        if dispatch(service).await? {
+            service.mail_queue.local().active_at = Some(Instant::now());
         }
-        drop(local);
-        Box::pin(async move {
-            if is_due && dispatch(service).await? {
-                service.mail_queue.local().active_at = Some(Instant::now());
-            }
-            Ok(false)
-        })
-    });
-    timer.every(POLL)
+        service.mail_queue.local().polled_at = Some(started_at);
+    }
+    Ok(false)
 }
 
 /// The emails of one class at the start of a run.
