@@ -34,13 +34,13 @@ pub use peers::{Auth, Peer, Peers};
 pub use resource_keys::{list_resource_keys, parse_adoption};
 pub use server::http_middleware::HttpMiddleware;
 pub use server::management::Management;
-pub use server::module::{Check, Consumer, Drain, Module, PeriodicJob, SessionCheck};
+pub use server::module::{Check, Consumer, Drain, Module, SessionCheck};
 pub use server::run::{Listeners, run, stop_on_signal};
 pub use server::status::{INVALID_ARGUMENT, internal, invalid, refusal, unavailable};
 pub use settings::{
     Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings, StatusTarget,
 };
-pub use telemetry::dependency_metrics::{MAIL_QUEUES, measure_mail_queues};
+pub use telemetry::dependency_metrics::MAIL_QUEUES;
 pub use telemetry::metrics::{Counter, Gauge, Seconds};
 pub use telemetry::{Telemetry, current_traceparent};
 pub use tls::{TlsFiles, certificate_expiry, endpoint, tls_client};

@@ -61,11 +61,6 @@ impl Kind {
 }
 
 impl Timer {
-    /// Creates a polling timer from a closure that owns its state.
-    pub fn new(name: &str, work: impl Fn() -> Run<'static, bool> + Send + Sync + 'static) -> Self {
-        Self::polling(name, work, |work| work())
-    }
-
     /// Creates a timer that looks for due work every second. A shutdown waits for its run.
     ///
     /// The work reads the injected clock, does some of what is due, and returns true if more may be due at once. It
@@ -78,7 +73,7 @@ impl Timer {
         Self::of_kind(Kind::Polling, name, state, work, |has_more| has_more)
     }
 
-    /// Creates a timer that records metrics every ten seconds. A shutdown cancels its run.
+    /// Creates a timer that measures or probes something every ten seconds. A shutdown cancels its run.
     pub fn measurement<S: Send + Sync + 'static>(
         name: &str,
         state: S,

@@ -1,4 +1,4 @@
-//! The parts of a service that the main loop runs: servers, consumers, timers and periodic jobs.
+//! The parts of a service that the main loop runs: servers, consumers and timers.
 
 use std::{future::Future, sync::Arc, time::Duration};
 
@@ -18,9 +18,6 @@ use crate::{
 
 /// A readiness check. `Err` says what is missing.
 pub type Check = Arc<dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync>;
-
-/// A periodic job, such as the pruning of old rows.
-pub type PeriodicJob = Arc<dyn Fn() -> BoxFuture<'static, Result<(), DbErr>> + Send + Sync>;
 
 /// A check that returns true if a session has ended.
 pub type SessionCheck = Arc<dyn Fn(Uuid) -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync>;
@@ -47,12 +44,8 @@ pub struct Module {
     pub database: Option<Database>,
     /// Further readiness checks, in addition to those of the bus and the database.
     pub ready: Vec<Check>,
-    /// Further hourly jobs, in addition to the pruning of the inbox and of the attempts.
-    pub jobs: Vec<PeriodicJob>,
-    /// The timers, for work that is done when it is due.
+    /// Further timers, in addition to those for the outbox, the inbox, the attempts and the idempotency keys.
     pub timers: Vec<Timer>,
-    /// Work that records metrics, every ten seconds.
-    pub measurements: Vec<PeriodicJob>,
     /// The work for which a shutdown waits longer than for the rest.
     pub drain: Option<Drain>,
 }
@@ -99,9 +92,7 @@ impl Module {
             dead_letters: None,
             database: None,
             ready: Vec::new(),
-            jobs: Vec::new(),
             timers: Vec::new(),
-            measurements: Vec::new(),
             drain: None,
         }
     }

@@ -103,7 +103,7 @@ pub async fn run(
 
     for module in modules {
         let Module { name, grpc, public, has_ended, http, .. } = module;
-        let Module { consumers, database, jobs, mut timers, measurements, .. } = module;
+        let Module { consumers, database, mut timers, .. } = module;
         let has_consumers = !consumers.is_empty();
         let has_messages = has_consumers || database.is_some();
         let dependency_metrics = DependencyMetrics {
@@ -111,7 +111,6 @@ pub async fn run(
             database: database.clone(),
             bus: has_messages.then(|| infra.bus.clone()),
             cache: infra.cache.clone(),
-            measurements,
         };
         edges.spawn(dependency_metrics.watch(stop.clone()));
         if let Some(handler) = module.dead_letters {
@@ -152,9 +151,6 @@ pub async fn run(
                 handler = Attempts { database, clock, steps }.counting(queue, handler);
             }
             edges.spawn(infra.bus.consume(queue, handler, stop.clone()));
-        }
-        for job in jobs {
-            timers.push(Timer::hourly(&format!("{name}.jobs"), job, |job| job()));
         }
         if let Some(database) = database {
             timers.extend(common_timers(name, &database, &infra.clock, has_consumers));

@@ -1,8 +1,7 @@
-//! Metrics of a service's dependencies: database, broker, cache, queues and certificates.
+//! Metrics of a service's dependencies: database, broker, cache and certificates.
 
 use std::{
     fs,
-    sync::Arc,
     time::{Duration, Instant},
 };
 
@@ -12,7 +11,7 @@ use db::Database;
 use opentelemetry::global;
 use tokio_util::sync::CancellationToken;
 
-use crate::{Gauge, PeriodicJob, Settings, certificate_expiry, telemetry::label};
+use crate::{Gauge, Settings, certificate_expiry, telemetry::label};
 
 /// The interval between two measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
@@ -29,31 +28,6 @@ pub const MAIL_QUEUES: [&str; 5] = [
     "mailer.resends",
 ];
 
-/// Returns the measurement of the mailer's queues. Another service does it, because the mailer may be dead.
-pub fn measure_mail_queues(bus: &Bus) -> PeriodicJob {
-    let bus = bus.clone();
-    let messages = Gauge::new("usher_queue_messages", "Messages waiting in a queue of the mailer");
-    let consumers = Gauge::new("usher_queue_consumers", "Mailers that consume a queue");
-    Arc::new(move || {
-        let bus = bus.clone();
-        let messages = messages.clone();
-        let consumers = consumers.clone();
-        Box::pin(async move {
-            if matches!(bus, Bus::Memory(_)) {
-                return Ok(());
-            }
-            for queue in MAIL_QUEUES {
-                // Without a response, the last numbers stay. `usher_connected` shows that the broker is unavailable.
-                if let Some(depth) = bus.depth(queue).await {
-                    messages.set(&[("queue", queue)], depth.messages.into());
-                    consumers.set(&[("queue", queue)], depth.consumers.into());
-                }
-            }
-            Ok(())
-        })
-    })
-}
-
 /// The servers that a service uses.
 pub(crate) struct DependencyMetrics {
     pub service: &'static str,
@@ -61,12 +35,10 @@ pub(crate) struct DependencyMetrics {
     /// `None` if the service sends and gets no messages.
     pub bus: Option<Bus>,
     pub cache: Cache,
-    /// Further work that records metrics.
-    pub measurements: Vec<PeriodicJob>,
 }
 
 impl DependencyMetrics {
-    /// Records whether the servers answer, and does the measurements of the service, until `stop` is cancelled.
+    /// Records whether the servers answer, until `stop` is cancelled.
     pub(crate) async fn watch(self, stop: CancellationToken) {
         if let Some(database) = &self.database {
             register_database_metrics(self.service, database.clone());
@@ -104,12 +76,7 @@ impl DependencyMetrics {
             let answers = async { self.cache.check_health().await.is_ok() };
             record("cache", is_done(answers).await);
         };
-        let measurements = async {
-            for measure in &self.measurements {
-                is_done(async { measure().await.is_ok() }).await;
-            }
-        };
-        tokio::join!(database, broker, cache, measurements);
+        tokio::join!(database, broker, cache);
     }
 }
 
