@@ -9,12 +9,10 @@ mod dice;
 mod events;
 mod refusals;
 mod replica;
+mod statements;
 mod tree;
 
-use std::sync::{
-    Arc,
-    atomic::{AtomicUsize, Ordering},
-};
+use std::sync::{Arc, atomic::Ordering};
 
 use api::{
     identity::v1::{
@@ -108,19 +106,6 @@ impl TestService {
         self.served.halt().await;
         let database = self.test_infra.infra.database("organisation").await.unwrap();
         self.service = Organisations::new(&self.test_infra.infra, database).unwrap();
-    }
-
-    /// Restarts the service without its timers, consumers and relay. Returns a counter of its SQL statements.
-    pub(crate) async fn serve_only_rpcs(&mut self) -> Arc<AtomicUsize> {
-        self.halt().await;
-        let statements = Arc::new(AtomicUsize::new(0));
-        let counter = statements.clone();
-        self.service.database = self.service.database.clone().observed(move |_| {
-            counter.fetch_add(1, Ordering::SeqCst);
-        });
-        let Module { name, grpc, .. } = crate::module(&self.test_infra.infra, self.service.clone());
-        self.served = self.test_infra.serve(Module { grpc, ..Module::new(name) }).await;
-        statements
     }
 
     /// Stops the service and starts it again after this time.
