@@ -5,6 +5,7 @@
 //! - `domain`: types and rules without I/O, such as the catalogue of permissions.
 //! - `entity`, `error`, `migration`, `rate_limits`: tables and queries, error reasons, the schema, the rate limits.
 //! - `grants`: the grant ceiling, and the only code that writes rights.
+//! - `writers`: the only code that writes invitations, organisations, roles and applications.
 //! - `people`: copies of the identity service's accounts.
 //! - `reindex`: search words and sort keys for the rows of earlier releases.
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
@@ -77,6 +78,7 @@ mod testing;
 mod tests;
 mod timers;
 mod user_transfer;
+mod writers;
 
 use std::sync::{
     Arc,

@@ -15,12 +15,11 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "grpc",
     ]),
     ("organisation", &[
-        "domain", "entity", "error", "migration", "rate_limits", "grants", "people", "reindex", "call", "audit",
-        "change", "resource_keys", "feed", "access_webhooks", "mail_queue", "approvals",
-        "consequences", "offers", "permissions",
-        "access_requests", "applications", "roles", "groups", "group_mappings", "memberships", "invitations",
-        "invitation_imports", "application_access", "organisations", "onboarding", "user_transfer", "consumers",
-        "timers", "grpc",
+        "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "people", "reindex", "call",
+        "audit", "change", "resource_keys", "feed", "access_webhooks", "mail_queue", "approvals", "consequences",
+        "offers", "permissions", "access_requests", "applications", "roles", "groups", "group_mappings", "memberships",
+        "invitations", "invitation_imports", "application_access", "organisations", "onboarding", "user_transfer",
+        "consumers", "timers", "grpc",
     ]),
 ];
 

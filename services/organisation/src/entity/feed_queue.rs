@@ -13,8 +13,7 @@ use sea_orm::{
 };
 
 use super::{
-    ancestor, application, application_access, feed_entry::Kind, invitation, membership,
-    organisation, role,
+    application, application_access, feed_entry::Kind, invitation, membership, organisation, role,
 };
 
 /// A change without a place. [`super::feed_entry::Model`] describes the fields.
@@ -45,20 +44,18 @@ pub(crate) async fn add_organisations(tx: &db::Connection, which: Expr) -> Resul
     insert(tx, &[], organisations(which).into_query()).await
 }
 
-/// Adds organisations whose contents a follower must list again.
-pub(crate) async fn add_unlisted(tx: &db::Connection, which: Expr) -> Result<(), DbErr> {
-    let rows = organisations(which).expr(Expr::value(true));
-    insert(tx, &[Column::NeedsListing], rows.into_query()).await
-}
-
-/// Adds an organisation and those below it, which have moved and are no longer below the organisations `left`.
-pub(crate) async fn add_moved(tx: &db::Connection, top: Uuid, left: &[Uuid]) -> Result<(), DbErr> {
-    let moved = organisation::Column::Id.in_subquery(ancestor::subtree(top));
+/// Adds organisations whose contents a follower must list again. They are no longer below the organisations `left`.
+pub(crate) async fn add_unlisted(
+    tx: &db::Connection,
+    which: Expr,
+    left: &[Uuid],
+) -> Result<(), DbErr> {
     for above in left {
-        let rows = organisations(moved.clone()).expr(Expr::value(*above));
+        let rows = organisations(which.clone()).expr(Expr::value(*above));
         insert(tx, &[Column::LeftId], rows.into_query()).await?;
     }
-    add_unlisted(tx, moved).await
+    let rows = organisations(which).expr(Expr::value(true));
+    insert(tx, &[Column::NeedsListing], rows.into_query()).await
 }
 
 /// Adds memberships, and their access to applications.

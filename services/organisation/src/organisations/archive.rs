@@ -2,7 +2,7 @@ use api::organisation::v1::{
     ArchiveOrganisationRequest, ArchiveOrganisationResponse, OrganisationChanged,
 };
 use kernel::{Fields, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{ExprTrait as _, entity::prelude::*};
 use service::Event;
 
 use super::view::find_proto;
@@ -12,10 +12,11 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
-        ancestor, feed_queue,
-        organisation::{self, Column},
+        ancestor,
+        organisation::{self, Column, Entity},
     },
     error::Error,
+    writers::Update,
 };
 
 /// Archives an organisation and all below it. If it was already archived on its own, nothing changes.
@@ -36,7 +37,7 @@ pub(crate) async fn archive(
     organisation::lock_tree(&change, true).await?;
     let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
-    let found = organisation::Entity::find_by_id(id).one(change.connection()).await?;
+    let found = Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::OrganisationNotFound)?;
     if found.archived_by == Some(id) {
         let answer = find_proto(&change, id, &rights).await?;
@@ -49,14 +50,7 @@ pub(crate) async fn archive(
         Some(above) => Column::ArchivedBy.eq(above),
     };
     let archived = Column::Id.in_subquery(ancestor::subtree(id)).and(same_state);
-    feed_queue::add_organisations(&change, archived.clone()).await?;
-    organisation::Entity::update_many()
-        .col_expr(Column::ArchivedBy, Expr::value(id))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(archived)
-        .exec(change.connection())
-        .await?;
+    Update::new(Entity, archived, change.now).set(Column::ArchivedBy, id).exec(&change).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.archived.v1", id, &event)]).await?;
     access_webhooks::about_subtree(&change, id).await?;

@@ -25,6 +25,7 @@ use crate::{
     },
     error::Error,
     grants::withdrawal,
+    writers::Update,
 };
 
 /// Moves an organisation and all below it to a new parent. Without a new parent it becomes a root.
@@ -80,7 +81,6 @@ pub(crate) async fn move_to(
     }
     delete_roles(&change, &plan).await?;
     queue_mapped(&change, id).await?;
-    feed_queue::add_moved(&change, id, &plan.left()).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.moved.v1", id, &event)]).await?;
     let record = Record::of("organisation", id, id)
@@ -100,19 +100,15 @@ async fn rewrite_tree(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     if let Some(root) = plan.root_left() {
         ancestor::renew_root(change, root).await?;
     }
-    organisation::Entity::update_many()
-        .col_expr(Column::Depth, Expr::col(Column::Depth).add(plan.depth_change()))
-        .col_expr(Column::RootId, Expr::value(plan.new_root()))
-        .filter(Column::Id.in_subquery(ancestor::subtree(id)))
-        .exec(change.connection())
+    Update::keeping_etag(organisation::Entity, Column::Id.in_subquery(ancestor::subtree(id)))
+        .set(Column::Depth, Expr::col(Column::Depth).add(plan.depth_change()))
+        .set(Column::RootId, plan.new_root())
+        .exec_unlisted(change, &plan.left())
         .await?;
-    organisation::Entity::update_many()
-        .col_expr(Column::ParentId, Expr::value(plan.to()))
-        .col_expr(Column::DelegatesExternalIds, Expr::value(false))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.eq(id))
-        .exec(change.connection())
+    Update::new(organisation::Entity, Column::Id.eq(id), change.now)
+        .set(Column::ParentId, plan.to())
+        .set(Column::DelegatesExternalIds, false)
+        .exec_without_feed(change)
         .await
         .map(|_| ())
 }

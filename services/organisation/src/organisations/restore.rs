@@ -2,7 +2,7 @@ use api::organisation::v1::{
     OrganisationChanged, RestoreOrganisationRequest, RestoreOrganisationResponse,
 };
 use kernel::{Fields, Uuid, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{ExprTrait as _, entity::prelude::*};
 use service::Event;
 
 use super::view::find_proto;
@@ -12,10 +12,11 @@ use crate::{
     call::Call,
     domain::{permission::Permission, rights::Denied},
     entity::{
-        ancestor, feed_queue,
+        ancestor,
         organisation::{self, Column},
     },
     error::Error,
+    writers::Update,
 };
 
 /// Restores an archived organisation, and all below it that were archived with it. If it is not archived,
@@ -46,14 +47,8 @@ pub(crate) async fn restore(
         return change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await;
     }
     let restored = Column::Id.in_subquery(ancestor::subtree(id)).and(Column::ArchivedBy.eq(id));
-    feed_queue::add_unlisted(&change, restored.clone()).await?;
-    organisation::Entity::update_many()
-        .col_expr(Column::ArchivedBy, Expr::value(None::<Uuid>))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(restored)
-        .exec(change.connection())
-        .await?;
+    let update = Update::new(organisation::Entity, restored, change.now);
+    update.set(Column::ArchivedBy, None::<Uuid>).exec_unlisted(&change, &[]).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.restored.v1", id, &event)]).await?;
     access_webhooks::about_subtree(&change, id).await?;

@@ -2,7 +2,7 @@
 
 use api::organisation::v1::{self as proto, OrganisationChanged};
 use kernel::{DisplayName, Fields, Time, fold};
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 use service::Event;
 
 use super::{
@@ -16,11 +16,9 @@ use crate::{
     call::Call,
     change::Change,
     domain::{rights::Rights, sign_in_policy::INHERIT},
-    entity::{
-        ancestor, feed_queue,
-        organisation::{self, Column, ExistingAccount, PLATFORM},
-    },
+    entity::organisation::{self, Column, ExistingAccount, PLATFORM},
     error::Error,
+    writers::{self, Update},
 };
 
 pub(super) const POLICY: &str = "invitation_policy";
@@ -99,11 +97,11 @@ impl NewOrganisation {
 
         let sign_in = sign_in.plan(change, call, &created, rights).await?;
         if !sign_in.columns.is_empty() {
-            let mut update = organisation::Entity::update_many().filter(Column::Id.eq(id));
+            let mut update = Update::keeping_etag(organisation::Entity, Column::Id.eq(id));
             for (column, value) in sign_in.columns {
-                update = update.col_expr(column, Expr::value(value));
+                update = update.set(column, value);
             }
-            update.exec(change.connection()).await?;
+            update.exec_without_feed(change).await?;
         }
         let record = Record::of("organisation", id, id);
         Ok(change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?)
@@ -157,13 +155,8 @@ pub(crate) fn new_row(
 /// Stores the row of a new organisation. The tree must be locked. Event: `organisation.organisation.created.v1`.
 pub(crate) async fn write(change: &Change<'_>, created: &organisation::Model) -> Result<(), Error> {
     let id = created.id;
-    organisation::Entity::insert(created.clone().into_active_model())
-        .exec_without_returning(change.connection())
-        .await
-        .map_err(|error| external_id::write_error(error, &created.external_id))?;
-    ancestor::insert(change, id, created.parent_id.unwrap_or(PLATFORM)).await?;
-    created.write_words(change).await?;
-    feed_queue::add_organisations(change, Column::Id.eq(id)).await?;
+    let inserted = writers::organisations::insert(change, created).await;
+    inserted.map_err(|error| external_id::write_error(error, &created.external_id))?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     let event = Event::optional("organisation.organisation.created.v1", id, &event);
     Ok(change.publish([event]).await?)

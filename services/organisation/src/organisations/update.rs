@@ -3,7 +3,7 @@ use api::organisation::v1::{
     UpdateOrganisationResponse,
 };
 use kernel::{Colour, DisplayName, Fields, Mask, TimeZone, Uuid, fold, parse_id};
-use sea_orm::{ExprTrait as _, Value, entity::prelude::*, sea_query::Expr};
+use sea_orm::{Value, entity::prelude::*};
 use service::Event;
 
 use super::{
@@ -18,11 +18,9 @@ use crate::{
     call::Call,
     change::Change,
     domain::{note::Note, permission::Permission},
-    entity::{
-        feed_queue,
-        organisation::{self, Column, PLATFORM},
-    },
+    entity::organisation::{self, Column, PLATFORM},
     error::Error,
+    writers::Update,
 };
 
 const POLICY: &str = "organisation.invitation_policy";
@@ -149,7 +147,6 @@ pub(crate) async fn update(
         access_webhooks::about_organisation(&change, id).await?;
     }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
-    feed_queue::add_organisations(&change, Column::Id.eq(id)).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
@@ -195,25 +192,20 @@ async fn write(
     policy: PolicyChange,
     columns: Vec<(Column, Value)>,
 ) -> Result<(), Error> {
-    let mut update = organisation::Entity::update_many()
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.eq(id));
+    let mut update = Update::new(organisation::Entity, Column::Id.eq(id), change.now);
     if let Some(version) = only_this {
         update = update.filter(Column::Version.eq(version));
     }
     if let Some(name) = &name {
         let folded = fold(name.as_str()).into_bytes();
-        update = update
-            .col_expr(Column::DisplayName, Expr::value(name.as_str()))
-            .col_expr(Column::SearchName, Expr::value(folded));
+        update = update.set(Column::DisplayName, name.as_str()).set(Column::SearchName, folded);
     }
     if let Some(external_id) = &external_id {
-        update = update.col_expr(Column::ExternalId, Expr::value(external_id.as_str()));
+        update = update.set(Column::ExternalId, external_id.as_str());
     }
     if policy.default_role.is_some() {
         let key = default_role(change, id, &policy, POLICY).await?.map_err(Error::Invalid)?;
-        update = update.col_expr(Column::DefaultRole, Expr::value(key));
+        update = update.set(Column::DefaultRole, key);
     }
     let PolicyChange {
         allowed_domains,
@@ -225,31 +217,31 @@ async fn write(
         reply_to_inviter,
     } = policy;
     if let Some(domains) = allowed_domains {
-        update = update.col_expr(Column::AllowedDomains, Expr::value(domains));
+        update = update.set(Column::AllowedDomains, domains);
     }
     if let Some(required) = approval_required {
-        update = update.col_expr(Column::ApprovalRequired, Expr::value(required));
+        update = update.set(Column::ApprovalRequired, required);
     }
     if let Some(existing) = existing_account {
-        update = update.col_expr(Column::ExistingAccount, Expr::value(existing));
+        update = update.set(Column::ExistingAccount, existing);
     }
     if let Some(hours) = life_hours {
-        update = update.col_expr(Column::LifeHours, Expr::value(hours));
+        update = update.set(Column::LifeHours, hours);
     }
     if let Some(names) = required_fields {
-        update = update.col_expr(Column::RequiredFields, Expr::value(names));
+        update = update.set(Column::RequiredFields, names);
     }
     if let Some(to_inviter) = reply_to_inviter {
-        update = update.col_expr(Column::ReplyToInviter, Expr::value(to_inviter));
+        update = update.set(Column::ReplyToInviter, to_inviter);
     }
     for (column, value) in columns {
-        update = update.col_expr(column, Expr::value(value));
+        update = update.set(column, value);
     }
-    let written = update.exec(change.connection()).await;
+    let written = update.exec(change).await;
     let written = written.map_err(|error| {
         external_id::write_error(error, external_id.as_deref().unwrap_or_default())
     })?;
-    if written.rows_affected == 0 {
+    if !written {
         return Err(Error::EtagMismatch);
     }
     // No search finds the platform.

@@ -1,6 +1,6 @@
 use api::organisation::v1::{OrganisationChanged, UpdateLogoRequest, UpdateLogoResponse};
 use kernel::{Fields, parse_id};
-use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
 use super::{logo_file, view::find_proto};
@@ -10,10 +10,11 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
-        feed_queue, logo,
+        logo,
         organisation::{self, Column, PLATFORM},
     },
     error::Error,
+    writers::Update,
 };
 
 /// Replaces the logo of an organisation or of the platform. An empty file removes it, so that the
@@ -42,20 +43,14 @@ pub(crate) async fn update_logo(
         logo::Entity::delete_by_id(earlier).exec(change.connection()).await?;
     }
     let logo = png.map(|png| logo::Model { id: service.clock.new_id(), png });
-    organisation::Entity::update_many()
-        .col_expr(Column::LogoId, Expr::value(logo.as_ref().map(|logo| logo.id)))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.eq(id))
-        .exec(change.connection())
-        .await?;
+    let update = Update::new(organisation::Entity, Column::Id.eq(id), change.now);
+    update.set(Column::LogoId, logo.as_ref().map(|logo| logo.id)).exec(&change).await?;
     if let Some(logo) = logo {
         logo::Entity::insert(logo.into_active_model())
             .exec_without_returning(change.connection())
             .await?;
     }
 
-    feed_queue::add_organisations(&change, organisation::Column::Id.eq(id)).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail("logo")).await?;

@@ -16,6 +16,7 @@ use crate::{
         invitation, mapped_application, membership_role, organisation, role,
     },
     grants::Replacement,
+    writers::Update,
 };
 
 /// Returns the key of one of these roles that is in use at an organisation or below it. `None` if none is.
@@ -82,14 +83,8 @@ pub(crate) async fn replace(
     let has_default = organisation::Column::Id
         .in_subquery(ancestor::subtree(root))
         .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
-    feed_queue::add_organisations(tx, has_default.clone()).await?;
-    organisation::Entity::update_many()
-        .col_expr(organisation::Column::DefaultRole, Expr::value(new.key.as_str()))
-        .col_expr(organisation::Column::UpdatedAt, Expr::value(now))
-        .col_expr(organisation::Column::Version, version(Expr::col(organisation::Column::Version)))
-        .filter(has_default)
-        .exec(&**tx)
-        .await?;
+    let update = Update::new(organisation::Entity, has_default, now);
+    update.set(organisation::Column::DefaultRole, &new.key).exec(tx).await?;
     for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         let offers_them = invitation::Column::OrganisationId
