@@ -10,10 +10,10 @@ use kernel::{Time, fold};
 use sea_orm::{EntityTrait, IntoActiveModel, sea_query::OnConflict};
 
 use crate::{
-    domain::{role::BuiltIn, sign_in_policy::INHERIT},
+    domain::role::BuiltIn,
     entity::{
         ancestor, audit_chain,
-        organisation::{self, ExistingAccount, PLATFORM},
+        organisation::{self, PLATFORM},
         role,
     },
 };
@@ -53,38 +53,16 @@ const NAME: &str = "Usher";
 /// Inserts the platform, the built-in roles and the head of the audit log's chain, unless they exist.
 pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Result<(), DbErr> {
     let platform = organisation::Model {
-        required_fields: String::new(),
-        reply_to_inviter: false,
-        help_text: String::new(),
-        sign_in_factor: INHERIT,
-        is_factor_exception: false,
-        phone_number: INHERIT,
-        is_phone_exception: false,
-        password_accounts: INHERIT,
-        is_password_exception: false,
-        minimum_factor: INHERIT,
-        minimum_phone: INHERIT,
-        minimum_passwords: INHERIT,
         id: PLATFORM,
         parent_id: None,
         depth: 0,
         root_id: PLATFORM,
         display_name: NAME.to_owned(),
         search_name: fold(NAME).into_bytes(),
-        external_id: String::new(),
-        delegates_external_ids: false,
-        archived_by: None,
-        allowed_domains: String::new(),
-        approval_required: false,
-        default_role: String::new(),
-        existing_account: ExistingAccount::Inherit,
-        life_hours: 0,
-        colour: String::new(),
-        time_zone: String::new(),
-        logo_id: None,
         version: 1,
         created_at: now,
         updated_at: now,
+        ..Default::default()
     };
     let itself = ancestor::Model { organisation_id: PLATFORM, ancestor_id: PLATFORM, distance: 0 };
     let roles = BuiltIn::ALL.map(|built_in| role::Model {

@@ -24,8 +24,8 @@ use crate::domain::{
 /// name, branding, help text and sign-in policies can be changed.
 pub(crate) const PLATFORM: Uuid = Uuid::nil();
 
-/// An organisation: a node in the tree.
-#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+/// An organisation: a node in the tree. By default it inherits all its settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "organisations")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
@@ -81,9 +81,10 @@ pub(crate) struct Model {
 }
 
 /// The policy for inviting an address that already has an account.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
 pub(crate) enum ExistingAccount {
+    #[default]
     Inherit,
     Associate,
     Refuse,
