@@ -9,6 +9,7 @@ use service::Timer;
 use crate::{
     entity::{invitation, invitation_word, last_name, membership, organisation, person},
     grants::bookkeeping,
+    writers::Update,
 };
 
 pub(crate) fn timer(database: Database) -> Timer {
@@ -66,8 +67,8 @@ async fn invitations(database: &Database) -> Result<bool, DbErr> {
     invitation_word::write(&tx, &Vec::from_iter(&rows)).await?;
     for row in rows {
         let key = last_name::key(&row.last_name, &row.search_name);
-        let set = Entity::update_many().col_expr(Column::LastNameKey, Expr::value(key));
-        set.filter(Column::Id.eq(row.id)).exec(&*tx).await?;
+        let update = Update::keeping_etag(Entity, Column::Id.eq(row.id));
+        update.set(Column::LastNameKey, key).exec_without_feed(&tx).await?;
     }
     tx.commit().await.map(|()| true)
 }

@@ -3,6 +3,7 @@
 //! Each write adds its rows to the change feed, so no use case can forget that. `tests/architecture` fails if other
 //! code writes these tables. Rights have their own writer, [`crate::grants`].
 
+pub(crate) mod invitations;
 pub(crate) mod organisations;
 
 use kernel::Time;
@@ -30,6 +31,11 @@ impl<E: EntityTrait> Update<E> {
 
     pub(crate) fn set(self, column: E::Column, value: impl Into<Expr>) -> Self {
         Self { statement: self.statement.col_expr(column, value.into()), ..self }
+    }
+
+    /// Sets each column that is set in `row`.
+    pub(crate) fn set_all(self, row: impl ActiveModelTrait<Entity = E>) -> Self {
+        Self { statement: self.statement.set(row), ..self }
     }
 
     /// Adds the condition of a compare-and-set. A row that fails it may still get a feed entry.

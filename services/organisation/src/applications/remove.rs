@@ -20,6 +20,7 @@ use crate::{
     },
     error::Error,
     grants::withdrawal,
+    writers::Update,
 };
 
 /// Removes an application, with its roles and all access to it.
@@ -66,19 +67,15 @@ pub(crate) async fn remove(
 }
 
 /// Removes the application from pending invitations, and from expired ones, which can become pending again.
-async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
+async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
     let names_it = Invitation::ApplicationId
         .eq(id)
         .and(Invitation::State.is_in([invitation::State::Pending, invitation::State::Expired]));
-    let update = invitation::Entity::update_many()
-        .col_expr(Invitation::ApplicationId, Expr::value(None::<Uuid>))
-        .col_expr(Invitation::ApplicationRoles, Expr::value(""))
-        .col_expr(Invitation::CallbackUrl, Expr::value(""))
-        .col_expr(Invitation::UpdatedAt, Expr::value(change.now))
-        .col_expr(Invitation::Version, Expr::col(Invitation::Version).add(1))
-        .filter(names_it);
-    feed_queue::update_invitations(change, update).await?;
-    Ok(())
+    let update = Update::new(invitation::Entity, names_it, change.now)
+        .set(Invitation::ApplicationId, None::<Uuid>)
+        .set(Invitation::ApplicationRoles, "")
+        .set(Invitation::CallbackUrl, "");
+    update.exec(change).await.map(drop)
 }
 
 async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<(), DbErr> {

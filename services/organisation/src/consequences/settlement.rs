@@ -13,7 +13,7 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::{
-        ancestor, application_access, feed_queue,
+        ancestor, application_access,
         invitation::{self, Column, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, membership,
         organisation, person,
@@ -21,6 +21,7 @@ use crate::{
         role,
     },
     mail_queue,
+    writers::{Update, invitations::settle},
 };
 
 /// Publishes that an invitation is no longer pending.
@@ -32,7 +33,6 @@ pub(crate) async fn publish_settled(
     invitation: &Model,
     state: State,
 ) -> Result<(), DbErr> {
-    feed_queue::add_invitations(change, [invitation.id]).await?;
     mail_queue::supersede(change, invitation.id).await?;
     let event = InvitationSettled {
         invitation_id: invitation.id.to_string(),
@@ -52,26 +52,22 @@ pub(crate) async fn publish_settled(
 
 /// Declines a pending invitation if `is_meant` is true for its row. Returns false if nothing changed.
 pub(crate) async fn decline(change: &Change<'_>, id: Uuid, is_meant: Expr) -> Result<bool, DbErr> {
-    let declined = invitation::settle(State::Declined, change.now)
-        .col_expr(Column::DeletedAt, Expr::value(change.now))
-        .filter(Column::Id.eq(id))
+    settle(id, State::Declined, change.now)
+        .set(Column::DeletedAt, change.now)
         .filter(is_meant)
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.gt(change.now))
-        .exec(change.connection())
-        .await?;
-    Ok(declined.rows_affected == 1)
+        .exec(change)
+        .await
 }
 
 /// Revokes a pending or expired invitation. Returns false if it is neither.
 pub(crate) async fn revoke(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    let revoked = invitation::settle(State::Revoked, change.now)
-        .col_expr(Column::DeletedAt, Expr::value(change.now))
-        .filter(Column::Id.eq(id))
+    settle(id, State::Revoked, change.now)
+        .set(Column::DeletedAt, change.now)
         .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .exec(change.connection())
-        .await?;
-    Ok(revoked.rows_affected == 1)
+        .exec(change)
+        .await
 }
 
 /// Revokes the invitations of a user in an organisation and below it, because their membership there ended or
@@ -121,12 +117,8 @@ pub(crate) async fn revoke_each(
 /// The audit record names Usher as the actor. Events: those of [`publish_settled`], and
 /// `organisation.invitation.expired.v1` at its turn in the [`mail_queue`].
 pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bool, DbErr> {
-    let expired = invitation::settle(State::Expired, change.now)
-        .filter(Column::Id.eq(invitation.id))
-        .filter(invitation::is_due(Column::ExpiresAt, change.now))
-        .exec(change.connection())
-        .await?;
-    if expired.rows_affected == 0 {
+    let expired = settle(invitation.id, State::Expired, change.now);
+    if !expired.filter(invitation::is_due(Column::ExpiresAt, change.now)).exec(change).await? {
         return Ok(false);
     }
     publish_settled(change, invitation, State::Expired).await?;
@@ -198,15 +190,14 @@ pub(crate) async fn erase_invitee(tx: &db::Transaction, invitee: Uuid) -> Result
             .into_query()
     };
     erase_import_rows(tx, settled).await?;
-    let mut update = Entity::update_many()
-        .col_expr(Column::SearchName, Expr::value(Vec::<u8>::new()))
-        .col_expr(Column::LastNameKey, Expr::value(Vec::<u8>::new()))
-        .filter(Column::InviteeId.eq(invitee))
+    let mut update = Update::keeping_etag(Entity, Column::InviteeId.eq(invitee))
+        .set(Column::SearchName, Vec::<u8>::new())
+        .set(Column::LastNameKey, Vec::<u8>::new())
         .filter(Column::State.ne(State::Pending));
     for column in columns {
-        update = update.col_expr(column, Expr::value(""));
+        update = update.set(column, "");
     }
-    feed_queue::update_invitations(tx, update).await?;
+    update.exec(tx).await?;
     // The rows are locked now, so no timer can index them again.
     invitation_word::Entity::delete_many()
         .filter(invitation_word::Column::InvitationId.in_subquery(settled(Column::Id)))
@@ -259,12 +250,10 @@ pub(crate) async fn reassign(
     invitee: Uuid,
     successor: Uuid,
 ) -> Result<(), DbErr> {
-    let update = Entity::update_many()
-        .col_expr(Column::InviteeId, Expr::value(successor))
-        .filter(Column::InviteeId.eq(invitee))
+    let update = Update::keeping_etag(Entity, Column::InviteeId.eq(invitee))
+        .set(Column::InviteeId, successor)
         .filter(Column::State.eq(State::Pending));
-    feed_queue::update_invitations(tx, update).await?;
-    Ok(())
+    update.exec(tx).await.map(drop)
 }
 
 /// Selects the pending invitations of a user in an organisation and below it.
@@ -348,10 +337,8 @@ pub(super) async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<
 
 /// Marks a pending invitation as accepted. Returns false if it is no longer pending.
 async fn accept(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    let accepted = invitation::settle(State::Accepted, change.now)
-        .filter(Column::Id.eq(id))
+    settle(id, State::Accepted, change.now)
         .filter(Column::State.eq(State::Pending))
-        .exec(change.connection())
-        .await?;
-    Ok(accepted.rows_affected == 1)
+        .exec(change)
+        .await
 }

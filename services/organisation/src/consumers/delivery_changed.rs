@@ -9,7 +9,8 @@ use service::{Consumer, HandlerError, Message, batch::Batched};
 
 use crate::{
     Organisations,
-    entity::invitation::{self, DeliveryState, DeliveryUpdate},
+    entity::invitation::{DeliveryState, DeliveryUpdate},
+    writers::invitations::apply_delivery_updates,
 };
 
 const QUEUE: Queue = Queue {
@@ -107,8 +108,7 @@ async fn apply(service: &Organisations, events: Vec<DeliveryEvent>) -> Result<()
     let ids = events.iter().map(|event| event.id).collect();
     let new = db::inbox::claim_all(&tx, QUEUE.name, ids, service.clock.now()).await?;
     let new = events.into_iter().filter(|event| new.contains(&event.id));
-    invitation::apply_delivery_updates(&tx, new.map(|it| (it.invitation, it.update)).collect())
-        .await?;
+    apply_delivery_updates(&tx, new.map(|it| (it.invitation, it.update)).collect()).await?;
     tx.commit().await
 }
 
@@ -125,7 +125,10 @@ mod tests {
     use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Account, TestService, violations};
+    use crate::{
+        entity::invitation,
+        testing::{Account, TestService, violations},
+    };
 
     testkit::on_both_databases!(
         an_invitation_shows_the_delivery_state_of_its_mail,

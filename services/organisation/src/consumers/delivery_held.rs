@@ -14,6 +14,7 @@ use crate::{
         queued_mail::{self, Kind, Model},
     },
     mail_queue,
+    writers::invitations::apply_delivery_updates,
 };
 
 /// Usher 0.3.0 reads the queue of the other delivery events, and would not understand this one.
@@ -79,7 +80,7 @@ async fn hold(
         Some(row) if mail.is_current(state(&row), row.issue) => {
             if mail.kind == Kind::Link {
                 mail.extend_at = Some(queued_mail::extend_at(&row, change.now));
-                invitation::apply_delivery_updates(&change, [(row.id, update)].into()).await?;
+                apply_delivery_updates(&change, [(row.id, update)].into()).await?;
             }
             mail_queue::hold_again(&change, mail).await?;
         }

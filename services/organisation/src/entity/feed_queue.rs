@@ -7,7 +7,7 @@
 
 use sea_orm::{
     ActiveValue::Set,
-    JoinType, QuerySelect as _, QueryTrait, UpdateMany,
+    JoinType, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Func, Query, SelectStatement, UnionType},
 };
@@ -141,17 +141,6 @@ pub(crate) async fn add_invitations(
         insert(tx, OF_RESOURCE, rows.into_query()).await?;
     }
     Ok(())
-}
-
-/// Runs an update of invitations, and adds those that it has changed.
-pub(crate) async fn update_invitations(
-    tx: &db::Connection,
-    mut update: UpdateMany<invitation::Entity>,
-) -> Result<(), DbErr> {
-    let update = QueryTrait::query(&mut update).returning_col(invitation::Column::Id).to_owned();
-    let rows = tx.query_all(&update).await?;
-    let ids: Result<Vec<Uuid>, _> = rows.iter().map(|row| row.try_get_by_index(0)).collect();
-    add_invitations(tx, ids?).await
 }
 
 fn organisations(which: Expr) -> Select<organisation::Entity> {

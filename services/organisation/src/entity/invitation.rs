@@ -6,7 +6,7 @@ mod pending;
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid, fold};
 use sea_orm::{
-    ExprTrait as _, QueryOrder as _, QuerySelect as _, UpdateMany,
+    ExprTrait as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{LockBehavior, LockType},
 };
@@ -14,9 +14,7 @@ use sea_orm::{
 use super::{queued_mail, role};
 use crate::domain::{rights::GrantorKind, validity::Validity};
 
-pub(crate) use delivery::{
-    DeliveryState, DeliveryUpdate, apply_delivery_updates, queued_except, unsent,
-};
+pub(crate) use delivery::{DeliveryState, DeliveryUpdate, queued_except, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{
     in_delivery_states, in_state, is_in_state, is_latest, is_unexpired, of_source, offers_role,
@@ -239,25 +237,6 @@ pub(crate) async fn language_of(
         .filter(Column::Locale.ne(""))
         .order_by_desc(Column::Id);
     accepted.into_tuple().one(connection).await
-}
-
-/// Returns the update that puts invitations into a state other than pending.
-///
-/// A queued email becomes suppressed, because it may have no delivery yet to report that. If it leaves after all, its
-/// delivery's report replaces this.
-pub(crate) fn settle(state: State, now: Time) -> UpdateMany<Entity> {
-    let if_queued = |column: Column, value: Expr| -> Expr {
-        let is_queued = Column::DeliveryState.eq(DeliveryState::Queued);
-        Expr::case(is_queued, value).finally(Expr::col(column)).into()
-    };
-    let delivery_state = if_queued(Column::DeliveryState, Expr::value(DeliveryState::Suppressed));
-    let delivery_reason = if_queued(Column::DeliveryReason, Expr::value("superseded"));
-    Entity::update_many()
-        .col_expr(Column::State, Expr::value(state))
-        .col_expr(Column::UpdatedAt, Expr::value(now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .col_expr(Column::DeliveryState, delivery_state)
-        .col_expr(Column::DeliveryReason, delivery_reason)
 }
 
 /// How many invitations a timer handles in one transaction.

@@ -22,7 +22,7 @@ use crate::{
     grants::Grantor,
     memberships::accounts::account_of,
     offers::{self, recipient::fulfil_invitation},
-    people,
+    people, writers,
 };
 
 /// Accepts an invitation. The invitee is a member when this call returns.
@@ -127,12 +127,11 @@ async fn set_accepted(
     invitee: Uuid,
     id: Uuid,
 ) -> Result<Option<invitation::Model>, DbErr> {
-    let mut accepted = invitation::settle(State::Accepted, change.now)
-        .filter(Column::Id.eq(id))
+    let mut accepted = writers::invitations::settle(id, State::Accepted, change.now)
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.gt(change.now))
-        .exec_with_returning(change.connection())
+        .exec_with_returning(change)
         .await?;
     Ok(accepted.pop())
 }

@@ -13,12 +13,13 @@ use crate::{
     change::Change,
     domain::{permission::Permission, rights::Rights},
     entity::{
-        application_access, feed_queue,
+        application_access,
         invitation::{self, Column, State},
         invitation_word, membership, organisation, person, role,
     },
     error::Error,
     invitations, mail_queue, people,
+    writers::Update,
 };
 
 /// A change of an invitation.
@@ -134,17 +135,14 @@ async fn save(
     found: &invitation::Model,
     changed: &invitation::Model,
 ) -> Result<(), Error> {
-    let written = invitation::Entity::update_many()
-        .set(changed.clone().into_active_model().reset_all())
-        .filter(Column::Id.eq(found.id))
+    // The row has its new version already.
+    let update = Update::keeping_etag(invitation::Entity, Column::Id.eq(found.id))
+        .set_all(changed.clone().into_active_model().reset_all())
         .filter(Column::Version.eq(found.version))
-        .filter(Column::State.eq(State::Pending))
-        .exec(change.connection())
-        .await?;
-    if written.rows_affected != 1 {
+        .filter(Column::State.eq(State::Pending));
+    if !update.exec(change).await? {
         return Err(Error::EtagMismatch);
     }
-    feed_queue::add_invitations(change, [found.id]).await?;
     if found.expires_at != changed.expires_at {
         mail_queue::restart_wait(change, changed).await?;
     }

@@ -1,7 +1,7 @@
 //! The checks before an invitee joins: who may answer the invitation, and whether an approval is needed.
 
 use kernel::{Time, Uuid};
-use sea_orm::{entity::prelude::*, sea_query::Expr};
+use sea_orm::entity::prelude::*;
 
 use crate::{
     Organisations,
@@ -15,6 +15,7 @@ use crate::{
     },
     entity::invitation,
     error::Error,
+    writers::Update,
 };
 
 /// Refuses everybody but the invitee.
@@ -53,11 +54,9 @@ pub(crate) async fn request_approval(
     // An invitation is accepted once, so it has at most one request.
     let opened = lifecycle::open(change, new).await?;
     let id = opened.map_or_else(|pending| pending, |opened| opened.id);
-    invitation::Entity::update_many()
-        .col_expr(invitation::Column::AccessRequestId, Expr::value(id))
-        .filter(invitation::Column::Id.eq(found.id))
-        .exec(change.connection())
-        .await?;
+    // The acceptance has added the invitation to the feed.
+    let update = Update::keeping_etag(invitation::Entity, invitation::Column::Id.eq(found.id));
+    update.set(invitation::Column::AccessRequestId, id).exec_without_feed(change).await?;
     Ok(Some(id))
 }
 

@@ -9,21 +9,18 @@ use api::notification::v1::{
 use bus::{Bus, QueueDepth};
 use db::outbox;
 use kernel::{Duration, Time, Uuid};
-use sea_orm::{
-    ActiveValue::Set, Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*,
-    sea_query::Func,
-};
+use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Func};
 use service::{Counter, MAIL_QUEUES, Timer};
 use tonic::Status;
 
 use crate::{
     Organisations,
     entity::{
-        feed_queue,
-        invitation::{self, ActiveModel, Column, DeliveryState, Entity, MAIL_EVENTS, Model},
+        invitation::{self, Column, DeliveryState, Entity, MAIL_EVENTS, Model},
         organisation, queued_mail,
     },
     mail_queue::backlog::Backlog,
+    writers::Update,
 };
 
 /// How long an email is queued before its first check. The alert about waiting invitations fires after five minutes.
@@ -196,36 +193,34 @@ async fn apply(service: &Organisations, row: &Model, verdict: Verdict) -> Result
         Verdict::InBacklog => BACKLOG_WAIT,
         _ => ((now - row.updated_at) * 3).clamp(GRACE, MAX_CHECK_INTERVAL),
     };
-    let mut change = ActiveModel { reconcile_at: Set(Some(now + wait)), ..Default::default() };
-    match &verdict {
+    let is = |column: Column, time: Option<Time>| time.map_or(column.is_null(), |it| column.eq(it));
+    let update = Update::keeping_etag(Entity, Column::Id.eq(row.id))
+        .set(Column::ReconcileAt, now + wait)
+        .filter(Column::Issue.eq(row.issue))
+        .filter(is(Column::DeliveryChangedAt, row.delivery_changed_at))
+        .filter(is(Column::ReconcileAt, row.reconcile_at));
+    let tx = service.database.begin().await?;
+    let is_changed = match &verdict {
         Verdict::Correct(state, reason, changed_at) => {
-            change.delivery_state = Set(Some(*state));
-            change.delivery_reason = Set(reason.clone());
-            change.delivery_changed_at = Set(*changed_at);
-            change.delivery_version = Set(0);
+            let update = update
+                .set(Column::DeliveryState, *state)
+                .set(Column::DeliveryReason, reason)
+                .set(Column::DeliveryChangedAt, *changed_at)
+                .set(Column::DeliveryVersion, 0);
+            update.exec(&tx).await?
         }
         // Without a time of change, any later report replaces this state.
         Verdict::Lost => {
-            change.delivery_state = Set(Some(DeliveryState::Failed));
-            change.delivery_reason = Set("lost".to_owned());
+            let failed = update.set(Column::DeliveryState, DeliveryState::Failed);
+            failed.set(Column::DeliveryReason, "lost").exec(&tx).await?
         }
-        Verdict::InProgress | Verdict::InBacklog | Verdict::Republish => {}
-    }
-    let is = |column: Column, time: Option<Time>| time.map_or(column.is_null(), |it| column.eq(it));
-    let changes_delivery = change.delivery_state.is_set();
-    let tx = service.database.begin().await?;
-    let changed = Entity::update_many()
-        .set(change)
-        .filter(Column::Id.eq(row.id))
-        .filter(Column::Issue.eq(row.issue))
-        .filter(is(Column::DeliveryChangedAt, row.delivery_changed_at))
-        .filter(is(Column::ReconcileAt, row.reconcile_at))
-        .exec(&*tx)
-        .await?;
-    if changed.rows_affected == 0 {
+        Verdict::InProgress | Verdict::InBacklog | Verdict::Republish => {
+            update.exec_without_feed(&tx).await?
+        }
+    };
+    if !is_changed {
         return Ok(false);
     }
-    feed_queue::add_invitations(&tx, changes_delivery.then_some(row.id)).await?;
     if verdict == Verdict::Republish {
         let root = organisation::root(&tx, row.organisation_id).await?;
         let single = queued_mail::Model::link(row, root, now);

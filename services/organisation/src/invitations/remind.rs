@@ -1,5 +1,5 @@
 use kernel::Time;
-use sea_orm::{entity::prelude::*, sea_query::Expr};
+use sea_orm::entity::prelude::*;
 use service::Timer;
 
 use crate::{
@@ -10,6 +10,7 @@ use crate::{
         queued_mail::Kind,
     },
     mail_queue,
+    writers::Update,
 };
 
 /// Returns the timer that reminds invitees who have not answered.
@@ -31,12 +32,8 @@ pub(crate) async fn remind(service: &Organisations) -> Result<bool, DbErr> {
     }
     let change = service.begin_as_usher("invitations.remind").await?;
     let waiting = invitation::lock_due(&change, Column::RemindAt, change.now).await?;
-    // The version does not change, so that etags of open editors stay valid.
-    Entity::update_many()
-        .col_expr(Column::RemindAt, Expr::value(None::<Time>))
-        .filter(Column::Id.is_in(waiting.iter().map(|it| it.id)))
-        .exec(change.connection())
-        .await?;
+    let update = Update::keeping_etag(Entity, Column::Id.is_in(waiting.iter().map(|it| it.id)));
+    update.set(Column::RemindAt, None::<Time>).exec_without_feed(&change).await?;
     // If the service was down until after the expiry, a reminder makes no sense: the invitation expires.
     let reminded: Vec<_> = waiting.iter().filter(|it| it.expires_at > change.now).collect();
     mail_queue::add_notices(&change, Kind::Reminder, &reminded).await?;

@@ -11,12 +11,13 @@ use crate::{
     consequences::settlement,
     domain::rights::Rights,
     entity::{
-        audit_record, feed_queue,
+        audit_record,
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
         membership, organisation, queued_mail,
     },
     error::Error,
     mail_queue, offers,
+    writers::Update,
 };
 
 /// The inviter of the new link, with their rights at the organisation.
@@ -88,27 +89,24 @@ pub(super) async fn begin<'a>(
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
     let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
     let expires_at = now + policy.life().unwrap_or(service.link_lifetime);
-    let reissued = invitation::Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Pending))
-        .col_expr(Column::Issue, Expr::col(Column::Issue).add(1))
-        .col_expr(Column::InviterId, Expr::value(inviter.id))
-        .col_expr(Column::InviteeId, Expr::value(invitee))
-        .col_expr(Column::InviterKind, Expr::value(inviter.kind))
-        .col_expr(Column::ExpiresAt, Expr::value(expires_at))
-        .col_expr(Column::RemindAt, Expr::value(service.remind_at(now, expires_at)))
-        .col_expr(Column::UpdatedAt, Expr::value(now))
+    let reissued = Update::new(invitation::Entity, Column::Id.eq(id), now)
+        .set(Column::State, State::Pending)
+        .set(Column::Issue, Expr::col(Column::Issue).add(1))
+        .set(Column::InviterId, inviter.id)
+        .set(Column::InviteeId, invitee)
+        .set(Column::InviterKind, inviter.kind)
+        .set(Column::ExpiresAt, expires_at)
+        .set(Column::RemindAt, service.remind_at(now, expires_at))
         // Forget the delivery of earlier emails: their link no longer works.
-        .col_expr(Column::DeliveryState, Expr::value(DeliveryState::Queued))
-        .col_expr(Column::DeliveryReason, Expr::value(""))
-        .col_expr(Column::DeliveryChangedAt, Expr::value(None::<Time>))
-        .col_expr(Column::DeliveryVersion, Expr::value(0))
-        .col_expr(Column::MailEventId, Expr::value(service.clock.new_id()))
-        .col_expr(Column::MailEventIssue, Expr::col(Column::Issue).add(1))
-        .col_expr(Column::ReconcileAt, Expr::value(None::<Time>))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.eq(id))
+        .set(Column::DeliveryState, DeliveryState::Queued)
+        .set(Column::DeliveryReason, "")
+        .set(Column::DeliveryChangedAt, None::<Time>)
+        .set(Column::DeliveryVersion, 0)
+        .set(Column::MailEventId, service.clock.new_id())
+        .set(Column::MailEventIssue, Expr::col(Column::Issue).add(1))
+        .set(Column::ReconcileAt, None::<Time>)
         .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .exec(change.connection())
+        .exec(&change)
         .await;
     let reissued = match reissued {
         // An address has only one pending invitation here. The error names it, so that the caller can reissue it.
@@ -118,11 +116,11 @@ pub(super) async fn begin<'a>(
             let pending = invitation::find_pending(database, found.organisation_id, &found.email);
             return Err(Error::InvitationPending(pending.await?));
         }
-        reissued => reissued?.rows_affected,
+        reissued => reissued?,
     };
     let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
-    if reissued == 0 {
+    if !reissued {
         return Err(Error::NotPending(found.state_at(now)));
     }
     // A link that nobody can use is not emailed.
@@ -134,7 +132,6 @@ pub(super) async fn begin<'a>(
     if has_expired {
         offers::require_domain(&policy, &found.email)?;
     }
-    feed_queue::add_invitations(&change, [id]).await?;
     mail_queue::supersede(&change, id).await?;
     mail_queue::add(&change, vec![queued_mail::Model::link(&found, policy.root(), now)]).await?;
     let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);

@@ -1,10 +1,8 @@
 //! Stores drafts as invitations: one, or many in one transaction.
 
-use std::collections::HashSet;
-
 use api::identity::v1::{User, UserStatus};
 use kernel::{Uuid, parse_id};
-use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::OnConflict};
+use sea_orm::entity::prelude::*;
 use service::batch;
 
 use super::draft::Draft;
@@ -17,13 +15,9 @@ use crate::{
     call::Call,
     change::Change,
     consequences::settlement,
-    entity::{
-        application_access, feed_queue,
-        invitation::{self, Column, Entity, Model},
-        invitation_word, membership, queued_mail,
-    },
+    entity::{application_access, invitation, membership, queued_mail},
     error::Error,
-    mail_queue, people,
+    mail_queue, people, writers,
 };
 
 /// An invitation that is being created.
@@ -53,7 +47,8 @@ pub(crate) async fn create_all(
     let rows: Vec<_> = outcomes.iter().flatten().map(|it| &it.row).collect();
     let recipients: Vec<_> = rows.iter().map(|row| (row.organisation_id, &*row.email)).collect();
     settlement::expire_due(change, &recipients).await?;
-    let inserted = insert(change, &rows).await?;
+    let refused = outcomes.iter().flatten().filter(|it| it.is_refused).map(|it| it.row.id);
+    let inserted = writers::invitations::insert(change, &rows, refused.collect()).await?;
     if inserted.len() < rows.len() {
         let pending = invitation::find_all_pending(change, &recipients, change.now).await?;
         for outcome in &mut outcomes {
@@ -141,10 +136,7 @@ async fn refuse_existing_accounts(
             *outcome = Err(Error::AccountExists);
         }
     }
-    if !refused.is_empty() {
-        Entity::delete_many().filter(Column::Id.is_in(refused)).exec(change.connection()).await?;
-    }
-    Ok(())
+    writers::invitations::delete_provisional(change, refused).await
 }
 
 /// Asks for the emails of new invitations and writes their audit records, each in the name and trace of its call.
@@ -156,7 +148,6 @@ async fn record_created(
     // The email names the inviter.
     people::remember_callers(change, created.iter().map(|it| &**it.call).collect(), change.now)
         .await?;
-    feed_queue::add_invitations(change, created.iter().map(|it| it.row.id)).await?;
     let mut mails = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
     for NewInvitation { call, row, root, is_bulk, .. } in created {
@@ -168,32 +159,4 @@ async fn record_created(
     }
     mail_queue::add(change, mails).await?;
     audit::write::insert(change, records).await
-}
-
-/// Inserts pending invitations and returns the ids of those that were inserted.
-///
-/// An invitation is not inserted if another one of the same address is pending in the organisation. Call
-/// [`settlement::expire_due`] first.
-pub(crate) async fn insert(tx: &db::Transaction, rows: &[&Model]) -> Result<HashSet<Uuid>, DbErr> {
-    if rows.is_empty() {
-        return Ok(HashSet::new());
-    }
-    // All transactions insert in the same order, so that they cannot deadlock.
-    let mut rows = rows.to_vec();
-    rows.sort_by_key(|row| (row.organisation_id, &row.email));
-    let one_pending = OnConflict::new().do_nothing().to_owned();
-    let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
-    let models = rows.iter().map(|row| (*row).clone().into_active_model());
-    let insert = Entity::insert_many(models).on_conflict(one_pending);
-    let inserted: HashSet<_> = if insert.exec_without_returning(&**tx).await? == ids.len() as u64 {
-        ids.into_iter().collect()
-    } else {
-        let found = Entity::find().select_only().column(Column::Id).filter(Column::Id.is_in(ids));
-        found.into_tuple::<Uuid>().all(&**tx).await?.into_iter().collect()
-    };
-    rows.retain(|row| inserted.contains(&row.id));
-    if !rows.is_empty() {
-        invitation_word::insert(tx, &rows).await?;
-    }
-    Ok(inserted)
 }

@@ -2,11 +2,7 @@ use api::organisation::v1::{
     InvitationUpdated, TakeOverInvitationsRequest, TakeOverInvitationsResponse,
 };
 use kernel::{Fields, Uuid, parse_id};
-use sea_orm::{
-    ExprTrait as _, QueryOrder as _, QuerySelect as _,
-    entity::prelude::*,
-    sea_query::{Expr, LockType},
-};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
 use super::acceptance;
@@ -17,12 +13,13 @@ use crate::{
     change::Change,
     domain::permission::Permission,
     entity::{
-        ancestor, feed_queue,
+        ancestor,
         invitation::{self, BATCH, Column, Model, State},
         membership,
     },
     error::Error,
     people,
+    writers::Update,
 };
 
 /// Makes the caller the inviter of pending invitations whose inviter has left or lost the right to offer
@@ -110,15 +107,11 @@ async fn split_by_right(
 /// `before` contains the invitations with their earlier inviter.
 async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<(), DbErr> {
     let Some(Model { inviter_id, inviter_kind, .. }) = taken.first() else { return Ok(()) };
-    invitation::Entity::update_many()
-        .col_expr(Column::InviterId, Expr::value(*inviter_id))
-        .col_expr(Column::InviterKind, Expr::value(*inviter_kind))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.is_in(taken.iter().map(|it| it.id)))
-        .exec(change.connection())
+    Update::new(invitation::Entity, Column::Id.is_in(taken.iter().map(|it| it.id)), change.now)
+        .set(Column::InviterId, *inviter_id)
+        .set(Column::InviterKind, *inviter_kind)
+        .exec(change)
         .await?;
-    feed_queue::add_invitations(change, taken.iter().map(|it| it.id)).await?;
     let event = |it: &Model| {
         let event = InvitationUpdated {
             invitation_id: it.id.to_string(),

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use kernel::Duration;
 use sea_orm::{
-    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait,
+    ExprTrait as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{IntoValueTuple as _, LockBehavior, LockType, TableRef},
 };
@@ -12,10 +12,10 @@ use sea_orm::{
 use crate::{
     change::Change,
     entity::{
-        feed_queue,
         invitation::{self, Column, DeliveryState},
         queued_mail::{self, Kind, Model},
     },
+    writers::Update,
 };
 
 /// A shorter wait extends no link, so that the expiry stays as the inviter has seen it.
@@ -80,14 +80,13 @@ pub(super) async fn advance(
         staying.push(mail);
     }
     if !extended.is_empty() {
-        // The version does not change, so that etags of open editors stay valid.
-        let mut update = invitation::Entity::update_many()
-            .col_expr(Column::ExpiresAt, Expr::col(("extended", "column2")))
-            .col_expr(Column::RemindAt, Expr::col(("extended", "column3")))
-            .col_expr(Column::UpdatedAt, Expr::value(now))
-            .filter(Column::Id.into_expr().equals(("extended", "column1")));
-        QueryTrait::query(&mut update).from(TableRef::ValuesList(extended, "extended".into()));
-        feed_queue::update_invitations(change, update).await?;
+        let is_extended = Column::Id.into_expr().equals(("extended", "column1"));
+        let update = Update::keeping_etag(invitation::Entity, is_extended)
+            .join(TableRef::ValuesList(extended, "extended".into()))
+            .set(Column::ExpiresAt, Expr::col(("extended", "column2")))
+            .set(Column::RemindAt, Expr::col(("extended", "column3")))
+            .set(Column::UpdatedAt, now);
+        update.exec(change).await?;
     }
     service::republish_all(change, &change.service.clock, events).await?;
     super::insert(change, staying).await

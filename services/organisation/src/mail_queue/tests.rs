@@ -16,6 +16,7 @@ use crate::{
     entity::invitation::{DeliveryState, DeliveryUpdate, MAIL_EVENTS, State},
     invitations::{expire::expire, tests::request_for},
     testing::{Account, ReceivedEvents, TestService},
+    writers::invitations::apply_delivery_updates,
 };
 
 testkit::on_both_databases!(
@@ -108,7 +109,7 @@ impl SlowMail {
             DeliveryUpdate { issue: Some(1), state, reason: String::new(), changed_at, version: 1 };
         let updates = ids.iter().map(|id| (id.parse().unwrap(), update.clone())).collect();
         let tx = self.fixture.service.database.begin().await.unwrap();
-        invitation::apply_delivery_updates(&tx, updates).await.unwrap();
+        apply_delivery_updates(&tx, updates).await.unwrap();
         tx.commit().await.unwrap();
         self.fixture.wait_for_relay().await;
     }

@@ -79,7 +79,6 @@ pub(crate) async fn replace(
     let new = replacement.role();
     let root = old.owner_id;
     replacement.write_below(tx, root, now).await?;
-    let version = |version: Expr| version.add(1);
     let has_default = organisation::Column::Id
         .in_subquery(ancestor::subtree(root))
         .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
@@ -91,19 +90,15 @@ pub(crate) async fn replace(
             .in_subquery(ancestor::subtree(root))
             .and(invitation::Column::State.eq(invitation::State::Pending))
             .and(invitation::Column::Roles.eq(text));
-        let update = invitation::Entity::update_many()
-            .col_expr(invitation::Column::Roles, Expr::value(instead))
-            .col_expr(invitation::Column::UpdatedAt, Expr::value(now))
-            .col_expr(invitation::Column::Version, version(Expr::col(invitation::Column::Version)))
-            .filter(offers_them);
-        feed_queue::update_invitations(tx, update).await?;
+        let update = Update::new(invitation::Entity, offers_them, now);
+        update.set(invitation::Column::Roles, instead).exec(tx).await?;
     }
     for text in distinct(tx, mapped(root), group_mapping::Column::Roles).await? {
         use group_mapping::Column as Mapping;
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         group_mapping::Entity::update_many()
             .col_expr(Mapping::Roles, Expr::value(instead))
-            .col_expr(Mapping::Version, version(Expr::col(Mapping::Version)))
+            .col_expr(Mapping::Version, Expr::col(Mapping::Version).add(1))
             .filter(Mapping::OrganisationId.in_subquery(ancestor::subtree(root)))
             .filter(Mapping::Roles.eq(text))
             .exec(&**tx)
@@ -152,12 +147,8 @@ pub(crate) async fn replace_in_application(
         let these = offers.clone().select_only().column(invitation::Column::Id);
         let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
         let offers_them = invitation::Column::Id.in_subquery(these.into_query());
-        let update = invitation::Entity::update_many()
-            .col_expr(invitation::Column::ApplicationRoles, Expr::value(instead))
-            .col_expr(invitation::Column::UpdatedAt, Expr::value(now))
-            .col_expr(invitation::Column::Version, Expr::col(invitation::Column::Version).add(1))
-            .filter(offers_them);
-        feed_queue::update_invitations(tx, update).await?;
+        let update = Update::new(invitation::Entity, offers_them, now);
+        update.set(invitation::Column::ApplicationRoles, instead).exec(tx).await?;
     }
     let mappings = mapped_of_application(old.owner_id);
     for text in distinct(tx, mappings, mapped_application::Column::Roles).await? {

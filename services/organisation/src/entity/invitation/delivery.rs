@@ -1,17 +1,15 @@
-use std::collections::BTreeMap;
-
 use api::{
     notification::v1::DeliveryState as EventState, organisation::v1::InvitationDeliveryState,
 };
-use kernel::{Time, Uuid};
+use kernel::Time;
 use sea_orm::{
-    Condition, ExprTrait as _, QuerySelect as _, QueryTrait, Value,
+    ExprTrait as _, QuerySelect as _, QueryTrait as _, Value,
     entity::prelude::*,
-    sea_query::{Expr, Func, IntoValueTuple as _, SimpleExpr, TableRef, UnionType},
+    sea_query::{Expr, Func, SimpleExpr, UnionType},
 };
 
 use super::{Column, Entity};
-use crate::entity::{feed_queue, queued_mail};
+use crate::entity::queued_mail;
 
 /// The state of the newest email about an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -35,46 +33,6 @@ pub(crate) struct DeliveryUpdate {
     pub changed_at: Time,
     /// The version of the delivery. It orders two changes with the same time.
     pub version: i32,
-}
-
-/// Stores delivery updates, each in its invitation, with one statement.
-///
-/// An update applies if it belongs to the current issue and is newer than the last one. An update without an
-/// issue counts for the current issue, but only before the first update for it. The etag stays the same,
-/// because the offer has not changed.
-pub(crate) async fn apply_delivery_updates(
-    tx: &db::Transaction,
-    updates: BTreeMap<Uuid, DeliveryUpdate>,
-) -> Result<(), DbErr> {
-    if updates.is_empty() {
-        return Ok(());
-    }
-    feed_queue::add_invitations(tx, updates.keys().copied()).await?;
-    let row = |(id, DeliveryUpdate { issue, state, reason, changed_at, version })| {
-        (id, issue, state, reason, changed_at, version).into_value_tuple()
-    };
-    let updates = TableRef::ValuesList(updates.into_iter().map(row).collect(), "updates".into());
-    let [id, issue, state, reason, changed_at, version] =
-        ["column1", "column2", "column3", "column4", "column5", "column6"]
-            .map(|column| Expr::col(("updates", column)));
-    let stored = |column: Column| Expr::col(column.as_column_ref());
-    let is_first = Column::DeliveryChangedAt.is_null();
-    let at_once = stored(Column::DeliveryChangedAt).eq(changed_at.clone());
-    let is_newer = Condition::any()
-        .add(is_first.clone())
-        .add(stored(Column::DeliveryChangedAt).lt(changed_at.clone()))
-        .add(at_once.and(stored(Column::DeliveryVersion).lt(version.clone())));
-    let of_issue = stored(Column::Issue).eq(issue.clone()).or(issue.is_null().and(is_first));
-    let mut update = Entity::update_many()
-        .col_expr(Column::DeliveryState, state)
-        .col_expr(Column::DeliveryReason, reason)
-        .col_expr(Column::DeliveryChangedAt, changed_at)
-        .col_expr(Column::DeliveryVersion, version)
-        .filter(stored(Column::Id).eq(id))
-        .filter(of_issue)
-        .filter(is_newer);
-    QueryTrait::query(&mut update).from(updates);
-    update.exec(&**tx).await.map(|_| ())
 }
 
 /// Selects the pending invitations whose newest email has not gone out.

@@ -13,6 +13,7 @@ use crate::{
     invitations::tests::accept,
     people,
     testing::{TestService, reason},
+    writers::invitations::apply_delivery_updates,
 };
 
 testkit::on_both_databases!(
@@ -130,7 +131,7 @@ async fn a_person_is_unused_only_after_the_mail_about_the_end(test_infra: TestIn
         version: 1,
     };
     let tx = fixture.service.database.begin().await.unwrap();
-    invitation::apply_delivery_updates(&tx, [(id, sent)].into()).await.unwrap();
+    apply_delivery_updates(&tx, [(id, sent)].into()).await.unwrap();
     tx.commit().await.unwrap();
     let unused = find_unused(&fixture, &joe).await.unwrap();
     assert_eq!(unused.informed_at, Some(api::timestamp(fixture.now())));
