@@ -5,6 +5,7 @@
 
 pub(crate) mod invitations;
 pub(crate) mod organisations;
+pub(crate) mod roles;
 
 use kernel::Time;
 use sea_orm::{ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::IntoCondition};

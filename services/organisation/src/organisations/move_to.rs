@@ -18,14 +18,13 @@ use crate::{
     change::Change,
     consequences::{self, Cause},
     entity::{
-        access_request, ancestor, application, application_access, feed_queue, group_mapping,
-        group_queue,
+        access_request, ancestor, application, application_access, group_mapping, group_queue,
         organisation::{self, Column, PLATFORM},
         role, sign_in_policy,
     },
     error::Error,
     grants::withdrawal,
-    writers::Update,
+    writers::{self, Update},
 };
 
 /// Moves an organisation and all below it to a new parent. Without a new parent it becomes a root.
@@ -159,8 +158,7 @@ async fn delete_roles(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
         return Ok(());
     }
     for role in role::of_root(id).all(change.connection()).await? {
-        feed_queue::add_roles(change, role::Column::Id.eq(role.id)).await?;
-        role::Entity::delete_by_id(role.id).exec(change.connection()).await?;
+        writers::roles::delete(change, role.id).await?;
         let event = RoleChanged { role_id: role.id.to_string() };
         change.publish([Event::optional("organisation.role.deleted.v1", role.id, &event)]).await?;
     }

@@ -13,13 +13,12 @@ use crate::{
     domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{
         access_request::State,
-        feed_queue,
         organisation::{self, PLATFORM},
         role,
     },
     error::Error,
     grants::{Grantor, Replacement},
-    roles,
+    roles, writers,
 };
 
 /// Deletes a role. If it is in use, the request must name a replacement.
@@ -83,8 +82,7 @@ pub(crate) async fn delete(
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}
     }
-    feed_queue::add_roles(&change, role::Column::Id.eq(id)).await?;
-    role::Entity::delete_by_id(id).exec(change.connection()).await?;
+    writers::roles::delete(&change, id).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
     if found.role.is_application_role {

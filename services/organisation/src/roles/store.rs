@@ -2,19 +2,17 @@
 
 use api::organisation::v1::RoleChanged;
 use kernel::{DisplayName, Time, Uuid};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _,
-    sea_query::OnConflict,
-};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Event;
 
 use crate::{
     audit::write::Record,
     change::Change,
     domain::role::{BuiltIn, RoleKey},
-    entity::{feed_queue, organisation, role},
+    entity::{organisation, role},
     error::Error,
     grants::{Grantor, Replacement},
+    writers,
 };
 
 /// Gives the definition of a new role its owner, its key and its name.
@@ -51,7 +49,6 @@ pub(crate) async fn write(
     let replaced = created.replaces().map(BuiltIn::role);
     let replacement = grantor.define(replaced.as_ref(), created.role())?;
     insert(change, created, replacement).await?;
-    feed_queue::add_roles(change, role::Column::Id.eq(created.id)).await?;
 
     let event = RoleChanged { role_id: created.id.to_string() };
     change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
@@ -79,9 +76,7 @@ async fn insert(
     if created.replaces().is_some() {
         organisation::lock_roles(change, created.owner_id, true).await?;
     }
-    let exists = OnConflict::new().do_nothing().to_owned();
-    let insert = role::Entity::insert(created.clone().into_active_model()).on_conflict(exists);
-    if insert.exec_without_returning(change.connection()).await? != 1 {
+    if !writers::roles::insert(change, created).await? {
         let existing = role::Entity::find()
             .filter(role::Column::OwnerId.eq(created.owner_id))
             .filter(role::Column::FoldedKey.eq(&created.folded_key));

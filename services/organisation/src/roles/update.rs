@@ -1,6 +1,6 @@
 use api::organisation::v1::{RoleChanged, UpdateRoleRequest, UpdateRoleResponse};
 use kernel::{DisplayName, Fields, Mask, parse_id};
-use sea_orm::{entity::prelude::*, sea_query::Expr};
+use sea_orm::entity::prelude::*;
 use service::Event;
 
 use super::{VisibleRole, definition};
@@ -12,12 +12,10 @@ use crate::{
         rights::{Denied, GrantorKind},
         role::BuiltIn,
     },
-    entity::{
-        feed_queue,
-        role::{self, Column},
-    },
+    entity::role::{self, Column},
     error::Error,
     roles,
+    writers::Update,
 };
 
 /// The paths that the mask can contain.
@@ -83,24 +81,17 @@ pub(crate) async fn update(
         updated_at: change.now,
         ..requested
     };
-    let update = role::Entity::update_many()
-        .col_expr(Column::DisplayName, Expr::value(changed.display_name.as_str()))
-        .col_expr(Column::Permissions, Expr::value(changed.permissions))
-        .col_expr(
-            Column::ApplicationPermissions,
-            Expr::value(changed.application_permissions.as_str()),
-        )
-        .col_expr(Column::Invitable, Expr::value(changed.invitable))
-        .col_expr(Column::GivenBelow, Expr::value(changed.given_below))
-        .col_expr(Column::Version, Expr::value(changed.version))
-        .col_expr(Column::UpdatedAt, Expr::value(changed.updated_at))
-        .filter(Column::Id.eq(id))
+    let update = Update::new(role::Entity, Column::Id.eq(id), change.now)
+        .set(Column::DisplayName, changed.display_name.as_str())
+        .set(Column::Permissions, changed.permissions)
+        .set(Column::ApplicationPermissions, changed.application_permissions.as_str())
+        .set(Column::Invitable, changed.invitable)
+        .set(Column::GivenBelow, changed.given_below)
         // The grant ceiling was checked for this version, even if the request has no etag.
         .filter(Column::Version.eq(before));
-    if update.exec(change.connection()).await?.rows_affected == 0 {
+    if !update.exec(&change).await? {
         return Err(Error::EtagMismatch);
     }
-    feed_queue::add_roles(&change, Column::Id.eq(id)).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
     if changed.is_application_role {
