@@ -1,7 +1,7 @@
 //! The change feed: an ordered list of the resources that have changed, for services that keep a copy.
 //!
-//! 1. A transaction adds the rows that it changes to a queue ([`crate::entity::feed_queue`]).
-//! 2. After its commit, a timer gives them their places, as it does for the audit log ([`seal`]).
+//! 1. [`crate::writers`] and [`crate::grants`] add the changed rows to a queue ([`crate::entity::feed_queue`]).
+//! 2. After the commit, a timer gives them their places, as it does for the audit log ([`seal`]).
 //! 3. Followers read by place, and get what lies in their subtree at that time ([`follower`]).
 
 mod follower;

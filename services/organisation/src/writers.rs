@@ -3,6 +3,7 @@
 //! Each write adds its rows to the change feed, so no use case can forget that. `tests/architecture` fails if other
 //! code writes these tables. Rights have their own writer, [`crate::grants`].
 
+pub(crate) mod applications;
 pub(crate) mod invitations;
 pub(crate) mod organisations;
 pub(crate) mod roles;

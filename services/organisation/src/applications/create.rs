@@ -2,10 +2,7 @@ use api::organisation::v1::{
     Application, ApplicationChanged, CreateApplicationRequest, CreateApplicationResponse,
 };
 use kernel::{Fields, Mask, Sealed, Time, Uuid, parse_id};
-use sea_orm::{
-    ActiveValue::Set, ColumnTrait as _, DbErr, EntityTrait as _, IntoActiveModel as _,
-    TryIntoModel as _,
-};
+use sea_orm::{ActiveValue::Set, DbErr, TryIntoModel as _};
 use service::Event;
 
 use super::{
@@ -19,15 +16,14 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    change::Change,
     domain::{
         client_scope,
         permission::{Permission, Permissions},
         role::{BuiltIn, RoleKey},
     },
-    entity::{application, feed_queue, organisation, role},
+    entity::{application, organisation, role},
     error::Error,
-    resource_keys,
+    resource_keys, writers,
 };
 
 /// Creates an application with its default role.
@@ -104,9 +100,12 @@ pub(crate) async fn create(
     };
     let created = created.try_into_model()?;
     let key = default.key.clone();
-    insert(&change, &created, default).await?;
-    feed_queue::add_applications(&change, application::Column::Id.eq(id)).await?;
-    feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
+    // A concurrent call may have taken a chosen client ID.
+    let taken = |error: DbErr| match db::is_unique_violation(&error) {
+        true => Error::from(Fields::rejected("client_id", NEVER_USED)),
+        false => error.into(),
+    };
+    writers::applications::insert(&change, &created, default).await.map_err(taken)?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: organisation.to_string(),
@@ -122,23 +121,6 @@ pub(crate) async fn create(
     let CreateApplicationResponse { application, .. } = change.commit(answer).await?;
     let client_secret = client_secret.unwrap_or_default();
     Ok(CreateApplicationResponse { application, callback_secret, client_secret })
-}
-
-/// Inserts an application with its default role. A concurrent call may have taken a chosen client ID.
-async fn insert(
-    change: &Change<'_>,
-    created: &application::Model,
-    default: role::Model,
-) -> Result<(), Error> {
-    let taken = |error: DbErr| match db::is_unique_violation(&error) {
-        true => Error::from(Fields::rejected("client_id", NEVER_USED)),
-        false => error.into(),
-    };
-    let insert = role::Entity::insert(default.into_active_model());
-    insert.exec_without_returning(change.connection()).await.map_err(taken)?;
-    let insert = application::Entity::insert(created.clone().into_active_model());
-    insert.exec_without_returning(change.connection()).await.map_err(taken)?;
-    Ok(())
 }
 
 /// Returns the settings of a request, with the defaults for those that are empty.

@@ -2,7 +2,7 @@ use api::organisation::v1::{
     ApplicationChanged, RemoveApplicationRequest, RemoveApplicationResponse,
 };
 use kernel::{Fields, Uuid, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{ExprTrait as _, entity::prelude::*};
 use service::Event;
 
 use super::find_managed;
@@ -14,13 +14,11 @@ use crate::{
     consequences::{self, Cause},
     entity::{
         application::{self, Column as Application},
-        feed_queue,
         invitation::{self, Column as Invitation},
-        role,
     },
     error::Error,
     grants::withdrawal,
-    writers::Update,
+    writers::{self, Update},
 };
 
 /// Removes an application, with its roles and all access to it.
@@ -48,15 +46,8 @@ pub(crate) async fn remove(
     remove_as_api(&change, &found).await?;
     let difference = withdrawal::delete_all_access(&change, id).await?;
     consequences::apply(&change, difference, Cause::ApplicationRemoval(&found)).await?;
-    feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
-    feed_queue::add_applications(&change, Application::Id.eq(id)).await?;
-    application::Entity::delete_by_id(id).exec(change.connection()).await?;
+    writers::applications::delete(&change, id).await?;
     db::resource_keys::release(&change, id).await?;
-    role::Entity::delete_many()
-        .filter(role::Column::OwnerId.eq(id))
-        .filter(role::Column::IsApplicationRole.eq(true))
-        .exec(change.connection())
-        .await?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: found.organisation_id.to_string(),
@@ -82,13 +73,6 @@ async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<
     let calls_it = Application::OrganisationId
         .eq(api.organisation_id)
         .and(Application::ApiApplicationId.eq(api.id));
-    feed_queue::add_applications(change, calls_it.clone()).await?;
-    application::Entity::update_many()
-        .col_expr(Application::ApiApplicationId, Expr::value(None::<Uuid>))
-        .col_expr(Application::UpdatedAt, Expr::value(change.now))
-        .col_expr(Application::Version, Expr::col(Application::Version).add(1))
-        .filter(calls_it)
-        .exec(change.connection())
-        .await?;
-    Ok(())
+    let update = Update::new(application::Entity, calls_it, change.now);
+    update.set(Application::ApiApplicationId, None::<Uuid>).exec(change).await.map(drop)
 }

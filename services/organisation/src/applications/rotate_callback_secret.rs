@@ -7,11 +7,9 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    entity::{
-        application::{self, Column},
-        feed_queue,
-    },
+    entity::application::{self, Column},
     error::Error,
+    writers::Update,
 };
 
 /// Replaces the callback secret. The earlier one no longer signs callbacks.
@@ -29,16 +27,9 @@ pub(crate) async fn rotate_callback_secret(
 
     let change = service.begin(call).await?;
     let found = find_managed(&change, call, id).await?;
-    application::Entity::update_many()
-        .col_expr(Column::SecretGeneration, Expr::col(Column::SecretGeneration).add(1))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .filter(Column::Id.eq(id))
-        .exec(change.connection())
-        .await?;
-    feed_queue::add_applications(&change, Column::Id.eq(id)).await?;
-    let rotated = application::Entity::find_by_id(id).one(change.connection()).await?;
-    let rotated = rotated.ok_or(Error::ApplicationNotFound)?;
+    let update = Update::new(application::Entity, Column::Id.eq(id), change.now)
+        .set(Column::SecretGeneration, Expr::col(Column::SecretGeneration).add(1));
+    let rotated = update.exec(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     // The answer is stored for repeated requests. The secret must not be stored.
     change.commit(RotateCallbackSecretResponse { callback_secret: String::new() }).await?;

@@ -1,6 +1,6 @@
 use api::organisation::v1::{RotateClientSecretRequest, RotateClientSecretResponse};
 use kernel::{Duration, Fields, Malformed, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{entity::prelude::*, sea_query::Expr};
 
 use super::{find_managed, new_client_secret};
 use crate::{
@@ -9,9 +9,10 @@ use crate::{
     call::Call,
     entity::{
         application::{self, Column},
-        feed_queue, role,
+        role,
     },
     error::Error,
+    writers::Update,
 };
 
 /// Time for which an application's previous client secret stays valid after a rotation.
@@ -45,18 +46,11 @@ pub(crate) async fn rotate_client_secret(
         false => (Expr::col(Column::ClientSecretHash), Some(now + overlap)),
     };
     let hash = application::hash_client_secret(&client_secret);
-    application::Entity::update_many()
-        .col_expr(Column::EarlierClientSecretHash, earlier)
-        .col_expr(Column::EarlierClientSecretExpiresAt, Expr::value(ends_at))
-        .col_expr(Column::ClientSecretHash, Expr::value(hash))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .col_expr(Column::UpdatedAt, Expr::value(now))
-        .filter(Column::Id.eq(id))
-        .exec(change.connection())
-        .await?;
-    feed_queue::add_applications(&change, Column::Id.eq(id)).await?;
-    let rotated = application::Entity::find_by_id(id).one(change.connection()).await?;
-    let rotated = rotated.ok_or(Error::ApplicationNotFound)?;
+    let update = Update::new(application::Entity, Column::Id.eq(id), now)
+        .set(Column::EarlierClientSecretHash, earlier)
+        .set(Column::EarlierClientSecretExpiresAt, ends_at)
+        .set(Column::ClientSecretHash, hash);
+    let rotated = update.exec(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, rotated.organisation_id)).await?;
     let default = role::by_id(&change, [rotated.default_role_id]).await?.to_string();
     let application = Some(rotated.into_proto(default, now));

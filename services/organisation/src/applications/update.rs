@@ -2,9 +2,7 @@ use api::organisation::v1::{
     ApplicationChanged, UpdateApplicationRequest, UpdateApplicationResponse,
 };
 use kernel::{Fields, Malformed, Mask, parse_id};
-use sea_orm::{
-    ActiveValue::Set, ExprTrait as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
-};
+use sea_orm::{ActiveValue::Set, Condition, entity::prelude::*};
 use service::Event;
 
 use super::{
@@ -18,9 +16,10 @@ use crate::{
     call::Call,
     entity::{
         application::{self, Column},
-        application_access, feed_queue, role,
+        role,
     },
     error::Error,
+    writers::Update,
 };
 
 /// Changes the fields of an application that the mask names (AIP-134).
@@ -78,35 +77,15 @@ pub(crate) async fn update(
     // The rights that these changes need depend on the settings that were read.
     let is_guarded = mask.has("scopes") || mask.has("subject_source") || decides_registration;
     let version = (!application.etag.is_empty() || is_guarded).then_some(found.version);
-    let update = application::Entity::update_many()
-        .set(settings.row)
-        .col_expr(Column::UpdatedAt, Expr::value(change.now))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.eq(id))
+    let is_unchanged = Condition::all()
+        .add_option(version.map(|version| Column::Version.eq(version)))
         // The access URL and the callback hosts were checked against each other.
-        .apply_if(mask.has("access_url").then_some(&found.callback_hosts), |update, hosts| {
-            update.filter(Column::CallbackHosts.eq(hosts))
-        })
-        .apply_if(mask.has("callback_hosts").then_some(&found.access_url), |update, url| {
-            update.filter(Column::AccessUrl.eq(url))
-        })
-        .apply_if(version, |update, version| update.filter(Column::Version.eq(version)));
-    if update.exec(change.connection()).await?.rows_affected == 0 {
-        return Err(Error::EtagMismatch);
-    }
-    let changed = application::Entity::find_by_id(id).one(change.connection()).await?;
-    let changed = changed.ok_or(Error::ApplicationNotFound)?;
-    feed_queue::add_applications(&change, Column::Id.eq(id)).await?;
-    if changed.default_role_id != found.default_role_id {
-        // The default role is given below, unless it says otherwise.
-        feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
-    }
-    let is_access_changed = changed.for_organisations_below != found.for_organisations_below
-        || changed.subject_source != found.subject_source;
-    if is_access_changed {
-        feed_queue::add_access(&change, application_access::Column::ApplicationId.eq(id), None)
-            .await?;
-    }
+        .add_option(mask.has("access_url").then(|| Column::CallbackHosts.eq(&found.callback_hosts)))
+        .add_option(mask.has("callback_hosts").then(|| Column::AccessUrl.eq(&found.access_url)));
+    let update = Update::new(application::Entity, Column::Id.eq(id), change.now)
+        .set_all(settings.row)
+        .filter(is_unchanged);
+    let changed = update.exec_settings(&change, &found).await?.ok_or(Error::EtagMismatch)?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),
@@ -114,7 +93,7 @@ pub(crate) async fn update(
     change.publish([Event::optional("organisation.application.updated.v1", id, &event)]).await?;
     if changed.access_url != found.access_url
         || changed.default_role_id != found.default_role_id
-        || is_access_changed
+        || changed.changes_access(&found)
     {
         access_webhooks::about_application(&change, id).await?;
     }

@@ -113,6 +113,12 @@ impl Related<organisation::Entity> for Entity {
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
+    /// Returns true if the settings differ from those before in who has access, or under which subject.
+    pub(crate) fn changes_access(&self, before: &Self) -> bool {
+        self.for_organisations_below != before.for_organisations_below
+            || self.subject_source != before.subject_source
+    }
+
     /// Returns the people who can create an account.
     pub(crate) fn registration(&self) -> proto::ApplicationRegistration {
         // An organisation service before 0.2.0 closes an application without ending its registration.

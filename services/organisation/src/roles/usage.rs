@@ -12,8 +12,8 @@ use sea_orm::{
 use crate::{
     domain::role::Role,
     entity::{
-        access_request, ancestor, application, application_access, feed_queue, group_mapping,
-        invitation, mapped_application, membership_role, organisation, role,
+        access_request, ancestor, application, application_access, group_mapping, invitation,
+        mapped_application, membership_role, organisation, role,
     },
     grants::Replacement,
     writers::Update,
@@ -132,14 +132,10 @@ pub(crate) async fn replace_in_application(
 ) -> Result<(), DbErr> {
     let new = replacement.role();
     replacement.write_access(tx).await?;
-    feed_queue::add_applications(tx, application::Column::Id.eq(old.owner_id)).await?;
-    application::Entity::update_many()
-        .col_expr(application::Column::DefaultRoleId, Expr::value(new.id))
-        .col_expr(application::Column::UpdatedAt, Expr::value(now))
-        .col_expr(application::Column::Version, Expr::col(application::Column::Version).add(1))
-        .filter(application::Column::Id.eq(old.owner_id))
+    Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
+        .set(application::Column::DefaultRoleId, new.id)
         .filter(application::Column::DefaultRoleId.eq(old.id))
-        .exec(&**tx)
+        .exec(tx)
         .await?;
     let offers = offered_of_application(old.owner_id);
     for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {

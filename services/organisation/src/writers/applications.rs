@@ -1,0 +1,54 @@
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+
+use super::Update;
+use crate::entity::{
+    application::{Column, Entity, Model},
+    application_access::Column as Access,
+    feed_queue, role,
+};
+
+/// Inserts an application with its default role.
+pub(crate) async fn insert(
+    tx: &db::Connection,
+    row: &Model,
+    default: role::Model,
+) -> Result<(), DbErr> {
+    role::Entity::insert(default.into_active_model()).exec_without_returning(tx).await?;
+    Entity::insert(row.clone().into_active_model()).exec_without_returning(tx).await?;
+    feed_queue::add_applications(tx, Column::Id.eq(row.id)).await?;
+    feed_queue::add_roles(tx, role::Column::OwnerId.eq(row.id)).await
+}
+
+/// Deletes an application with its roles.
+pub(crate) async fn delete(tx: &db::Connection, id: Uuid) -> Result<(), DbErr> {
+    feed_queue::add_roles(tx, role::Column::OwnerId.eq(id)).await?;
+    feed_queue::add_applications(tx, Column::Id.eq(id)).await?;
+    Entity::delete_by_id(id).exec(tx).await?;
+    let roles = role::Entity::delete_many().filter(role::Column::IsApplicationRole.eq(true));
+    roles.filter(role::Column::OwnerId.eq(id)).exec(tx).await.map(drop)
+}
+
+impl Update<Entity> {
+    /// Runs the update, and returns the changed rows.
+    pub(crate) async fn exec(self, tx: &db::Connection) -> Result<Vec<Model>, DbErr> {
+        feed_queue::add_applications(tx, self.which).await?;
+        self.statement.exec_with_returning(tx).await
+    }
+
+    /// Runs an update of one application's settings. The feed also gets the roles and the access that depend on them.
+    pub(crate) async fn exec_settings(
+        self,
+        tx: &db::Connection,
+        before: &Model,
+    ) -> Result<Option<Model>, DbErr> {
+        let Some(after) = self.exec(tx).await?.pop() else { return Ok(None) };
+        if after.default_role_id != before.default_role_id {
+            // The default role is given below, unless it says otherwise.
+            feed_queue::add_roles(tx, role::Column::OwnerId.eq(after.id)).await?;
+        }
+        if after.changes_access(before) {
+            feed_queue::add_access(tx, Access::ApplicationId.eq(after.id), None).await?;
+        }
+        Ok(Some(after))
+    }
+}
