@@ -5,8 +5,9 @@
 use std::{sync::LazyLock, thread};
 
 use architecture::{
-    dependencies, domain, engines, features, frozen, grants, layers, sizes, sleeps, slices,
+    dependencies, domain, engines, features, frozen, layers, sizes, sleeps, slices,
     workspace::{Member, Workspace},
+    writers,
 };
 
 static WORKSPACE: LazyLock<Workspace> = LazyLock::new(Workspace::read);
@@ -23,7 +24,7 @@ fn the_workspace_follows_every_rule() {
         only_service_sets_up_telemetry,
         ring_is_the_only_provider_of_cryptography_for_tls,
         slices_never_call_slices,
-        only_grants_writes_rights,
+        each_table_of_the_feed_has_one_writer,
         each_layer_uses_only_earlier_ones,
         files_can_be_read_in_one_go,
         released_tables_stay_as_they_are,
@@ -112,10 +113,10 @@ fn slices_never_call_slices() {
     );
 }
 
-fn only_grants_writes_rights() {
+fn each_table_of_the_feed_has_one_writer() {
     assert_rule(
-        "Only `services/organisation/src/grants` writes memberships, their roles and access to applications. Get a `Grant` from a `Grantor`.",
-        &grants::written_elsewhere(&WORKSPACE.sources),
+        "In the organisation service, only `grants` and `writers` write these tables and add to the change feed. Get a `Grant` from a `Grantor`, or use `writers::Update`.",
+        &writers::written_elsewhere(&WORKSPACE.sources),
     );
 }
 

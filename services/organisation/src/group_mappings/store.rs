@@ -72,7 +72,7 @@ pub(super) async fn save(
     require_room(connection, &row).await?;
 
     if before.is_some() {
-        row.clone().into_active_model().reset_all().update(connection).await?;
+        Entity::update(row.clone().into_active_model().reset_all()).exec(connection).await?;
         let own = mapped_application::Column::MappingId.eq(id);
         mapped_application::Entity::delete_many().filter(own).exec(connection).await?;
     } else {

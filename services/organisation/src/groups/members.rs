@@ -114,7 +114,8 @@ pub(super) async fn remove_everywhere(
     for found in own.all(change.connection()).await? {
         let member_count = found.member_count - 1;
         let changed = group::Model { member_count, updated_at: change.now, ..found };
-        changed.clone().into_active_model().reset_all().update(change.connection()).await?;
+        let row = changed.clone().into_active_model().reset_all();
+        group::Entity::update(row).exec(change.connection()).await?;
         Difference { added: Vec::new(), removed: vec![user] }.write(change, &changed).await?;
     }
     Ok(())

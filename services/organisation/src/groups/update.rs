@@ -61,7 +61,7 @@ pub(crate) async fn update(
         return change.commit(ChangeGroupResponse { group: Some(before.into_proto()) }).await;
     }
     after.updated_at = change.now;
-    after.clone().into_active_model().reset_all().update(connection).await?;
+    group::Entity::update(after.clone().into_active_model().reset_all()).exec(connection).await?;
     let queued = difference.write(&change, &after).await?;
     let answer = change.commit(ChangeGroupResponse { group: Some(after.into_proto()) }).await?;
 
