@@ -1,7 +1,5 @@
 //! Applications, and the access that users have to them.
 
-pub(crate) mod callback;
-pub(crate) mod callback_url;
 mod chosen;
 pub(crate) mod create;
 mod effective_access;
@@ -10,16 +8,12 @@ pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod get_person_access;
 pub(crate) mod list;
-pub(crate) mod list_failed_callbacks;
 pub(crate) mod remove;
-pub(crate) mod resend_failed_callbacks;
-pub(crate) mod rotate_callback_secret;
 pub(crate) mod rotate_client_secret;
 mod settings;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
-pub(crate) mod webhook_health;
 
 use api::organisation::v1::ApplicationRegistration::{Everybody, Nobody};
 use kernel::{Fields, Malformed, Time, Uuid};
@@ -31,8 +25,8 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
-    domain::{client_scope, permission::Permission, rights::Rights},
-    entity::{application, organisation::PLATFORM, reach, removed_application},
+    domain::{client_scope, permission::Permission},
+    entity::{application, organisation::PLATFORM, removed_application},
     error::Error,
 };
 
@@ -41,19 +35,6 @@ const SCOPE: &str = "clients.read";
 
 /// The rule for `api_application_id`. Otherwise an application could get tokens for the API of strangers.
 const OWN_API: Malformed = Malformed("an application of the same organisation");
-
-/// Returns an application that the caller may change. Needs `applications.manage` at its organisation.
-async fn find_managed(
-    change: &Change<'_>,
-    call: &Call,
-    id: Uuid,
-) -> Result<application::Model, Error> {
-    let visible = find_visible_to(change, id, call, change.now).await?;
-    let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
-    // A caller below can see the application but not its organisation.
-    rights.require_at_known(Permission::ApplicationsManage)?;
-    Ok(found)
-}
 
 /// Checks that the caller may add the scope `api` to an application, if a change does that.
 ///
@@ -184,31 +165,6 @@ fn require_callable(
         })?;
     }
     Ok(())
-}
-
-/// Finds an application that the caller may see, and the caller's rights at its organisation.
-///
-/// The caller needs `organisations.read` at that organisation, or at one below that can use the application. If
-/// they have it only below, the returned rights do not let them see the application's organisation.
-pub(crate) async fn find_visible_to(
-    connection: &db::Connection,
-    id: Uuid,
-    call: &Call,
-    now: Time,
-) -> Result<Option<(application::Model, Rights)>, DbErr> {
-    let Some(found) = application::Entity::find_by_id(id).one(connection).await? else {
-        return Ok(None);
-    };
-    let subject = call.subject;
-    let organisation = found.organisation_id;
-    let rights = call.rights(connection, organisation, now).await?;
-    let read = Permission::OrganisationsRead;
-    let sees = rights.allow(read)
-        || !rights.archived
-            && found.for_organisations_below
-            && call.acts_only_in.is_none()
-            && reach::into(connection, subject, read, organisation, now).await?;
-    Ok(sees.then_some((found, rights)))
 }
 
 /// Returns true if an application is removed, but its last access webhook is still on its way.

@@ -44,12 +44,12 @@ use service::Event;
 pub(crate) use self::reports::action_of;
 use self::reports::{announce, records, report};
 use crate::{
-    access_webhooks,
     audit::write::Record,
     change::Change,
     domain::role::Roles,
     entity::{access_request, application},
     grants::Difference,
+    webhooks,
 };
 
 /// The reason why rights have changed.
@@ -164,7 +164,7 @@ async fn derive(
         Cause::ApplicationRemoval(application) => {
             let is_for_it = access_request::Column::ApplicationId.eq(application.id);
             requests::withdraw(change, is_for_it, "application_removed").await?;
-            access_webhooks::about_removal(change, application).await?;
+            webhooks::access::about_removal(change, application).await?;
         }
     }
     Ok(())

@@ -1,9 +1,7 @@
 //! Consumers of events from other services, and of this service's own events. Each file has one consumer.
 
-pub(crate) mod access_callback;
 pub(crate) mod delivery_changed;
 pub(crate) mod delivery_held;
-pub(crate) mod invitation_callback;
 pub(crate) mod platform_owner_created;
 pub(crate) mod remote_audit;
 pub(crate) mod user_changed;

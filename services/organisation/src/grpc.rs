@@ -15,7 +15,7 @@ use crate::{
     feed, group_mappings, groups, invitation_imports, invitations, memberships, onboarding,
     organisations, permissions,
     rate_limits::AUDITED_REFUSALS,
-    resource_keys, roles,
+    resource_keys, roles, webhooks,
 };
 
 service::rpcs! {
@@ -40,9 +40,9 @@ service::rpcs! {
         list_applications => applications::list::list, "applications.list";
         update_application => applications::update::update, "applications.update", [Provisioning];
         remove_application => applications::remove::remove, "applications.remove";
-        list_failed_callbacks => applications::list_failed_callbacks::list_failed_callbacks, "applications.list_failed_callbacks";
-        resend_failed_callbacks => applications::resend_failed_callbacks::resend_failed_callbacks, "applications.resend_failed_callbacks";
-        rotate_callback_secret => applications::rotate_callback_secret::rotate_callback_secret, "applications.rotate_callback_secret";
+        list_failed_callbacks => webhooks::list_failed_callbacks::list_failed_callbacks, "applications.list_failed_callbacks";
+        resend_failed_callbacks => webhooks::resend_failed_callbacks::resend_failed_callbacks, "applications.resend_failed_callbacks";
+        rotate_callback_secret => webhooks::rotate_callback_secret::rotate_callback_secret, "applications.rotate_callback_secret";
         rotate_client_secret => applications::rotate_client_secret::rotate_client_secret, "applications.rotate_client_secret";
         get_client => applications::get_client::get_client, "applications.get_client";
         batch_get_clients => applications::get_client::get_clients, "applications.get_client";

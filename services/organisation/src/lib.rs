@@ -11,7 +11,7 @@
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
 //! - `resource_keys`: the keys of `usher apply`.
 //! - `feed`: the change feed, for services that keep a copy.
-//! - `access_webhooks`: webhooks about changed memberships and access.
+//! - `application_lookup`, `webhooks`: who may see an application, and the requests that it gets.
 //! - `mail_queue`: the emails about invitations that wait for their turn.
 //! - `approvals`: opens and settles access requests, and finds their approvers.
 //! - `consequences`: all that follows from a change of rights, and the order of locks.
@@ -41,8 +41,8 @@
 #![deny(unused_must_use)]
 
 mod access_requests;
-mod access_webhooks;
 mod application_access;
+mod application_lookup;
 mod applications;
 mod approvals;
 pub mod audit;
@@ -78,6 +78,7 @@ mod testing;
 mod tests;
 mod timers;
 mod user_transfer;
+mod webhooks;
 mod writers;
 
 use std::sync::{
@@ -99,10 +100,10 @@ use crate::{
     rate_limits::InvitationLimits,
 };
 
-pub use applications::webhook_health::{FailingWebhook, failing_webhooks};
 pub use migration::TABLES;
 pub use organisations::logo_file::parse as parse_logo;
 pub use user_transfer::{exporter::Exporter, importer::Importer};
+pub use webhooks::health::{FailingWebhook, failing_webhooks};
 
 const NAME: &str = "organisation";
 
@@ -223,8 +224,8 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::remote_audit::consumer(organisations.clone()),
         consumers::user_changed::consumer(organisations.clone()),
         consumers::user_signed_in::consumer(organisations.clone()),
-        consumers::invitation_callback::consumer(organisations.clone()),
-        consumers::access_callback::consumer(organisations.clone()),
+        webhooks::invitation_callback::consumer(organisations.clone()),
+        webhooks::access_callback::consumer(organisations.clone()),
     ];
     module.timers = timers::all(&organisations, &infra.bus);
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];

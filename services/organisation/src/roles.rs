@@ -19,7 +19,7 @@ use kernel::{Malformed, Time, Uuid};
 use sea_orm::EntityTrait as _;
 
 use crate::{
-    applications,
+    application_lookup,
     call::Call,
     domain::{
         permission::Permission,
@@ -78,7 +78,8 @@ pub(crate) async fn find_visible_to(
 ) -> Result<Option<VisibleRole>, DbErr> {
     let Some(role) = role::Entity::find_by_id(id).one(connection).await? else { return Ok(None) };
     if role.is_application_role {
-        let found = applications::find_visible_to(connection, role.owner_id, call, now).await?;
+        let found =
+            application_lookup::find_visible_to(connection, role.owner_id, call, now).await?;
         return Ok(found.map(|(application, rights)| VisibleRole {
             role,
             organisation: application.organisation_id,

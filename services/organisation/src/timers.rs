@@ -4,12 +4,13 @@ use bus::Bus;
 use service::Timer;
 
 use crate::{
-    Organisations, access_requests, applications, audit,
+    Organisations, access_requests, audit,
     entity::{
-        directory_loss, failed_callback, feed_entry, former_subject, group_mapping_change,
-        lapsed_membership, ownerless_root, removal, removed_application, webhook_endpoint,
+        directory_loss, feed_entry, group_mapping_change, lapsed_membership, ownerless_root,
+        removal, removed_application,
     },
     feed, groups, invitation_imports, invitations, mail_queue, memberships, people, reindex,
+    webhooks::{self, failed_callback, webhook_endpoint},
 };
 
 pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
@@ -32,9 +33,7 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         reindex::timer(service.database.clone()),
         invitations::unsent::measurement(service.clone()),
         measure("organisation.group-metrics", |it| Box::pin(groups::metrics::measure(it))),
-        measure("organisation.webhook-metrics", |it| {
-            Box::pin(applications::webhook_health::measure(it))
-        }),
+        measure("organisation.webhook-metrics", |it| Box::pin(webhooks::health::measure(it))),
         invitation_imports::expire::timer(service.clone()),
         prune("feed", |it, now| Box::pin(feed_entry::prune(it, now))),
         prune("removals", |it, now| Box::pin(removal::prune(it.write(), now))),
@@ -43,7 +42,9 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         }),
         prune("webhook-endpoints", |it, now| Box::pin(webhook_endpoint::prune(it.write(), now))),
         prune("failed-webhooks", |it, now| Box::pin(failed_callback::prune(it, now))),
-        prune("former-subjects", |it, now| Box::pin(former_subject::prune(it, now))),
+        prune("former-subjects", |it, now| {
+            Box::pin(failed_callback::prune_former_subjects(it, now))
+        }),
         prune("directory-losses", |it, now| Box::pin(directory_loss::prune(it.write(), now))),
         prune("mapping-changes", |it, now| Box::pin(group_mapping_change::prune(it.write(), now))),
         prune("lapsed-memberships", |it, now| Box::pin(lapsed_membership::prune(it.write(), now))),

@@ -16,10 +16,10 @@ const LAYERS: [(&str, &[&str]); 3] = [
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "people", "reindex", "call",
-        "audit", "change", "resource_keys", "feed", "access_webhooks", "mail_queue", "approvals", "consequences",
-        "offers", "permissions", "access_requests", "applications", "roles", "groups", "group_mappings", "memberships",
-        "invitations", "invitation_imports", "application_access", "organisations", "onboarding", "user_transfer",
-        "consumers", "timers", "grpc",
+        "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
+        "consequences", "offers", "permissions", "access_requests", "applications", "roles", "groups", "group_mappings",
+        "memberships", "invitations", "invitation_imports", "application_access", "organisations", "onboarding",
+        "user_transfer", "consumers", "timers", "grpc",
     ]),
 ];
 

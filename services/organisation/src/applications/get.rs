@@ -1,7 +1,7 @@
 use api::organisation::v1::{GetApplicationRequest, GetApplicationResponse};
 use kernel::{Fields, parse_id};
 
-use crate::{Organisations, applications, call::Call, entity::role, error::Error};
+use crate::{Organisations, application_lookup, call::Call, entity::role, error::Error};
 
 /// Returns one application. Needs `organisations.read` at its organisation, or at one below where it can be
 /// used.
@@ -13,7 +13,7 @@ pub(crate) async fn get(
     let GetApplicationRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
     let (database, now) = (service.database.read(), service.clock.now());
-    let visible = applications::find_visible_to(database, id, call, now).await?;
+    let visible = application_lookup::find_visible_to(database, id, call, now).await?;
     let (found, _) = visible.ok_or(Error::ApplicationNotFound)?;
     let default = role::by_id(database, [found.default_role_id]).await?.to_string();
     Ok(GetApplicationResponse { application: Some(found.into_proto(default, now)) })

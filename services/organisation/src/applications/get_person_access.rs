@@ -3,9 +3,10 @@ use db::PageRequest;
 use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{effective_access, find_visible_to, is_removed};
+use super::{effective_access, is_removed};
 use crate::{
     Organisations,
+    application_lookup::find_visible_to,
     call::Call,
     domain::{permission::Permission, rights::Denied},
     entity::{application, former_subject, organisation::Column, person, role, sign_in_policy},

@@ -5,9 +5,9 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*};
 use service::Event;
 
-use super::find_managed;
 use crate::{
     Organisations,
+    application_lookup::find_managed,
     audit::write::Record,
     call::Call,
     change::Change,

@@ -2,9 +2,10 @@ use api::organisation::v1::{RotateClientSecretRequest, RotateClientSecretRespons
 use kernel::{Duration, Fields, Malformed, parse_id};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
-use super::{find_managed, new_client_secret};
+use super::new_client_secret;
 use crate::{
     Organisations,
+    application_lookup::find_managed,
     audit::write::Record,
     call::Call,
     entity::{

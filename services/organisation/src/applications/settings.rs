@@ -1,20 +1,15 @@
 //! Reads the settings of an application, for the request that creates it and for the one that changes it.
 
-use std::cell::Cell;
-
 use api::organisation::v1::{Application, ApplicationRegistration};
 use kernel::{DisplayName, Fields, Malformed, Mask, parse_id, parse_key};
 use sea_orm::ActiveValue::Set;
 use url::{Host, Url};
 
-use super::callback_url::CallbackUrl;
 use crate::{
     domain::{client_scope, role::RoleKey},
     entity::application::{ActiveModel, IdTokenAlgorithm, Model},
+    webhooks::callback_url::{CallbackUrl, parse_exact_url, parse_plain_url},
 };
-
-/// Characters of an application's URL.
-const MAX_URL_LENGTH: usize = 2_000;
 
 /// The fields of an application that callers set.
 pub(super) const FIELDS: &[&str] = &[
@@ -240,27 +235,4 @@ fn parse_algorithm(text: &str) -> Result<IdTokenAlgorithm, Malformed> {
         "ES256" => Ok(IdTokenAlgorithm::Es256),
         _ => Err(Malformed("RS256 or ES256")),
     }
-}
-
-/// Parses an https URL, or an http URL of this machine. See [`parse_exact_url`] for the other rules.
-pub(super) fn parse_plain_url(text: &str) -> Option<Url> {
-    let url = parse_exact_url(text)?;
-    let host = url.host_str()?;
-    let is_local = matches!(host, "127.0.0.1" | "localhost" | "[::1]");
-    let is_secure = url.scheme() == "https" || url.scheme() == "http" && is_local;
-    (is_secure && !host.split('.').any(str::is_empty)).then_some(url)
-}
-
-/// Parses a URL that all URL parsers understand in the same way.
-///
-/// It is absolute. It has at most 2,000 visible ASCII characters, and no user information or fragment. It
-/// contains nothing that a browser would have to repair.
-fn parse_exact_url(text: &str) -> Option<Url> {
-    let is_repaired = Cell::new(false);
-    let repair = |_| is_repaired.set(true);
-    let url = Url::options().syntax_violation_callback(Some(&repair)).parse(text).ok()?;
-    let is_plain = text.len() <= MAX_URL_LENGTH && text.bytes().all(|b| b.is_ascii_graphic());
-    let names_user = !url.username().is_empty() || url.password().is_some();
-    let is_valid = is_plain && !names_user && !is_repaired.get();
-    (is_valid && url.fragment().is_none()).then_some(url)
 }

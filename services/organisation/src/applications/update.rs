@@ -6,12 +6,13 @@ use sea_orm::{ActiveValue::Set, Condition, entity::prelude::*};
 use service::Event;
 
 use super::{
-    OWN_API, find_managed, lock_api, require_api, require_callable, require_subject_source,
+    OWN_API, lock_api, require_api, require_callable, require_subject_source,
     settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
+    application_lookup::find_managed,
     audit::write::Record,
     call::Call,
     entity::{
@@ -19,6 +20,7 @@ use crate::{
         role,
     },
     error::Error,
+    webhooks,
     writers::Update,
 };
 
@@ -95,7 +97,7 @@ pub(crate) async fn update(
         || changed.default_role_id != found.default_role_id
         || changed.changes_access(&found)
     {
-        access_webhooks::about_application(&change, id).await?;
+        webhooks::access::about_application(&change, id).await?;
     }
     let record = Record::of("application", id, changed.organisation_id);
     change.record(record.detail(mask.to_string()).settings(&found, &changed)).await?;

@@ -4,7 +4,6 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::
 
 use super::{Cause, apply, requests, settlement};
 use crate::{
-    access_webhooks,
     change::Change,
     entity::{
         membership::{self, Column, Entity, Model},
@@ -12,6 +11,7 @@ use crate::{
         removal,
     },
     grants::{ownership, withdrawal},
+    webhooks,
 };
 
 /// Ends a locked membership. There is no other way to end one.
@@ -22,7 +22,7 @@ pub(crate) async fn end(
 ) -> Result<(), DbErr> {
     let Model { subject_id, organisation_id, .. } = *member;
     // The applications are found by the access, which goes with the membership.
-    access_webhooks::about_member(change, subject_id, organisation_id).await?;
+    webhooks::access::about_member(change, subject_id, organisation_id).await?;
     let difference = withdrawal::delete(change, member, change.directory(), change.now).await?;
     if let Cause::Removal(_) | Cause::GroupsLeft(_) = cause {
         // An earlier removal must not bring back a membership from before this one.

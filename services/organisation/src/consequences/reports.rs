@@ -6,10 +6,10 @@ use service::Event;
 
 use super::Cause;
 use crate::{
-    access_webhooks,
     audit::write::Record,
     change::Change,
     grants::{Difference, Effect, MemberKey},
+    webhooks,
 };
 
 /// Announces a difference, and writes it into the audit log.
@@ -46,12 +46,12 @@ pub(super) async fn announce(
             let application_id = id.to_string();
             let event = ApplicationAccessChanged { application_id, organisation_id, subject_id };
             change.publish([Event::optional(key, id, &event)]).await?;
-            access_webhooks::about_access(change, subject, id).await?;
+            webhooks::access::about_access(change, subject, id).await?;
             continue;
         }
         // A new member's access has effects of its own. That of an ended one is gone: see `endings::end`.
         if !matches!(effect, Effect::Created(_) | Effect::Ended) {
-            access_webhooks::about_member(change, subject, organisation).await?;
+            webhooks::access::about_member(change, subject, organisation).await?;
         }
         let event = MembershipChanged { organisation_id, subject_id };
         change.publish([Event::optional(key, organisation, &event)]).await?;

@@ -9,13 +9,13 @@ use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
     audit::write::{RemoteAction, record_remote_action},
     change::Change,
     consequences::{endings, settlement},
     entity::{audit_record::ActorKind, former_subject, group_queue, organisation::PLATFORM},
     groups::{cleanup, reconciler},
-    people,
+    people, webhooks,
 };
 
 const QUEUE: Queue =
@@ -155,7 +155,7 @@ async fn follow(
             directory = Some(actor);
         }
         if CHANGE_CLAIMS.contains(&action.action) {
-            access_webhooks::about_person(&change, id).await?;
+            webhooks::access::about_person(&change, id).await?;
         }
         if let Some(successor) = replaced_by {
             settlement::reassign(&change, id, successor).await?;

@@ -1,15 +1,7 @@
 use std::collections::HashMap;
 
-use db::Database;
-use kernel::{Duration, Time};
-use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Expr};
-
-use super::failed_callback;
-
-/// Retention of an erased person's former subjects, unless a failed webhook about them can still be resent.
-///
-/// It covers the retries of a webhook or a logout token, and then the retention of its dead letter.
-const ERASED_SUBJECT_RETENTION: Duration = Duration::days(35);
+use kernel::Time;
+use sea_orm::{entity::prelude::*, sea_query::Expr};
 
 /// The `sub` that an imported person had in another system.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -97,16 +89,4 @@ pub(crate) async fn mark_erased(
         .exec(connection)
         .await?;
     Ok(())
-}
-
-/// Deletes the former subjects of erased people whom no webhook can name any more.
-pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
-    let named = failed_callback::Entity::find()
-        .select_only()
-        .column(failed_callback::Column::UserId)
-        .filter(failed_callback::Column::UserId.is_not_null());
-    let old = Entity::find()
-        .filter(Column::ErasedAt.lt(now - ERASED_SUBJECT_RETENTION))
-        .filter(Column::UserId.not_in_subquery(named.into_query()));
-    db::prune(database, Column::UserId, old).await
 }

@@ -3,7 +3,6 @@ use kernel::{DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse
 use sea_orm::DbErr;
 
 use crate::{
-    applications::callback_url::CallbackUrl,
     domain::{
         invitation::parse_source_id,
         note::Note,
@@ -18,6 +17,7 @@ use crate::{
     grants::{ResolvedOffer, find_access},
     memberships::validity::{AFTER_BEGINNING, read_moment},
     roles,
+    webhooks::callback_url::CallbackUrl,
 };
 
 /// The contents of an invitation: the fields that `CreateInvitation` sets and `UpdateInvitation` changes.

@@ -7,7 +7,7 @@ use service::Event;
 
 use super::view::find_proto;
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
@@ -16,6 +16,7 @@ use crate::{
         organisation::{self, Column, Entity},
     },
     error::Error,
+    webhooks,
     writers::Update,
 };
 
@@ -53,7 +54,7 @@ pub(crate) async fn archive(
     Update::new(Entity, archived, change.now).set(Column::ArchivedBy, id).exec(&change).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.archived.v1", id, &event)]).await?;
-    access_webhooks::about_subtree(&change, id).await?;
+    webhooks::access::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     let answer = find_proto(&change, id, &rights).await?;
     change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await

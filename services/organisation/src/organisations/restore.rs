@@ -7,7 +7,7 @@ use service::Event;
 
 use super::view::find_proto;
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
     audit::write::Record,
     call::Call,
     domain::{permission::Permission, rights::Denied},
@@ -16,6 +16,7 @@ use crate::{
         organisation::{self, Column},
     },
     error::Error,
+    webhooks,
     writers::Update,
 };
 
@@ -51,7 +52,7 @@ pub(crate) async fn restore(
     update.set(Column::ArchivedBy, None::<Uuid>).exec_unlisted(&change, &[]).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.restored.v1", id, &event)]).await?;
-    access_webhooks::about_subtree(&change, id).await?;
+    webhooks::access::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     // The caller has their full rights again.
     let rights = service.rights(call, &change, id).await?;

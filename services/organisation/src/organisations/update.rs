@@ -13,13 +13,14 @@ use super::{
     view::find_proto,
 };
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
     audit::write::Record,
     call::Call,
     change::Change,
     domain::{note::Note, permission::Permission},
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
+    webhooks,
     writers::Update,
 };
 
@@ -144,7 +145,7 @@ pub(crate) async fn update(
     let is_renamed =
         id != PLATFORM && name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
     if is_renamed || external_id.as_ref().is_some_and(|it| *it != found.external_id) {
-        access_webhooks::about_organisation(&change, id).await?;
+        webhooks::access::about_organisation(&change, id).await?;
     }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };

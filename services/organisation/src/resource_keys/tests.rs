@@ -7,9 +7,9 @@ use testkit::{HttpRequest, HttpSink, TestInfra, eventually};
 use tonic::Status;
 
 use crate::{
-    applications::callback::sign,
     entity::organisation::PLATFORM,
     testing::{Account, TestService, reason, violations},
+    webhooks::callback::sign,
 };
 
 testkit::on_both_databases!(

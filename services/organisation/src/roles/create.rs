@@ -4,7 +4,7 @@ use sea_orm::{DbErr, EntityTrait as _};
 
 use super::{definition, store};
 use crate::{
-    Organisations, applications,
+    Organisations, application_lookup,
     call::Call,
     change::Change,
     domain::{permission::Permission, rights::Rights, role::RoleKey},
@@ -134,7 +134,7 @@ async fn authorise(
             Ok((rights, id, id))
         }
         Owner::Application(id) => {
-            let found = applications::find_visible_to(change, id, call, change.now).await?;
+            let found = application_lookup::find_visible_to(change, id, call, change.now).await?;
             let (application, rights) = found.ok_or(Error::ApplicationNotFound)?;
             let organisation = application.organisation_id;
             // The caller may see the application but not its organisation.

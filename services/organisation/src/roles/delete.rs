@@ -5,7 +5,7 @@ use service::Event;
 
 use super::{VisibleRole, usage};
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
     approvals::lifecycle::{self, Decision},
     audit::write::Record,
     call::Call,
@@ -18,7 +18,7 @@ use crate::{
     },
     error::Error,
     grants::{Grantor, Replacement},
-    roles, writers,
+    roles, webhooks, writers,
 };
 
 /// Deletes a role. If it is in use, the request must name a replacement.
@@ -86,7 +86,7 @@ pub(crate) async fn delete(
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
     if found.role.is_application_role {
-        access_webhooks::about_application(&change, found.role.owner_id).await?;
+        webhooks::access::about_application(&change, found.role.owner_id).await?;
     }
     change.record(record).await?;
     change.commit(DeleteRoleResponse {}).await

@@ -4,7 +4,7 @@ use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::entity::prelude::*;
 
 use crate::{
-    Organisations, applications,
+    Organisations, application_lookup,
     call::Call,
     domain::{permission::Permission, rights::Rights},
     entity::{
@@ -123,6 +123,6 @@ async fn require_organisation(
 
 async fn require_application(service: &Organisations, call: &Call, id: Uuid) -> Result<(), Error> {
     let (database, now) = (service.database.read(), service.clock.now());
-    let found = applications::find_visible_to(database, id, call, now).await?;
+    let found = application_lookup::find_visible_to(database, id, call, now).await?;
     found.map(|_| ()).ok_or(Error::ApplicationNotFound)
 }

@@ -5,7 +5,7 @@ use service::Event;
 
 use super::{VisibleRole, definition};
 use crate::{
-    Organisations, access_webhooks,
+    Organisations,
     audit::write::Record,
     call::Call,
     domain::{
@@ -14,7 +14,7 @@ use crate::{
     },
     entity::role::{self, Column},
     error::Error,
-    roles,
+    roles, webhooks,
     writers::Update,
 };
 
@@ -95,7 +95,7 @@ pub(crate) async fn update(
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
     if changed.is_application_role {
-        access_webhooks::about_application(&change, changed.owner_id).await?;
+        webhooks::access::about_application(&change, changed.owner_id).await?;
     }
     change.record(record(&found, &changed)).await?;
     let answer = VisibleRole { role: changed, ..found }.into_proto();

@@ -3,9 +3,12 @@ use sea_orm::{EntityTrait as _, IntoActiveModel as _, QueryOrder as _};
 use service::Claims;
 
 use super::{Account, TestService};
-use crate::entity::{
-    application::{IdTokenAlgorithm, Model},
-    former_subject,
+use crate::{
+    entity::{
+        application::{IdTokenAlgorithm, Model},
+        former_subject,
+    },
+    webhooks,
 };
 
 /// Returns the row of an application without a name, URLs and client secret.
@@ -70,7 +73,12 @@ impl TestService {
     /// Prunes the former subjects as if these days had passed, and returns those that are left.
     pub(crate) async fn former_subjects_after(&self, days: i64) -> Vec<String> {
         let database = &self.service.database;
-        former_subject::prune(database, self.now() + Duration::days(days)).await.unwrap();
+        webhooks::failed_callback::prune_former_subjects(
+            database,
+            self.now() + Duration::days(days),
+        )
+        .await
+        .unwrap();
         let rows = former_subject::Entity::find().order_by_asc(former_subject::Column::Subject);
         rows.all(database.read()).await.unwrap().into_iter().map(|row| row.subject).collect()
     }

@@ -11,9 +11,10 @@ use super::{
     subjects::{self, Claims},
 };
 use crate::{
-    Organisations, TABLES, access_webhooks,
+    Organisations, TABLES,
     entity::{application, application_access, organisation},
     error::Error,
+    webhooks,
 };
 
 /// Imports organisations, roles, and the rights of people. It sends no email.
@@ -100,7 +101,7 @@ impl Importer {
         }
         let change = self.service.begin_as_usher("users.import").await?;
         for application in self.applications {
-            access_webhooks::about_application(&change, application).await?;
+            webhooks::access::about_application(&change, application).await?;
         }
         Ok(change.commit_as_usher().await?)
     }

@@ -2,9 +2,9 @@ use api::organisation::v1::{RotateCallbackSecretRequest, RotateCallbackSecretRes
 use kernel::{Fields, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
-use super::find_managed;
 use crate::{
     Organisations,
+    application_lookup::find_managed,
     audit::write::Record,
     call::Call,
     entity::application::{self, Column},

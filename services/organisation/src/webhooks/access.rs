@@ -24,7 +24,7 @@ pub(crate) const TYPE: &str = "access.changed";
 const KEY: &str = "organisation.application.callback.v1";
 
 /// Calls an application about one person.
-pub(super) async fn about_access(
+pub(crate) async fn about_access(
     change: &Change<'_>,
     subject: Uuid,
     application: Uuid,
@@ -53,7 +53,7 @@ pub(crate) async fn about_application(change: &Change<'_>, application: Uuid) ->
 }
 
 /// Tells an application that it is being removed, so that nobody has access. Its URL and secret are kept for this call.
-pub(super) async fn about_removal(
+pub(crate) async fn about_removal(
     change: &Change<'_>,
     application: &application::Model,
 ) -> Result<(), DbErr> {

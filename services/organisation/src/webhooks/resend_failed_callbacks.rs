@@ -6,13 +6,9 @@ use sea_orm::{
     sea_query::LockType,
 };
 
-use super::find_managed;
+use super::failed_callback::{self, Column, Model};
 use crate::{
-    Organisations,
-    audit::write::Record,
-    call::Call,
-    entity::failed_callback::{self, Column, Model},
-    error::Error,
+    Organisations, application_lookup::find_managed, audit::write::Record, call::Call, error::Error,
 };
 
 /// Failed webhooks that one call resends.

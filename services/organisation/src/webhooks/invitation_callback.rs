@@ -5,10 +5,13 @@ use prost::Message as _;
 use sea_orm::EntityTrait as _;
 use service::{Consumer, HandlerError, Message, RootSlots};
 
+use super::{
+    callback::{self, Endpoint, Summary, retry},
+    failed_callback,
+};
 use crate::{
     Organisations,
-    applications::callback::{self, Endpoint, Summary, retry},
-    entity::{application, failed_callback, invitation},
+    entity::{application, invitation},
 };
 
 const QUEUE: Queue = Queue {

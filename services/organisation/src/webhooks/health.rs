@@ -7,10 +7,8 @@ use sea_orm::{
 };
 use service::{Gauge, Infra};
 
-use crate::{
-    NAME, Organisations,
-    entity::webhook_endpoint::{Column, Entity, failing, last_delivery},
-};
+use super::webhook_endpoint::{Column, Entity, failing, last_delivery};
+use crate::{NAME, Organisations};
 
 /// Failing webhook endpoints that `usher doctor` lists, the oldest failure first.
 const MAX_LISTED_ENDPOINTS: u64 = 20;
@@ -86,8 +84,8 @@ mod tests {
 
     use super::*;
     use crate::{
-        entity::webhook_endpoint::{WebhookAttempt, prune, record},
         testing::TestService,
+        webhooks::webhook_endpoint::{WebhookAttempt, prune, record},
     };
 
     testkit::on_both_databases!(a_tenant_counts_once_and_only_until_anybody_gets_a_webhook);

@@ -6,9 +6,12 @@ use sea_orm::EntityTrait as _;
 use serde_json::json;
 use service::{Consumer, HandlerError, Message, RootSlots};
 
+use super::{
+    access,
+    callback::{self, Endpoint, Summary, retry},
+};
 use crate::{
-    Organisations, access_webhooks,
-    applications::callback::{self, Endpoint, Summary, retry},
+    Organisations,
     entity::{application, former_subject, removed_application},
 };
 
@@ -45,7 +48,7 @@ async fn handle(
     if !event.is_removed {
         let summary = Summary {
             application_id: id,
-            kind: access_webhooks::TYPE.to_owned(),
+            kind: access::TYPE.to_owned(),
             user_id: parse_id(&event.user_id).ok(),
             invitation_id: None,
         };
@@ -89,7 +92,7 @@ async fn deliver(
         data["removed"] = true.into();
     }
     let timestamp = api::timestamp(message.time).to_string();
-    let body = json!({ "type": access_webhooks::TYPE, "timestamp": timestamp, "data": data });
+    let body = json!({ "type": access::TYPE, "timestamp": timestamp, "data": data });
     callback::send(service, slots, message, &endpoint, body.to_string()).await
 }
 

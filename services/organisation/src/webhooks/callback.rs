@@ -7,13 +7,14 @@ use ring::hmac;
 use sea_orm::{DbErr, EntityTrait as _};
 use service::{HandlerError, HttpError, Message, RootSlots, WebhookResponse};
 
-use super::callback_url::CallbackUrl;
+use super::{
+    callback_url::CallbackUrl,
+    failed_callback,
+    webhook_endpoint::{self, WebhookAttempt},
+};
 use crate::{
     Organisations,
-    entity::{
-        application, failed_callback, organisation, removed_application,
-        webhook_endpoint::{self, WebhookAttempt},
-    },
+    entity::{application, organisation, removed_application},
 };
 
 /// The receiver of a callback.

@@ -3,13 +3,19 @@ use std::collections::HashSet;
 use db::{Database, attempts};
 use kernel::{Duration, Time};
 use sea_orm::{
-    ExprTrait as _, IntoActiveModel as _, QuerySelect as _,
+    ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, OnConflict},
 };
 
+use crate::entity::former_subject;
+
 /// Retention of a failed webhook after its last attempt. Until then it can be resent.
 const FAILED_WEBHOOK_RETENTION: Duration = Duration::days(30);
+/// Retention of an erased person's former subjects, unless a failed webhook about them can still be resent.
+///
+/// It covers the retries of a webhook or a logout token, and then the retention of its dead letter.
+const ERASED_SUBJECT_RETENTION: Duration = Duration::days(35);
 
 /// A webhook whose last attempt has failed, with the event from which it can be sent again.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -107,4 +113,14 @@ pub(crate) async fn restart(
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
     let old = Entity::find().filter(Column::FailedAt.lt(now - FAILED_WEBHOOK_RETENTION));
     db::prune(database, Column::Id, old).await
+}
+
+/// Deletes the former subjects of erased people whom no webhook can name any more.
+pub(crate) async fn prune_former_subjects(database: &Database, now: Time) -> Result<(), DbErr> {
+    let named =
+        Entity::find().select_only().column(Column::UserId).filter(Column::UserId.is_not_null());
+    let old = former_subject::Entity::find()
+        .filter(former_subject::Column::ErasedAt.lt(now - ERASED_SUBJECT_RETENTION))
+        .filter(former_subject::Column::UserId.not_in_subquery(named.into_query()));
+    db::prune(database, former_subject::Column::UserId, old).await
 }

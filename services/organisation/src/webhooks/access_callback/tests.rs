@@ -10,8 +10,8 @@ use serde_json::Value;
 use testkit::{DeadLetters, HttpRequest, HttpSink, TestInfra, eventually};
 
 use crate::{
-    applications::callback,
     testing::{Account, TestService, reason, violations},
+    webhooks::callback,
 };
 
 testkit::on_both_databases!(

@@ -11,8 +11,8 @@ use tonic::Status;
 
 use super::Scene;
 use crate::{
-    entity::failed_callback,
     testing::{Account, reason, violations},
+    webhooks::failed_callback,
 };
 
 testkit::on_both_databases!(

@@ -4,8 +4,11 @@ use service::{Message, RootSlots};
 
 use super::*;
 use crate::{
-    consumers::access_callback::{QUEUE, handle},
-    entity::{failed_callback, former_subject},
+    entity::former_subject,
+    webhooks::{
+        access_callback::{QUEUE, handle},
+        failed_callback,
+    },
 };
 
 testkit::on_both_databases!(a_webhook_has_the_former_subject_for_as_long_as_it_can_be_sent);

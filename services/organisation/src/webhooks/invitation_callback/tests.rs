@@ -14,9 +14,9 @@ use testkit::{HttpSink, TestInfra, eventually};
 
 use super::*;
 use crate::{
-    applications::callback::sign,
     domain::role::BuiltIn,
     testing::{Account, TestService, application_row},
+    webhooks::callback::sign,
 };
 
 testkit::on_both_databases!(

@@ -4,12 +4,9 @@ use api::organisation::v1::{
 use db::PageRequest;
 use kernel::{Fields, Uuid, parse_id};
 
-use super::find_visible_to;
+use super::failed_callback::{self, Column, Model};
 use crate::{
-    Organisations,
-    call::Call,
-    domain::permission::Permission,
-    entity::failed_callback::{self, Column, Model},
+    Organisations, application_lookup::find_visible_to, call::Call, domain::permission::Permission,
     error::Error,
 };
 

@@ -1,7 +1,10 @@
+use std::cell::Cell;
+
 use kernel::Malformed;
 use url::Url;
 
-use super::settings::parse_plain_url;
+/// Characters of an application's URL.
+const MAX_URL_LENGTH: usize = 2_000;
 
 /// The URL at which an application is informed of the outcome of an invitation.
 ///
@@ -41,6 +44,29 @@ impl From<CallbackUrl> for String {
     fn from(url: CallbackUrl) -> Self {
         url.text
     }
+}
+
+/// Parses an https URL, or an http URL of this machine. See [`parse_exact_url`] for the other rules.
+pub(crate) fn parse_plain_url(text: &str) -> Option<Url> {
+    let url = parse_exact_url(text)?;
+    let host = url.host_str()?;
+    let is_local = matches!(host, "127.0.0.1" | "localhost" | "[::1]");
+    let is_secure = url.scheme() == "https" || url.scheme() == "http" && is_local;
+    (is_secure && !host.split('.').any(str::is_empty)).then_some(url)
+}
+
+/// Parses a URL that all URL parsers understand in the same way.
+///
+/// It is absolute. It has at most 2,000 visible ASCII characters, and no user information or fragment. It
+/// contains nothing that a browser would have to repair.
+pub(crate) fn parse_exact_url(text: &str) -> Option<Url> {
+    let is_repaired = Cell::new(false);
+    let repair = |_| is_repaired.set(true);
+    let url = Url::options().syntax_violation_callback(Some(&repair)).parse(text).ok()?;
+    let is_plain = text.len() <= MAX_URL_LENGTH && text.bytes().all(|b| b.is_ascii_graphic());
+    let names_user = !url.username().is_empty() || url.password().is_some();
+    let is_valid = is_plain && !names_user && !is_repaired.get();
+    (is_valid && url.fragment().is_none()).then_some(url)
 }
 
 #[cfg(test)]
