@@ -54,7 +54,7 @@ pub(crate) async fn get(
     let mut organisation = build_proto(&chain, &rights)?;
     let depth = chain.first().map_or(0, |it| it.depth);
     organisation.root = depth == 1;
-    organisation.can_have_sub_organisations = depth < service.max_depth;
+    organisation.can_have_sub_organisations = super::require_depth(service, depth + 1).is_ok();
     if organisation.can_have_sub_organisations {
         let below = organisation::Entity::find().filter(organisation::Column::ParentId.eq(id));
         organisation.has_sub_organisations = below.one(database).await?.is_some();

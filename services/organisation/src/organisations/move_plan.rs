@@ -204,9 +204,7 @@ async fn refuse(
         .one(connection)
         .await?;
     let height = deepest.map_or(0, |row| row.distance);
-    if moved.depth + plan.depth_change() + height > service.max_depth {
-        return Err(Error::DepthExceeded { max_depth: service.max_depth });
-    }
+    super::require_depth(service, moved.depth + plan.depth_change() + height)?;
     if let Some(root) = plan.root_left() {
         let mut roles = role::of_root(root).all(connection).await?;
         // Every root has these, with its own permissions or the usual ones.

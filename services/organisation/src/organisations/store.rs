@@ -78,9 +78,7 @@ impl NewOrganisation {
             rights.require_to_set_external_id(depth, is_delegated)?;
             external_id::require_free(change, call, above.root_id, &external_id).await?;
         }
-        if depth > service.max_depth {
-            return Err(Error::DepthExceeded { max_depth: service.max_depth });
-        }
+        super::require_depth(service, depth)?;
         let default_role = default_role(change, parent, &policy, POLICY).await?;
         let default_role = default_role.map_err(Error::Invalid)?;
         let created = organisation::Model {

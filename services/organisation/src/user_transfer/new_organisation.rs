@@ -12,7 +12,7 @@ use crate::{
     change::Change,
     entity::organisation::{self, Model, PLATFORM},
     error::Error,
-    organisations::{external_id, store},
+    organisations::{external_id, require_depth, store},
     resource_keys::ORGANISATION,
 };
 
@@ -114,7 +114,7 @@ async fn refusal(
     if chain.iter().any(|it| it.archived_by.is_some()) {
         return Ok(Some("the parent is archived".to_owned()));
     }
-    if new.depth > service.max_depth {
+    if require_depth(service, new.depth).is_err() {
         return Ok(Some(format!("organisation_depth allows {} tiers", service.max_depth)));
     }
     if new.external_id.is_empty() {
