@@ -1,4 +1,5 @@
 //! Rule: each table that the change feed reports has one writer, and only the writers add to the feed.
+//! Likewise, only `consequences` reports a change of rights.
 
 use crate::source::{PathUse, Source, Token, paths};
 
@@ -16,8 +17,13 @@ const WRITERS: [(&str, &[&str]); 8] = [
 ];
 
 /// Names, with the modules that may use them.
-const RESERVED: [(&str, &[&str]); 3] = [
+const RESERVED: [(&str, &[&str]); 8] = [
     ("feed_queue", &["grants", "writers", "feed/seal"]),
+    ("withdrawal::delete", &["grants", "consequences"]),
+    ("about_member", &["consequences", "webhooks/access"]),
+    ("about_access", &["consequences", "webhooks/access"]),
+    ("MembershipChanged", &["consequences"]),
+    ("ApplicationAccessChanged", &["consequences"]),
     // No rule can read the SQL of these.
     ("execute_unprepared", &["grants"]),
     ("execute_raw", &["grants"]),
@@ -50,8 +56,11 @@ pub fn written_elsewhere(sources: &[Source]) -> Vec<String> {
             }
         }
         for (name, _) in RESERVED.iter().filter(|(_, users)| !is_in(file, users)) {
-            for token in source.code.iter().filter(|token| token.text == *name) {
-                report(token.line, &format!("uses {name}"));
+            let parts: Vec<_> = name.split("::").collect();
+            let has_name =
+                |path: &&PathUse| path.segments.windows(parts.len()).any(|it| it == parts);
+            for path in found.iter().filter(has_name) {
+                report(path.line, &format!("uses {name}"));
             }
         }
         for at in (0..source.code.len()).filter(|at| saves_row(&source.code[*at..])) {
@@ -172,6 +181,19 @@ mod tests {
         }
         assert!(!is_found("writers/roles.rs", code));
         assert!(!is_found("grants/write.rs", code));
+    }
+
+    #[test]
+    fn only_consequences_reports_a_change_of_rights() {
+        for code in [
+            "use crate::grants::withdrawal::{delete, delete_access};",
+            "fn f() { webhooks::access::about_member(change, subject, organisation); }",
+            "use api::organisation::v1::MembershipChanged;",
+        ] {
+            assert!(is_found("memberships/remove.rs", code), "{code}");
+            assert!(!is_found("consequences/endings.rs", code), "{code}");
+        }
+        assert!(!is_found("organisations/move_to.rs", "fn f() { withdrawal::delete_access(); }"));
     }
 
     #[test]
