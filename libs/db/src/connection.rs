@@ -3,7 +3,6 @@
 use std::{sync::Arc, time::Instant};
 
 use futures::future::BoxFuture;
-use kernel::Uuid;
 use sea_orm::{
     ConnectionTrait, DatabaseConnection, DatabaseExecutor, DatabaseTransaction, DbBackend, DbErr,
     ExecResult, QueryResult, RuntimeErr, SqliteTransactionMode, Statement, TransactionOptions,
@@ -25,7 +24,6 @@ pub(crate) type Observer = Arc<dyn Fn(&Executed<'_>) + Send + Sync>;
 pub struct Connection {
     target: Target,
     observer: Option<Observer>,
-    pub(crate) actor: Option<Uuid>,
 }
 
 pub(crate) enum Target {
@@ -39,7 +37,7 @@ pub(crate) enum Target {
 
 impl Connection {
     pub(crate) fn new(target: Target, observer: Option<Observer>) -> Self {
-        Self { target, observer, actor: None }
+        Self { target, observer }
     }
 
     pub(crate) async fn begin(&self) -> Result<Self, DbErr> {
@@ -78,11 +76,6 @@ impl Connection {
     /// Returns true if the statements run in one transaction.
     pub fn is_transaction(&self) -> bool {
         matches!(self.target, Target::PostgresTransaction(_) | Target::SqliteTransaction(_))
-    }
-
-    /// Returns the actor that [`crate::Transaction::set_actor`] has named.
-    pub fn actor(&self) -> Option<Uuid> {
-        self.actor
     }
 
     /// Sends several statements in one message, which PostgreSQL runs as one transaction. Returns their rows.

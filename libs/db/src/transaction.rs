@@ -9,7 +9,6 @@ use std::{
     },
 };
 
-use kernel::Uuid;
 use sea_orm::DbErr;
 use tokio::sync::Notify;
 
@@ -36,11 +35,6 @@ pub struct Transaction {
 impl Transaction {
     pub(crate) fn new(inner: Connection, published: Arc<Published>) -> Self {
         Self { inner, events: Mutex::default(), wakes_relay: AtomicBool::new(false), published }
-    }
-
-    /// Names the actor of the following statements, for those that store one. The database is not told.
-    pub fn set_actor(&mut self, actor: Option<Uuid>) {
-        self.inner.actor = actor;
     }
 
     /// Commits, and wakes the relay if there is something for it in the outbox.
