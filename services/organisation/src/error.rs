@@ -1,12 +1,12 @@
 mod denied;
+mod status;
 
 use std::time::Duration;
 
 use api::organisation::v1::ReservedRole;
 use db::DbErr;
 use kernel::{Fields, Uuid};
-use sea_orm::SqlErr;
-use service::{RequestKeyError, internal, invalid, refusal, unavailable};
+use service::RequestKeyError;
 use tonic::{
     Code::{self, *},
     Status,
@@ -341,43 +341,6 @@ fn of_state(state: State) -> Option<Refusal> {
         State::Pending => return None,
     };
     plain(FailedPrecondition, reason, message)
-}
-
-impl From<Error> for Status {
-    fn from(error: Error) -> Self {
-        if let Some(Refusal { code, reason, message, metadata, retry_after }) = error.refusal() {
-            let message = match metadata.iter().find(|(key, _)| ["required", "scope"].contains(key))
-            {
-                Some((_, scope)) => format!("{message}; the scope {scope} would allow this"),
-                None => message.to_owned(),
-            };
-            return refusal(DOMAIN, code, reason, message, &metadata, retry_after);
-        }
-        match error {
-            Error::Invalid(fields) => invalid(&fields),
-            Error::NotPending(_) => {
-                unavailable("another call changed the invitation at the same time")
-            }
-            Error::Database(error) if db::is_unavailable(&error) => unavailable(error),
-            // Another call deleted a row that this one refers to. The next attempt gets "not found".
-            Error::Database(error) if refers_to_nothing(&error) => unavailable(error),
-            Error::Database(error) => internal(error),
-            Error::Peer(status) => peer_unavailable(&status),
-            Error::Unaudited(status) => *status,
-            Error::Internal(cause) => internal(cause),
-            error => internal(format!("{error:?}")),
-        }
-    }
-}
-
-fn refers_to_nothing(error: &DbErr) -> bool {
-    matches!(error.sql_err(), Some(SqlErr::ForeignKeyConstraintViolation(_)))
-}
-
-fn peer_unavailable(status: &Status) -> Status {
-    tracing::warn!(code = ?status.code(), "another service is unavailable");
-    let second = Some(Duration::from_secs(1));
-    refusal(DOMAIN, Unavailable, "PEER_UNAVAILABLE", "try again in a moment", &[], second)
 }
 
 impl From<RequestKeyError> for Error {
