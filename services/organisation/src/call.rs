@@ -3,7 +3,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use kernel::{Fields, Malformed, Strength, Time, Uuid, parse_id};
+use kernel::{AuditAction, Fields, Malformed, Strength, Time, Uuid, parse_id};
 use sea_orm::{DbErr, EntityTrait as _};
 use service::{Caller, CallerKind, RequestKey};
 use tonic::{Request, Status};
@@ -19,8 +19,7 @@ use crate::{
 /// One call of an RPC: its caller, its action, and the key that identifies a retry.
 pub(crate) struct Call {
     caller: Caller,
-    /// The action as the audit log names it: `noun.verb`.
-    pub action: &'static str,
+    pub action: AuditAction,
     /// The person that a service account claims to act for. It is written into the audit log and gives no
     /// rights.
     pub on_behalf_of: Option<Uuid>,
@@ -52,7 +51,7 @@ impl Call {
     /// `identified` is the `request_id` with the encoded request, if the caller may repeat the call (AIP-155).
     pub(crate) fn new(
         request: Request<()>,
-        action: &'static str,
+        action: AuditAction,
         admitted: &[SpecialCaller],
         identified: Option<(&str, Vec<u8>)>,
     ) -> Result<Arc<Self>, Status> {
@@ -66,7 +65,7 @@ impl Call {
         }
         let on_behalf_of = on_behalf_of(&caller, &request)?;
         let request_key = identified.map_or(Ok(RequestKey::default()), |(id, encoded)| {
-            Ok(RequestKey::new(&caller, action, parse_id(id)?, &encoded))
+            Ok(RequestKey::new(&caller, action.as_str(), parse_id(id)?, &encoded))
         });
         Ok(Arc::new(Self {
             caller,
@@ -79,7 +78,7 @@ impl Call {
     }
 
     /// Creates a call for work that goes on in the background, in the name of a caller who has begun it.
-    pub(crate) fn in_background(caller: Caller, action: &'static str) -> Self {
+    pub(crate) fn in_background(caller: Caller, action: AuditAction) -> Self {
         let organisation = OnceLock::new();
         Self {
             caller,

@@ -1,7 +1,7 @@
 use std::ops::Deref;
 
 use db::Transaction;
-use kernel::{Time, Uuid};
+use kernel::{AuditAction, Time, Uuid};
 use prost::Message;
 use sea_orm::DbErr;
 use service::Event;
@@ -22,7 +22,7 @@ pub(crate) struct Change<'a> {
     pub service: &'a Organisations,
     actor: Actor<'a>,
     /// The directory that the audit log names instead of the actor, and its action.
-    directory: Option<(Uuid, &'static str)>,
+    directory: Option<(Uuid, AuditAction)>,
     tx: Transaction,
     /// The time of the change, the same for all its rows.
     pub now: Time,
@@ -32,8 +32,8 @@ pub(crate) struct Change<'a> {
 #[derive(Clone, Copy)]
 enum Actor<'a> {
     Caller(&'a Call),
-    /// Usher itself, on a timer or after an event. The text is the action, as `noun.verb`.
-    Usher(&'static str),
+    /// Usher itself, on a timer or after an event.
+    Usher(AuditAction),
 }
 
 impl Organisations {
@@ -55,7 +55,7 @@ impl Organisations {
     /// Begins a change that several calls share. Each call must write its own records and its answer.
     pub(crate) async fn begin_shared(
         &self,
-        action: &'static str,
+        action: AuditAction,
         calls: usize,
     ) -> Result<Change<'_>, DbErr> {
         let now = self.clock.now();
@@ -64,7 +64,7 @@ impl Organisations {
     }
 
     /// Begins a change that Usher makes by itself.
-    pub(crate) async fn begin_as_usher(&self, action: &'static str) -> Result<Change<'_>, DbErr> {
+    pub(crate) async fn begin_as_usher(&self, action: AuditAction) -> Result<Change<'_>, DbErr> {
         self.begin_shared(action, 1).await
     }
 }
@@ -76,12 +76,12 @@ impl Change<'_> {
     }
 
     /// Makes the following records name a directory as the actor, with this action. So does the change feed.
-    pub(crate) fn act_as(&mut self, directory: Uuid, action: &'static str) {
+    pub(crate) fn act_as(&mut self, directory: Uuid, action: AuditAction) {
         self.directory = Some((directory, action));
     }
 
     /// Makes the following records name Usher as the actor, with this action.
-    pub(crate) fn act_as_usher(&mut self, action: &'static str) {
+    pub(crate) fn act_as_usher(&mut self, action: AuditAction) {
         self.directory = None;
         self.actor = Actor::Usher(action);
     }
@@ -138,7 +138,7 @@ impl Change<'_> {
     /// An example is an old invitation that expires because a new one replaces it.
     pub(crate) async fn record_as_usher(
         &self,
-        action: &'static str,
+        action: AuditAction,
         record: Record,
     ) -> Result<(), DbErr> {
         insert(&self.tx, vec![usher_row(self.service, action, record, self.now)]).await

@@ -116,7 +116,7 @@ async fn derive(
                 settlement::settle_offered(change, member.0, member.1).await?;
                 report(change, difference, cause).await?;
                 if let Some(mail) = mail {
-                    let event = Event::required("organisation.membership.mail.v1", member.0, mail);
+                    let event = Event::required(api::events::MEMBERSHIP_MAIL, member.0, mail);
                     change.publish([event]).await?;
                 }
                 requests::close_granted(change, member).await?;

@@ -1,6 +1,6 @@
 use api::organisation::v1::AccessRequestMail;
 use db::DbErr;
-use kernel::Time;
+use kernel::{AuditAction, Time};
 use sea_orm::{
     QueryOrder as _, QuerySelect as _, UpdateMany,
     entity::prelude::*,
@@ -48,7 +48,7 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
     if due(service.clock.now()).one(service.database.read()).await?.is_none() {
         return Ok(false);
     }
-    let change = service.begin_as_usher("access_requests.remind_and_expire").await?;
+    let change = service.begin_as_usher(AuditAction::AccessRequestsRemindAndExpire).await?;
     let claimed = due(change.now)
         .lock_with_behavior(LockType::NoKeyUpdate, LockBehavior::SkipLocked)
         .all(change.connection())
@@ -88,7 +88,7 @@ async fn mark_overdue(
         .col_expr(Column::Overdue, Expr::value(true))
         .col_expr(Column::NoApprovers, Expr::value(approvers.none_near));
     marked.exec(change.connection()).await?;
-    announce(change, "organisation.access_request.overdue.v1", request).await?;
+    announce(change, api::events::ACCESS_REQUEST_OVERDUE, request).await?;
     change.record(record_of(request).detail("overdue")).await
 }
 

@@ -84,7 +84,7 @@ pub(crate) async fn reopen(
         _ => return Err(Error::NothingToUndo),
     }
 
-    lifecycle::announce(&change, "organisation.access_request.reopened.v1", &reopened).await?;
+    lifecycle::announce(&change, api::events::ACCESS_REQUEST_REOPENED, &reopened).await?;
     change.record(lifecycle::record_of(&reopened)).await?;
     let mut others = find_approvers(&change, &reopened, now).await?.people;
     others.retain(|other| *other != call.subject);

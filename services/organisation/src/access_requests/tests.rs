@@ -118,7 +118,7 @@ async fn demote(fixture: &TestService, who: &Account, organisation: &str) {
 
 /// Removes a membership and withdraws the member's requests.
 async fn leave(fixture: &TestService, who: &Account, organisation: &str) {
-    let change = fixture.service.begin_as_usher("members.remove").await.unwrap();
+    let change = fixture.service.begin_as_usher(kernel::AuditAction::MembersRemove).await.unwrap();
     let member = membership::Entity::find_by_id((who.id, id(organisation)));
     let member = member.one(change.connection()).await.unwrap().unwrap();
     endings::end(&change, &member, Cause::Expiry).await.unwrap();

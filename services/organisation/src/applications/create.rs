@@ -110,7 +110,7 @@ pub(crate) async fn create(
         application_id: id.to_string(),
         organisation_id: organisation.to_string(),
     };
-    change.publish([Event::optional("organisation.application.created.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::APPLICATION_CREATED, id, &event)]).await?;
     change.record(Record::of("application", id, organisation)).await?;
     let callback_secret = created.callback_secret(&service.callback_key);
     // The answer is stored for repeated requests. The secrets must not be stored.

@@ -52,7 +52,7 @@ pub(crate) async fn remove(
         application_id: id.to_string(),
         organisation_id: found.organisation_id.to_string(),
     };
-    change.publish([Event::optional("organisation.application.removed.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::APPLICATION_REMOVED, id, &event)]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     change.commit(RemoveApplicationResponse {}).await
 }

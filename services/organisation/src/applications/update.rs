@@ -92,7 +92,7 @@ pub(crate) async fn update(
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),
     };
-    change.publish([Event::optional("organisation.application.updated.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::APPLICATION_UPDATED, id, &event)]).await?;
     if changed.access_url != found.access_url
         || changed.default_role_id != found.default_role_id
         || changed.changes_access(&found)

@@ -108,7 +108,7 @@ pub(crate) async fn open(
         let same = pending.into_iter().find(|pending| pending.target == opened.target);
         return Ok(Err(same.map_or(Uuid::nil(), |same| same.id)));
     }
-    announce(change, "organisation.access_request.created.v1", &opened).await?;
+    announce(change, api::events::ACCESS_REQUEST_CREATED, &opened).await?;
     let mut record = record_of(&opened);
     if opened.proposed_by.is_some() {
         record = record.detail(format!("member={requester_id}"));
@@ -141,10 +141,10 @@ pub(crate) async fn conclude(
     }
     let key = match state {
         State::Pending => return Ok(false),
-        State::Approved => "organisation.access_request.approved.v1",
-        State::Rejected => "organisation.access_request.rejected.v1",
-        State::Withdrawn => "organisation.access_request.withdrawn.v1",
-        State::Expired => "organisation.access_request.expired.v1",
+        State::Approved => api::events::ACCESS_REQUEST_APPROVED,
+        State::Rejected => api::events::ACCESS_REQUEST_REJECTED,
+        State::Withdrawn => api::events::ACCESS_REQUEST_WITHDRAWN,
+        State::Expired => api::events::ACCESS_REQUEST_EXPIRED,
     };
     announce(change, key, found).await?;
     let record = record_of(found).detail(format!("state={}", state.as_str()));
@@ -199,7 +199,7 @@ pub(crate) async fn publish_mails(
         // The event's subject is the recipient. A slow mail server then delays only its own recipients, and
         // each recipient gets the emails in order.
         change
-            .publish([Event::required("organisation.access_request.mail.v1", *recipient, &event)])
+            .publish([Event::required(api::events::ACCESS_REQUEST_MAIL, *recipient, &event)])
             .await?;
     }
     Ok(())

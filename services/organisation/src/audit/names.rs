@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use db::DbErr;
-use kernel::{Time, Uuid};
+use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
     ColumnTrait, Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _, QueryTrait as _,
 };
@@ -31,7 +31,7 @@ pub(super) struct Reader<'a> {
 }
 
 /// The action of an invitee who stays a stranger. The organisation does not learn the name of their account.
-pub(super) const DECLINE: &str = "invitations.decline";
+pub(super) const DECLINE: &str = AuditAction::InvitationsDecline.as_str();
 
 /// A name or an organisation for each identifier.
 type ById = HashMap<String, String>;

@@ -1,7 +1,7 @@
 //! Writes records into the audit log.
 
 use db::Transaction;
-use kernel::{Time, Uuid};
+use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
     DbErr, EntityTrait, IdenStatic as _, IntoActiveModel as _, Iterable as _, ModelTrait,
 };
@@ -19,7 +19,7 @@ pub(super) const GROUP_DETAIL: &str = "group=";
 /// The content of a record about a change, without its author and time. It names people only by identifier.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {
-    action: Option<&'static str>,
+    action: Option<AuditAction>,
     organisation: Option<Uuid>,
     target: (&'static str, Option<Uuid>),
     invitation: Option<Uuid>,
@@ -34,7 +34,7 @@ impl Record {
     }
 
     /// Names another action than that of the change.
-    pub(crate) fn action(self, action: &'static str) -> Self {
+    pub(crate) fn action(self, action: AuditAction) -> Self {
         Self { action: Some(action), ..self }
     }
 
@@ -90,8 +90,7 @@ pub(crate) async fn record_refusal(
 pub(crate) struct RemoteAction {
     /// The actor; the nil UUID stands for Usher itself.
     pub actor: (Uuid, ActorKind),
-    /// The action, as `noun.verb`.
-    pub action: &'static str,
+    pub action: AuditAction,
     pub at: Time,
     pub organisation: Uuid,
     /// The kind of the target, and its id if it has one.
@@ -142,7 +141,7 @@ pub(crate) fn caller_row(
 /// Returns the row for an action of Usher itself.
 pub(crate) fn usher_row(
     service: &Organisations,
-    action: &'static str,
+    action: AuditAction,
     record: Record,
     now: Time,
 ) -> audit_record::Model {
@@ -153,7 +152,7 @@ pub(crate) fn usher_row(
         actor_id: None,
         actor_kind: ActorKind::Usher,
         on_behalf_of: None,
-        action: record.action.unwrap_or(action).to_owned(),
+        action: record.action.unwrap_or(action).as_str().to_owned(),
         refusal: String::new(),
         organisation_id: record.organisation,
         target_kind: record.target.0.to_owned(),

@@ -1,5 +1,6 @@
 //! The end of a membership, and of all that an account has.
 
+use kernel::AuditAction;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{Cause, apply, requests, settlement};
@@ -51,8 +52,8 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
 /// Ends the pending invitations and access requests of a person whom their directory has deactivated.
 pub(crate) async fn end_pending(change: &mut Change<'_>, subject: Uuid) -> Result<(), DbErr> {
     // An organisation that has only invited the person does not learn why.
-    change.act_as_usher("invitations.revoke");
+    change.act_as_usher(AuditAction::InvitationsRevoke);
     settlement::revoke_all_offered(change, subject).await?;
-    change.act_as_usher("access_requests.withdraw");
+    change.act_as_usher(AuditAction::AccessRequestsWithdraw);
     requests::withdraw(change, requests::is_below((subject, PLATFORM)), "membership_ended").await
 }

@@ -2,6 +2,7 @@
 
 use api::organisation::v1::{ApplicationAccessChanged, MembershipChanged};
 use db::DbErr;
+use kernel::AuditAction;
 use service::Event;
 
 use super::Cause;
@@ -30,15 +31,15 @@ pub(super) async fn announce(
 ) -> Result<(), DbErr> {
     for &((subject, organisation), ref effect) in &difference.0 {
         let key = match effect {
-            Effect::Created(_) => "organisation.membership.created.v1",
-            Effect::Updated { .. } => "organisation.membership.updated.v1",
-            Effect::Begun => "organisation.membership.begun.v1",
-            Effect::Suspended => "organisation.membership.suspended.v1",
-            Effect::Resumed => "organisation.membership.resumed.v1",
-            Effect::Ended if matches!(cause, Cause::Expiry) => "organisation.membership.ended.v1",
-            Effect::Ended => "organisation.membership.removed.v1",
-            Effect::AccessGranted(..) => "organisation.application_access.granted.v1",
-            Effect::AccessWithdrawn(_) => "organisation.application_access.withdrawn.v1",
+            Effect::Created(_) => api::events::MEMBERSHIP_CREATED,
+            Effect::Updated { .. } => api::events::MEMBERSHIP_UPDATED,
+            Effect::Begun => api::events::MEMBERSHIP_BEGUN,
+            Effect::Suspended => api::events::MEMBERSHIP_SUSPENDED,
+            Effect::Resumed => api::events::MEMBERSHIP_RESUMED,
+            Effect::Ended if matches!(cause, Cause::Expiry) => api::events::MEMBERSHIP_ENDED,
+            Effect::Ended => api::events::MEMBERSHIP_REMOVED,
+            Effect::AccessGranted(..) => api::events::APPLICATION_ACCESS_GRANTED,
+            Effect::AccessWithdrawn(_) => api::events::APPLICATION_ACCESS_WITHDRAWN,
         };
         let organisation_id = organisation.to_string();
         let subject_id = subject.to_string();
@@ -65,15 +66,15 @@ pub(super) fn records(difference: &Difference, cause: &Cause<'_>) -> Vec<Record>
 }
 
 /// Returns the action of the call that has this effect, for changes that no such call has made.
-pub(crate) fn action_of(effect: &Effect) -> &'static str {
+pub(crate) fn action_of(effect: &Effect) -> AuditAction {
     match effect {
-        Effect::Created(_) => "members.create",
-        Effect::Updated { .. } | Effect::Begun => "members.update",
-        Effect::Suspended => "members.suspend",
-        Effect::Resumed => "members.resume",
-        Effect::Ended => "members.remove",
-        Effect::AccessGranted(..) => "applications.grant_access",
-        Effect::AccessWithdrawn(_) => "applications.withdraw_access",
+        Effect::Created(_) => AuditAction::MembersCreate,
+        Effect::Updated { .. } | Effect::Begun => AuditAction::MembersUpdate,
+        Effect::Suspended => AuditAction::MembersSuspend,
+        Effect::Resumed => AuditAction::MembersResume,
+        Effect::Ended => AuditAction::MembersRemove,
+        Effect::AccessGranted(..) => AuditAction::ApplicationsGrantAccess,
+        Effect::AccessWithdrawn(_) => AuditAction::ApplicationsWithdrawAccess,
     }
 }
 

@@ -1,7 +1,7 @@
 //! The end of pending invitations: the state changes and events that several use cases share.
 
 use api::organisation::v1::InvitationSettled;
-use kernel::Uuid;
+use kernel::{AuditAction, Uuid};
 use sea_orm::{
     Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -40,14 +40,12 @@ pub(crate) async fn publish_settled(
         state: state.as_str().to_owned(),
     };
     change
-        .publish([Event::optional("organisation.invitation.settled.v1", invitation.id, &event)])
+        .publish([Event::optional(api::events::INVITATION_SETTLED, invitation.id, &event)])
         .await?;
     if invitation.callback_url.is_empty() {
         return Ok(());
     }
-    change
-        .publish([Event::required("organisation.invitation.callback.v1", invitation.id, &event)])
-        .await
+    change.publish([Event::required(api::events::INVITATION_CALLBACK, invitation.id, &event)]).await
 }
 
 /// Declines a pending invitation if `is_meant` is true for its row. Returns false if nothing changed.
@@ -124,7 +122,9 @@ pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bo
     publish_settled(change, invitation, State::Expired).await?;
     mail_queue::add_notices(change, Kind::Expiry, &[invitation]).await?;
     let record = Record::of("invitation", invitation.id, invitation.organisation_id);
-    change.record_as_usher("invitations.expire", record.invitation(invitation.id)).await?;
+    change
+        .record_as_usher(AuditAction::InvitationsExpire, record.invitation(invitation.id))
+        .await?;
     Ok(true)
 }
 

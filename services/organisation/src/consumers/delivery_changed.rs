@@ -16,11 +16,11 @@ use crate::{
 const QUEUE: Queue = Queue {
     name: "organisation.deliveries",
     bindings: &[
-        "notification.delivery.queued.v1",
-        "notification.delivery.sent.v1",
-        "notification.delivery.failed.v1",
-        "notification.delivery.bounced.v1",
-        "notification.delivery.suppressed.v1",
+        api::events::DELIVERY_QUEUED,
+        api::events::DELIVERY_SENT,
+        api::events::DELIVERY_FAILED,
+        api::events::DELIVERY_BOUNCED,
+        api::events::DELIVERY_SUPPRESSED,
     ],
     concurrency: 48,
 };

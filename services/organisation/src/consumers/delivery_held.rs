@@ -1,6 +1,6 @@
 use api::notification::v1::DeliveryHeld;
 use bus::Queue;
-use kernel::parse_id;
+use kernel::{AuditAction, parse_id};
 use prost::Message as _;
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::{Consumer, HandlerError, Message};
@@ -18,11 +18,8 @@ use crate::{
 };
 
 /// Usher 0.3.0 reads the queue of the other delivery events, and would not understand this one.
-const QUEUE: Queue = Queue {
-    name: "organisation.resends",
-    bindings: &["notification.delivery.held.v1"],
-    concurrency: 4,
-};
+const QUEUE: Queue =
+    Queue { name: "organisation.resends", bindings: &[api::events::DELIVERY_HELD], concurrency: 4 };
 
 /// Returns the consumer that puts the emails of a bulk resend into the [`mail_queue`].
 ///
@@ -66,7 +63,7 @@ async fn hold(
     mut mail: Model,
     update: DeliveryUpdate,
 ) -> Result<(), DbErr> {
-    let change = service.begin_as_usher("invitations.update").await?;
+    let change = service.begin_as_usher(AuditAction::InvitationsUpdate).await?;
     mail.root_id = organisation::root(&change, mail.organisation_id).await?;
     let locked = invitation::Entity::find_by_id(mail.invitation_id).lock(LockType::NoKeyUpdate);
     let locked = locked.one(change.connection()).await?;

@@ -2,7 +2,7 @@ use api::identity::v1::{
     GetUserRequest, PlatformOwnerCreated, user_service_client::UserServiceClient,
 };
 use bus::Queue;
-use kernel::{Uuid, parse_id};
+use kernel::{AuditAction, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
@@ -17,7 +17,7 @@ use crate::{
 
 const QUEUE: Queue = Queue {
     name: "organisation.platform-owner",
-    bindings: &["identity.platform_owner.created.v1"],
+    bindings: &[api::events::PLATFORM_OWNER_CREATED],
     concurrency: 1,
 };
 
@@ -47,7 +47,7 @@ async fn make_owner(
     email: &str,
     display_name: &str,
 ) -> Result<(), Error> {
-    let change = service.begin_as_usher("members.create").await?;
+    let change = service.begin_as_usher(AuditAction::MembersCreate).await?;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
         people::remember(&change, id, email, display_name, change.now, change.now).await?;
         match change.write(&Grant::of_founder(change.new_member(id, PLATFORM))).await {

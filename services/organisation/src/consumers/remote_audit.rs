@@ -3,7 +3,7 @@ use api::{
     notification::v1::{SenderChanged, TemplateChanged},
 };
 use bus::Queue;
-use kernel::{Malformed, Uuid, parse_id};
+use kernel::{AuditAction, Malformed, Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::DbErr;
 use service::{Consumer, HandlerError, Message, batch::Batched};
@@ -16,27 +16,15 @@ use crate::{
     groups::cleanup,
 };
 
-const TEMPLATE_UPDATED: &str = "notification.template.updated.v1";
-const TEMPLATE_DELETED: &str = "notification.template.deleted.v1";
-const SENDER_UPDATED: &str = "notification.sender.updated.v1";
-const SENDER_DELETED: &str = "notification.sender.deleted.v1";
-
-const SERVICE_ACCOUNT_CHANGED: &str = "identity.service_account.changed.v1";
-const DIRECTORY_CHANGED: &str = "identity.directory.changed.v1";
-
-/// The action of a platform owner who has deleted a service account.
-const ACCOUNT_DELETED: &str = "service_accounts.delete";
-const DIRECTORY_DELETED: &str = "directories.delete";
-
 const QUEUE: Queue = Queue {
     name: "organisation.history",
     bindings: &[
-        TEMPLATE_UPDATED,
-        TEMPLATE_DELETED,
-        SENDER_UPDATED,
-        SENDER_DELETED,
-        SERVICE_ACCOUNT_CHANGED,
-        DIRECTORY_CHANGED,
+        api::events::TEMPLATE_UPDATED,
+        api::events::TEMPLATE_DELETED,
+        api::events::SENDER_UPDATED,
+        api::events::SENDER_DELETED,
+        api::events::SERVICE_ACCOUNT_CHANGED,
+        api::events::DIRECTORY_CHANGED,
     ],
     concurrency: 32,
 };
@@ -80,8 +68,10 @@ impl Batched for RemoteEvent {
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
         // A deletion locks memberships, so it goes alone.
-        let is_shared =
-            |event: &Self| ![ACCOUNT_DELETED, DIRECTORY_DELETED].contains(&event.action.action);
+        let is_shared = |event: &Self| {
+            ![AuditAction::ServiceAccountsDelete, AuditAction::DirectoriesDelete]
+                .contains(&event.action.action)
+        };
         let answers = events.iter().map(|event| is_shared(event).then_some(Ok(()))).collect();
         record(service, events.into_iter().filter(is_shared).collect()).await?;
         Ok(answers)
@@ -92,13 +82,13 @@ impl Batched for RemoteEvent {
 /// The domains of a directory are copied.
 async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(), DbErr> {
     // Only the end of memberships is recorded under this action. Each event has its own.
-    let change = service.begin_as_usher(ACCOUNT_DELETED).await?;
+    let change = service.begin_as_usher(AuditAction::ServiceAccountsDelete).await?;
     let ids = events.iter().map(|event| event.id).collect();
     let mut new = db::inbox::claim_all(&change, QUEUE.name, ids, change.now).await?;
     for RemoteEvent { action, directory, .. } in
         events.into_iter().filter(|event| new.remove(&event.id))
     {
-        if action.action == ACCOUNT_DELETED
+        if action.action == AuditAction::ServiceAccountsDelete
             && let Some(account) = action.target.1
         {
             endings::end_all(&change, account).await?;
@@ -117,12 +107,12 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
 
 fn decode(message: &Message) -> Option<RemoteEvent> {
     let action = match message.routing_key.as_str() {
-        TEMPLATE_UPDATED => template_action("templates.update", message),
-        TEMPLATE_DELETED => template_action("templates.delete", message),
-        SENDER_UPDATED => sender_action("senders.update", message),
-        SENDER_DELETED => sender_action("senders.delete", message),
-        SERVICE_ACCOUNT_CHANGED => service_account_action(message),
-        DIRECTORY_CHANGED => return directory_event(message),
+        api::events::TEMPLATE_UPDATED => template_action(AuditAction::TemplatesUpdate, message),
+        api::events::TEMPLATE_DELETED => template_action(AuditAction::TemplatesDelete, message),
+        api::events::SENDER_UPDATED => sender_action(AuditAction::SendersUpdate, message),
+        api::events::SENDER_DELETED => sender_action(AuditAction::SendersDelete, message),
+        api::events::SERVICE_ACCOUNT_CHANGED => service_account_action(message),
+        api::events::DIRECTORY_CHANGED => return directory_event(message),
         _ => None,
     };
     Some(RemoteEvent { id: message.id, action: action?, directory: None })
@@ -135,9 +125,9 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
     let action = RemoteAction {
         actor: (actor, actor_kind(actor == kernel::PROVISIONING_ID)),
         action: match version {
-            1 => "directories.create",
-            _ if domains.is_empty() => DIRECTORY_DELETED,
-            _ => "directories.update",
+            1 => AuditAction::DirectoriesCreate,
+            _ if domains.is_empty() => AuditAction::DirectoriesDelete,
+            _ => AuditAction::DirectoriesUpdate,
         },
         at: message.time,
         organisation: PLATFORM,
@@ -157,7 +147,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
     })
 }
 
-fn template_action(action: &'static str, message: &Message) -> Option<RemoteAction> {
+fn template_action(action: AuditAction, message: &Message) -> Option<RemoteAction> {
     let TemplateChanged {
         organisation_id,
         application_id,
@@ -183,7 +173,7 @@ fn template_action(action: &'static str, message: &Message) -> Option<RemoteActi
     Some(RemoteAction { actor, action, at, organisation, target: ("template", None), details })
 }
 
-fn sender_action(action: &'static str, message: &Message) -> Option<RemoteAction> {
+fn sender_action(action: AuditAction, message: &Message) -> Option<RemoteAction> {
     let SenderChanged { organisation_id, version, actor_id, by_service_account } =
         SenderChanged::decode(message.payload.as_slice()).ok()?;
     let details = vec![format!("version={version}")];
@@ -197,13 +187,13 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
     let event = ServiceAccountChanged::decode(message.payload.as_slice()).ok()?;
     let action = match event.change() {
         ServiceAccountChange::Unspecified => return None,
-        ServiceAccountChange::Created => "service_accounts.create",
-        ServiceAccountChange::SecretRotated => "service_accounts.rotate_secret",
-        ServiceAccountChange::Disabled => "service_accounts.disable",
-        ServiceAccountChange::Enabled => "service_accounts.enable",
-        ServiceAccountChange::Scopes => "service_accounts.set_scopes",
-        ServiceAccountChange::Adopted => "resource_keys.adopt",
-        ServiceAccountChange::Deleted => ACCOUNT_DELETED,
+        ServiceAccountChange::Created => AuditAction::ServiceAccountsCreate,
+        ServiceAccountChange::SecretRotated => AuditAction::ServiceAccountsRotateSecret,
+        ServiceAccountChange::Disabled => AuditAction::ServiceAccountsDisable,
+        ServiceAccountChange::Enabled => AuditAction::ServiceAccountsEnable,
+        ServiceAccountChange::Scopes => AuditAction::ServiceAccountsSetScopes,
+        ServiceAccountChange::Adopted => AuditAction::ResourceKeysAdopt,
+        ServiceAccountChange::Deleted => AuditAction::ServiceAccountsDelete,
     };
     let scopes = [("added_scopes", &event.added_scopes), ("removed_scopes", &event.removed_scopes)];
     let scopes = scopes.into_iter().filter(|(_, scopes)| !scopes.is_empty());
@@ -293,7 +283,8 @@ mod tests {
             added_scopes: Vec::new(),
             removed_scopes: vec!["verifications.create".to_owned()],
         };
-        let message = message(&fixture, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
+        let message =
+            message(&fixture, "identity.service_account.changed.v1", event.encode_to_vec());
         handle(&fixture.service, message).await.unwrap();
         let found = history(&owner, &root, "service_accounts.set_scopes").await.remove(0);
         assert_eq!(found.details, ["removed_scopes=verifications.create"]);
@@ -315,9 +306,12 @@ mod tests {
                 actor_id: id.clone(),
                 fields: Vec::new(),
             };
-            handle(&fixture.service, message(&fixture, DIRECTORY_CHANGED, event.encode_to_vec()))
-                .await
-                .unwrap();
+            handle(
+                &fixture.service,
+                message(&fixture, "identity.directory.changed.v1", event.encode_to_vec()),
+            )
+            .await
+            .unwrap();
             assert_eq!(
                 directory::domains(fixture.service.database.read()).await.unwrap().join(" "),
                 stored
@@ -343,17 +337,17 @@ mod tests {
                 details: Vec::new(),
             },
         };
-        let updated = "senders.update";
+        let updated = AuditAction::SendersUpdate;
         let events = vec![
             event(1, updated),
-            event(2, ACCOUNT_DELETED),
+            event(2, AuditAction::ServiceAccountsDelete),
             event(1, updated),
             event(3, updated),
         ];
         let answers = RemoteEvent::run_batch(events, &fixture.service).await.unwrap();
         assert_eq!(answers, [Some(Ok(())), None, Some(Ok(())), Some(Ok(()))]);
-        assert_eq!(history(&owner, &root, updated).await.len(), 2);
-        assert_eq!(history(&owner, &root, ACCOUNT_DELETED).await, []);
+        assert_eq!(history(&owner, &root, "senders.update").await.len(), 2);
+        assert_eq!(history(&owner, &root, "service_accounts.delete").await, []);
     }
 
     async fn a_deleted_service_account_leaves_all_organisations(test_infra: TestInfra) {
@@ -369,7 +363,8 @@ mod tests {
             organisation_id: String::new(),
             ..Default::default()
         };
-        let message = message(&fixture, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
+        let message =
+            message(&fixture, "identity.service_account.changed.v1", event.encode_to_vec());
         handle(&fixture.service, message).await.unwrap();
         assert!(!fixture.allows(&portal, &root, "members.read").await);
     }
@@ -394,10 +389,10 @@ mod tests {
             by_service_account: true,
         };
         for (key, action, kind) in [
-            (TEMPLATE_UPDATED, "templates.update", "template"),
-            (TEMPLATE_DELETED, "templates.delete", "template"),
-            (SENDER_UPDATED, "senders.update", "sender"),
-            (SENDER_DELETED, "senders.delete", "sender"),
+            ("notification.template.updated.v1", "templates.update", "template"),
+            ("notification.template.deleted.v1", "templates.delete", "template"),
+            ("notification.sender.updated.v1", "senders.update", "sender"),
+            ("notification.sender.deleted.v1", "senders.delete", "sender"),
         ] {
             let payload =
                 if kind == "sender" { sender.encode_to_vec() } else { template.encode_to_vec() };
@@ -439,9 +434,12 @@ mod tests {
             actor_id: Uuid::from_u128(7).to_string(),
             ..Default::default()
         };
-        handle(&fixture.service, message(&fixture, TEMPLATE_UPDATED, fine.encode_to_vec()))
-            .await
-            .unwrap();
+        handle(
+            &fixture.service,
+            message(&fixture, "notification.template.updated.v1", fine.encode_to_vec()),
+        )
+        .await
+        .unwrap();
         let broken = [
             TemplateChanged { organisation_id: "7".to_owned(), ..fine.clone() },
             TemplateChanged { actor_id: String::new(), ..fine.clone() },
@@ -451,7 +449,7 @@ mod tests {
         ];
         let broken = broken.iter().map(|event| event.encode_to_vec());
         for payload in broken.chain([b"\xff\xff".to_vec()]) {
-            let message = message(&fixture, TEMPLATE_UPDATED, payload);
+            let message = message(&fixture, "notification.template.updated.v1", payload);
             let refusal = handle(&fixture.service, message).await.unwrap_err();
             assert!(matches!(refusal, HandlerError::Reject(_)));
         }

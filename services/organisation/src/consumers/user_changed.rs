@@ -4,7 +4,7 @@ use api::identity::v1::{
 };
 use bus::Queue;
 use db::DbErr;
-use kernel::{Time, Uuid, parse_id};
+use kernel::{AuditAction, Time, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
@@ -19,29 +19,17 @@ use crate::{
 };
 
 const QUEUE: Queue =
-    Queue { name: "organisation.users", bindings: &["identity.user.changed.v1"], concurrency: 4 };
-
-/// The action of a person or an administrator who has erased an account.
-const ERASED: &str = "users.erase";
-
-/// The replacement of an address that was never verified.
-const CORRECTED: &str = "users.correct_email";
-
-/// A directory has provisioned, adopted or released the account.
-const PROVISIONED: &str = "users.provision";
-
-/// An administrator has suspended the account, or a directory has deactivated it.
-const SUSPENDED: &str = "users.suspend";
+    Queue { name: "organisation.users", bindings: &[api::events::USER_CHANGED], concurrency: 4 };
 
 /// The actions that can change the claims of a person.
-const CHANGE_CLAIMS: [&str; 7] = [
-    PROVISIONED,
-    "users.update",
-    "users.change_email",
-    "users.verify_email",
-    CORRECTED,
-    SUSPENDED,
-    "users.resume",
+const CHANGE_CLAIMS: [AuditAction; 7] = [
+    AuditAction::UsersProvision,
+    AuditAction::UsersUpdate,
+    AuditAction::UsersChangeEmail,
+    AuditAction::UsersVerifyEmail,
+    AuditAction::UsersCorrectEmail,
+    AuditAction::UsersSuspend,
+    AuditAction::UsersResume,
 ];
 
 /// Returns the consumer that follows changes of accounts.
@@ -72,20 +60,26 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     let user = parse_id(&event.user_id).ok()?;
     let action = match event.change() {
         UserChange::Unspecified => return None,
-        UserChange::Updated if event.fields == ["lockout"] => "users.unlock",
-        UserChange::Updated if event.fields == ["password_reset"] => "users.send_password_reset",
-        UserChange::Updated if event.fields == ["email_verified"] => "users.verify_email",
-        UserChange::Updated if event.fields == ["provisioned_by_id"] => PROVISIONED,
-        UserChange::Updated => "users.update",
-        UserChange::Password => "users.change_password",
-        UserChange::Suspended => SUSPENDED,
-        UserChange::Resumed => "users.resume",
-        UserChange::Email if !event.replaced_by_id.is_empty() => "users.release_email",
-        UserChange::Email if event.fields.iter().any(|it| it == "unverified_email") => CORRECTED,
-        UserChange::Email => "users.change_email",
-        UserChange::Erased => ERASED,
-        UserChange::Disposed => "users.dispose",
-        UserChange::SignedOut => "users.sign_out",
+        UserChange::Updated if event.fields == ["lockout"] => AuditAction::UsersUnlock,
+        UserChange::Updated if event.fields == ["password_reset"] => {
+            AuditAction::UsersSendPasswordReset
+        }
+        UserChange::Updated if event.fields == ["email_verified"] => AuditAction::UsersVerifyEmail,
+        // A directory has provisioned, adopted or released the account.
+        UserChange::Updated if event.fields == ["provisioned_by_id"] => AuditAction::UsersProvision,
+        UserChange::Updated => AuditAction::UsersUpdate,
+        UserChange::Password => AuditAction::UsersChangePassword,
+        // An administrator has suspended the account, or a directory has deactivated it.
+        UserChange::Suspended => AuditAction::UsersSuspend,
+        UserChange::Resumed => AuditAction::UsersResume,
+        UserChange::Email if !event.replaced_by_id.is_empty() => AuditAction::UsersReleaseEmail,
+        UserChange::Email if event.fields.iter().any(|it| it == "unverified_email") => {
+            AuditAction::UsersCorrectEmail
+        }
+        UserChange::Email => AuditAction::UsersChangeEmail,
+        UserChange::Erased => AuditAction::UsersErase,
+        UserChange::Disposed => AuditAction::UsersDispose,
+        UserChange::SignedOut => AuditAction::UsersSignOut,
     };
     let kind = if event.by_service_account { ActorKind::ServiceAccount } else { ActorKind::Person };
     let (actor, kind) = match event.actor_id.as_str() {
@@ -145,12 +139,14 @@ async fn follow(
         let is_suspended = user.status() == UserStatus::Suspended;
         people::suspend(&change, id, is_suspended, as_of, change.now).await?;
         people::sign_in::store(&change, id, user, read_at).await?;
-        let may_release = action.action == PROVISIONED || user.status() == UserStatus::Disposed;
+        let may_release =
+            action.action == AuditAction::UsersProvision || user.status() == UserStatus::Disposed;
         directory =
             people::provisioning::store(&change, id, user, may_release, as_of, change.now).await?;
         // The event counts and not the state, because the directory may have reactivated the account since.
         let (actor, _) = action.actor;
-        if action.action == SUSPENDED && user.provisioned_by_id == actor.to_string() {
+        if action.action == AuditAction::UsersSuspend && user.provisioned_by_id == actor.to_string()
+        {
             group_queue::add_deactivated(&change, actor, id, change.now).await?;
             directory = Some(actor);
         }
@@ -160,7 +156,7 @@ async fn follow(
         if let Some(successor) = replaced_by {
             settlement::reassign(&change, id, successor).await?;
         }
-        if action.action == CORRECTED {
+        if action.action == AuditAction::UsersCorrectEmail {
             revoke_sent_elsewhere(&change, id, &user.email).await?;
         }
         if user.status() == UserStatus::Disposed {
@@ -168,11 +164,11 @@ async fn follow(
             endings::end_all(&change, id).await?;
             former_subject::mark_erased(&change, id, change.now).await?;
         }
-        if action.action == ERASED {
+        if action.action == AuditAction::UsersErase {
             settlement::erase_invitee(&change, id).await?;
         }
-        if action.action == PROVISIONED && user.provisioned_by_id.is_empty() {
-            action.action = "users.update";
+        if action.action == AuditAction::UsersProvision && user.provisioned_by_id.is_empty() {
+            action.action = AuditAction::UsersUpdate;
         }
         record_remote_action(service, &change, action).await?;
     }

@@ -9,7 +9,7 @@ use crate::{Organisations, entity::person, people::sign_in};
 
 const QUEUE: Queue = Queue {
     name: "organisation.sign-ins",
-    bindings: &["identity.user.signed_in.v1"],
+    bindings: &[api::events::USER_SIGNED_IN],
     concurrency: 4,
 };
 

@@ -1,4 +1,5 @@
 use api::organisation::v1 as proto;
+use kernel::AuditAction;
 use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
 
 /// A record of the audit log: something that was done or refused. It names people only by identifier.
@@ -80,14 +81,14 @@ impl Model {
 /// Returns the time at which an action was last done to a target in an organisation.
 pub(crate) async fn last_time(
     connection: &db::Connection,
-    action: &str,
+    action: AuditAction,
     target: Uuid,
     organisation: Uuid,
 ) -> Result<Option<DateTimeUtc>, DbErr> {
     let records = Entity::find()
         .filter(Column::TargetId.eq(target))
         .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::Action.eq(action))
+        .filter(Column::Action.eq(action.as_str()))
         .filter(Column::Refusal.eq(""));
     Ok(records.order_by_desc(Column::Id).one(connection).await?.map(|record| record.at))
 }
@@ -102,10 +103,10 @@ pub(crate) async fn has_changed_member(
 ) -> Result<bool, DbErr> {
     let chain = super::organisation::chain(connection, organisation).await?;
     let is_ended = Column::Action
-        .is_in(["members.remove", "members.suspend"])
+        .is_in([AuditAction::MembersRemove.as_str(), AuditAction::MembersSuspend.as_str()])
         .and(Column::OrganisationId.is_in(chain.iter().map(|it| it.id).chain([organisation])));
     let is_set = Column::Action
-        .is_in(["members.create", "members.update"])
+        .is_in([AuditAction::MembersCreate.as_str(), AuditAction::MembersUpdate.as_str()])
         .and(Column::OrganisationId.eq(organisation));
     let records = Entity::find()
         .filter(Column::TargetId.eq(person))

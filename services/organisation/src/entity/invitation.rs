@@ -23,7 +23,7 @@ pub(crate) use pending::{PendingInvitation, find_all_pending, find_pending, of_r
 
 /// The events that ask for the email with a new link.
 pub(crate) const MAIL_EVENTS: [&str; 2] =
-    ["organisation.invitation.created.v1", "organisation.invitation.reissued.v1"];
+    [api::events::INVITATION_CREATED, api::events::INVITATION_REISSUED];
 
 /// An invitation: it offers roles in an organisation to an email address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]

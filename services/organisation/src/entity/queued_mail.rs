@@ -11,9 +11,6 @@ use super::{
     organisation,
 };
 
-const REMINDED: &str = "organisation.invitation.reminded.v1";
-const EXPIRED: &str = "organisation.invitation.expired.v1";
-
 /// An email about an invitation. It is *held* until its event is published, and then *in flight* until its outcome.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "mail_queue")]
@@ -50,8 +47,8 @@ impl Kind {
     /// Returns the kind of email that an event asks for.
     pub(crate) fn of_event(routing_key: &str) -> Option<Self> {
         match routing_key {
-            REMINDED => Some(Self::Reminder),
-            EXPIRED => Some(Self::Expiry),
+            api::events::INVITATION_REMINDED => Some(Self::Reminder),
+            api::events::INVITATION_EXPIRED => Some(Self::Expiry),
             _ => MAIL_EVENTS.contains(&routing_key).then_some(Self::Link),
         }
     }
@@ -90,8 +87,8 @@ impl Model {
     pub(crate) fn routing_key(&self) -> &'static str {
         match self.kind {
             Kind::Link => MAIL_EVENTS[usize::from(self.issue > 1)],
-            Kind::Reminder => REMINDED,
-            Kind::Expiry => EXPIRED,
+            Kind::Reminder => api::events::INVITATION_REMINDED,
+            Kind::Expiry => api::events::INVITATION_EXPIRED,
         }
     }
 

@@ -90,12 +90,12 @@ async fn wake_streams(service: &Organisations) -> Result<(), DbErr> {
 
 fn event(kind: Kind, entries: &[feed_entry::Model]) -> Option<Event> {
     let key = match kind {
-        Kind::Organisation => "organisation.change.organisation.v1",
-        Kind::Membership => "organisation.change.membership.v1",
-        Kind::ApplicationAccess => "organisation.change.application_access.v1",
-        Kind::Role => "organisation.change.role.v1",
-        Kind::Application => "organisation.change.application.v1",
-        Kind::Invitation => "organisation.change.invitation.v1",
+        Kind::Organisation => api::events::CHANGE_ORGANISATION,
+        Kind::Membership => api::events::CHANGE_MEMBERSHIP,
+        Kind::ApplicationAccess => api::events::CHANGE_APPLICATION_ACCESS,
+        Kind::Role => api::events::CHANGE_ROLE,
+        Kind::Application => api::events::CHANGE_APPLICATION,
+        Kind::Invitation => api::events::CHANGE_INVITATION,
     };
     let of_kind = entries.iter().filter(|it| it.kind == kind && it.left_id.is_none());
     let changes: Vec<_> = of_kind.map(feed_entry::Model::to_proto).collect();

@@ -1,5 +1,6 @@
 //! Notes what a directory has done that needs attention. Neither delays or prevents it.
 
+use kernel::AuditAction;
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::OnConflict,
@@ -91,6 +92,6 @@ pub(super) async fn check_owner(
         .to_owned();
     let insert = ownerless_root::Entity::insert(row.into_active_model()).on_conflict(renew);
     insert.exec_without_returning(change.connection()).await?;
-    change.act_as(directory, "organisations.lose_last_owner");
+    change.act_as(directory, AuditAction::OrganisationsLoseLastOwner);
     change.record(Record::of("organisation", id, id)).await
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kernel::AuditAction;
 use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::members;
@@ -49,7 +50,7 @@ pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(),
 pub(crate) async fn after_account(service: &Organisations, user: Uuid) -> Result<(), DbErr> {
     let own = group::Column::Id.in_subquery(group_member::groups_of(user));
     let groups = group::Entity::find().filter(own).all(service.database.read()).await?;
-    let change = service.begin_as_usher("groups.update").await?;
+    let change = service.begin_as_usher(AuditAction::GroupsUpdate).await?;
     for id in BTreeSet::from_iter(groups.iter().map(|it| it.directory_id)) {
         directory::lock(&change, id).await?;
         members::remove_everywhere(&change, id, user).await?;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kernel::AuditAction;
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
 };
@@ -101,7 +102,7 @@ async fn run(
     directory: Uuid,
     queued: Select<Entity>,
 ) -> Result<(), Error> {
-    let mut change = service.begin_as_usher("members.update").await?;
+    let mut change = service.begin_as_usher(AuditAction::MembersUpdate).await?;
     let exists = directory::lock(&change, directory).await?;
     let queued = queued.filter(Column::DirectoryId.eq(directory));
     let mut queued = queued.all(change.connection()).await?;

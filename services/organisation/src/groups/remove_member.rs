@@ -1,5 +1,5 @@
 use api::organisation::v1::{RemoveFromGroupsRequest, RemoveFromGroupsResponse};
-use kernel::{Fields, parse_id};
+use kernel::{AuditAction, Fields, parse_id};
 
 use super::{begin, members};
 use crate::{Organisations, call::Call, error::Error};
@@ -19,7 +19,7 @@ pub(crate) async fn remove_member(
     };
 
     let mut change = begin(service, call, directory).await?;
-    change.act_as(directory, "groups.update");
+    change.act_as(directory, AuditAction::GroupsUpdate);
     members::remove_everywhere(&change, directory, user).await?;
     change.commit(RemoveFromGroupsResponse {}).await
 }

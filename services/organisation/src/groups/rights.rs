@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kernel::AuditAction;
 use sea_orm::entity::prelude::*;
 
 use crate::{
@@ -103,7 +104,7 @@ impl Place {
     async fn end(&self, change: &mut Change<'_>, member: &Member) -> Result<(), DbErr> {
         let Self { subject, organisation, .. } = *self;
         let holding = member.holding();
-        change.act_as(self.directory, "members.remove");
+        change.act_as(self.directory, AuditAction::MembersRemove);
         endings::end(change, member.row(), Cause::GroupsLeft(&holding.roles)).await?;
         // Access that had an end must not return without one.
         let may_return = !self.is_leaver && holding.validity.expires_at.is_none();

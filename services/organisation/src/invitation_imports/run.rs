@@ -2,7 +2,7 @@ use api::{
     identity::v1::User,
     organisation::v1::{ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome},
 };
-use kernel::{Duration, EmailAddress};
+use kernel::{AuditAction, Duration, EmailAddress};
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
@@ -37,9 +37,6 @@ const LEASE: Duration = Duration::seconds(60);
 /// A failed batch keeps its lease, and other instances may take its next turns.
 const PROBATION: std::time::Duration =
     std::time::Duration::from_secs(4 * LEASE.num_seconds().unsigned_abs());
-
-/// The action of an import that stops by itself, as the audit log names it.
-const STOP: &str = "invitation_imports.stop";
 
 /// Returns the timer that checks and invites the people of all imports, one batch after another.
 ///
@@ -98,7 +95,7 @@ async fn process(service: &Organisations, claimed: &Model) -> Result<(), Error> 
     if let Some(call) = call_of_inviter(service, claimed).await? {
         return Batch::prepare(service, claimed, call).await?.store(service, claimed).await;
     }
-    let change = service.begin_as_usher(STOP).await?;
+    let change = service.begin_as_usher(AuditAction::InvitationImportsStop).await?;
     let Some(import) = lock_claimed(&change, claimed).await? else { return Ok(()) };
     stop(change, import, &Error::UserNotFound).await
 }
@@ -216,7 +213,7 @@ pub(crate) async fn call_of_inviter(
         }
     };
     let caller = Caller::background(import.inviter_id, kind, as_of);
-    Ok(Some(Call::in_background(caller, "invitations.import")))
+    Ok(Some(Call::in_background(caller, AuditAction::InvitationsImport)))
 }
 
 /// Writes the outcome into a row.
@@ -262,6 +259,7 @@ async fn stop(change: Change<'_>, mut import: Model, why: &Error) -> Result<(), 
     import.stop_reason = reason.to_owned();
     let record = Record::of("invitation_import", import.id, import.organisation_id);
     Entity::update(import.into_active_model().reset_all()).exec(change.connection()).await?;
-    change.record_as_usher(STOP, record.detail(format!("reason={reason}"))).await?;
+    let record = record.detail(format!("reason={reason}"));
+    change.record_as_usher(AuditAction::InvitationImportsStop, record).await?;
     change.commit(()).await
 }

@@ -1,4 +1,5 @@
 use api::organisation::v1::{DeclineInvitationLinkRequest, DeclineInvitationLinkResponse};
+use kernel::AuditAction;
 
 use sea_orm::entity::prelude::*;
 
@@ -21,7 +22,7 @@ pub(crate) async fn decline_link(
 ) -> Result<DeclineInvitationLinkResponse, Error> {
     let DeclineInvitationLinkRequest { link_token } = request;
     let sealed = service.link_key.open(&link_token).ok_or(Error::LinkInvalid)?;
-    let change = service.begin_as_usher("invitations.decline").await?;
+    let change = service.begin_as_usher(AuditAction::InvitationsDecline).await?;
     let latest = invitation::Column::Issue.eq(sealed.generation);
     let declined = settlement::decline(&change, sealed.id, latest).await?;
     let found = invitation::Entity::find_by_id(sealed.id).one(change.connection()).await?;

@@ -97,7 +97,7 @@ pub(crate) async fn apply(
         invitation_id: id.to_string(),
         organisation_id: organisation.to_string(),
     };
-    change.publish([Event::optional("organisation.invitation.updated.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::INVITATION_UPDATED, id, &event)]).await?;
     let record = Record::of("invitation", id, organisation).invitation(id);
     let record = record.detail(format!("changed={}", mask.join(" ")));
     change.record(invitations::with_offer(record, &changed)).await?;

@@ -1,3 +1,4 @@
+use kernel::AuditAction;
 use sea_orm::DbErr;
 use service::Timer;
 
@@ -21,7 +22,7 @@ pub(crate) async fn expire(service: &Organisations) -> Result<bool, DbErr> {
     if due.one(service.database.read()).await?.is_none() {
         return Ok(false);
     }
-    let change = service.begin_as_usher("invitations.expire").await?;
+    let change = service.begin_as_usher(AuditAction::InvitationsExpire).await?;
     let over = invitation::lock_due(&change, Column::ExpiresAt, change.now).await?;
     for invitation in &over {
         settlement::expire(&change, invitation).await?;

@@ -85,7 +85,7 @@ async fn remind_member(
         root_id: organisation::root(&change, accepted.organisation_id).await?.to_string(),
     };
     change
-        .publish([Event::required("organisation.membership.mail.v1", accepted.invitee_id, &mail)])
+        .publish([Event::required(api::events::MEMBERSHIP_MAIL, accepted.invitee_id, &mail)])
         .await?;
     let record = Record::of("invitation", accepted.id, accepted.organisation_id);
     change.record(record.invitation(accepted.id)).await?;

@@ -1,4 +1,4 @@
-use kernel::Time;
+use kernel::{AuditAction, Time};
 use sea_orm::entity::prelude::*;
 use service::Timer;
 
@@ -30,7 +30,7 @@ pub(crate) async fn remind(service: &Organisations) -> Result<bool, DbErr> {
     if due.one(service.database.read()).await?.is_none() {
         return Ok(false);
     }
-    let change = service.begin_as_usher("invitations.remind").await?;
+    let change = service.begin_as_usher(AuditAction::InvitationsRemind).await?;
     let waiting = invitation::lock_due(&change, Column::RemindAt, change.now).await?;
     let update = Update::keeping_etag(Entity, Column::Id.is_in(waiting.iter().map(|it| it.id)));
     update.set(Column::RemindAt, None::<Time>).exec_without_feed(&change).await?;

@@ -1,4 +1,5 @@
 use api::organisation::v1::{RenewInvitationLinkRequest, RenewInvitationLinkResponse};
+use kernel::AuditAction;
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
@@ -33,7 +34,7 @@ pub(crate) async fn renew_link(
     }
     let invitee = invitee::find_or_create_invitee(service, &found).await?;
 
-    let change = service.begin_as_usher("invitations.renew").await?;
+    let change = service.begin_as_usher(AuditAction::InvitationsRenew).await?;
     let locked =
         Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(change.connection()).await?;
     let found = locked.ok_or(Error::LinkInvalid)?;

@@ -117,7 +117,7 @@ async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<
             invitation_id: it.id.to_string(),
             organisation_id: it.organisation_id.to_string(),
         };
-        Event::optional("organisation.invitation.updated.v1", it.id, &event)
+        Event::optional(api::events::INVITATION_UPDATED, it.id, &event)
     };
     let events: Vec<_> = taken.iter().map(event).collect();
     change.publish(events).await?;

@@ -1,6 +1,6 @@
 use std::{collections::BTreeMap, time::Instant};
 
-use kernel::Duration;
+use kernel::{AuditAction, Duration};
 use sea_orm::{Order, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Timer;
 
@@ -137,7 +137,7 @@ async fn run_class(
     if finished.ids.is_empty() && turns.is_empty() && due.is_empty() {
         return Ok(false);
     }
-    let change = service.begin_as_usher("invitations.update").await?;
+    let change = service.begin_as_usher(AuditAction::InvitationsUpdate).await?;
     if progress.store(&change).await? {
         queued_mail::delete_released(&change, Vec::from_iter(finished.ids)).await?;
         release::advance(&change, &turns, &due, timeout).await?;

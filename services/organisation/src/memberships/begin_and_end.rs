@@ -1,4 +1,4 @@
-use kernel::Time;
+use kernel::{AuditAction, Time};
 use sea_orm::{
     QueryOrder as _, QuerySelect as _, Select,
     entity::prelude::*,
@@ -35,7 +35,7 @@ pub(crate) async fn begin_and_end(service: &Organisations) -> Result<bool, DbErr
     if due(now).limit(1).one(service.database.read()).await?.is_none() {
         return Ok(false);
     }
-    let change = service.begin_as_usher("members.end").await?;
+    let change = service.begin_as_usher(AuditAction::MembersEnd).await?;
     let rows = due(change.now)
         .limit(BATCH)
         .lock_with_behavior(LockType::Update, LockBehavior::SkipLocked)

@@ -1,6 +1,6 @@
 //! Decides if a person can become a member without being asked.
 
-use kernel::{Duration, Time, Uuid, parse_id};
+use kernel::{AuditAction, Duration, Time, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::accounts::Account;
@@ -126,7 +126,7 @@ impl Addition<'_> {
             .filter(Column::TargetId.eq(self.subject))
             .filter(Column::ActorId.eq(self.subject))
             .filter(Column::TargetKind.eq("membership"))
-            .filter(Column::Action.eq("members.remove"))
+            .filter(Column::Action.eq(AuditAction::MembersRemove.as_str()))
             .filter(Column::OrganisationId.in_subquery(ancestor::subtree(top)));
         Ok(departures.one(connection).await?.is_some())
     }

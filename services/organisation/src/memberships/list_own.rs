@@ -2,7 +2,7 @@ use api::organisation::v1::{
     ListSubjectMembershipsRequest, ListSubjectMembershipsResponse, Membership, MembershipState,
 };
 use db::PageRequest;
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{AuditAction::*, Fields, Uuid, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::view;
@@ -82,7 +82,7 @@ pub(crate) async fn list_own(
         }
         if membership.state() == MembershipState::Suspended {
             let at =
-                audit_record::last_time(database, "members.suspend", subject, organisation).await?;
+                audit_record::last_time(database, MembersSuspend, subject, organisation).await?;
             membership.suspended_at = at.map(api::timestamp);
         }
     }
@@ -102,7 +102,7 @@ async fn ended(connection: &db::Connection, subject: Uuid) -> Result<Vec<Members
         .filter(Column::SubjectId.eq(subject));
     let records = audit_record::Entity::find()
         .filter(Record::TargetId.eq(subject))
-        .filter(Record::Action.is_in(["members.remove", "members.end"]))
+        .filter(Record::Action.is_in([MembersRemove.as_str(), MembersEnd.as_str()]))
         .filter(Record::Refusal.eq(""))
         .filter(Record::OrganisationId.not_in_subquery(current.into_query()))
         .order_by_desc(Record::Id)

@@ -4,7 +4,7 @@ use api::{
     identity::v1::User,
     organisation::v1::{FirstOwner, Invitation},
 };
-use kernel::{Fields, Uuid};
+use kernel::{AuditAction, Fields, Uuid};
 
 use crate::{
     Organisations,
@@ -72,6 +72,6 @@ pub(super) async fn invite(
     draft.root = policy.root();
     draft.life = policy.life().unwrap_or(draft.life);
     let mut inviting = call.for_row();
-    inviting.action = "invitations.create";
+    inviting.action = AuditAction::InvitationsCreate;
     create_one(service, change, &inviting, draft, account).await
 }

@@ -114,7 +114,7 @@ async fn an_owner_from_elsewhere_ends_the_onboarding_for_good(test_infra: TestIn
 
     let bob = fixture.member("bob@example.com", &root, &["owner"]).await;
     // Erasing an account ends even the membership of a last owner.
-    let change = fixture.service.begin_as_usher("users.erase").await.unwrap();
+    let change = fixture.service.begin_as_usher(kernel::AuditAction::UsersErase).await.unwrap();
     crate::consequences::endings::end_all(&change, bob.id).await.unwrap();
     change.commit_as_usher().await.unwrap();
 

@@ -53,7 +53,7 @@ pub(crate) async fn archive(
     let archived = Column::Id.in_subquery(ancestor::subtree(id)).and(same_state);
     Update::new(Entity, archived, change.now).set(Column::ArchivedBy, id).exec(&change).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.publish([Event::optional("organisation.organisation.archived.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ORGANISATION_ARCHIVED, id, &event)]).await?;
     webhooks::access::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     let answer = find_proto(&change, id, &rights).await?;

@@ -81,7 +81,7 @@ pub(crate) async fn move_to(
     delete_roles(&change, &plan).await?;
     queue_mapped(&change, id).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.publish([Event::optional("organisation.organisation.moved.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ORGANISATION_MOVED, id, &event)]).await?;
     let record = Record::of("organisation", id, id)
         .detail(format!("from={}", plan.moved.parent_id.unwrap_or(PLATFORM)))
         .detail(format!("to={}", plan.to()))
@@ -160,7 +160,7 @@ async fn delete_roles(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     for role in role::of_root(id).all(change.connection()).await? {
         writers::roles::delete(change, role.id).await?;
         let event = RoleChanged { role_id: role.id.to_string() };
-        change.publish([Event::optional("organisation.role.deleted.v1", role.id, &event)]).await?;
+        change.publish([Event::optional(api::events::ROLE_DELETED, role.id, &event)]).await?;
     }
     Ok(())
 }

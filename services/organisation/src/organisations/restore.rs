@@ -51,7 +51,7 @@ pub(crate) async fn restore(
     let update = Update::new(organisation::Entity, restored, change.now);
     update.set(Column::ArchivedBy, None::<Uuid>).exec_unlisted(&change, &[]).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.publish([Event::optional("organisation.organisation.restored.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ORGANISATION_RESTORED, id, &event)]).await?;
     webhooks::access::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     // The caller has their full rights again.

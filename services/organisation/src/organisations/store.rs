@@ -135,6 +135,6 @@ pub(crate) async fn write(change: &Change<'_>, created: &organisation::Model) ->
     let inserted = writers::organisations::insert(change, created).await;
     inserted.map_err(|error| external_id::write_error(error, &created.external_id))?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    let event = Event::optional("organisation.organisation.created.v1", id, &event);
+    let event = Event::optional(api::events::ORGANISATION_CREATED, id, &event);
     Ok(change.publish([event]).await?)
 }

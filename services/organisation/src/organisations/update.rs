@@ -149,7 +149,7 @@ pub(crate) async fn update(
     }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
     let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
     let changed = changed.ok_or(Error::OrganisationNotFound)?;
     let record = Record::of("organisation", id, id).detail(mask.to_string());

@@ -52,7 +52,7 @@ pub(crate) async fn update_logo(
     }
 
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail("logo")).await?;
     let organisation = Some(match id {
         PLATFORM => organisation::platform(&change).await?,

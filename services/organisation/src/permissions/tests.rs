@@ -9,7 +9,7 @@ use testkit::TestInfra;
 
 use crate::{
     domain::{
-        permission::{CATALOGUE, Permission},
+        permission::Permission,
         rights::{HeldRole, Rights},
     },
     entity::{ancestor, membership, membership_role, organisation, role},
@@ -139,7 +139,7 @@ async fn the_list_contains_exactly_the_organisations_where_checks_succeed(test_i
     let of_owner = platform.id.to_string();
     let checker = fixture.account("checker", "permissions.check");
     for (who, of) in [(&ada, &of_ada), (&platform, &of_owner)] {
-        for (_, permission, _) in CATALOGUE {
+        for (_, permission, _) in Permission::CATALOGUE {
             let mut expected = Vec::new();
             for id in every {
                 if fixture.allows(who, id, permission).await {
@@ -300,7 +300,7 @@ async fn the_permissions_of_a_subject_are_those_that_checks_allow(test_infra: Te
             let listed = all(who, "", at).await.unwrap();
             assert_eq!(all(&checker, &who.id.to_string(), at).await.unwrap(), listed);
             let mut listed = listed.iter();
-            for (_, permission, _) in CATALOGUE {
+            for (_, permission, _) in Permission::CATALOGUE {
                 if fixture.allows(who, at, permission).await {
                     let found = listed.next().unwrap();
                     assert_eq!(found.permission, *permission);
@@ -427,7 +427,8 @@ async fn t13_checks_match_the_tables_after_every_change(test_infra: TestInfra) {
         let now = fixture.now();
         let mut checks = Vec::new();
         for _ in 0..10 {
-            let (at, (_, permission, _)) = (dice.pick(&organisations), dice.pick(CATALOGUE));
+            let (at, (_, permission, _)) =
+                (dice.pick(&organisations), dice.pick(Permission::CATALOGUE));
             checks.push(check("", at, permission));
         }
         let batched = batch(&who, checks.clone()).await.unwrap();

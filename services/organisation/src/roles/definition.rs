@@ -2,7 +2,7 @@ use api::organisation::v1::Role;
 use kernel::{Fields, Malformed, Mask};
 
 use crate::{
-    domain::{application_permission, permission::Permission},
+    domain::{application_permission, permission::Permissions},
     entity::role,
 };
 
@@ -23,7 +23,7 @@ pub(crate) fn read(
             let keys = application_permission::read_all(fields, &path, &from.permissions);
             row.application_permissions = keys.unwrap_or_default();
         } else {
-            let permissions = Permission::read_all(fields, &path, &from.permissions);
+            let permissions = Permissions::read(fields, &path, &from.permissions);
             row.permissions = permissions.unwrap_or_default().bits();
         }
     }

@@ -84,7 +84,7 @@ pub(crate) async fn delete(
     }
     writers::roles::delete(&change, id).await?;
     let event = RoleChanged { role_id: id.to_string() };
-    change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ROLE_DELETED, id, &event)]).await?;
     if found.role.is_application_role {
         webhooks::access::about_application(&change, found.role.owner_id).await?;
     }

@@ -1,6 +1,6 @@
 use api::organisation::v1::{ListPermissionsRequest, ListPermissionsResponse, Permission};
 
-use crate::{Organisations, call::Call, domain::permission::CATALOGUE, error::Error};
+use crate::{Organisations, call::Call, error::Error};
 
 /// Lists the whole catalogue of permissions. Everybody can read it.
 pub(crate) async fn list_permissions(
@@ -9,9 +9,8 @@ pub(crate) async fn list_permissions(
     request: ListPermissionsRequest,
 ) -> Result<ListPermissionsResponse, Error> {
     let ListPermissionsRequest {} = request;
-    let permissions = CATALOGUE.iter().map(|(_, key, description)| Permission {
-        key: (*key).to_owned(),
-        description: (*description).to_owned(),
+    let permissions = kernel::Permission::CATALOGUE.iter().map(|(_, key, description)| {
+        Permission { key: (*key).to_owned(), description: (*description).to_owned() }
     });
     Ok(ListPermissionsResponse { permissions: permissions.collect() })
 }

@@ -51,7 +51,7 @@ pub(crate) async fn write(
     insert(change, created, replacement).await?;
 
     let event = RoleChanged { role_id: created.id.to_string() };
-    change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
+    change.publish([Event::optional(api::events::ROLE_CREATED, created.id, &event)]).await?;
     let record = Record::of("role", created.id, organisation)
         .detail(format!("key={}", created.key))
         .detail(format!("permissions={}", created.permission_keys()))

@@ -93,7 +93,7 @@ pub(crate) async fn update(
         return Err(Error::EtagMismatch);
     }
     let event = RoleChanged { role_id: id.to_string() };
-    change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
+    change.publish([Event::optional(api::events::ROLE_UPDATED, id, &event)]).await?;
     if changed.is_application_role {
         webhooks::access::about_application(&change, changed.owner_id).await?;
     }

@@ -7,10 +7,7 @@ use super::{
     life::{Disagreement, Life, email, keys},
     model::{OWNER, PEOPLE, Role, State},
 };
-use crate::{
-    domain::permission::{CATALOGUE, Permission},
-    testing::reason,
-};
+use crate::{domain::permission::Permission, testing::reason};
 
 /// A small page size, so that lists of permitted organisations have several pages.
 const PAGE: i32 = 3;
@@ -20,7 +17,7 @@ impl Life {
     pub(super) async fn compare_checks(&self) -> Result<(), Disagreement> {
         let nodes = 0..self.model.nodes.len();
         let places = nodes.flat_map(|node| (0..PEOPLE).map(move |person| (person, node)));
-        let turns = CATALOGUE.iter().map(|(permission, ..)| *permission).cycle();
+        let turns = Permission::CATALOGUE.iter().map(|(permission, ..)| *permission).cycle();
         let questions = places.zip(turns.skip(self.story.len()));
         let questions: Vec<_> = questions
             .flat_map(|(place, turn)| [(place, Permission::OrganisationsRead), (place, turn)])

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use db::{DbErr, by_keys, resource_keys};
-use kernel::Uuid;
+use kernel::{AuditAction, Uuid};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
 };
@@ -33,7 +33,7 @@ impl Exporter {
     /// Prepares an export, and records it in the audit log.
     pub async fn open(infra: &Infra, has_credentials: bool) -> anyhow::Result<Self> {
         let service = Organisations::new(infra, infra.tables(&TABLES).await?)?;
-        let change = service.begin_as_usher("users.export").await?;
+        let change = service.begin_as_usher(AuditAction::UsersExport).await?;
         let record = audit::write::Record::of("organisation", PLATFORM, PLATFORM);
         change.record(record.detail(format!("credentials={has_credentials}"))).await?;
         change.commit_as_usher().await?;

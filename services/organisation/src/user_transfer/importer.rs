@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use kernel::Uuid;
+use kernel::{AuditAction, Uuid};
 use service::Infra;
 use transfer::{Entry, Organisation, Outcome, Role};
 
@@ -99,7 +99,7 @@ impl Importer {
         if self.is_dry_run {
             return Ok(());
         }
-        let change = self.service.begin_as_usher("users.import").await?;
+        let change = self.service.begin_as_usher(AuditAction::UsersImport).await?;
         for application in self.applications {
             webhooks::access::about_application(&change, application).await?;
         }
@@ -108,7 +108,7 @@ impl Importer {
 
     /// Returns the applications that the entries name, and those of the accounts that have changed.
     async fn grant_in_one_change(&self, entries: &mut [Entry]) -> Result<Vec<Uuid>, Error> {
-        let change = self.service.begin_as_usher("users.import").await?;
+        let change = self.service.begin_as_usher(AuditAction::UsersImport).await?;
         organisation::lock_tree(&change, false).await?;
         let roots = self.catalogue(&change, entries).await?.roots();
         organisation::lock_roles_of_roots(&change, roots).await?;

@@ -1,7 +1,7 @@
 //! Imports the line of an organisation.
 
 use db::resource_keys::{self, Claim};
-use kernel::{DisplayName, Fields, Uuid, parse_id, parse_key};
+use kernel::{AuditAction, DisplayName, Fields, Uuid, parse_id, parse_key};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use transfer::{Organisation, Outcome};
 
@@ -23,7 +23,7 @@ pub(super) async fn import(
     line: &Organisation,
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
-    let change = service.begin_as_usher("organisations.create").await?;
+    let change = service.begin_as_usher(AuditAction::OrganisationsCreate).await?;
     organisation::lock_tree(&change, false).await?;
     let parent = if line.parent.is_empty() { transfer::PLATFORM } else { &line.parent };
     let none = Catalogue::default();

@@ -1,7 +1,7 @@
 //! Imports the line of a role.
 
 use api::organisation::v1 as proto;
-use kernel::{DisplayName, Fields, Mask, Time, Uuid};
+use kernel::{AuditAction, DisplayName, Fields, Mask, Time, Uuid};
 use sea_orm::IntoActiveModel as _;
 use transfer::{Outcome, Role};
 
@@ -22,7 +22,7 @@ pub(super) async fn import(
     line: &Role,
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
-    let change = service.begin_as_usher("roles.create").await?;
+    let change = service.begin_as_usher(AuditAction::RolesCreate).await?;
     organisation::lock_tree(&change, false).await?;
     let none = Catalogue::default();
     let earlier = planned.as_deref().unwrap_or(&none);

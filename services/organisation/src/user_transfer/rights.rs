@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use db::{DbErr, by_keys};
-use kernel::{Time, Uuid};
+use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QueryOrder as _,
     QuerySelect as _,
@@ -131,7 +131,7 @@ impl Rights {
         let unchanged = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Unchanged);
         let unchanged = Vec::from_iter(unchanged.map(|(user, _)| *user));
         let times = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], unchanged)
-            .filter(Audit::Action.eq("users.import"))
+            .filter(Audit::Action.eq(AuditAction::UsersImport.as_str()))
             .filter(Audit::Details.eq(detail.as_str()))
             .select_only()
             .columns([Audit::TargetId, Audit::At])

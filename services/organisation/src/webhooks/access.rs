@@ -21,8 +21,6 @@ use crate::{
 /// The `type` in the body of a call.
 pub(crate) const TYPE: &str = "access.changed";
 
-const KEY: &str = "organisation.application.callback.v1";
-
 /// Calls an application about one person.
 pub(crate) async fn about_access(
     change: &Change<'_>,
@@ -75,7 +73,7 @@ pub(crate) async fn about_removal(
         .await?;
     let event =
         AccessChanged { application_id: id.to_string(), user_id: String::new(), is_removed: true };
-    change.publish([Event::required(KEY, id, &event)]).await
+    change.publish([Event::required(api::events::APPLICATION_CALLBACK, id, &event)]).await
 }
 
 /// Tells the applications that people use at an organisation to compare everybody.
@@ -115,7 +113,7 @@ async fn publish(
             user_id: user_id.clone(),
             is_removed: false,
         };
-        change.publish([Event::required(KEY, id, &event)]).await?;
+        change.publish([Event::required(api::events::APPLICATION_CALLBACK, id, &event)]).await?;
     }
     Ok(())
 }

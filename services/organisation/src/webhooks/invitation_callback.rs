@@ -16,7 +16,7 @@ use crate::{
 
 const QUEUE: Queue = Queue {
     name: "organisation.callbacks",
-    bindings: &["organisation.invitation.callback.v1"],
+    bindings: &[api::events::INVITATION_CALLBACK],
     concurrency: 32,
 };
 

@@ -10,7 +10,7 @@ use super::{
     snapshot::{Held, Snapshot},
     steps::{Kind, Step},
 };
-use crate::domain::permission::{CATALOGUE, Permission};
+use crate::domain::permission::Permission;
 
 pub(super) type Outcome = Result<(), String>;
 
@@ -158,7 +158,7 @@ impl World {
     /// (c) The single check, the batch check and the explanation give the same answer. So do both checks for an
     /// application that acts for the subject.
     async fn all_checks_agree(&self, step: &Step) -> Outcome {
-        let permission = CATALOGUE[step.number % CATALOGUE.len()].1;
+        let permission = Permission::CATALOGUE[step.number % Permission::CATALOGUE.len()].1;
         let subject = self.account(step.subject);
         let check = CheckPermissionRequest {
             subject_id: String::new(),

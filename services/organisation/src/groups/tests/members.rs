@@ -163,7 +163,10 @@ async fn one_more_member_costs_the_same_in_a_large_group(test_infra: TestInfra) 
     let service = Organisations { database, ..trust.fixture.service.clone() };
     let id = Uuid::max();
     let claims = Claims::service(id, "identity".to_owned(), SCOPE.to_owned(), None, id);
-    let call = Call::in_background(Caller::from_claims(claims, "token").unwrap(), "groups.update");
+    let call = Call::in_background(
+        Caller::from_claims(claims, "token").unwrap(),
+        kernel::AuditAction::GroupsUpdate,
+    );
 
     let mut costs = Vec::new();
     for (group, who) in &joiners {

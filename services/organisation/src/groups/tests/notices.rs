@@ -40,7 +40,8 @@ async fn mass_removal(trust: &Trust) -> Option<i32> {
 
 /// Notes losses as the reconciler does, and returns the mass removal.
 async fn lose(trust: &Trust, users: &[Uuid]) -> Option<i32> {
-    let change = trust.fixture.service.begin_as_usher("members.update").await.unwrap();
+    let change =
+        trust.fixture.service.begin_as_usher(kernel::AuditAction::MembersUpdate).await.unwrap();
     alarms::note_losses(&change, trust.directory, users).await.unwrap();
     change.commit_as_usher().await.unwrap();
     mass_removal(trust).await

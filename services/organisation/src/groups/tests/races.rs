@@ -32,7 +32,8 @@ async fn a_directorys_deletion_keeps_no_role_that_was_queued_to_go(test_infra: T
 
     // Both deletions share a transaction, so that the timer cannot come between them.
     let id = trust.directory;
-    let change = trust.fixture.service.begin_as_usher("directories.delete").await.unwrap();
+    let change =
+        trust.fixture.service.begin_as_usher(kernel::AuditAction::DirectoriesDelete).await.unwrap();
     let deleted = directory::Model { id, version: 2, ..Default::default() };
     directory::remember(&change, deleted).await.unwrap();
     group_mapping::Entity::delete_by_id(heads).exec(change.connection()).await.unwrap();

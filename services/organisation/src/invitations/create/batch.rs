@@ -8,6 +8,7 @@ use api::{
     organisation::v1::{CreateInvitationResponse, Invitation},
 };
 use futures::future::join_all;
+use kernel::AuditAction;
 use prost::Message as _;
 use service::batch::{Batched, with_half_deadline};
 
@@ -113,7 +114,7 @@ async fn store_all(
     let no_access: Vec<_> = drafts.iter().map(|it| it.gives_no_access).collect();
     let invitations = calls.iter().zip(drafts).zip(accounts);
     let invitations = invitations.map(|((call, draft), account)| (*call, draft, account));
-    let change = service.begin_shared("invitations.create", calls.len()).await?;
+    let change = service.begin_shared(AuditAction::InvitationsCreate, calls.len()).await?;
     let rows = create_all(service, &change, invitations.collect()).await?;
     let mut answers = Vec::new();
     let mut outcomes = Vec::with_capacity(calls.len());

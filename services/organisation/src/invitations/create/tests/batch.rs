@@ -37,7 +37,10 @@ fn create_call(caller: &Caller, organisation: &str, name: &str, key: u128) -> Cr
     let mut head = Request::new(());
     head.extensions_mut().insert(caller.clone());
     let identified = api::rpcs::InvitationService::create_invitation::identify(&request);
-    CreateCall::new(Call::new(head, "invitations.create", &[], identified).unwrap(), request)
+    CreateCall::new(
+        Call::new(head, kernel::AuditAction::InvitationsCreate, &[], identified).unwrap(),
+        request,
+    )
 }
 
 /// Returns the invited address or the reason of the refusal. Without an outcome, the call goes `alone`.
