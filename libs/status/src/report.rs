@@ -105,8 +105,7 @@ impl Report {
 fn totals(metrics: &Metrics) -> Totals {
     let of = |service, count| (processes(metrics, service) > 0).then_some(count);
     let events = |event| metrics.sum("usher_events_total", &[("event", event)]);
-    let issues = events("organisation.invitation.created.v1")
-        + events("organisation.invitation.reissued.v1");
+    let issues = events(api::events::INVITATION_CREATED) + events(api::events::INVITATION_REISSUED);
     let attempts = ["handled", "retried", "rejected"].map(|outcome| {
         let labels = [("queue", "mailer.invitations"), ("outcome", outcome)];
         metrics.sum("usher_messages_consumed_total", &labels)
@@ -116,8 +115,8 @@ fn totals(metrics: &Metrics) -> Totals {
         invited: of("organisation", issues),
         attempts: of("mailer", attempts.iter().sum()),
         sent: of("notification", metrics.sum("usher_invitation_to_smtp_seconds_count", &[])),
-        failed: of("notification", events("notification.delivery.failed.v1")),
-        bounced: of("notification", events("notification.delivery.bounced.v1")),
+        failed: of("notification", events(api::events::DELIVERY_FAILED)),
+        bounced: of("notification", events(api::events::DELIVERY_BOUNCED)),
         accepted: of(
             "organisation",
             metrics.sum("usher_rpc_server_duration_seconds_count", &accept),

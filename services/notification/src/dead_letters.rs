@@ -16,7 +16,7 @@ use crate::entity::dead_letter::{Model, State};
 /// The prefix of the mailer's queues, whose messages become emails.
 const MAILER: &str = "mailer.";
 /// The event of an email that is to be resent.
-const QUEUED: &str = "notification.delivery.queued.v1";
+const QUEUED: &str = api::events::DELIVERY_QUEUED;
 
 /// Converts the reason in a row for the API.
 fn reason(word: &str) -> DeadLetterReason {

@@ -26,7 +26,7 @@ pub(crate) mod withdraw;
 
 use api::notification::v1::{Delivery, DeliveryChanged, DeliveryHeld, DeliveryState};
 use db::{DbErr, Transaction};
-use kernel::Uuid;
+use kernel::{Permission, Uuid};
 use service::{Caller, Event};
 
 use crate::{
@@ -40,9 +40,9 @@ use crate::{
 /// The scope for sending emails and recording their outcome.
 const WRITE: &str = "deliveries.write";
 /// The scope, and the permission at the organisation, for reading deliveries.
-pub(crate) const READ: &str = "deliveries.read";
+pub(crate) const READ: &str = Permission::DeliveriesRead.as_str();
 /// The scope, and the permission at the organisation, for resending deliveries.
-const RESEND: &str = "deliveries.resend";
+const RESEND: &str = Permission::DeliveriesResend.as_str();
 
 /// Finds a delivery for a caller who may resend it. No transaction may be open.
 pub(crate) async fn find_to_resend(
@@ -107,11 +107,11 @@ pub(crate) async fn publish(
 /// Returns the event that [`publish`] writes.
 fn event(row: &Model) -> Option<Event> {
     let routing_key = match row.state {
-        State::Queued => "notification.delivery.queued.v1",
-        State::Sent => "notification.delivery.sent.v1",
-        State::Failed => "notification.delivery.failed.v1",
-        State::Bounced => "notification.delivery.bounced.v1",
-        State::Suppressed => "notification.delivery.suppressed.v1",
+        State::Queued => api::events::DELIVERY_QUEUED,
+        State::Sent => api::events::DELIVERY_SENT,
+        State::Failed => api::events::DELIVERY_FAILED,
+        State::Bounced => api::events::DELIVERY_BOUNCED,
+        State::Suppressed => api::events::DELIVERY_SUPPRESSED,
         State::Sending => return None,
     };
     let event = DeliveryChanged {
@@ -129,7 +129,7 @@ fn event(row: &Model) -> Option<Event> {
     };
     if row.is_held() {
         let held = DeliveryHeld { delivery: Some(event), cause_routing_key: row.cause_key.clone() };
-        return Some(Event::required("notification.delivery.held.v1", row.id, &held));
+        return Some(Event::required(api::events::DELIVERY_HELD, row.id, &held));
     }
     Some(Event::required(routing_key, row.id, &event))
 }

@@ -7,7 +7,7 @@ use api::organisation::v1::{
     organisation_service_client::OrganisationServiceClient,
     permission_service_client::PermissionServiceClient,
 };
-use kernel::{Uuid, parse_id};
+use kernel::{Permission, Uuid, parse_id};
 use service::Caller;
 use tonic::{Code, Status};
 
@@ -15,12 +15,12 @@ pub(crate) use crate::domain::place::PLATFORM;
 use crate::{Notification, error::Error};
 
 /// The permission for reading templates and senders.
-pub(crate) const READ_TEMPLATES: &str = "templates.read";
+pub(crate) const READ_TEMPLATES: &str = Permission::TemplatesRead.as_str();
 /// The permission for changing templates and senders.
-pub(crate) const UPDATE_TEMPLATES: &str = "templates.update";
+pub(crate) const UPDATE_TEMPLATES: &str = Permission::TemplatesUpdate.as_str();
 
 /// The scope, and the permission at the platform, of its operators.
-pub(crate) const OPERATE: &str = "operations.manage";
+pub(crate) const OPERATE: &str = Permission::OperationsManage.as_str();
 
 /// Fails unless the caller is a platform operator. No transaction may be open.
 pub(crate) async fn require_operator(
@@ -49,7 +49,7 @@ pub(crate) async fn is_help_desk(
     notification: &Notification,
     caller: &Caller,
 ) -> Result<bool, Error> {
-    match notification.peers.allow(caller, PLATFORM, "users.support").await {
+    match notification.peers.allow(caller, PLATFORM, Permission::UsersSupport.as_str()).await {
         // During an upgrade, an earlier release may answer. It has no such permission.
         Err(status) if status.code() == tonic::Code::InvalidArgument => Ok(false),
         answer => answer.map_err(unavailable),

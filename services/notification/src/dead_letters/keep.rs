@@ -113,7 +113,7 @@ async fn store(
     if !dead_letter::keep(&tx, row).await? {
         return Ok(Vec::new());
     }
-    let key = "notification.dead_letter.kept.v1";
+    let key = api::events::DEAD_LETTER_KEPT;
     service::publish(&tx, &notification.clock, [Event::optional(key, subject, &kept)]).await?;
     let ended = match message.filter(|_| is_for_mailer) {
         Some(message) => fail_deliveries(notification, &tx, &message, now).await?,
@@ -180,6 +180,6 @@ async fn publish_invitation_failure(
         version: 0,
         ..Default::default()
     };
-    let key = "notification.delivery.failed.v1";
+    let key = api::events::DELIVERY_FAILED;
     service::publish(tx, &notification.clock, [Event::required(key, message.subject, &event)]).await
 }

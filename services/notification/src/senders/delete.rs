@@ -23,7 +23,7 @@ pub(crate) async fn delete_sender(
     if !db::etag_matches(&etag, before.version) || !sender::delete(&tx, &before).await? {
         return Err(Error::EtagMismatch);
     }
-    publish(&tx, notification, "notification.sender.deleted.v1", &before, caller).await?;
+    publish(&tx, notification, api::events::SENDER_DELETED, &before, caller).await?;
     tx.commit().await?;
     Ok(DeleteSenderResponse {})
 }

@@ -66,7 +66,7 @@ pub(crate) async fn update_sender(
     }
     let row = sender::save(&tx, at, before.as_ref(), settings, caller.subject, now).await?;
     let row = row.ok_or(Error::EtagMismatch)?;
-    publish(&tx, notification, "notification.sender.updated.v1", &row, caller).await?;
+    publish(&tx, notification, api::events::SENDER_UPDATED, &row, caller).await?;
     tx.commit().await?;
     Ok(UpdateSenderResponse {
         etag: db::etag(row.version),

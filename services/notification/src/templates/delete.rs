@@ -40,7 +40,7 @@ pub(crate) async fn delete_template(
     check_etag(&etag, Some(&newest))?;
     let saved = template::save(&tx, &key, Some(&newest), deletion).await?;
     let saved = saved.ok_or(Error::EtagMismatch)?;
-    publish(&tx, notification, "notification.template.deleted.v1", &saved, caller).await?;
+    publish(&tx, notification, api::events::TEMPLATE_DELETED, &saved, caller).await?;
     tx.commit().await?;
     Ok(DeleteTemplateResponse {})
 }

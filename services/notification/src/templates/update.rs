@@ -57,7 +57,7 @@ pub(crate) async fn update_template(
     }
     let saved = template::save(&tx, &key, newest.as_ref(), saved).await?;
     let saved = saved.ok_or(Error::EtagMismatch)?;
-    publish(&tx, notification, "notification.template.updated.v1", &saved, caller).await?;
+    publish(&tx, notification, api::events::TEMPLATE_UPDATED, &saved, caller).await?;
     tx.commit().await?;
     let template = to_api(saved, (key.organisation_id, key.application_id), true);
     Ok(UpdateTemplateResponse { template: Some(template) })
