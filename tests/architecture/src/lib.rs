@@ -9,6 +9,7 @@ pub mod engines;
 pub mod features;
 pub mod frozen;
 pub mod layers;
+pub mod names;
 pub mod sizes;
 pub mod sleeps;
 pub mod slices;

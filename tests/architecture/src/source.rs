@@ -1,4 +1,4 @@
-//! Splits a Rust file into tokens, without comments and the contents of strings.
+//! Splits a Rust file into tokens. Comments and the contents of strings give no words.
 
 use proc_macro2::{Delimiter, Group, Spacing, TokenStream, TokenTree};
 
@@ -7,6 +7,8 @@ use proc_macro2::{Delimiter, Group, Spacing, TokenStream, TokenTree};
 pub struct Token {
     /// The text of the token; empty for a literal.
     pub text: String,
+    /// The text of a literal without its quotes; empty for other tokens.
+    pub literal: String,
     pub line: usize,
 }
 
@@ -244,7 +246,10 @@ fn push_word(trees: &[TokenTree], tokens: &mut Vec<Token>) -> usize {
             tokens.push(token("::", line));
             return 2;
         }
-        [TokenTree::Literal(_), ..] => tokens.push(token("", line)),
+        [TokenTree::Literal(literal), ..] => {
+            let literal = literal.to_string().trim_matches('"').to_owned();
+            tokens.push(Token { literal, ..token("", line) });
+        }
         [other, ..] => tokens.push(token(&other.to_string(), line)),
         [] => {}
     }
@@ -262,7 +267,7 @@ fn delimiters(group: &Group) -> (&'static str, &'static str) {
 }
 
 fn token(text: &str, line: usize) -> Token {
-    Token { text: text.to_owned(), line }
+    Token { text: text.to_owned(), literal: String::new(), line }
 }
 
 #[cfg(test)]

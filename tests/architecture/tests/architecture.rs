@@ -5,7 +5,7 @@
 use std::{sync::LazyLock, thread};
 
 use architecture::{
-    dependencies, domain, engines, features, frozen, layers, sizes, sleeps, slices,
+    dependencies, domain, engines, features, frozen, layers, names, sizes, sleeps, slices,
     workspace::{Member, Workspace},
     writers,
 };
@@ -28,6 +28,7 @@ fn the_workspace_follows_every_rule() {
         each_layer_uses_only_earlier_ones,
         files_can_be_read_in_one_go,
         released_tables_stay_as_they_are,
+        names_are_spelled_once,
         tests_do_not_sleep,
         the_tests_reuse_the_build_of_the_product,
     ];
@@ -136,6 +137,13 @@ fn released_tables_stay_as_they_are() {
         "People have data in tables that this SQL has created. Undo the change, and add a step \
          (`libs/db/src/migration.rs` explains how).",
         &frozen::changed(&WORKSPACE.root),
+    );
+}
+
+fn names_are_spelled_once() {
+    assert_rule(
+        "Use `kernel::AuditAction`, `kernel::Permission` or `api::events` in place of these strings.",
+        &names::spelled_again(&WORKSPACE.sources),
     );
 }
 
