@@ -49,6 +49,7 @@ fn parse(service: &Organisations, message: &Message) -> Option<(Model, DeliveryU
         organisation_id: parse_id(&delivery.organisation_id).ok()?,
         root_id: Uuid::nil(),
         is_bulk: true,
+        is_resend: true,
         traceparent: service::current_traceparent(),
         created_at: now,
         extended_at: now,

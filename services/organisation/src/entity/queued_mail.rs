@@ -4,7 +4,7 @@ use sea_orm::{
     QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::SelectStatement,
 };
-use service::Event;
+use service::{Event, MAIL_QUEUES};
 
 use super::{
     invitation::{self, MAIL_EVENTS, State},
@@ -25,6 +25,8 @@ pub(crate) struct Model {
     /// The root whose turns the email uses. A move does not change it.
     pub root_id: Uuid,
     pub is_bulk: bool,
+    /// True if the event was published before. Then only the mailers get it.
+    pub is_resend: bool,
     pub traceparent: Option<String>,
     pub created_at: DateTimeUtc,
     /// The end of the wait that the link's expiry includes so far.
@@ -70,6 +72,7 @@ impl Model {
             organisation_id: invitation.organisation_id,
             root_id,
             is_bulk: false,
+            is_resend: false,
             traceparent: service::current_traceparent(),
             created_at: now,
             extended_at: now,
@@ -103,8 +106,9 @@ impl Model {
             bulk: self.is_bulk && self.kind == Kind::Link,
             superseded,
         };
-        Event::required(self.routing_key(), self.invitation_id, &data)
-            .stored_as(self.id, self.traceparent.clone())
+        let event = Event::required(self.routing_key(), self.invitation_id, &data)
+            .stored_as(self.id, self.traceparent.clone());
+        if self.is_resend { event.only_for(MAIL_QUEUES[0]) } else { event }
     }
 }
 

@@ -446,6 +446,7 @@ async fn a_resend_repeats_its_own_event_or_is_superseded(test_infra: TestInfra) 
     mail.report(&ids[1..], DeliveryState::Failed).await;
     mail.resend(&ids[1], REMINDED).await;
     assert_eq!(mail.events(REMINDED).await.len(), 1);
+    assert!(mail.received.messages(REMINDED)[0].queue.is_some(), "no other subscriber gets it");
     mail.revoke(&ids[2]).await;
     mail.resend(&ids[2], CREATED).await;
     assert!(mail.events(CREATED).await[4].superseded);

@@ -8,6 +8,7 @@ CREATE TABLE mail_queue (
     organisation_id uuid NOT NULL,
     root_id uuid NOT NULL,
     is_bulk boolean NOT NULL,
+    is_resend boolean NOT NULL,
     traceparent text,
     created_at timestamptz NOT NULL,
     extended_at timestamptz NOT NULL,

@@ -30,7 +30,7 @@ impl TestService {
             messages.lock().unwrap().push(message);
             Box::pin(async { Ok(()) })
         });
-        let queue = Queue { name: "listener", bindings: KEYS, concurrency: 8 };
+        let queue = Queue { name: service::MAIL_QUEUES[0], bindings: KEYS, concurrency: 8 };
         tokio::spawn(self.test_infra.infra.bus.consume(queue, handler, CancellationToken::new()));
         received
     }
