@@ -227,8 +227,6 @@ pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
         .col_expr(Column::AvailableAt, Expr::value(now))
         .filter(Column::Dead.is_null())
         .filter(Column::Attempts.eq(0))
-        // An event that is scheduled for later keeps its time.
-        .filter(Column::CreatedAt.lte(now))
         .filter(Column::AvailableAt.gt(now))
         .exec(database.write())
         .await?;

@@ -46,8 +46,7 @@ impl Event {
         Self { queue: Some(queue.to_owned()), ..self }
     }
 
-    /// Returns the event as the outbox takes it. With a later `at`, it waits there until that time.
-    pub fn into_row(self, clock: &Clock) -> outbox::Event {
+    fn into_row(self, clock: &Clock) -> outbox::Event {
         outbox::Event {
             id: self.id.unwrap_or_else(|| clock.new_id()),
             routing_key: self.routing_key.to_owned(),
@@ -69,11 +68,6 @@ pub async fn publish(
     events: impl Into<Vec<Event>>,
 ) -> Result<(), DbErr> {
     outbox::insert(tx, events.into().into_iter().map(|event| event.into_row(clock)).collect()).await
-}
-
-/// Writes an event to the outbox under the identifier that it had before, unless it is still there.
-pub async fn republish(tx: &Transaction, clock: &Clock, event: Event) -> Result<(), DbErr> {
-    outbox::insert_again(tx, event.into_row(clock)).await.map(drop)
 }
 
 /// Writes events that were counted before to the outbox, unless they are still there. Each keeps its identifier.

@@ -74,7 +74,6 @@ pub(crate) async fn resend_failed_deliveries(
             delivery_id: row.id.to_string(),
             last_error: row.last_error.clone(),
             skip_reason: skip_reason.unwrap_or_default().to_owned(),
-            scheduled_at: None,
         });
         if notification.clock.now() - now > PAGE_TIME {
             break;
