@@ -3,7 +3,7 @@ use api::{
         AttemptOutcome, ClaimDeliveryRequest, DeadLetter, DeadLetterKept, DeadLetterReason,
         DeadLetterState, DeliveryChanged, DeliveryState, DiscardDeadLetterRequest,
         GetDeadLetterRequest, ListDeadLettersRequest, ReplayDeadLetterRequest,
-        ResendDeliveryRequest,
+        ResendDeliveryRequest, ResendFailedDeliveriesRequest,
     },
     organisation::v1::InvitationCreated,
 };
@@ -29,6 +29,7 @@ testkit::on_both_databases!(
     a_discarded_dead_letter_stays_discarded,
     an_unreadable_dead_letter_can_only_be_discarded,
     a_dead_letter_fails_the_delivery_that_waits_for_it,
+    a_bulk_resend_of_a_discarded_email_can_fail_again,
     an_invitation_mail_without_a_delivery_is_published_as_failed,
     a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries,
     recipients_need_the_permission_to_read_deliveries,
@@ -351,6 +352,25 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
     let replayed = ClaimDeliveryRequest { replayed: true, ..delayed };
     let sent = fixture.attempt(&replayed, AttemptOutcome::Sent, "").await;
     assert_eq!((sent.state(), sent.id), (DeliveryState::Sent, waits.id));
+}
+
+async fn a_bulk_resend_of_a_discarded_email_can_fail_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let operator = fixture.account("operations.manage deliveries.resend");
+    let since = Some(api::timestamp(fixture.notification.clock.now()));
+    let mail = fixture.new_mail();
+    let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, "delayed").await;
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &mail.event_id)).await;
+    let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
+    operator.dead_letters().discard_dead_letter(DiscardDeadLetterRequest { id }).await.unwrap();
+    fixture.pass(Duration::seconds(1));
+    let request = ResendFailedDeliveriesRequest { since, ..Default::default() };
+    operator.deliveries().resend_failed_deliveries(request).await.unwrap();
+
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &mail.event_id)).await;
+    assert_eq!(list(&operator, DeadLetterState::Waiting).await.len(), 1);
+    let delivery = fixture.look_at(&delivery.id).await.delivery.unwrap();
+    assert_eq!((delivery.state(), delivery.generation), (DeliveryState::Failed, 2));
 }
 
 async fn an_invitation_mail_without_a_delivery_is_published_as_failed(test_infra: TestInfra) {

@@ -15,7 +15,7 @@ use crate::{
         template::Template,
     },
     entity::{
-        attempt,
+        attempt, dead_letter,
         delivery::{self, Model, State},
         suppression,
     },
@@ -30,6 +30,10 @@ pub(super) async fn requeue(
     reason: Reason,
 ) -> Result<(), Error> {
     let now = notification.clock.now();
+    // A held email returns to the mailer as its first event, which may be dead-lettered again.
+    if reason == Reason::Held && row.is_abandoned() {
+        dead_letter::delete_discarded(tx, row.event_id, service::MAIL_QUEUES[0]).await?;
+    }
     // A worker may still be sending an email that has bounced in the meantime. Its record is refused, because the
     // claim is lost.
     attempt::mark_lost(tx, row, now).await?;

@@ -112,6 +112,19 @@ pub(crate) async fn decide(
     Ok(update.exec(connection).await?.rows_affected == 1)
 }
 
+/// Deletes an event's discarded dead letter of a queue, so that [`keep`] stores its next failure there.
+pub(crate) async fn delete_discarded(
+    connection: &db::Connection,
+    event: Uuid,
+    queue: &str,
+) -> Result<(), DbErr> {
+    let discarded = Entity::delete_many()
+        .filter(Column::EventId.eq(event))
+        .filter(Column::Queue.eq(queue))
+        .filter(Column::State.eq(State::Discarded));
+    discarded.exec(connection).await.map(drop)
+}
+
 /// Deletes the dead letters that were decided before `until`.
 pub(crate) async fn prune(connection: &db::Connection, until: Time) -> Result<(), DbErr> {
     let decided = Entity::delete_many()
