@@ -121,7 +121,7 @@ pub(super) async fn invitation_issued(
     deliver(mailer, auth, turn, request).await
 }
 
-/// Returns true if the email became needless before its event was published. It never had a delivery.
+/// Returns true if the email became needless before its event was published.
 pub(super) fn is_superseded(message: &Message) -> bool {
     // The field has the same number in all four events.
     KEYS.contains(&message.routing_key.as_str())

@@ -70,6 +70,9 @@ async fn hold(
     let locked = locked.one(change.connection()).await?;
     // A link in the queue has not expired: its extension is only late.
     let queued = queued_mail::Entity::find_by_id(mail.id).one(change.connection()).await?;
+    if let Some(queued) = &queued {
+        mail.extended_at = queued.extended_at;
+    }
     let state = |row: &invitation::Model| match queued {
         Some(_) => row.state,
         None => row.state_at(change.now),

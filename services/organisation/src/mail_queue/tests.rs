@@ -32,6 +32,7 @@ testkit::on_both_databases!(
     revoking_suppresses_an_email_that_waits_in_a_mailer,
     an_erased_or_corrected_address_gets_no_held_email,
     a_wave_of_resends_leaves_by_progress_and_no_link_expires,
+    a_repeated_resend_keeps_the_wait_of_its_link,
     a_resend_repeats_its_own_event_or_is_superseded,
     an_import_knows_when_its_last_email_leaves,
 );
@@ -407,6 +408,17 @@ async fn an_erased_or_corrected_address_gets_no_held_email(test_infra: TestInfra
     assert_eq!(mail.backlog().await.count(), HANDFUL as i64);
 }
 
+async fn a_repeated_resend_keeps_the_wait_of_its_link(test_infra: TestInfra) {
+    let mail = SlowMail::set(test_infra).await;
+    let ids = mail.import(&mail.root, 1).await;
+    assert_eq!(mail.released().await, ids);
+    let expires_at = mail.row(&ids[0]).await.expires_at;
+    mail.fixture.pass(Duration::hours(6));
+    mail.resend(&ids[0], CREATED).await;
+    mail.released().await;
+    assert_eq!(mail.row(&ids[0]).await.expires_at, expires_at + Duration::hours(6));
+}
+
 async fn a_wave_of_resends_leaves_by_progress_and_no_link_expires(test_infra: TestInfra) {
     const WAVE: usize = 200;
     let mail = SlowMail::set(test_infra).await;
@@ -430,6 +442,8 @@ async fn a_wave_of_resends_leaves_by_progress_and_no_link_expires(test_infra: Te
     mail.fixture.pass(Duration::seconds(1));
     let hour = std::time::Duration::from_secs(3_600);
     mail.fixture.service.cache.set("usher:mail:interval", 1, hour).await.unwrap();
+    // The failure of a reminder cancels no resend.
+    mail.report(&ids[100..101], DeliveryState::Failed).await;
     mail.send_all().await;
     let resent = mail.events(CREATED).await.split_off(HANDFUL);
     assert_eq!(resent.len(), WAVE);
