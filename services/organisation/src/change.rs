@@ -52,6 +52,14 @@ impl Organisations {
         Ok(Change { service: self, actor: Actor::Caller(call), directory: None, tx, now })
     }
 
+    /// Fails as [`Self::begin`] would if the call was carried out before. It keeps no transaction open.
+    pub(crate) async fn replay_if_repeated(&self, call: &Call) -> Result<(), Error> {
+        if call.request_key()?.get().is_some() {
+            drop(self.begin(call).await?);
+        }
+        Ok(())
+    }
+
     /// Begins a change that several calls share. Each call must write its own records and its answer.
     pub(crate) async fn begin_shared(
         &self,

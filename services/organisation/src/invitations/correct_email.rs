@@ -31,9 +31,7 @@ pub(crate) async fn correct_email(
     let id = Fields::only("id", parse_id(&id))?;
 
     // A repeated request gets its first answer, although its invitation is revoked by now.
-    if call.request_key()?.get().is_some() {
-        drop(service.begin(call).await?);
-    }
+    service.replay_if_repeated(call).await?;
     let now = service.clock.now();
     let visible = invitations::find_visible_to(service.database.read(), id, call, now).await?;
     let wrong = require_revocable(visible, now)?;

@@ -38,9 +38,7 @@ pub(crate) async fn propose_name(
     let database = service.database.read();
     service.rights(call, database, organisation).await?.require(Permission::MembersUpdate)?;
     // A repeated request gets its first answer, and sends no second email.
-    if call.request_key()?.get().is_some() {
-        drop(service.begin(call).await?);
-    }
+    service.replay_if_repeated(call).await?;
     let member = membership::Entity::find_by_id((subject, organisation)).one(database).await?;
     if member.ok_or(Error::MembershipNotFound)?.is_service_account {
         return Err(Fields::rejected("user_id", Malformed("a person")).into());

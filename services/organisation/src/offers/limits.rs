@@ -71,9 +71,7 @@ impl Organisations {
         exceeded: Option<ExceededLimit>,
     ) -> Result<(), Error> {
         let Some((limit, retry_after)) = exceeded else { return Ok(()) };
-        if call.request_key()?.get().is_some() {
-            drop(self.begin(call).await?);
-        }
+        self.replay_if_repeated(call).await?;
         Err(Error::TooManyInvitations { limit, retry_after })
     }
 
