@@ -20,6 +20,7 @@ const SCIM_REQUEST_BYTES: usize = scim::MAX_BODY_BYTES + 256 * 1024;
 service::rpcs! {
     for Identity;
 
+    // The released name for emailed links.
     ChallengeService {
         propose_name => users::propose_name::propose_name;
         list_email_changes => email_changes::list::list;

@@ -1,6 +1,6 @@
 //! The table of the RPCs. [`service::rpcs!`] explains its rows.
 //!
-//! The credential of a public RPC is the token in a link, or the sign-in page shows its answer to everybody.
+//! A public RPC takes a link's token, or returns what the sign-in page shows to everybody.
 
 use kernel::AuditAction::*;
 use tonic::{Response, Status};

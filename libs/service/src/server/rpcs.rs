@@ -17,7 +17,7 @@
 /// |---|---|
 /// | `method => use_case;` | `use_case(self, &caller, message)`, with [`Caller::of`](crate::Caller::of) |
 /// | `#[public] method => use_case;` | `use_case(self, message)`. The RPC needs no access token |
-/// | Either, with `use_case(f(field), …)` | It also passes `f(&request, &message.field)?`. The field is optional |
+/// | Either, with `use_case(f(field), …)` | It also passes `f(&request, &message.field)?`. With `f()`, it passes `f(&request)?` |
 /// | `method => use_case, action, [callers];` | `use_case(self, &call, message)`. The callers are optional |
 ///
 /// The last form is for a service with an audit log. That service defines `Call::new`, which admits the caller, and the
