@@ -23,7 +23,7 @@ use api::{
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
 use kernel::{Clock, Duration, Strength, Time, Uuid};
-use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
 use testkit::{Connection, Served, TestInfra, eventually};
 use tonic::service::Routes;
@@ -42,6 +42,7 @@ use crate::{
         validity::Validity,
     },
     entity::{audit_record, organisation::PLATFORM, role},
+    error::Error,
     grants::{Grant, Holding, Member, NewMember},
     people,
 };
@@ -364,7 +365,7 @@ pub(crate) async fn add_unchecked(
     is_service_account: bool,
     offer: Holding,
     clock: &Clock,
-) -> Result<(), DbErr> {
+) -> Result<(), Error> {
     let id = clock.new_id();
     let joined_at = clock.now();
     let new = NewMember {
@@ -376,8 +377,7 @@ pub(crate) async fn add_unchecked(
         joined_at,
     };
     let member = Member::lock(tx, subject, organisation).await?;
-    drop(Grant::unchecked(member, new, offer).write(tx, None, joined_at).await.unwrap());
-    Ok(())
+    Grant::unchecked(member, new, offer).write(tx, None, joined_at).await.map(drop)
 }
 
 /// Starts the service, and returns it with its state. Both share one pool of database connections.
