@@ -1,3 +1,27 @@
-//! The conversion of data from earlier formats.
+//! The tables, and the conversion of data from earlier formats.
 
-pub(crate) mod from_format_0;
+mod from_format_0;
+
+use db::migration::{Format0, Step, Tables};
+
+/// The tables, in all their formats.
+pub const TABLES: Tables = Tables {
+    steps: &[
+        Step {
+            format: 2,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_2.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+        Step {
+            format: 3,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_3.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+    ],
+    format_0: Some(Format0 { migrations: 4, fill: from_format_0::fill }),
+    ..Tables::new("identity", include_str!("migration/tables.sql"))
+};

@@ -6,6 +6,7 @@
 //! - `entity`, `error`, `migration`, `rate_limits`: tables and queries, error reasons, the schema, the rate limits.
 //! - `grants`: the grant ceiling, and the only code that writes rights.
 //! - `writers`: the only code that writes invitations, organisations, roles and applications.
+//! - `state`: what every use case works with.
 //! - `people`: copies of the identity service's accounts.
 //! - `reindex`: search words and sort keys for the rows of earlier releases.
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
@@ -72,6 +73,7 @@ mod rate_limits;
 mod reindex;
 mod resource_keys;
 mod roles;
+mod state;
 #[cfg(test)]
 mod testing;
 #[cfg(test)]
@@ -86,118 +88,19 @@ use std::sync::{
     atomic::{AtomicBool, Ordering},
 };
 
-use bus::RetrySteps;
-use cache::Cache;
-use db::{Database, DbErr, migration::Migration};
-use kernel::{Clock, Duration, SealKey, Time, Uuid};
-use service::{Check, Drain, HttpClient, Infra, Module, Peers, batch::Batches};
+use db::{Database, migration::Migration};
+use kernel::Clock;
+use service::{Check, Infra, Module};
 
 use crate::{
-    call::Call,
-    domain::{access_request::RequestPeriods, rights::Rights},
     entity::membership,
-    permissions::check::RightsQuery,
-    rate_limits::InvitationLimits,
+    state::{NAME, Organisations},
 };
 
 pub use migration::TABLES;
 pub use organisations::logo_file::parse as parse_logo;
 pub use user_transfer::{exporter::Exporter, importer::Importer};
 pub use webhooks::health::{FailingWebhook, failing_webhooks};
-
-const NAME: &str = "organisation";
-
-/// The state and the settings that every use case works with.
-#[derive(Clone)]
-struct Organisations {
-    database: Database,
-    clock: Clock,
-    cache: Cache,
-    peers: Peers,
-    link_key: SealKey,
-    callback_key: SealKey,
-    public_url: String,
-    max_depth: i32,
-    link_lifetime: Duration,
-    request_periods: RequestPeriods,
-    /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
-    reminder: Duration,
-    limits: InvitationLimits,
-    mail_queue: mail_queue::MailQueue,
-    /// The time limit for one batch of rows in an import.
-    rpc_timeout: std::time::Duration,
-    webhooks: Arc<HttpClient>,
-    retry_steps: RetrySteps,
-    /// The last sequence of the change feed, for this process's streams.
-    feed_end: tokio::sync::watch::Sender<i64>,
-    /// Ends those streams when the process stops. Nothing waits for them.
-    drain: Drain,
-    /// The permission checks that wait for their query.
-    checks: Batches<RightsQuery>,
-    /// The invitations that wait for their transaction.
-    create_calls: Batches<invitations::create::CreateCall>,
-    /// The events of other services that wait for their transaction.
-    delivery_events: Batches<consumers::delivery_changed::DeliveryEvent>,
-    remote_events: Batches<consumers::remote_audit::RemoteEvent>,
-}
-
-impl Organisations {
-    fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
-        Ok(Self {
-            database,
-            clock: infra.clock.clone(),
-            cache: infra.cache.clone(),
-            peers: infra.peers(NAME)?,
-            link_key: infra.seal_key("invitation-link"),
-            callback_key: infra.seal_key("callback"),
-            public_url: infra.settings.public_url.clone(),
-            max_depth: i32::try_from(infra.settings.organisation_depth)?,
-            link_lifetime: infra.settings.invitation_life,
-            request_periods: RequestPeriods {
-                overdue: Duration::days(infra.settings.access_request_overdue_days),
-                expiry: Duration::days(infra.settings.access_request_expiry_days),
-            },
-            reminder: infra.settings.invitation_reminder,
-            limits: InvitationLimits::of(&infra.settings),
-            mail_queue: mail_queue::MailQueue::new(&infra.bus),
-            rpc_timeout: infra.settings.rpc_timeout,
-            webhooks: Arc::new(HttpClient::new(&infra.settings)),
-            retry_steps: infra.settings.retry_steps.clone(),
-            feed_end: tokio::sync::watch::Sender::new(0),
-            drain: Drain {
-                stopping: Default::default(),
-                work: Default::default(),
-                timeout: Default::default(),
-            },
-            checks: Batches::default(),
-            create_calls: Batches::default(),
-            delivery_events: Batches::default(),
-            remote_events: Batches::default(),
-        })
-    }
-
-    /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
-    fn remind_at(&self, now: Time, expires_at: Time) -> Option<Time> {
-        domain::invitation::remind_at(now, expires_at, self.reminder)
-    }
-
-    /// Returns the caller's current rights at an organisation.
-    ///
-    /// Outside a transaction, concurrent calls share one query. The calls of a page mostly ask for the same rights.
-    async fn rights(
-        &self,
-        call: &Call,
-        connection: &db::Connection,
-        organisation: Uuid,
-    ) -> Result<Rights, DbErr> {
-        if connection.is_transaction() || call.is_provisioning() {
-            return call.rights(connection, organisation, self.clock.now()).await;
-        }
-        call.set_organisation(organisation);
-        let query = RightsQuery { subject: call.subject, organisation };
-        Ok(call.usable(self.checks.run(query, self).await?, organisation))
-    }
-}
 
 /// Creates the tables, or brings them to the newest format.
 pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {

@@ -1,4 +1,4 @@
-//! Rule: each top-level module of a service uses only the modules before it.
+//! Rule: each top-level module of a service uses only the modules before it. The wiring in `lib.rs` comes last.
 
 use crate::source::{Source, paths};
 
@@ -7,21 +7,39 @@ use crate::source::{Source, paths};
 const LAYERS: [(&str, &[&str]); 3] = [
     ("gateway", &["http", "web", "api", "openid", "scim", "mailbox", "pages", "middleware"]),
     ("identity", &[
-        "domain", "error", "entity", "migration", "keys", "device", "rate_limits", "permissions", "appearance",
+        "domain", "error", "entity", "migration", "state", "keys", "device", "rate_limits", "permissions", "appearance",
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
-        "authenticators", "sign_in", "factors",
-        "users", "email_changes", "password_resets", "verifications", "service_accounts", "device_logins", "openid",
-        "sign_up", "directories", "scim_provisioning", "resource_keys", "user_transfer", "owner", "consumers", "timers",
-        "grpc",
+        "authenticators", "sign_in", "factors", "users", "email_changes", "password_resets", "verifications",
+        "service_accounts", "device_logins", "openid", "sign_up", "directories", "scim_provisioning", "resource_keys",
+        "user_transfer", "owner", "consumers", "timers", "grpc",
     ]),
     ("organisation", &[
-        "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "people", "reindex", "call",
-        "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
+        "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "people", "reindex",
+        "call", "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
         "consequences", "offers", "permissions", "access_requests", "applications", "roles", "groups", "group_mappings",
         "memberships", "invitations", "invitation_imports", "application_access", "organisations", "onboarding",
         "user_transfer", "consumers", "timers", "grpc",
     ]),
 ];
+
+/// The later layers whose types the state of a service holds or takes.
+#[rustfmt::skip]
+const USED_BY_STATE: [(&str, &[&str]); 2] = [
+    ("identity", &[
+        "sign_in_history", "passwords", "authenticators", "sign_in", "service_accounts", "openid", "directories",
+        "scim_provisioning",
+    ]),
+    ("organisation", &["call", "mail_queue", "permissions", "invitations", "consumers"]),
+];
+
+/// Returns the layer behind `crate::name`. `lib.rs` passes on a few names.
+fn layer_of(name: &str) -> &str {
+    match name {
+        "Identity" | "Organisations" | "NAME" => "state",
+        "TABLES" => "migration",
+        name => name,
+    }
+}
 
 /// Returns the files that are in no layer, and the places where a layer uses a later one.
 #[must_use]
@@ -38,13 +56,20 @@ pub fn out_of_order(sources: &[Source]) -> Vec<String> {
             }
             continue;
         };
+        let used_by_state = USED_BY_STATE.iter().find(|(name, _)| *name == service).map(|it| it.1);
+        let is_allowed = |name: &str| match level(layer_of(name)) {
+            Some(used) if used <= own => true,
+            Some(_) => module[0] == "state" && used_by_state.is_some_and(|it| it.contains(&name)),
+            // The gateway keeps its state in `lib.rs`.
+            None => used_by_state.is_none(),
+        };
         for path in paths(&source.code) {
             let supers = path.segments.iter().take_while(|it| *it == "super").count();
             let used = match &path.segments[..] {
                 [first, layer, ..] if first == "crate" => Some(layer),
                 segments => segments.get(supers).filter(|_| supers == module.len()),
             };
-            if let Some(layer) = used.filter(|layer| level(layer) > Some(own)) {
+            if let Some(layer) = used.filter(|layer| !is_allowed(layer)) {
                 violations.push(format!("{}:{}: uses {layer}", source.path, path.line));
             }
         }
@@ -56,6 +81,27 @@ pub fn out_of_order(sources: &[Source]) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_use_of_the_wiring_and_an_early_use_of_the_state_are_found() {
+        let files = [
+            ("users.rs", "use crate::{Identity, TABLES, build};"),
+            ("entity.rs", "use crate::Identity;"),
+            ("keys.rs", "use crate::openid;"),
+            ("state.rs", "use crate::{openid, timers};"),
+        ];
+        let sources =
+            files.map(|(path, text)| Source::parse(&format!("services/identity/src/{path}"), text));
+        assert_eq!(
+            out_of_order(&sources),
+            [
+                "services/identity/src/users.rs:1: uses build",
+                "services/identity/src/entity.rs:1: uses Identity",
+                "services/identity/src/keys.rs:1: uses openid",
+                "services/identity/src/state.rs:1: uses timers",
+            ]
+        );
+    }
 
     #[test]
     fn a_later_layer_and_a_file_in_no_layer_are_found() {

@@ -1,0 +1,142 @@
+//! The state that all use cases share. It alone may name types of later layers.
+
+use std::{
+    collections::HashMap,
+    sync::{Arc, Mutex, PoisonError},
+};
+
+use db::Database;
+use ipnet::IpNet;
+use kernel::{Clock, Duration, SealKey, Time, Uuid};
+use service::{Auth, Claims, Infra, Peers, Signer, VerifyingKey};
+
+use crate::{
+    authenticators, directories, error::Error, openid, passwords::hashing::Hashing,
+    scim_provisioning, service_accounts, sign_in, sign_in_history,
+};
+
+pub(crate) const NAME: &str = "identity";
+
+/// The parts that every use case works with, such as the database and the keys.
+#[derive(Clone)]
+pub(crate) struct Identity {
+    pub database: Database,
+    pub cache: cache::Cache,
+    pub clock: Clock,
+    pub signer: Signer,
+    /// The public half of `signer`, and those of the signers before it.
+    pub verifying_keys: Vec<VerifyingKey>,
+    pub refresh_key: SealKey,
+    /// Seals the tokens of the browsers in which users have signed in.
+    pub browser_key: SealKey,
+    /// Seals the tokens of the clients with which users have signed in.
+    pub program_key: SealKey,
+    /// Seals the codes by which clients get their tokens.
+    pub device_code_key: SealKey,
+    /// Derives the codes that people enter for clients, and their hashes.
+    pub user_code_key: SealKey,
+    /// Seals emailed links.
+    pub link_key: SealKey,
+    /// Derives the codes sent by email or SMS.
+    pub code_key: SealKey,
+    /// Seals the tokens of MFA challenges.
+    pub challenge_key: SealKey,
+    /// Seals the tokens of remembered browsers.
+    pub remembered_key: SealKey,
+    /// Derives the secrets of new authenticator apps.
+    pub new_totp_key: SealKey,
+    /// Derives new recovery codes.
+    pub recovery_key: SealKey,
+    /// Encrypts the secrets of authenticator apps.
+    pub totp_key: SealKey,
+    /// Derives the fingerprints of requests that have an idempotency key.
+    pub fingerprint_key: SealKey,
+    /// Verifies passkeys. `None` if the public URL has no host name.
+    pub webauthn: Option<Arc<webauthn_rs::Webauthn>>,
+    pub openid: Arc<openid::Provider>,
+    pub directories: Arc<directories::Connections>,
+    pub hashing: Arc<Hashing>,
+    /// The sign-ins that are not in the database yet.
+    pub sign_ins: Arc<sign_in_history::buffer::Buffer>,
+    pub sign_in_retention: Duration,
+    pub mfa_answers: sign_in::metrics::AnswerCounter,
+    pub scim_requests: scim_provisioning::metrics::RequestCounter,
+    pub peers: Peers,
+    /// The tokens for calls to other services by their scope, each with the time of its signature.
+    pub own_tokens: Arc<Mutex<HashMap<&'static str, (Time, Auth)>>>,
+    pub provisioning: Option<service_accounts::provisioning::Account>,
+    /// The URL of the gateway, with which links begin.
+    pub public_url: String,
+    /// How long a browser's session lasts without use, and at most.
+    pub session_idle: Duration,
+    pub session_life: Duration,
+    /// The networks whose wrong passwords count only for each account.
+    pub unlimited_networks: Arc<[IpNet]>,
+    /// True if SMS can be sent to phones.
+    pub can_send_sms: bool,
+    /// The countries that may get SMS. `None` allows all.
+    pub sms_countries: Option<Vec<kernel::Country>>,
+}
+
+impl Identity {
+    pub(crate) fn open(infra: &Infra, database: Database) -> anyhow::Result<Self> {
+        Ok(Self {
+            database,
+            cache: infra.cache.clone(),
+            clock: infra.clock.clone(),
+            signer: infra.signer(),
+            verifying_keys: infra.verifying_keys(),
+            refresh_key: infra.seal_key("refresh-token"),
+            browser_key: infra.seal_key("browser"),
+            program_key: infra.seal_key("program"),
+            device_code_key: infra.seal_key("device-code"),
+            user_code_key: infra.seal_key("user-code"),
+            link_key: infra.seal_key("challenge"),
+            code_key: infra.seal_key("verification-code"),
+            challenge_key: infra.seal_key("factor-challenge"),
+            remembered_key: infra.seal_key("remembered-browser"),
+            new_totp_key: infra.seal_key("new-authenticator-app"),
+            totp_key: infra.seal_key("authenticator-app"),
+            recovery_key: infra.seal_key("recovery-codes"),
+            fingerprint_key: infra.seal_key("request-fingerprint"),
+            webauthn: authenticators::passkey::relying_party(&infra.settings.public_url)
+                .map(Arc::new),
+            openid: Arc::new(openid::Provider::open(infra)),
+            directories: Arc::new(directories::Connections::open(infra)),
+            hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
+            sign_ins: Arc::default(),
+            sign_in_retention: infra.settings.sign_in_retention,
+            mfa_answers: sign_in::metrics::AnswerCounter::new(),
+            scim_requests: scim_provisioning::metrics::RequestCounter::new(),
+            peers: infra.peers(NAME)?,
+            own_tokens: Arc::default(),
+            provisioning: service_accounts::provisioning::Account::of(&infra.settings),
+            public_url: infra.settings.public_url.clone(),
+            session_idle: infra.settings.session_idle,
+            session_life: infra.settings.session_life,
+            unlimited_networks: infra.settings.unlimited_networks.as_slice().into(),
+            can_send_sms: infra.settings.sms_url.is_some(),
+            sms_countries: infra.settings.sms_countries.clone(),
+        })
+    }
+
+    /// Returns the authorisation for a call to another service in the name of this service.
+    ///
+    /// A token serves for a minute, so that the other service verifies its signature only once.
+    pub(crate) fn own_auth(&self, scope: &'static str) -> Result<Auth, Error> {
+        let now = self.clock.now();
+        let mut tokens = self.own_tokens.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((signed_at, auth)) = tokens.get(scope)
+            && (*signed_at..*signed_at + Duration::minutes(1)).contains(&now)
+        {
+            return Ok(auth.clone());
+        }
+        let name = "identity".to_owned();
+        let id = self.clock.new_id();
+        let claims = Claims::service(Uuid::nil(), name, scope.to_owned(), None, id);
+        let token = self.signer.sign(claims, now);
+        let auth = Auth::Bearer(token.map_err(|error| Error::Internal(error.to_string()))?.into());
+        tokens.insert(scope, (now, auth.clone()));
+        Ok(auth)
+    }
+}

@@ -1,0 +1,112 @@
+//! The state that all use cases share. It alone may name types of later layers.
+
+use std::sync::Arc;
+
+use bus::RetrySteps;
+use cache::Cache;
+use db::{Database, DbErr};
+use kernel::{Clock, Duration, SealKey, Time, Uuid};
+use service::{Drain, HttpClient, Infra, Peers, batch::Batches};
+
+use crate::{
+    call::Call,
+    consumers,
+    domain::{self, access_request::RequestPeriods, rights::Rights},
+    invitations, mail_queue,
+    permissions::check::RightsQuery,
+    rate_limits::InvitationLimits,
+};
+
+pub(crate) const NAME: &str = "organisation";
+
+/// The state and the settings that every use case works with.
+#[derive(Clone)]
+pub(crate) struct Organisations {
+    pub database: Database,
+    pub clock: Clock,
+    pub cache: Cache,
+    pub peers: Peers,
+    pub link_key: SealKey,
+    pub callback_key: SealKey,
+    pub public_url: String,
+    pub max_depth: i32,
+    pub link_lifetime: Duration,
+    pub request_periods: RequestPeriods,
+    /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
+    pub reminder: Duration,
+    pub limits: InvitationLimits,
+    pub mail_queue: mail_queue::MailQueue,
+    /// The time limit for one batch of rows in an import.
+    pub rpc_timeout: std::time::Duration,
+    pub webhooks: Arc<HttpClient>,
+    pub retry_steps: RetrySteps,
+    /// The last sequence of the change feed, for this process's streams.
+    pub feed_end: tokio::sync::watch::Sender<i64>,
+    /// Ends those streams when the process stops. Nothing waits for them.
+    pub drain: Drain,
+    /// The permission checks that wait for their query.
+    pub checks: Batches<RightsQuery>,
+    /// The invitations that wait for their transaction.
+    pub create_calls: Batches<invitations::create::CreateCall>,
+    /// The events of other services that wait for their transaction.
+    pub delivery_events: Batches<consumers::delivery_changed::DeliveryEvent>,
+    pub remote_events: Batches<consumers::remote_audit::RemoteEvent>,
+}
+
+impl Organisations {
+    pub(crate) fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
+        Ok(Self {
+            database,
+            clock: infra.clock.clone(),
+            cache: infra.cache.clone(),
+            peers: infra.peers(NAME)?,
+            link_key: infra.seal_key("invitation-link"),
+            callback_key: infra.seal_key("callback"),
+            public_url: infra.settings.public_url.clone(),
+            max_depth: i32::try_from(infra.settings.organisation_depth)?,
+            link_lifetime: infra.settings.invitation_life,
+            request_periods: RequestPeriods {
+                overdue: Duration::days(infra.settings.access_request_overdue_days),
+                expiry: Duration::days(infra.settings.access_request_expiry_days),
+            },
+            reminder: infra.settings.invitation_reminder,
+            limits: InvitationLimits::of(&infra.settings),
+            mail_queue: mail_queue::MailQueue::new(&infra.bus),
+            rpc_timeout: infra.settings.rpc_timeout,
+            webhooks: Arc::new(HttpClient::new(&infra.settings)),
+            retry_steps: infra.settings.retry_steps.clone(),
+            feed_end: tokio::sync::watch::Sender::new(0),
+            drain: Drain {
+                stopping: Default::default(),
+                work: Default::default(),
+                timeout: Default::default(),
+            },
+            checks: Batches::default(),
+            create_calls: Batches::default(),
+            delivery_events: Batches::default(),
+            remote_events: Batches::default(),
+        })
+    }
+
+    /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
+    pub(crate) fn remind_at(&self, now: Time, expires_at: Time) -> Option<Time> {
+        domain::invitation::remind_at(now, expires_at, self.reminder)
+    }
+
+    /// Returns the caller's current rights at an organisation.
+    ///
+    /// Outside a transaction, concurrent calls share one query. The calls of a page mostly ask for the same rights.
+    pub(crate) async fn rights(
+        &self,
+        call: &Call,
+        connection: &db::Connection,
+        organisation: Uuid,
+    ) -> Result<Rights, DbErr> {
+        if connection.is_transaction() || call.is_provisioning() {
+            return call.rights(connection, organisation, self.clock.now()).await;
+        }
+        call.set_organisation(organisation);
+        let query = RightsQuery { subject: call.subject, organisation };
+        Ok(call.usable(self.checks.run(query, self).await?, organisation))
+    }
+}
