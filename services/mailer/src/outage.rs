@@ -9,7 +9,7 @@ use api::notification::v1::{
     RetryDeliveriesRequest, delivery_service_client::DeliveryServiceClient,
 };
 use mail::{Mail, MailError};
-use service::{DbErr, Timer};
+use service::{DbErr, Timer, deadline};
 use tokio::sync::Mutex;
 use tonic::Status;
 
@@ -20,6 +20,8 @@ type NextPage = Option<String>;
 
 /// A mailer retries nothing before it has run for this time, so that a crash loop causes no retries.
 const WARM_UP: Duration = Duration::from_secs(5);
+/// With less time left, the next page waits for the next run: a run that times out counts as a failure.
+const TIME_FOR_A_PAGE: Duration = Duration::from_secs(5);
 
 /// Returns the timer that runs every ten seconds. It may be cancelled at any point.
 pub(crate) fn timer(mailer: Arc<Mailer>) -> Timer {
@@ -72,6 +74,9 @@ async fn retry_delayed(mailer: &Mailer, next_page: &mut NextPage) -> Result<(), 
             tracing::info!(count = page.retried_count, "delayed emails are retried now");
         }
         *next_page = Some(page.next_page_token).filter(|token| !token.is_empty());
+        if deadline::remaining().is_some_and(|left| left < TIME_FOR_A_PAGE) {
+            break;
+        }
     }
     Ok(())
 }
