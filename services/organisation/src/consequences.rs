@@ -42,7 +42,10 @@ use sea_orm::{ColumnTrait as _, DbErr, sea_query::Expr};
 use service::Event;
 
 pub(crate) use self::reports::action_of;
-use self::reports::{announce, records, report};
+use self::{
+    reports::{announce, records, report},
+    settlement::Offered,
+};
 use crate::{
     audit::write::Record,
     change::Change,
@@ -57,17 +60,15 @@ pub(crate) enum Cause<'a> {
     /// The creator of a root, or the platform owner, becomes its first member.
     Founding,
     /// A caller adds a member, who may get this email about it.
-    Addition(Option<MembershipMailDue>),
-    /// A caller undoes a removal.
-    Restoration,
-    /// A caller resumes a member, or grants them access.
-    Grant,
+    Addition(Option<MembershipMailDue>, Offered),
+    /// A caller restores or resumes a member, or grants them access.
+    Grant(Offered),
     /// A caller updates these fields of a membership.
-    Update(&'a Mask),
+    Update(&'a Mask, Offered),
     /// This invitation was accepted, and needs no further approval.
-    Invitation(Uuid),
+    Invitation(Uuid, Offered),
     /// This access request was approved.
-    Approval(Uuid),
+    Approval(Uuid, Offered),
     /// The groups of a member give other roles than before.
     Groups,
     /// `users import`, with its records about accounts. They share the statements of the other records.
@@ -111,25 +112,23 @@ async fn derive(
     let members = BTreeSet::from_iter(difference.0.iter().map(|(member, _)| *member));
     match cause {
         Cause::Founding | Cause::Renewal => {}
-        Cause::Addition(mail) => {
+        Cause::Addition(_, offered)
+        | Cause::Grant(offered)
+        | Cause::Update(_, offered)
+        | Cause::Invitation(_, offered)
+        | Cause::Approval(_, offered) => {
+            report(change, difference, cause).await?;
+            offered.settle(change).await?;
             for member in members {
-                settlement::settle_offered(change, member.0, member.1).await?;
-                report(change, difference, cause).await?;
-                if let Some(mail) = mail {
+                if let Cause::Addition(Some(mail), _) = cause {
                     let event = Event::required(api::events::MEMBERSHIP_MAIL, member.0, mail);
                     change.publish([event]).await?;
                 }
                 requests::close_granted(change, member).await?;
             }
         }
-        Cause::Restoration | Cause::Invitation(_) | Cause::Approval(_) => {
-            report(change, difference, cause).await?;
-            for member in members {
-                settlement::settle_offered(change, member.0, member.1).await?;
-                requests::close_granted(change, member).await?;
-            }
-        }
-        Cause::Grant | Cause::Update(_) | Cause::Groups => {
+        // A group can take its roles away again, so invitations stay pending.
+        Cause::Groups => {
             report(change, difference, cause).await?;
             for member in members {
                 requests::close_granted(change, member).await?;

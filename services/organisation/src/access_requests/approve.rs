@@ -45,6 +45,8 @@ pub(crate) async fn approve(
     let change = service.begin(call).await?;
     let visible = access_requests::find_visible_to(&change, id, call, change.now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
+    let offered =
+        settlement::lock_offered(&change, found.requester_id, found.organisation_id).await?;
     let rights = lock_both(&change, call, &found).await?;
     let offer = authorise(&change, call, &found, &rights).await?;
     let grantor = call.grantor(&rights, found.requester_id);
@@ -56,12 +58,12 @@ pub(crate) async fn approve(
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let invitation = invitation.ok_or(Error::InvitationNotFound)?;
-        fulfil_invitation(&change, &invitation, &grantor, offer).await?;
+        fulfil_invitation(&change, &invitation, &grantor, offer, offered).await?;
     } else {
         let subject = found.requester_id;
         let requester =
             Recipient { subject, organisation: found.organisation_id, keeps_access: false };
-        requester.give(&change, &grantor, offer, Cause::Approval(id)).await?;
+        requester.give(&change, &grantor, offer, Cause::Approval(id, offered)).await?;
     }
     let access_request = Some(reload(&change, &found).await?);
     change.commit(ApproveAccessRequestResponse { access_request }).await
@@ -72,7 +74,6 @@ pub(crate) async fn approve(
 /// A demotion and the end of a membership therefore happen before or after this transaction.
 async fn lock_both(change: &Change<'_>, call: &Call, found: &Model) -> Result<Rights, Error> {
     let Model { requester_id, organisation_id, .. } = *found;
-    settlement::lock_offered(change, requester_id, organisation_id).await?;
     // The grant changes the requester's membership. If two people decide on each other's requests, both
     // transactions must lock the two memberships in the same order.
     if requester_id < call.subject {

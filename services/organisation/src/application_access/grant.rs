@@ -7,7 +7,7 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
-    consequences::{self, Cause},
+    consequences::{self, Cause, settlement},
     domain::{
         permission::Permission,
         role::{RoleKey, Roles},
@@ -57,10 +57,11 @@ pub(crate) async fn grant(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
+    let offered = settlement::lock_offered(&change, subject, organisation).await?;
     let found = application::find_usable(&change, application, organisation).await?;
     let found = found.ok_or(Error::ApplicationNotFound)?;
     let roles = find_roles(&change, &found.application, &keys).await?;
-    let offer = invited::lock_invitation(&change, subject, organisation).await?;
+    let offer = offered.pending(change.now);
     // Nobody changes the access of this member before the transaction ends.
     let member = Member::lock(&change, subject, organisation).await?;
     call.require_to_provision(member.as_ref().is_some_and(|it| it.row().is_service_account))?;
@@ -70,15 +71,13 @@ pub(crate) async fn grant(
     }
     // The member with an unverified address may not be the person who is invited there.
     let is_only_invited = member.is_none()
-        || offer
-            .as_ref()
-            .is_some_and(|it| held.is_none() && it.application_id == Some(application))
+        || offer.is_some_and(|it| held.is_none() && it.application_id == Some(application))
             && person::is_unverified(&change, subject).await?;
     if let Some(offer) =
         offer.filter(|it| is_only_invited && it.application_id.is_none_or(|id| id == application))
     {
         let wanted = invited::offering(application, roles.keys());
-        let changed = edit::apply(service, &change, call, &rights, &offer, wanted).await?;
+        let changed = edit::apply(service, &change, call, &rights, offer, wanted).await?;
         let access = Some(invited::to_access(changed, "", change.now));
         return change.commit(GrantApplicationAccessResponse { access }).await;
     }
@@ -101,7 +100,7 @@ pub(crate) async fn grant(
         return Err(Error::ApplicationNotFound);
     }
     let grant = grant.naming(Holding::default().with_access(&found, roles.clone()));
-    consequences::apply(&change, change.write(&grant).await?, Cause::Grant).await?;
+    consequences::apply(&change, change.write(&grant).await?, Cause::Grant(offered)).await?;
     let since = held.and_then(|held| held.since).unwrap_or(change.now);
     let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
     let key = (subject, organisation, application);

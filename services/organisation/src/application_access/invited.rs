@@ -2,29 +2,11 @@
 
 use api::organisation::v1::{ApplicationAccess, ApplicationAccessState, Invitation};
 use kernel::{Time, Uuid};
-use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use crate::{
-    change::Change,
-    entity::invitation::{self, Column, Model, State},
+    entity::invitation::{Model, State},
     invitations::edit::Edit,
 };
-
-/// Locks the pending invitation of a person at an organisation, if there is one.
-pub(super) async fn lock_invitation(
-    change: &Change<'_>,
-    invitee: Uuid,
-    organisation: Uuid,
-) -> Result<Option<Model>, DbErr> {
-    invitation::Entity::find()
-        .filter(Column::InviteeId.eq(invitee))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::State.eq(State::Pending))
-        .filter(Column::ExpiresAt.gt(change.now))
-        .lock(LockType::NoKeyUpdate)
-        .one(change.connection())
-        .await
-}
 
 /// Returns the change that makes an invitation offer this application with these roles.
 pub(super) fn offering(application: Uuid, application_roles: Vec<String>) -> Edit {

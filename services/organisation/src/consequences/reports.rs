@@ -89,7 +89,7 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
         | (Effect::Ended, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
             member.detail(format!("roles={roles}"))
         }
-        (Effect::Updated { before, roles }, Cause::Update(mask)) => {
+        (Effect::Updated { before, roles }, Cause::Update(mask, _)) => {
             member.detail(format!("changed={mask}\nbefore={before}\nroles={roles}"))
         }
         (Effect::Updated { before, roles }, _) => {
@@ -100,8 +100,8 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
         (Effect::AccessWithdrawn(id), _) => access(id),
     };
     match cause {
-        Cause::Invitation(id) => record.invitation(*id),
-        Cause::Approval(id) => record.access_request(*id),
+        Cause::Invitation(id, _) => record.invitation(*id),
+        Cause::Approval(id, _) => record.access_request(*id),
         Cause::Groups | Cause::Import(_) => record.action(action_of(effect)),
         _ => record,
     }

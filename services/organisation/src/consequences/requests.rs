@@ -2,7 +2,6 @@
 
 use sea_orm::{ExprTrait as _, entity::prelude::*};
 
-use super::settlement;
 use crate::{
     approvals::lifecycle::{Decision, conclude},
     change::Change,
@@ -91,7 +90,7 @@ async fn is_granted(change: &Change<'_>, request: &Model) -> Result<bool, DbErr>
     if let Some(id) = request.invitation_id {
         let offer = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let Some(offer) = offer else { return Ok(false) };
-        return Ok(!settlement::offers_more(change, &offer).await?);
+        return Ok(!invitation::find_covered(change, &[&offer], change.now).await?.is_empty());
     }
     let among = match request.application_id {
         Some(application) => role::of_application(application),

@@ -1,7 +1,7 @@
 //! The end of pending invitations: the state changes and events that several use cases share.
 
 use api::organisation::v1::InvitationSettled;
-use kernel::{AuditAction, Uuid};
+use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
     Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -13,12 +13,11 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::{
-        ancestor, application_access,
-        invitation::{self, Column, Entity, Model, State},
+        ancestor,
+        invitation::{self, Column, Cover, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, membership,
         organisation, person,
         queued_mail::Kind,
-        role,
     },
     mail_queue,
     writers::{Update, invitations::settle},
@@ -147,27 +146,6 @@ pub(crate) async fn expire_due(
     Ok(())
 }
 
-/// Locks the roles of the tree, and the pending invitations of a user in an organisation. See the [lock order](super).
-pub(crate) async fn lock_offered(
-    tx: &db::Transaction,
-    subject: Uuid,
-    organisation: Uuid,
-) -> Result<(), DbErr> {
-    organisation::lock_roles(tx, organisation, false).await?;
-    Entity::find()
-        .select_only()
-        .column(Column::Id)
-        .filter(Column::InviteeId.eq(subject))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::State.eq(State::Pending))
-        .order_by_asc(Column::Id)
-        .lock(LockType::NoKeyUpdate)
-        .into_tuple::<Uuid>()
-        .all(&**tx)
-        .await?;
-    Ok(())
-}
-
 /// Deletes the names and addresses of an erased person in their invitations, and in uploaded files.
 ///
 /// None of the invitations is pending.
@@ -275,64 +253,64 @@ pub(crate) async fn lock_offered_below(
     offered_below(invitee, organisation).lock(LockType::NoKeyUpdate).all(&**tx).await.map(|_| ())
 }
 
-/// Accepts the pending invitations of a user that offer nothing new.
+/// The locked invitations of a user at an organisation that are pending or expired.
 ///
-/// An invitation offers nothing new if the user already has its roles and access to its application. An
-/// expired invitation is revoked instead, and also if the user has joined since. Those to an unverified address stay,
-/// because they may be meant for another person. Event: `organisation.invitation.settled.v1`.
-pub(super) async fn settle_offered(
-    change: &Change<'_>,
+/// Each cause that grants for good needs them, so no such path can forget their lock.
+pub(crate) struct Offered(Vec<Model>);
+
+/// Locks the roles of the tree, and the open invitations of a user in an organisation. See the [lock order](super).
+pub(crate) async fn lock_offered(
+    tx: &db::Transaction,
     subject: Uuid,
     organisation: Uuid,
-) -> Result<(), DbErr> {
+) -> Result<Offered, DbErr> {
+    organisation::lock_roles(tx, organisation, false).await?;
     let open = Entity::find()
         .filter(Column::InviteeId.eq(subject))
         .filter(Column::OrganisationId.eq(organisation))
         .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .all(change.connection())
-        .await?;
-    if open.is_empty() || person::is_unverified(change, subject).await? {
-        return Ok(());
-    }
-    for offered in open {
-        if offered.state_at(change.now) == State::Expired {
-            let member = membership::find_not_ended(change, subject, organisation, change.now);
-            let has_joined_since = member.await?.is_some_and(|it| it.id > offered.id);
-            if has_joined_since || !offers_more(change, &offered).await? {
-                revoke_each(change, vec![offered], "joined").await?;
-            }
-            continue;
-        }
-        if offers_more(change, &offered).await? || !accept(change, offered.id).await? {
-            continue;
-        }
-        publish_settled(change, &offered, State::Accepted).await?;
-        let record = Record::of("invitation", offered.id, organisation).invitation(offered.id);
-        change.record(record.detail("state=accepted")).await?;
-    }
-    Ok(())
+        .order_by_asc(Column::Id);
+    open.lock(LockType::NoKeyUpdate).all(&**tx).await.map(Offered)
 }
 
-/// Returns true if the invitee lacks a role, the application or a role in it that is offered.
-pub(super) async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
-    let subject = offered.invitee_id;
-    let organisation = offered.organisation_id;
-    let among = role::assignable_at(organisation);
-    let Some(roles) = role::find_stored(change, among, &offered.roles).await? else {
-        return Ok(true);
-    };
-    let held = membership::roles(change, subject, organisation).await?;
-    if roles.iter().any(|role| !held.contains(role.id)) {
-        return Ok(true);
+impl Offered {
+    pub(crate) fn pending(&self, now: Time) -> Option<&Model> {
+        self.0.iter().find(|it| it.state_at(now) == State::Pending)
     }
-    let Some(application) = offered.application_id else { return Ok(false) };
-    let among = role::of_application(application);
-    let Some(named) = role::find_stored(change, among, &offered.application_roles).await? else {
-        return Ok(true);
-    };
-    let place = (subject, organisation, application);
-    let held = application_access::held(change, &[place]).await?;
-    Ok(!application_access::includes(&held, place, &named))
+
+    /// Leaves out an invitation that the transaction has settled.
+    pub(crate) fn without(mut self, id: Uuid) -> Self {
+        self.0.retain(|it| it.id != id);
+        self
+    }
+
+    /// Accepts the invitations that directly granted rights [cover](invitation::find_covered).
+    ///
+    /// An expired one is revoked instead, and also if the user has joined since.
+    pub(super) async fn settle(&self, change: &Change<'_>) -> Result<(), DbErr> {
+        let covered =
+            invitation::find_covered(change, &Vec::from_iter(&self.0), change.now).await?;
+        for offered in &self.0 {
+            let is_covered = covered.get(&offered.id) == Some(&Cover::Direct);
+            if offered.state_at(change.now) == State::Expired {
+                if is_covered || has_joined_since(change, offered).await? {
+                    revoke_each(change, vec![offered.clone()], "joined").await?;
+                }
+            } else if is_covered && accept(change, offered.id).await? {
+                publish_settled(change, offered, State::Accepted).await?;
+                let record = Record::of("invitation", offered.id, offered.organisation_id);
+                change.record(record.invitation(offered.id).detail("state=accepted")).await?;
+            }
+        }
+        Ok(())
+    }
+}
+
+async fn has_joined_since(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
+    let Model { id, invitee_id, organisation_id, .. } = *offered;
+    let member =
+        membership::find_not_ended(change, invitee_id, organisation_id, change.now).await?;
+    Ok(member.is_some_and(|it| it.id > id) && !person::is_unverified(change, invitee_id).await?)
 }
 
 /// Marks a pending invitation as accepted. Returns false if it is no longer pending.

@@ -1,3 +1,4 @@
+mod cover;
 mod delivery;
 mod details;
 mod filters;
@@ -14,6 +15,7 @@ use sea_orm::{
 use super::{queued_mail, role};
 use crate::domain::{rights::GrantorKind, validity::Validity};
 
+pub(crate) use cover::{Cover, find_covered};
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, queued_except, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{

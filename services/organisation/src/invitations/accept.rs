@@ -11,7 +11,7 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
-    consequences::settlement::publish_settled,
+    consequences::settlement::{lock_offered, publish_settled},
     domain::rights::Rights,
     entity::{
         application, directory,
@@ -56,7 +56,7 @@ pub(crate) async fn accept(
         && needs_directory(service, &offered).await?;
 
     let change = service.begin(call).await?;
-    organisation::lock_roles(&change, offered.organisation_id, false).await?;
+    let locked = lock_offered(&change, call.subject, offered.organisation_id).await?;
     let Some(mut found) = set_accepted(&change, call.subject, id).await? else {
         let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let found = found.ok_or(Error::InvitationNotFound)?;
@@ -90,7 +90,7 @@ pub(crate) async fn accept(
             true => Grantor::of_first_owner(),
             false => acceptance::grantor_of(&found, &inviter),
         };
-        fulfil_invitation(&change, &found, &grantor, offer).await?;
+        fulfil_invitation(&change, &found, &grantor, offer, locked).await?;
     }
     finish(service, change, found).await
 }

@@ -94,7 +94,7 @@ pub(crate) async fn create(
     };
 
     let change = service.begin(call).await?;
-    settlement::lock_offered(&change, subject, organisation).await?;
+    let offered = settlement::lock_offered(&change, subject, organisation).await?;
     // The roles may have been changed, deleted or replaced since they were found.
     let among = role::assignable_at(organisation);
     let roles = role::find_stored(&change, among, &roles.to_string()).await?;
@@ -133,7 +133,7 @@ pub(crate) async fn create(
             root_id: organisation::root(&change, organisation).await?.to_string(),
         });
     }
-    consequences::apply(&change, difference, Cause::Addition(mail)).await?;
+    consequences::apply(&change, difference, Cause::Addition(mail, offered)).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }

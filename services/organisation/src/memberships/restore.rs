@@ -53,7 +53,7 @@ pub(crate) async fn restore(
     require_bound_above(service, &account, organisation).await?;
 
     let change = service.begin(call).await?;
-    settlement::lock_offered(&change, subject, organisation).await?;
+    let offered = settlement::lock_offered(&change, subject, organisation).await?;
     membership::Entity::find_by_id((subject, organisation))
         .lock(LockType::Update)
         .one(change.connection())
@@ -83,7 +83,7 @@ pub(crate) async fn restore(
         }
     }
 
-    consequences::apply(&change, change.write(&grant).await?, Cause::Restoration).await?;
+    consequences::apply(&change, change.write(&grant).await?, Cause::Grant(offered)).await?;
     removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
 
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;

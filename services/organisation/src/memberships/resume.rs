@@ -4,7 +4,7 @@ use super::{parse_key, rules::Rules, view};
 use crate::{
     Organisations,
     call::Call,
-    consequences::{self, Cause},
+    consequences::{self, Cause, settlement},
     domain::permission::Permission,
     error::Error,
     grants::Member,
@@ -25,11 +25,12 @@ pub(crate) async fn resume(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersSuspend)?;
+    let offered = settlement::lock_offered(&change, subject, organisation).await?;
     let member = Member::lock(&change, subject, organisation).await?;
     let member = &member.ok_or(Error::MembershipNotFound)?;
     let grant = Rules { call, rights: &rights, member, now: change.now }.resume()?;
     if member.holding().is_suspended {
-        consequences::apply(&change, change.write(&grant).await?, Cause::Grant).await?;
+        consequences::apply(&change, change.write(&grant).await?, Cause::Grant(offered)).await?;
     }
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(ResumeMembershipResponse { membership }).await

@@ -10,7 +10,7 @@ use super::{
 use crate::{
     Organisations,
     call::Call,
-    consequences::{self, Cause},
+    consequences::{self, Cause, settlement},
     domain::{permission::Permission, role::RoleKey, validity::Validity},
     entity::{organisation, role},
     error::Error,
@@ -48,7 +48,8 @@ pub(crate) async fn update(
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
 
     let change = service.begin(call).await?;
-    organisation::lock_roles(&change, organisation, false).await?;
+    let offered =
+        settlement::lock_offered(&change, subject.unwrap_or_default(), organisation).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersUpdate)?;
     let after = match keys {
@@ -92,7 +93,7 @@ pub(crate) async fn update(
     if !ownership::lock_and_check_owner(&change, found, before, change.now).await? {
         return Err(Error::LastOwner);
     }
-    consequences::apply(&change, difference, Cause::Update(&mask)).await?;
+    consequences::apply(&change, difference, Cause::Update(&mask, offered)).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(UpdateMembershipResponse { membership }).await
 }

@@ -5,7 +5,7 @@ use sea_orm::DbErr;
 
 use crate::{
     change::Change,
-    consequences::{self, Cause, endings},
+    consequences::{self, Cause, endings, settlement::Offered},
     entity::invitation,
     error::Error,
     grants::{Grantor, Holding, Member, bookkeeping, ownership},
@@ -30,13 +30,16 @@ pub(crate) async fn fulfil_invitation(
     found: &invitation::Model,
     grantor: &Grantor<'_>,
     offer: Holding,
+    offered: Offered,
 ) -> Result<(), Error> {
     let subject = found.invitee_id;
     let organisation = found.organisation_id;
     let keeps_access = found.application_roles.is_empty();
     let invitee = Recipient { subject, organisation, keeps_access };
     let offer = Holding { validity: found.validity(), ..offer };
-    invitee.give(change, grantor, offer, Cause::Invitation(found.id)).await
+    invitee
+        .give(change, grantor, offer, Cause::Invitation(found.id, offered.without(found.id)))
+        .await
 }
 
 impl Recipient {

@@ -78,6 +78,8 @@ pub(super) struct Invitation {
     pub inviter: usize,
     pub roles: Roles,
     pub stands: State,
+    /// True if the person has become a member since the invitation.
+    pub has_joined: bool,
     pub until: Hours,
 }
 

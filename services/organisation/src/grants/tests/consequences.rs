@@ -8,6 +8,7 @@
 //! `UPDATE_TABLE=1` writes the outcomes into the table. Run it on one database, and read the diff.
 
 mod outcome;
+mod races;
 mod steps;
 
 use std::{

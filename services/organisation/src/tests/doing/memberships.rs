@@ -72,7 +72,11 @@ impl Life {
         let answer = self.who(by).memberships().update_membership(request).await;
         let description = format!("{by} changes {mask:?} of {person} at {node}: {after:?}");
         let done = self.agree(description, expected, answer)?;
-        Ok(done.map(|_| self.model.memberships.insert(whose, after)).is_some())
+        if done.is_some() {
+            self.model.memberships.insert(whose, after);
+            self.model.settle(person, node);
+        }
+        Ok(done.is_some())
     }
 
     /// Suspends or resumes a membership.
@@ -100,8 +104,10 @@ impl Life {
         }
         let suspended = after.suspended;
         let had = self.model.memberships.insert(whose, after);
-        if suspended && had.is_some_and(|had| !had.suspended) {
-            self.model.revoke_pending(person, node);
+        match (had.is_some_and(|had| had.suspended), suspended) {
+            (false, true) => self.model.revoke_pending(person, node),
+            (true, false) => self.model.settle(person, node),
+            _ => {}
         }
         Ok(true)
     }

@@ -25,7 +25,7 @@ impl Model {
         id: String,
     ) {
         let (stands, until) = (State::Pending, self.now + LINK_LIFE);
-        let new = Invitation { id, node, person, inviter, roles, stands, until };
+        let new = Invitation { id, node, person, inviter, roles, stands, has_joined: false, until };
         self.invitations.push(new);
     }
 
@@ -44,13 +44,15 @@ impl Model {
 
     /// A member gets the roles in addition to their own. A second acceptance changes nothing.
     pub(in crate::tests) fn accept(&mut self, index: usize) {
-        let Invitation { node, person, ref roles, stands, .. } = self.invitations[index];
+        let Invitation { node, person, roles, stands, .. } = self.invitations[index].clone();
         if stands == State::Accepted {
             return;
         }
         let new = Membership { roles: Roles::new(), suspended: false, from: None, until: None };
-        let member = self.memberships.entry((person, node)).or_insert(new);
-        member.roles.extend(roles);
+        if !self.memberships.contains_key(&(person, node)) {
+            self.add(person, node, new);
+        }
+        self.memberships.get_mut(&(person, node)).unwrap().roles.extend(roles);
         self.invitations[index].stands = State::Accepted;
         self.settle(person, node);
     }
@@ -98,12 +100,15 @@ impl Model {
         }
     }
 
-    /// Settles a member's pending invitations that offer no further roles.
-    pub(super) fn settle(&mut self, person: usize, node: usize) {
-        let held = &self.memberships[&(person, node)].roles;
+    /// Settles a member's invitations that offer no further roles, and the expired ones from before they joined.
+    pub(in crate::tests) fn settle(&mut self, person: usize, node: usize) {
+        let Some(member) = self.memberships.get(&(person, node)) else { return };
         for it in self.invitations.iter_mut().filter(|it| (it.person, it.node) == (person, node)) {
-            if it.stands == State::Pending && it.roles.is_subset(held) {
-                it.stands = State::Accepted;
+            let is_covered = !member.suspended && it.roles.is_subset(&member.roles);
+            match it.stands {
+                State::Pending if is_covered => it.stands = State::Accepted,
+                State::Expired if is_covered || it.has_joined => it.stands = State::Revoked,
+                _ => {}
             }
         }
     }

@@ -47,6 +47,9 @@ impl Model {
 
     pub(in crate::tests) fn add(&mut self, person: usize, node: usize, new: Membership) {
         self.memberships.insert((person, node), new);
+        for it in &mut self.invitations {
+            it.has_joined |= (it.person, it.node) == (person, node);
+        }
         self.settle(person, node);
     }
 

@@ -455,7 +455,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Returns the newest identifier with this name.
-    fn id(&self, name: &str) -> String {
+    pub(super) fn id(&self, name: &str) -> String {
         self.names.iter().rfind(|(_, it)| it == name).expect(name).0.clone()
     }
 

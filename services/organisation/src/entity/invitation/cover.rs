@@ -1,0 +1,100 @@
+//! Finds the invitations whose invitees already have all that is offered.
+
+use std::collections::HashMap;
+
+use kernel::Time;
+use sea_orm::{QuerySelect as _, entity::prelude::*};
+
+use super::Model;
+use crate::entity::{
+    application_access::{self, Column as Access},
+    membership::{self, Column as Member, State},
+    membership_role::{self, Column as HeldRole},
+    person, role,
+};
+
+/// The way in which a member has all that an invitation offers.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Cover {
+    /// A group gives some of it, and can take that away again.
+    ByGroup,
+    Direct,
+}
+
+/// The folded keys of the roles that members have, by subject, organisation and application.
+type HeldRoles = HashMap<(Uuid, Uuid, Option<Uuid>), HashMap<String, Cover>>;
+
+/// Returns the covered invitations by identifier, with at most four queries.
+///
+/// A suspended or ended membership covers nothing. Nor does that of an unverified address, because the invitation may
+/// be meant for another person.
+pub(crate) async fn find_covered(
+    connection: &db::Connection,
+    invitations: &[&Model],
+    now: Time,
+) -> Result<HashMap<Uuid, Cover>, DbErr> {
+    let held = held_roles(connection, invitations, now).await?;
+    let cover = |it: &Model, application, keys: &str| {
+        let roles = held.get(&(it.invitee_id, it.organisation_id, application))?;
+        let named = keys.split_whitespace().map(|key| roles.get(&key.to_ascii_lowercase()));
+        // If no role is named, any is enough.
+        named.min().unwrap_or_else(|| roles.values().max()).copied()
+    };
+    let covered = invitations.iter().filter_map(|it| {
+        let access = match it.application_id {
+            Some(id) => cover(it, Some(id), &it.application_roles)?,
+            None => Cover::Direct,
+        };
+        Some((it.id, cover(it, None, &it.roles)?.min(access)))
+    });
+    Ok(covered.collect())
+}
+
+async fn held_roles(
+    connection: &db::Connection,
+    invitations: &[&Model],
+    now: Time,
+) -> Result<HeldRoles, DbErr> {
+    let mut held = HeldRoles::new();
+    if invitations.is_empty() {
+        return Ok(held);
+    }
+    let invitees = Vec::from_iter(invitations.iter().map(|it| (it.invitee_id, it.organisation_id)));
+    let key = [Member::SubjectId, Member::OrganisationId];
+    let members = db::by_keys::<membership::Entity, _>(connection, &key, invitees);
+    let mut members = members.all(connection).await?;
+    members.retain(|it| it.state == State::Active && it.expires_at.is_none_or(|end| end > now));
+    if members.is_empty() {
+        return Ok(held);
+    }
+    let subjects = Vec::from_iter(members.iter().map(|it| it.subject_id));
+    let people = person::of(connection, &subjects).await?;
+    members.retain(|it| people.get(&it.subject_id).is_none_or(|it| !it.is_email_unverified));
+    let members = Vec::from_iter(members.iter().map(|it| (it.subject_id, it.organisation_id)));
+
+    let key = [HeldRole::SubjectId, HeldRole::OrganisationId];
+    let roles = db::by_keys::<membership_role::Entity, _>(connection, &key, members.clone())
+        .inner_join(role::Entity)
+        .select_only()
+        .columns(key)
+        .expr(Expr::value(None::<Uuid>))
+        .column(HeldRole::IsFromGroup)
+        .column(role::Column::FoldedKey);
+    let mut rows: Vec<(Uuid, Uuid, Option<Uuid>, bool, String)> =
+        roles.into_tuple().all(connection).await?;
+    if invitations.iter().any(|it| it.application_id.is_some()) {
+        let key = [Access::SubjectId, Access::OrganisationId];
+        let access = db::by_keys::<application_access::Entity, _>(connection, &key, members)
+            .inner_join(role::Entity)
+            .select_only()
+            .columns(key)
+            .columns([Access::ApplicationId, Access::IsFromGroup])
+            .column(role::Column::FoldedKey);
+        rows.append(&mut access.into_tuple().all(connection).await?);
+    }
+    for (subject, organisation, application, is_from_group, key) in rows {
+        let cover = if is_from_group { Cover::ByGroup } else { Cover::Direct };
+        held.entry((subject, organisation, application)).or_default().insert(key, cover);
+    }
+    Ok(held)
+}
