@@ -8,7 +8,7 @@
 //! A transaction takes the locks that it needs in this order, and keeps them until it ends. It locks the rows of one
 //! table in the order of their keys.
 //!
-//! 1. The row of the idempotent request or of the inbox.
+//! 1. The row of the idempotent request, of the inbox, or of the [`deferred`] settlement.
 //! 2. The directory, or the invitation import.
 //! 3. The shape of the tree (`lock_tree`).
 //! 4. The roles of the root (`lock_roles`).
@@ -29,6 +29,7 @@
 //! - An acceptance, an approval, a restored membership and a new request lock a membership before the person.
 //! - The removal of an application and `users import` lock the application before 5 to 7.
 
+pub(crate) mod deferred;
 pub(crate) mod endings;
 mod reports;
 pub(crate) mod requests;
@@ -50,7 +51,7 @@ use crate::{
     audit::write::Record,
     change::Change,
     domain::role::Roles,
-    entity::{access_request, application},
+    entity::{access_request, application, invitation},
     grants::Difference,
     webhooks,
 };
@@ -138,6 +139,8 @@ async fn derive(
         // up invitations. The timer of access requests closes those that are granted.
         Cause::Import(accounts) => {
             change.record_each([&records(difference, cause), *accounts].concat()).await?;
+            let key = [invitation::Column::InviteeId, invitation::Column::OrganisationId];
+            deferred::queue(change, db::by_keys(change, &key, members)).await?;
         }
         Cause::Start => announce(change, difference, cause).await?,
         Cause::Withdrawal => report(change, difference, cause).await?,

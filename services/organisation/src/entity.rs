@@ -38,4 +38,5 @@ pub(crate) mod reach;
 pub(crate) mod removal;
 pub(crate) mod removed_application;
 pub(crate) mod role;
+pub(crate) mod settlement_queue;
 pub(crate) mod sign_in_policy;

@@ -9,9 +9,10 @@ use super::members;
 use crate::{
     Organisations,
     change::Change,
+    consequences::deferred,
     entity::{
         directory, group, group_mapping, group_mapping_change, group_member, group_queue,
-        lapsed_membership, person,
+        invitation, lapsed_membership, person,
     },
     grants::origin,
 };
@@ -28,7 +29,10 @@ pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(),
     }
     let is_provisioned = person::Column::ProvisionedBy.eq(id);
     let people = person::Entity::find().select_only().column(person::Column::UserId);
-    origin::detach(connection, people.filter(is_provisioned.clone()).into_query()).await?;
+    let people = people.filter(is_provisioned.clone()).into_query();
+    origin::detach(connection, people.clone()).await?;
+    let is_theirs = invitation::Column::InviteeId.in_subquery(people);
+    deferred::queue(change, invitation::Entity::find().filter(is_theirs)).await?;
     person::Entity::update_many()
         .col_expr(person::Column::ProvisionedBy, Expr::value(None::<Uuid>))
         .col_expr(person::Column::IsDeactivated, Expr::value(false))

@@ -1,5 +1,5 @@
 -- The emails about invitations that wait for their turn, or for their delivery's outcome. `id` is that of the event.
--- Both tables are new, so nothing is locked.
+-- All tables are new, so nothing is locked.
 CREATE TABLE mail_queue (
     id uuid NOT NULL PRIMARY KEY,
     kind varchar(16) NOT NULL,
@@ -30,4 +30,12 @@ CREATE TABLE mail_progress (
     recent double precision NOT NULL,
     measured double precision NOT NULL,
     measured_since timestamptz NOT NULL
+);
+
+-- The members whose open invitations a bulk change may have covered.
+CREATE TABLE settlement_queue (
+    change_id uuid NOT NULL,
+    subject_id uuid NOT NULL,
+    organisation_id uuid NOT NULL,
+    PRIMARY KEY (change_id, subject_id, organisation_id)
 );

@@ -10,6 +10,7 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
+    consequences::deferred,
     domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{
         access_request::State,
@@ -78,6 +79,7 @@ pub(crate) async fn delete(
                 grantor.replace(id, find_replacement(&change, &found, &key).await?)?;
             record = record.detail(format!("replacement={}", replacement.role().key));
             replace(&change, &found, &replacement).await?;
+            deferred::queue(&change, usage::offered(found.organisation)).await?;
         }
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}

@@ -213,7 +213,8 @@ fn defaults(top: Uuid) -> Select<organisation::Entity> {
         .filter(organisation::Column::DefaultRole.ne(""))
 }
 
-fn offered(top: Uuid) -> Select<invitation::Entity> {
+/// Selects the pending invitations at an organisation and below it.
+pub(super) fn offered(top: Uuid) -> Select<invitation::Entity> {
     invitation::Entity::find()
         .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(top)))
         .filter(invitation::Column::State.eq(invitation::State::Pending))

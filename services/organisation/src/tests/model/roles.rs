@@ -77,7 +77,12 @@ impl Model {
                 roles.extend(instead);
             }
         }
-        self.custom.remove(&number);
+        let root = self.custom.remove(&number).unwrap().root;
+        for it in self.invitations.clone() {
+            if instead.is_some() && it.stands == State::Pending && self.root_of(it.node) == root {
+                self.settle(it.person, it.node);
+            }
+        }
     }
 
     /// Returns true if members or pending invitations of these organisations have a custom role.

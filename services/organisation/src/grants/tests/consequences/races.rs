@@ -14,6 +14,7 @@ const PATHS: &[(&str, &str)] = &[
     ("add user, wiki grant user, invite approver", "set roles approver"),
     ("add user, invite user with editor", "wiki grant editor"),
     ("add user, wiki grant user, suspend, invite approver, set roles approver", "resume"),
+    ("invite approver, import approver", "timer settlements"),
 ];
 
 /// Both wait behind a locked row, in a known order. A path that locked the member first would deadlock.

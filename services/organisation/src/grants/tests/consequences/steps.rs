@@ -17,6 +17,7 @@ use crate::{
     Importer,
     access_requests::remind_and_expire::remind_and_expire,
     applications::tests as applications,
+    consequences::deferred,
     consumers::{platform_owner_created, remote_audit},
     entity::{onboarding, organisation::PLATFORM},
     groups::tests as groups,
@@ -82,6 +83,7 @@ impl<'a> Scene<'a> {
     pub(super) async fn finish(self) {
         let sql = "UPDATE invitations SET state = 'revoked' WHERE state = 'pending';
             DELETE FROM group_queue;
+            DELETE FROM settlement_queue;
             UPDATE access_requests SET next_change_at = NULL WHERE next_change_at IS NOT NULL;
             UPDATE memberships SET next_change_at = NULL WHERE next_change_at IS NOT NULL";
         self.fixture.service.database.write().execute_unprepared(sql).await.unwrap();
@@ -100,6 +102,7 @@ impl<'a> Scene<'a> {
             ["timer", "memberships"] => while begin_and_end(service).await? {},
             ["timer", "requests"] => while remind_and_expire(service).await? {},
             ["timer", "reminders"] => while remind(service).await? {},
+            ["timer", "settlements"] => while deferred::settle(service).await? {},
             ["timer", "expiry"] => while expire(service).await? {},
             ["import", role] => self.import(role).await?,
             ["account", ref words @ ..] => self.change_account(words).await?,

@@ -1,0 +1,72 @@
+//! Settles invitations after a change that grants to many members at once, and so cannot lock them first.
+
+use std::time::Duration;
+
+use kernel::AuditAction;
+use sea_orm::{
+    Condition, ExprTrait as _, Iterable as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::Query,
+};
+use service::Timer;
+
+use super::settlement::lock_offered;
+use crate::{
+    Organisations,
+    change::Change,
+    entity::{
+        invitation::{self, Column as Invitation, State},
+        membership::{self, Column as Member},
+        settlement_queue::{Column, Entity},
+    },
+};
+
+/// The members in one run of the timer.
+const BATCH: usize = 50;
+const POLL: Duration = Duration::from_secs(5);
+
+/// Queues the members who have an open invitation among these, with one statement.
+pub(crate) async fn queue(
+    change: &Change<'_>,
+    invitations: Select<invitation::Entity>,
+) -> Result<(), DbErr> {
+    let is_invitee = Condition::all()
+        .add(Member::SubjectId.into_expr().eq(Invitation::InviteeId.into_expr()))
+        .add(Member::OrganisationId.into_expr().eq(Invitation::OrganisationId.into_expr()));
+    let rows = db::lateral_join(change, invitations, membership::Entity, is_invitee)
+        .filter(Invitation::State.is_in([State::Pending, State::Expired]))
+        .select_only()
+        .distinct()
+        .expr(Expr::value(change.service.clock.new_id()))
+        .columns([Invitation::InviteeId, Invitation::OrganisationId]);
+    let insert = Query::insert()
+        .into_table(Entity)
+        .columns(Column::iter())
+        .select_from(rows.into_query())
+        .map_err(|error| DbErr::Custom(error.to_string()))?
+        .to_owned();
+    change.execute(&insert).await.map(drop)
+}
+
+/// Returns the timer that works through the queue.
+pub(crate) fn timer(service: Organisations) -> Timer {
+    Timer::polling("organisation.invitations-settle", service, |it| Box::pin(settle(it)))
+        .every(POLL)
+}
+
+/// Settles the invitations of one batch of members. Returns true if more may wait.
+///
+/// Each member has a transaction of their own, which keeps the lock order.
+pub(crate) async fn settle(service: &Organisations) -> Result<bool, DbErr> {
+    let oldest = Entity::find().order_by_asc(Column::ChangeId).limit(BATCH as u64);
+    let queued = oldest.all(service.database.read()).await?;
+    for row in &queued {
+        let change = service.begin_as_usher(AuditAction::MembersUpdate).await?;
+        let claim = Entity::delete_by_id((row.change_id, row.subject_id, row.organisation_id));
+        if claim.exec(change.connection()).await?.rows_affected == 1 {
+            let offered = lock_offered(&change, row.subject_id, row.organisation_id).await?;
+            offered.settle(&change).await?;
+        }
+        change.commit_as_usher().await?;
+    }
+    Ok(queued.len() == BATCH)
+}
