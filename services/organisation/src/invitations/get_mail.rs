@@ -28,7 +28,7 @@ use crate::{
 ///
 /// The answer is `superseded`, and no email must be sent, if there is a later issue or the invitation is no
 /// longer pending. The email about an expired invitation has no link, and is superseded if the invitation has
-/// not expired.
+/// not expired, or if the invitee has all that it offered.
 ///
 /// Needs the scope `invitations.mail`.
 pub(crate) async fn get_mail(
@@ -87,6 +87,8 @@ async fn find_all(
     let places: BTreeSet<_> = rows.iter().map(|it| it.organisation_id).collect();
     let chains = organisation::chains(database, places).await?;
     let now = service.clock.now();
+    let expired = Vec::from_iter(rows.iter().filter(|it| it.state_at(now) == State::Expired));
+    let covered = invitation::find_covered(database, &expired, now).await?;
     let answer = |&InvitationMail { id, issue, state }| {
         let InvitationDetails {
             invitation,
@@ -95,7 +97,10 @@ async fn find_all(
             inviter_email,
             application,
         } = found.iter().find(|it| it.invitation.id == id).ok_or(Error::InvitationNotFound)?;
-        if invitation.issue != issue || invitation.state_at(now) != state {
+        if invitation.issue != issue
+            || invitation.state_at(now) != state
+            || covered.contains_key(&id)
+        {
             return Ok(GetInvitationMailResponse { superseded: true, ..Default::default() });
         }
         let link = if state == State::Expired {

@@ -13,7 +13,7 @@ use crate::{
     writers::Update,
 };
 
-/// Returns the timer that reminds invitees who have not answered.
+/// Returns the timer that reminds invitees who have not answered, unless they have all that is offered.
 ///
 /// The reminder comes at the configured time before the invitation expires. Short invitations have none. A
 /// reissue or a new expiry plans another reminder.
@@ -35,7 +35,9 @@ pub(crate) async fn remind(service: &Organisations) -> Result<bool, DbErr> {
     let update = Update::keeping_etag(Entity, Column::Id.is_in(waiting.iter().map(|it| it.id)));
     update.set(Column::RemindAt, None::<Time>).exec_without_feed(&change).await?;
     // If the service was down until after the expiry, a reminder makes no sense: the invitation expires.
-    let reminded: Vec<_> = waiting.iter().filter(|it| it.expires_at > change.now).collect();
+    let mut reminded: Vec<_> = waiting.iter().filter(|it| it.expires_at > change.now).collect();
+    let covered = invitation::find_covered(&change, &reminded, change.now).await?;
+    reminded.retain(|it| !covered.contains_key(&it.id));
     mail_queue::add_notices(&change, Kind::Reminder, &reminded).await?;
     let record =
         |it: &&Model| Record::of("invitation", it.id, it.organisation_id).invitation(it.id);

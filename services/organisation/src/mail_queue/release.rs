@@ -48,6 +48,11 @@ pub(super) async fn advance(
     let mut taken = taken.exec_with_returning(change.connection()).await?;
     taken.sort_by_key(|mail| mail.id);
 
+    // An invitee who has all that is offered, as through a group, needs no reminder and no notice of the expiry.
+    let notices = taken.iter().filter(|mail| mail.kind != Kind::Link);
+    let noticed = Vec::from_iter(notices.filter_map(|mail| locked.get(&mail.invitation_id)));
+    let covered = invitation::find_covered(change, &noticed, now).await?;
+
     let turns: HashSet<_> = turns.iter().map(|mail| mail.id).collect();
     let mut events = Vec::new();
     let mut extended = Vec::new();
@@ -64,7 +69,8 @@ pub(super) async fn advance(
         }
         // The invitee has been told the expiry, so a reminder does not move it.
         let is_late = mail.kind == Kind::Reminder && row.expires_at <= now + transit;
-        if is_late || row.email.is_empty() || !mail.is_current(row.state, row.issue) {
+        let is_needless = is_late || !is_link && covered.contains_key(&row.id);
+        if is_needless || row.email.is_empty() || !mail.is_current(row.state, row.issue) {
             events.extend(mail.released_at.is_none().then(|| mail.event(true)));
             continue;
         }

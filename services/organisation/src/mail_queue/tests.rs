@@ -14,7 +14,8 @@ use super::{backlog::Backlog, *};
 use crate::{
     consumers,
     entity::invitation::{DeliveryState, DeliveryUpdate, MAIL_EVENTS, State},
-    invitations::{expire::expire, tests::request_for},
+    groups::tests::create_mapping,
+    invitations::{expire::expire, remind::remind, tests::request_for},
     testing::{Account, ReceivedEvents, TestService},
     writers::invitations::apply_delivery_updates,
 };
@@ -35,6 +36,7 @@ testkit::on_both_databases!(
     a_repeated_resend_keeps_the_wait_of_its_link,
     a_resend_repeats_its_own_event_or_is_superseded,
     an_import_knows_when_its_last_email_leaves,
+    a_queued_notice_is_not_sent_once_a_group_covers_the_invitation,
 );
 
 const CREATED: &str = MAIL_EVENTS[0];
@@ -514,5 +516,51 @@ fn the_rate_is_measured_anew_after_a_pause() {
         assert_eq!(progress.per_second().map(f64::round), Some(rate as f64));
         assert!(progress.recent_at(now) >= rate as f64, "the window grows");
         assert!(progress.recent_at(now + Duration::seconds(3)) < 1.0);
+    }
+}
+
+async fn a_queued_notice_is_not_sent_once_a_group_covers_the_invitation(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let service = &fixture.service;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.person("ada@example.com");
+    let covered = fixture.invite(&owner, &root, &ada.email).await;
+    let other = fixture.invite(&owner, &root, "bob@example.com").await;
+    let directory = fixture.directory().await;
+    let mapping = GroupMapping {
+        directory_id: directory.to_string(),
+        group_name: "Staff".to_owned(),
+        organisation_id: root,
+        roles: vec!["user".to_owned()],
+        ..Default::default()
+    };
+    create_mapping(&fixture.operator(), mapping, false).await.unwrap();
+    fixture.provision(&ada, directory, true).await;
+    fixture.pass(Duration::hours(24));
+    remind(service).await.unwrap();
+    fixture.group(directory, "Staff", &[ada.id]).await;
+
+    for kind in [Kind::Reminder, Kind::Expiry] {
+        let change = service.begin_as_usher(kernel::AuditAction::InvitationsRemind).await.unwrap();
+        let held = queued_mail::held().all(change.connection()).await.unwrap();
+        assert_eq!(Vec::from_iter(held.iter().map(|it| it.kind)), [kind; 2]);
+        release::advance(&change, &held, &[], Duration::zero()).await.unwrap();
+        let events = db::outbox::Entity::find().all(change.connection()).await.unwrap();
+        for mail in held {
+            let event = events.iter().find(|it| it.id == mail.id).unwrap();
+            let event = InvitationCreated::decode(&*event.payload).unwrap();
+            assert_eq!(event.superseded, event.invitation_id == covered, "{kind:?}");
+        }
+        change.commit_as_usher().await.unwrap();
+        fixture.pass(Duration::hours(24));
+        expire(service).await.unwrap();
+    }
+    // A mailer of Usher 0.3.0 ignores `superseded` in the event.
+    let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
+    for (invitation_id, is_covered) in [(covered, true), (other, false)] {
+        let request = GetInvitationMailRequest { invitation_id, issue: 1, expired: true };
+        let answer = mailer.get_invitation_mail(request).await.unwrap().into_inner();
+        assert_eq!(answer.superseded, is_covered);
     }
 }
