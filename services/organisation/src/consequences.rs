@@ -112,7 +112,7 @@ async fn derive(
 ) -> Result<(), DbErr> {
     let members = BTreeSet::from_iter(difference.0.iter().map(|(member, _)| *member));
     match cause {
-        Cause::Founding | Cause::Renewal => {}
+        Cause::Renewal => {}
         Cause::Addition(_, offered)
         | Cause::Grant(offered)
         | Cause::Update(_, offered)
@@ -143,7 +143,7 @@ async fn derive(
             deferred::queue(change, db::by_keys(change, &key, members)).await?;
         }
         Cause::Start => announce(change, difference, cause).await?,
-        Cause::Withdrawal => report(change, difference, cause).await?,
+        Cause::Founding | Cause::Withdrawal => report(change, difference, cause).await?,
         Cause::Suspension | Cause::Removal(_) => {
             for member in members {
                 settlement::revoke_offered(change, member.0, member.1).await?;

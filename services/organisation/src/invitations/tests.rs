@@ -231,8 +231,10 @@ impl EventCounter {
         };
         let messages = Arc::<Mutex<Vec<Message>>>::default();
         let received = messages.clone();
+        // Earlier events may still be in the outbox.
+        let start = fixture.service.clock.new_id();
         let handler: bus::Handler = Arc::new(move |message| {
-            received.lock().unwrap().push(message);
+            received.lock().unwrap().extend((message.id > start).then_some(message));
             Box::pin(async { Ok(()) })
         });
         let stop = CancellationToken::new();

@@ -76,10 +76,11 @@ async fn embedded() -> Platform {
     Platform::embedded(settings, None).await
 }
 
-/// Returns the actions in the audit log, sorted.
+/// Returns the actions in the audit log, sorted, without that of the platform owner's membership.
 async fn actions(owner: &Client) -> Vec<String> {
     let log = owner.get("/api/audit-records?page_size=100").await.expect(200);
     let records = log["records"].as_array().unwrap().iter();
+    let records = records.filter(|it| it["details"] != serde_json::json!(["roles=owner"]));
     let mut actions: Vec<_> = records.map(|it| it["action"].as_str().unwrap().to_owned()).collect();
     actions.sort();
     actions

@@ -200,7 +200,7 @@ async fn the_history_is_verified_from_the_command_line() {
         let records: serde_json::Value = serde_json::from_str(&listed).expect("JSON");
         let records = records.as_array().expect("records").clone();
         let sealed = records.iter().all(|record| record["sequence"].as_i64() > Some(0));
-        (sealed && records.len() == 2).then_some(())
+        (sealed && records.len() == 4).then_some(())
     })
     .await;
     let (_, table, _) = usher(&format!("audit list --organisation {root}")).await;
@@ -208,17 +208,17 @@ async fn the_history_is_verified_from_the_command_line() {
 
     let (code, verified, stderr) = usher("audit verify").await;
     assert_eq!((code, stderr.as_str()), (Some(0), ""), "{verified}");
-    assert!(verified.contains("The audit log is intact: 2 records."), "{verified}");
+    assert!(verified.contains("The audit log is intact: 4 records."), "{verified}");
     let head = word_after(&verified, "next verification:");
     assert_eq!(usher(&format!("audit verify --head {head}")).await.0, Some(0));
     let other = format!("9:{}", head.split_once(':').expect("a hash").1);
     let (code, _, stderr) = usher(&format!("audit verify --head {other}")).await;
     assert_eq!(code, Some(1));
-    assert!(stderr.contains("record 3 is missing"), "{stderr}");
+    assert!(stderr.contains("record 5 is missing"), "{stderr}");
 
     // An exported history can be verified without signing in.
     let (code, exported, _) = usher("audit export").await;
-    assert_eq!((code, exported.lines().count()), (Some(0), 2));
+    assert_eq!((code, exported.lines().count()), (Some(0), 4));
     let forged = exported.replacen("invitations.create", "invitations.revoke", 1);
     for (text, expected) in [(exported, Some(0)), (forged, Some(1))] {
         std::fs::write(folder.path().join("history.jsonl"), text).expect("a file");

@@ -36,11 +36,11 @@ async fn an_export_ends_when_the_caller_loses_the_permission(test_infra: TestInf
     // A record without a place is not exported.
     write(&fixture, 1).await;
 
-    // More than 10,000 other records are between the two that match.
+    // More than 10,000 other records are between the last two that match.
     let found = export(&platform, at(&root)).await.unwrap();
     let actions: Vec<_> = found.iter().map(|record| record.action.as_str()).collect();
-    assert_eq!(actions, ["organisations.create", "members.create"]);
-    assert_eq!(found[1].id, last.id.to_string());
+    assert_eq!(actions, ["organisations.create", "members.create", "members.create"]);
+    assert_eq!(found[2].id, last.id.to_string());
 
     let request = ExportAuditRecordsRequest { filter: None };
     let mut messages = platform.audit().export_audit_records(request).await.unwrap().into_inner();
