@@ -18,8 +18,7 @@
 //! 8. Applications, and the organisation that must keep an owner.
 //! 9. Access requests.
 //!
-//! A holder of an exclusive lock 4 is alone in its tree, and needs no order after it. Timers skip the due rows that are
-//! locked. The head of the audit log's chain is locked in transactions that take none of the locks above.
+//! The head of the audit log's chain is locked in transactions that take none of the locks above.
 //!
 //! A few changes go against the order. If that ends in a deadlock, PostgreSQL aborts one transaction: its call fails as
 //! `UNAVAILABLE`, or its event or timer runs again.
@@ -27,7 +26,9 @@
 //! - A change of an account and the reconciler of groups lock the person before their invitations.
 //! - A deactivation, and the end of several memberships, settle requests before they have all locks of 7 and 8.
 //! - An acceptance, an approval, a restored membership and a new request lock a membership before the person.
-//! - The removal of an application and `users import` lock the application before 5 to 7.
+//! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
+//! - A move and the replacement of a role keep no order after lock 4, which they take exclusively. That keeps out all
+//!   grants, but not the timers or the end of an account.
 
 pub(crate) mod deferred;
 pub(crate) mod endings;
@@ -39,7 +40,10 @@ use std::{collections::BTreeSet, pin::Pin};
 
 use api::organisation::v1::MembershipMailDue;
 use kernel::{Mask, Uuid};
-use sea_orm::{ColumnTrait as _, DbErr, sea_query::Expr};
+use sea_orm::{
+    ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _,
+    sea_query::{Expr, SelectStatement},
+};
 use service::Event;
 
 pub(crate) use self::reports::action_of;
@@ -51,7 +55,11 @@ use crate::{
     audit::write::Record,
     change::Change,
     domain::role::Roles,
-    entity::{access_request, application, invitation},
+    entity::{
+        access_request, ancestor, application,
+        invitation::{self, Column as Invitation, State},
+        role,
+    },
     grants::Difference,
     webhooks,
 };
@@ -74,6 +82,12 @@ pub(crate) enum Cause<'a> {
     Groups,
     /// `users import`, with its records about accounts. They share the statements of the other records.
     Import(&'a [Record]),
+    /// Another role takes the place of a deleted one. That makes these pending requests duplicates of others.
+    Replacement { old: &'a role::Model, duplicates: Vec<access_request::Model> },
+    /// A role takes the place of one with the same key, by which events, invitations and requests name it.
+    Redefinition,
+    /// The directory of the selected people is deleted, so their roles count as granted directly.
+    DirectoryRemoval(&'a SelectStatement),
     /// A membership reaches its start.
     Start,
     /// A caller withdraws a member's access.
@@ -112,7 +126,7 @@ async fn derive(
 ) -> Result<(), DbErr> {
     let members = BTreeSet::from_iter(difference.0.iter().map(|(member, _)| *member));
     match cause {
-        Cause::Renewal => {}
+        Cause::Renewal | Cause::Redefinition => {}
         Cause::Addition(_, offered)
         | Cause::Grant(offered)
         | Cause::Update(_, offered)
@@ -139,8 +153,21 @@ async fn derive(
         // up invitations. The timer of access requests closes those that are granted.
         Cause::Import(accounts) => {
             change.record_each([&records(difference, cause), *accounts].concat()).await?;
-            let key = [invitation::Column::InviteeId, invitation::Column::OrganisationId];
+            let key = [Invitation::InviteeId, Invitation::OrganisationId];
             deferred::queue(change, db::by_keys(change, &key, members)).await?;
+        }
+        Cause::Replacement { old, duplicates } => {
+            requests::withdraw_each(change, duplicates, "role_deleted").await?;
+            let may_offer_it = match old.is_application_role {
+                true => Invitation::ApplicationId.eq(old.owner_id),
+                false => Invitation::OrganisationId.in_subquery(ancestor::subtree(old.owner_id)),
+            };
+            let pending = invitation::Entity::find().filter(Invitation::State.eq(State::Pending));
+            deferred::queue(change, pending.filter(may_offer_it)).await?;
+        }
+        Cause::DirectoryRemoval(people) => {
+            let is_theirs = Invitation::InviteeId.in_subquery((*people).clone());
+            deferred::queue(change, invitation::Entity::find().filter(is_theirs)).await?;
         }
         Cause::Start => announce(change, difference, cause).await?,
         Cause::Founding | Cause::Withdrawal => report(change, difference, cause).await?,

@@ -18,8 +18,16 @@ pub(super) async fn withdraw(
     which: Expr,
     cause: &'static str,
 ) -> Result<(), DbErr> {
-    for request in pending(change, which).await? {
-        conclude(change, &request, State::Withdrawn, Decision::because(cause)).await?;
+    withdraw_each(change, &pending(change, which).await?, cause).await
+}
+
+pub(super) async fn withdraw_each(
+    change: &Change<'_>,
+    requests: &[Model],
+    cause: &'static str,
+) -> Result<(), DbErr> {
+    for request in requests {
+        conclude(change, request, State::Withdrawn, Decision::because(cause)).await?;
     }
     Ok(())
 }

@@ -3,6 +3,8 @@ use kernel::Uuid;
 use crate::{domain::role::Roles, entity::membership};
 
 /// The effects of a write on the rights of members.
+///
+/// A write for a whole role, application or directory lists none, because they can be millions.
 #[derive(Debug, Default)]
 #[must_use = "pass it to `consequences::apply`"]
 pub(crate) struct Difference(pub Vec<(MemberKey, Effect)>);

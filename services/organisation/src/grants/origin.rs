@@ -8,7 +8,7 @@ use sea_orm::{
     sea_query::{Expr, SelectStatement},
 };
 
-use super::{Holding, Member};
+use super::{Difference, Holding, Member};
 use crate::{
     domain::{rights::Denied, role::Roles},
     entity::{
@@ -75,7 +75,10 @@ impl Member {
 }
 
 /// Makes all roles of these subjects count as granted directly, because their directory is gone.
-pub(crate) async fn detach(tx: &db::Connection, subjects: SelectStatement) -> Result<(), DbErr> {
+pub(crate) async fn detach(
+    tx: &db::Connection,
+    subjects: SelectStatement,
+) -> Result<Difference, DbErr> {
     membership_role::Entity::update_many()
         .col_expr(HeldRole::IsFromGroup, Expr::value(false))
         .filter(HeldRole::SubjectId.in_subquery(subjects.clone()))
@@ -87,6 +90,6 @@ pub(crate) async fn detach(tx: &db::Connection, subjects: SelectStatement) -> Re
         .filter(Access::SubjectId.in_subquery(subjects))
         .filter(Access::IsFromGroup.eq(true))
         .exec(tx)
-        .await
-        .map(drop)
+        .await?;
+    Ok(Difference::default())
 }

@@ -5,7 +5,7 @@ use sea_orm::{
     sea_query::{Expr, OnConflict, Query},
 };
 
-use super::Replacement;
+use super::{Difference, Replacement};
 use crate::entity::{ancestor, application_access, feed_queue, membership, membership_role};
 
 impl Replacement {
@@ -15,7 +15,7 @@ impl Replacement {
         tx: &db::Transaction,
         top: Uuid,
         now: Time,
-    ) -> Result<(), DbErr> {
+    ) -> Result<Difference, DbErr> {
         use membership_role::Column as HeldRole;
         let is_held = HeldRole::RoleId
             .eq(self.old())
@@ -44,11 +44,12 @@ impl Replacement {
             .exec(&**tx)
             .await?;
         feed_queue::add_members(tx, is_holder, None).await?;
-        membership_role::Entity::delete_many().filter(is_held).exec(&**tx).await.map(drop)
+        membership_role::Entity::delete_many().filter(is_held).exec(&**tx).await?;
+        Ok(Difference::default())
     }
 
     /// Exchanges a role of an application for all who have it.
-    pub(crate) async fn write_access(&self, tx: &db::Transaction) -> Result<(), DbErr> {
+    pub(crate) async fn write_access(&self, tx: &db::Transaction) -> Result<Difference, DbErr> {
         use application_access::Column as Access;
         let holders = Query::select()
             .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
@@ -69,7 +70,8 @@ impl Replacement {
         tx.execute(&insert).await?;
         feed_queue::add_access(tx, Access::RoleId.eq(self.old()), None).await?;
         let old = application_access::Entity::delete_many().filter(Access::RoleId.eq(self.old()));
-        old.exec(&**tx).await.map(drop)
+        old.exec(&**tx).await?;
+        Ok(Difference::default())
     }
 }
 

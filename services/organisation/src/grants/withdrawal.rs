@@ -70,7 +70,7 @@ pub(crate) async fn delete_access(
     Ok(Difference(lost.map(|(key, id)| (key, Effect::AccessWithdrawn(id))).collect()))
 }
 
-/// Deletes all access to an application. The difference names no members, because they can be millions.
+/// Deletes all access to an application.
 pub(crate) async fn delete_all_access(tx: &db::Transaction, id: Uuid) -> Result<Difference, DbErr> {
     let is_to_it = application_access::Column::ApplicationId.eq(id);
     feed_queue::add_access(tx, is_to_it.clone(), None).await?;

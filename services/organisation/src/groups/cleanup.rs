@@ -9,10 +9,10 @@ use super::members;
 use crate::{
     Organisations,
     change::Change,
-    consequences::deferred,
+    consequences::{self, Cause},
     entity::{
         directory, group, group_mapping, group_mapping_change, group_member, group_queue,
-        invitation, lapsed_membership, person,
+        lapsed_membership, person,
     },
     grants::origin,
 };
@@ -30,9 +30,8 @@ pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(),
     let is_provisioned = person::Column::ProvisionedBy.eq(id);
     let people = person::Entity::find().select_only().column(person::Column::UserId);
     let people = people.filter(is_provisioned.clone()).into_query();
-    origin::detach(connection, people.clone()).await?;
-    let is_theirs = invitation::Column::InviteeId.in_subquery(people);
-    deferred::queue(change, invitation::Entity::find().filter(is_theirs)).await?;
+    let difference = origin::detach(connection, people.clone()).await?;
+    consequences::apply(change, difference, Cause::DirectoryRemoval(&people)).await?;
     person::Entity::update_many()
         .col_expr(person::Column::ProvisionedBy, Expr::value(None::<Uuid>))
         .col_expr(person::Column::IsDeactivated, Expr::value(false))

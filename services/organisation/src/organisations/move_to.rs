@@ -76,7 +76,8 @@ pub(crate) async fn move_to(
         call.require_strength(policy.strength())?;
     }
     for replacement in &plan.exchanged {
-        replacement.write_below(&change, id, change.now).await?;
+        let difference = replacement.write_below(&change, id, change.now).await?;
+        consequences::apply(&change, difference, Cause::Redefinition).await?;
     }
     delete_roles(&change, &plan).await?;
     queue_mapped(&change, id).await?;

@@ -6,14 +6,12 @@ use service::Event;
 use super::{VisibleRole, usage};
 use crate::{
     Organisations,
-    approvals::lifecycle::{self, Decision},
     audit::write::Record,
     call::Call,
     change::Change,
-    consequences::deferred,
+    consequences::{self, Cause},
     domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{
-        access_request::State,
         organisation::{self, PLATFORM},
         role,
     },
@@ -69,17 +67,16 @@ pub(crate) async fn delete(
     let grantor = Grantor { kind: call.grantor_kind(), rights: &found.rights, to_self: false };
     match (replacement, found.role.replaces()) {
         (None, Some(built_in)) => {
-            grantor
-                .replace(id, built_in.role())?
-                .write_below(&change, found.role.owner_id, change.now)
-                .await?;
+            let replacement = grantor.replace(id, built_in.role())?;
+            let difference =
+                replacement.write_below(&change, found.role.owner_id, change.now).await?;
+            consequences::apply(&change, difference, Cause::Redefinition).await?;
         }
         (Some(key), _) => {
             let replacement =
                 grantor.replace(id, find_replacement(&change, &found, &key).await?)?;
             record = record.detail(format!("replacement={}", replacement.role().key));
             replace(&change, &found, &replacement).await?;
-            deferred::queue(&change, usage::offered(found.organisation)).await?;
         }
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}
@@ -122,13 +119,13 @@ async fn find_replacement(
 
 async fn replace(change: &Change<'_>, found: &VisibleRole, new: &Replacement) -> Result<(), DbErr> {
     let VisibleRole { role: old, organisation, .. } = found;
-    if old.is_application_role {
-        let now = change.now;
-        return usage::replace_in_application(change, old, new, *organisation, now).await;
-    }
-    for request in usage::replace(change, old, new, change.now).await? {
-        lifecycle::conclude(change, &request, State::Withdrawn, Decision::because("role_deleted"))
-            .await?;
-    }
-    Ok(())
+    let (difference, duplicates) = if old.is_application_role {
+        let difference = new.write_access(change).await?;
+        usage::replace_in_application(change, old, new.role(), *organisation, change.now).await?;
+        (difference, Vec::new())
+    } else {
+        let difference = new.write_below(change, old.owner_id, change.now).await?;
+        (difference, usage::replace(change, old, new.role(), change.now).await?)
+    };
+    consequences::apply(change, difference, Cause::Replacement { old, duplicates }).await
 }

@@ -8,6 +8,7 @@ use service::Event;
 use crate::{
     audit::write::Record,
     change::Change,
+    consequences::{self, Cause},
     domain::role::{BuiltIn, RoleKey},
     entity::{organisation, role},
     error::Error,
@@ -84,8 +85,8 @@ async fn insert(
         return Err(Error::RoleExists { id });
     }
     if let Some(replacement) = replacement {
-        // Invitations, requests and defaults name the role by its key, which stays the same.
-        replacement.write_below(change, created.owner_id, change.now).await?;
+        let difference = replacement.write_below(change, created.owner_id, change.now).await?;
+        consequences::apply(change, difference, Cause::Redefinition).await?;
     }
     Ok(())
 }

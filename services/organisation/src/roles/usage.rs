@@ -15,7 +15,6 @@ use crate::{
         access_request, ancestor, application, application_access, group_mapping, invitation,
         mapped_application, membership_role, organisation, role,
     },
-    grants::Replacement,
     writers::Update,
 };
 
@@ -65,20 +64,17 @@ pub(crate) async fn application_role_in_use(
     Ok(held.is_some() || default.is_some() || texts.iter().any(|text| names(text, &role.key)))
 }
 
-/// Replaces a custom role of a root for members, in pending invitations and access requests, and as a default
-/// role.
+/// Replaces a custom role of a root in pending invitations and access requests, and as a default role.
 ///
 /// Returns the pending requests that have become duplicates, because the same person has already requested
-/// the new role. The caller must withdraw them.
+/// the new role.
 pub(crate) async fn replace(
     tx: &db::Transaction,
     old: &role::Model,
-    replacement: &Replacement,
+    new: &Role,
     now: Time,
 ) -> Result<Vec<access_request::Model>, DbErr> {
-    let new = replacement.role();
     let root = old.owner_id;
-    replacement.write_below(tx, root, now).await?;
     let has_default = organisation::Column::Id
         .in_subquery(ancestor::subtree(root))
         .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
@@ -121,17 +117,14 @@ pub(crate) async fn replace(
     Ok(duplicates)
 }
 
-/// Replaces a role of an application for its users, in open invitations and access requests, and as the default
-/// role.
+/// Replaces a role of an application in open invitations and access requests, and as the default role.
 pub(crate) async fn replace_in_application(
     tx: &db::Transaction,
     old: &role::Model,
-    replacement: &Replacement,
+    new: &Role,
     organisation: Uuid,
     now: Time,
 ) -> Result<(), DbErr> {
-    let new = replacement.role();
-    replacement.write_access(tx).await?;
     Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
         .set(application::Column::DefaultRoleId, new.id)
         .filter(application::Column::DefaultRoleId.eq(old.id))
@@ -213,8 +206,7 @@ fn defaults(top: Uuid) -> Select<organisation::Entity> {
         .filter(organisation::Column::DefaultRole.ne(""))
 }
 
-/// Selects the pending invitations at an organisation and below it.
-pub(super) fn offered(top: Uuid) -> Select<invitation::Entity> {
+fn offered(top: Uuid) -> Select<invitation::Entity> {
     invitation::Entity::find()
         .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(top)))
         .filter(invitation::Column::State.eq(invitation::State::Pending))
