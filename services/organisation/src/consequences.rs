@@ -60,7 +60,7 @@ use crate::{
         invitation::{self, Column as Invitation, State},
         role,
     },
-    grants::Difference,
+    grants::{Difference, Effect},
     webhooks,
 };
 
@@ -133,7 +133,8 @@ async fn derive(
         | Cause::Invitation(_, offered)
         | Cause::Approval(_, offered) => {
             report(change, difference, cause).await?;
-            offered.settle(change).await?;
+            let has_joined = matches!(difference.0[..], [(_, Effect::Created(_)), ..]);
+            offered.settle(change, has_joined).await?;
             for member in members {
                 if let Cause::Addition(Some(mail), _) = cause {
                     let event = Event::required(api::events::MEMBERSHIP_MAIL, member.0, mail);

@@ -5,7 +5,8 @@ use std::time::Duration;
 use kernel::AuditAction;
 use sea_orm::{
     Condition, ExprTrait as _, Iterable as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*, sea_query::Query,
+    entity::prelude::*,
+    sea_query::{LockBehavior, LockType, Query},
 };
 use service::Timer;
 
@@ -16,7 +17,7 @@ use crate::{
     entity::{
         invitation::{self, Column as Invitation, State},
         membership::{self, Column as Member},
-        settlement_queue::{Column, Entity},
+        settlement_queue::{Column, Entity, Model},
     },
 };
 
@@ -55,18 +56,33 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 
 /// Settles the invitations of one batch of members. Returns true if more may wait.
 ///
-/// Each member has a transaction of their own, which keeps the lock order.
+/// A failure holds up no other member. It is returned once the rest is done, because the timer then backs off.
 pub(crate) async fn settle(service: &Organisations) -> Result<bool, DbErr> {
     let oldest = Entity::find().order_by_asc(Column::ChangeId).limit(BATCH as u64);
     let queued = oldest.all(service.database.read()).await?;
+    let mut has_advanced = false;
+    let mut outcome = Ok(false);
     for row in &queued {
-        let change = service.begin_as_usher(AuditAction::MembersUpdate).await?;
-        let claim = Entity::delete_by_id((row.change_id, row.subject_id, row.organisation_id));
-        if claim.exec(change.connection()).await?.rows_affected == 1 {
-            let offered = lock_offered(&change, row.subject_id, row.organisation_id).await?;
-            offered.settle(&change).await?;
+        match settle_member(service, row).await {
+            Ok(is_done) => has_advanced |= is_done,
+            Err(error) => outcome = Err(error),
         }
-        change.commit_as_usher().await?;
     }
-    Ok(queued.len() == BATCH)
+    if has_advanced && queued.len() == BATCH { Ok(true) } else { outcome }
+}
+
+/// Returns false if another instance has taken the member. A transaction for each keeps the lock order.
+async fn settle_member(service: &Organisations, row: &Model) -> Result<bool, DbErr> {
+    let key = (row.change_id, row.subject_id, row.organisation_id);
+    let change = service.begin_as_usher(AuditAction::MembersUpdate).await?;
+    let claim =
+        Entity::find_by_id(key).lock_with_behavior(LockType::Update, LockBehavior::SkipLocked);
+    if claim.one(change.connection()).await?.is_none() {
+        return Ok(false);
+    }
+    Entity::delete_by_id(key).exec(change.connection()).await?;
+    let offered = lock_offered(&change, row.subject_id, row.organisation_id).await?;
+    offered.settle(&change, false).await?;
+    change.commit_as_usher().await?;
+    Ok(true)
 }

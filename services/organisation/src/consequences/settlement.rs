@@ -15,8 +15,8 @@ use crate::{
     entity::{
         ancestor,
         invitation::{self, Column, Cover, Entity, Model, State},
-        invitation_import, invitation_import_row as import_row, invitation_word, membership,
-        organisation, person,
+        invitation_import, invitation_import_row as import_row, invitation_word, organisation,
+        person,
         queued_mail::Kind,
     },
     mail_queue,
@@ -284,16 +284,18 @@ impl Offered {
         self
     }
 
-    /// Accepts the invitations that directly granted rights [cover](invitation::find_covered).
+    /// Accepts the invitations that are [covered](invitation::find_covered) for good.
     ///
-    /// An expired one is revoked instead, and also if the user has joined since.
-    pub(super) async fn settle(&self, change: &Change<'_>) -> Result<(), DbErr> {
+    /// An expired one is revoked instead, and also if the user has just joined.
+    pub(super) async fn settle(&self, change: &Change<'_>, has_joined: bool) -> Result<(), DbErr> {
         let covered =
             invitation::find_covered(change, &Vec::from_iter(&self.0), change.now).await?;
         for offered in &self.0 {
-            let is_covered = covered.get(&offered.id) == Some(&Cover::Direct);
+            let is_covered = covered.get(&offered.id) == Some(&Cover::ForGood);
             if offered.state_at(change.now) == State::Expired {
-                if is_covered || has_joined_since(change, offered).await? {
+                if is_covered
+                    || has_joined && !person::is_unverified(change, offered.invitee_id).await?
+                {
                     revoke_each(change, vec![offered.clone()], "joined").await?;
                 }
             } else if is_covered && accept(change, offered.id).await? {
@@ -304,13 +306,6 @@ impl Offered {
         }
         Ok(())
     }
-}
-
-async fn has_joined_since(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
-    let Model { id, invitee_id, organisation_id, .. } = *offered;
-    let member =
-        membership::find_not_ended(change, invitee_id, organisation_id, change.now).await?;
-    Ok(member.is_some_and(|it| it.id > id) && !person::is_unverified(change, invitee_id).await?)
 }
 
 /// Marks a pending invitation as accepted. Returns false if it is no longer pending.

@@ -12,8 +12,10 @@ use crate::{
     Organisations,
     audit::write::{RemoteAction, record_remote_action},
     change::Change,
-    consequences::{endings, settlement},
-    entity::{audit_record::ActorKind, former_subject, group_queue, organisation::PLATFORM},
+    consequences::{deferred, endings, settlement},
+    entity::{
+        audit_record::ActorKind, former_subject, group_queue, invitation, organisation::PLATFORM,
+    },
     groups::{cleanup, reconciler},
     people, webhooks,
 };
@@ -152,6 +154,11 @@ async fn follow(
         }
         if CHANGE_CLAIMS.contains(&action.action) {
             webhooks::access::about_person(&change, id).await?;
+        }
+        if action.action == AuditAction::UsersVerifyEmail {
+            // Until now, the invitations to this address may have been meant for another person.
+            let key = [invitation::Column::InviteeId];
+            deferred::queue(&change, db::by_keys(&change, &key, [id])).await?;
         }
         if let Some(successor) = replaced_by {
             settlement::reassign(&change, id, successor).await?;

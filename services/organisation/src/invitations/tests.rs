@@ -19,11 +19,12 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use crate::{
+    consequences::deferred,
     domain::role::BuiltIn,
     entity::{
         application, membership, membership_role,
         organisation::{self, ExistingAccount},
-        role,
+        role, settlement_queue,
     },
     testing::{Account, TestService, application_row},
 };
@@ -203,6 +204,18 @@ pub(crate) async fn demote(fixture: &TestService, who: &Account, organisation: &
         .exec(fixture.service.database.write())
         .await
         .unwrap();
+}
+
+impl TestService {
+    /// Works through the queue of settlements. The timer may be doing the same.
+    pub(crate) async fn settle_deferred(&self) {
+        let is_empty = async || {
+            deferred::settle(&self.service).await.unwrap();
+            let queued = settlement_queue::Entity::find().one(self.service.database.read());
+            queued.await.unwrap().is_none().then_some(())
+        };
+        testkit::eventually("no settlement waits", is_empty).await;
+    }
 }
 
 /// Counts the events that the service publishes from now on.

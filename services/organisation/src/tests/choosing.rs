@@ -93,7 +93,8 @@ impl Life {
                 model.may(by, node, Permission::MembersCreate) && !is_member
             };
             let (from, until) = self.validity(step);
-            let new = |roles| Membership { roles, suspended: false, from, until };
+            let new =
+                |roles| Membership { roles, suspended: false, lacks_consent: false, from, until };
             let can = |it: &(_, _, _, Roles)| model.can_add(it.0, it.1, it.2, &new(it.3.clone()));
             let chosen = step.choose(self.candidates(step), may, can);
             let Some((by, node, person, roles)) = chosen else { return Ok(false) };

@@ -70,7 +70,13 @@ impl Life {
             let (at, held) = (self.id(node).parse().unwrap(), keys(&roles));
             let held: Vec<_> = held.iter().map(String::as_str).collect();
             self.fixture.grant(self.who(person), at, &held).await;
-            let new = Membership { roles, suspended: false, from: None, until: None };
+            let new = Membership {
+                roles,
+                suspended: false,
+                lacks_consent: false,
+                from: None,
+                until: None,
+            };
             self.model.memberships.insert((person, node), new);
         }
         for role in [Role::BuiltIn(BuiltIn::Approver), Role::Custom(custom)] {

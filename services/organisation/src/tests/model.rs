@@ -66,6 +66,8 @@ pub(super) struct Custom {
 pub(super) struct Membership {
     pub roles: Roles,
     pub suspended: bool,
+    /// Read from the service after an addition: the model does not predict it.
+    pub lacks_consent: bool,
     pub from: Option<Hours>,
     pub until: Option<Hours>,
 }
@@ -78,8 +80,6 @@ pub(super) struct Invitation {
     pub inviter: usize,
     pub roles: Roles,
     pub stands: State,
-    /// True if the person has become a member since the invitation.
-    pub has_joined: bool,
     pub until: Hours,
 }
 

@@ -16,9 +16,9 @@ use crate::entity::{
 /// The way in which a member has all that an invitation offers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Cover {
-    /// A group gives some of it, and can take that away again.
-    ByGroup,
-    Direct,
+    /// The invitation may still be of use: a group gives some of it, or the membership lacks consent or ends first.
+    ForNow,
+    ForGood,
 }
 
 /// The folded keys of the roles that members have, by subject, organisation and application.
@@ -33,7 +33,11 @@ pub(crate) async fn find_covered(
     invitations: &[&Model],
     now: Time,
 ) -> Result<HashMap<Uuid, Cover>, DbErr> {
-    let held = held_roles(connection, invitations, now).await?;
+    let members = find_members(connection, invitations, now).await?;
+    if members.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let held = held_roles(connection, invitations, members.keys().copied().collect()).await?;
     let cover = |it: &Model, application, keys: &str| {
         let roles = held.get(&(it.invitee_id, it.organisation_id, application))?;
         let named = keys.split_whitespace().map(|key| roles.get(&key.to_ascii_lowercase()));
@@ -43,21 +47,24 @@ pub(crate) async fn find_covered(
     let covered = invitations.iter().filter_map(|it| {
         let access = match it.application_id {
             Some(id) => cover(it, Some(id), &it.application_roles)?,
-            None => Cover::Direct,
+            None => Cover::ForGood,
         };
-        Some((it.id, cover(it, None, &it.roles)?.min(access)))
+        let cover = cover(it, None, &it.roles)?.min(access);
+        let member = members.get(&(it.invitee_id, it.organisation_id))?;
+        let useful_until = it.membership_expires_at.unwrap_or(it.expires_at).min(it.expires_at);
+        let ends_first = member.expires_at.is_some_and(|end| end < useful_until);
+        Some((it.id, if member.lacks_consent || ends_first { Cover::ForNow } else { cover }))
     });
     Ok(covered.collect())
 }
 
-async fn held_roles(
+async fn find_members(
     connection: &db::Connection,
     invitations: &[&Model],
     now: Time,
-) -> Result<HeldRoles, DbErr> {
-    let mut held = HeldRoles::new();
+) -> Result<HashMap<(Uuid, Uuid), membership::Model>, DbErr> {
     if invitations.is_empty() {
-        return Ok(held);
+        return Ok(HashMap::new());
     }
     let invitees = Vec::from_iter(invitations.iter().map(|it| (it.invitee_id, it.organisation_id)));
     let key = [Member::SubjectId, Member::OrganisationId];
@@ -65,13 +72,19 @@ async fn held_roles(
     let mut members = members.all(connection).await?;
     members.retain(|it| it.state == State::Active && it.expires_at.is_none_or(|end| end > now));
     if members.is_empty() {
-        return Ok(held);
+        return Ok(HashMap::new());
     }
     let subjects = Vec::from_iter(members.iter().map(|it| it.subject_id));
     let people = person::of(connection, &subjects).await?;
     members.retain(|it| people.get(&it.subject_id).is_none_or(|it| !it.is_email_unverified));
-    let members = Vec::from_iter(members.iter().map(|it| (it.subject_id, it.organisation_id)));
+    Ok(members.into_iter().map(|it| ((it.subject_id, it.organisation_id), it)).collect())
+}
 
+async fn held_roles(
+    connection: &db::Connection,
+    invitations: &[&Model],
+    members: Vec<(Uuid, Uuid)>,
+) -> Result<HeldRoles, DbErr> {
     let key = [HeldRole::SubjectId, HeldRole::OrganisationId];
     let roles = db::by_keys::<membership_role::Entity, _>(connection, &key, members.clone())
         .inner_join(role::Entity)
@@ -92,8 +105,9 @@ async fn held_roles(
             .column(role::Column::FoldedKey);
         rows.append(&mut access.into_tuple().all(connection).await?);
     }
+    let mut held = HeldRoles::new();
     for (subject, organisation, application, is_from_group, key) in rows {
-        let cover = if is_from_group { Cover::ByGroup } else { Cover::Direct };
+        let cover = if is_from_group { Cover::ForNow } else { Cover::ForGood };
         held.entry((subject, organisation, application)).or_default().insert(key, cover);
     }
     Ok(held)

@@ -1,9 +1,14 @@
 use api::organisation::v1::{Membership as Proto, *};
+use kernel::Uuid;
 use prost_types::FieldMask;
+use sea_orm::EntityTrait as _;
 
-use crate::tests::{
-    life::{Disagreement, Life, keys},
-    model::Membership,
+use crate::{
+    entity::membership,
+    tests::{
+        life::{Disagreement, Life, keys},
+        model::Membership,
+    },
 };
 
 impl Life {
@@ -26,6 +31,12 @@ impl Life {
         let answer = self.who(by).memberships().create_membership(request).await;
         let done =
             self.agree(format!("{by} adds {person} to {node}: {new:?}"), expected, answer)?;
+        let row = membership::Entity::find_by_id((
+            self.who(person).id,
+            self.id(node).parse::<Uuid>().unwrap(),
+        ));
+        let row = row.one(self.fixture.service.database.read()).await.unwrap();
+        let new = Membership { lacks_consent: row.is_some_and(|it| it.lacks_consent), ..new };
         Ok(done.map(|_| self.model.add(person, node, new)).is_some())
     }
 

@@ -71,7 +71,7 @@ impl Life {
         let answer = self.who(by).roles().delete_role(request).await;
         let description = format!("{by} deletes custom-{number}, instead {instead:?}");
         let done = self.agree(description, expected, answer)?;
-        while crate::consequences::deferred::settle(&self.fixture.service).await.unwrap() {}
+        self.fixture.settle_deferred().await;
         Ok(done.map(|_| self.model.delete_role(number, instead)).is_some())
     }
 }

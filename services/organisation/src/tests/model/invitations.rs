@@ -25,7 +25,7 @@ impl Model {
         id: String,
     ) {
         let (stands, until) = (State::Pending, self.now + LINK_LIFE);
-        let new = Invitation { id, node, person, inviter, roles, stands, has_joined: false, until };
+        let new = Invitation { id, node, person, inviter, roles, stands, until };
         self.invitations.push(new);
     }
 
@@ -48,11 +48,19 @@ impl Model {
         if stands == State::Accepted {
             return;
         }
-        let new = Membership { roles: Roles::new(), suspended: false, from: None, until: None };
+        let new = Membership {
+            roles: Roles::new(),
+            suspended: false,
+            lacks_consent: false,
+            from: None,
+            until: None,
+        };
         if !self.memberships.contains_key(&(person, node)) {
             self.add(person, node, new);
         }
-        self.memberships.get_mut(&(person, node)).unwrap().roles.extend(roles);
+        let member = self.memberships.get_mut(&(person, node)).unwrap();
+        member.roles.extend(roles);
+        member.lacks_consent = false;
         self.invitations[index].stands = State::Accepted;
         self.settle(person, node);
     }
@@ -100,14 +108,17 @@ impl Model {
         }
     }
 
-    /// Settles a member's invitations that offer no further roles, and the expired ones from before they joined.
+    /// Settles a member's invitations that offer no further roles.
     pub(in crate::tests) fn settle(&mut self, person: usize, node: usize) {
         let Some(member) = self.memberships.get(&(person, node)) else { return };
         for it in self.invitations.iter_mut().filter(|it| (it.person, it.node) == (person, node)) {
-            let is_covered = !member.suspended && it.roles.is_subset(&member.roles);
+            let is_covered = !member.suspended
+                && !member.lacks_consent
+                && member.until.is_none_or(|end| end >= it.until)
+                && it.roles.is_subset(&member.roles);
             match it.stands {
                 State::Pending if is_covered => it.stands = State::Accepted,
-                State::Expired if is_covered || it.has_joined => it.stands = State::Revoked,
+                State::Expired if is_covered => it.stands = State::Revoked,
                 _ => {}
             }
         }

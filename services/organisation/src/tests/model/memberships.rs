@@ -1,4 +1,4 @@
-use super::{Hours, Membership, Model, Role};
+use super::{Hours, Membership, Model, Role, State};
 use crate::domain::{permission::Permission, role::BuiltIn};
 
 impl Membership {
@@ -48,7 +48,9 @@ impl Model {
     pub(in crate::tests) fn add(&mut self, person: usize, node: usize, new: Membership) {
         self.memberships.insert((person, node), new);
         for it in &mut self.invitations {
-            it.has_joined |= (it.person, it.node) == (person, node);
+            if (it.person, it.node, it.stands) == (person, node, State::Expired) {
+                it.stands = State::Revoked;
+            }
         }
         self.settle(person, node);
     }

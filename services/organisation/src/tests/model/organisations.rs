@@ -36,7 +36,13 @@ impl Model {
     pub(in crate::tests) fn create(&mut self, by: usize, parent: Option<usize>, id: String) {
         if parent.is_none() {
             let roles = Roles::from([Role::BuiltIn(BuiltIn::Owner)]);
-            let owner = Membership { roles, suspended: false, from: None, until: None };
+            let owner = Membership {
+                roles,
+                suspended: false,
+                lacks_consent: false,
+                from: None,
+                until: None,
+            };
             self.memberships.insert((by, self.nodes.len()), owner);
         }
         self.nodes.push(Node { id, parent, archived_by: None });

@@ -162,6 +162,8 @@ async fn t03_an_invitation_does_not_take_an_unverified_member_for_its_invitee(
 
     set_unverified(&fixture, &ada, false);
     report(&fixture, changed(&ada, UserChange::Updated, &["email_verified"])).await;
+    fixture.settle_deferred().await;
+    assert_eq!(invitation(&owner, &id).await.state(), InvitationState::Accepted);
     let request = AcceptInvitationRequest { id, ..Default::default() };
     ada.invitations().accept_invitation(request).await.unwrap();
 }

@@ -313,6 +313,12 @@ impl<'a> Scene<'a> {
                 let request = request!(CreateMembershipRequest { organisation_id: id, user_id });
                 head.memberships().create_membership(request).await?;
             }
+            ["add", "stranger"] => {
+                let head = fixture.member("head@example.com", &id, &["owner"]).await;
+                let user_id = self.member.id.to_string();
+                let request = request!(CreateMembershipRequest { organisation_id: id, user_id });
+                head.memberships().create_membership(request).await?;
+            }
             ["archive"] => {
                 client.archive_organisation(request!(ArchiveOrganisationRequest { id })).await?;
             }
