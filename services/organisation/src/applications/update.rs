@@ -2,7 +2,7 @@ use api::organisation::v1::{
     ApplicationChanged, UpdateApplicationRequest, UpdateApplicationResponse,
 };
 use kernel::{Fields, Malformed, Mask, parse_id};
-use sea_orm::{ActiveValue::Set, Condition, entity::prelude::*};
+use sea_orm::{ActiveValue::Set, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
 use super::{
@@ -59,6 +59,9 @@ pub(crate) async fn update(
     if !lock_api(&change, &settings.row, found.organisation_id).await? {
         fields.reject("application.api_application_id", OWN_API);
     }
+    // The needed rights, the webhook and the feed entries all depend on the settings before.
+    let locked = application::Entity::find_by_id(id).lock(LockType::NoKeyUpdate);
+    let found = locked.one(change.connection()).await?.ok_or(Error::ApplicationNotFound)?;
     check_access_host(&mut fields, "application.access_url", &settings.row, Some(&found));
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
@@ -70,24 +73,14 @@ pub(crate) async fn update(
         require_api(service, call, &change, &found.scopes, scopes).await?;
     }
     require_subject_source(service, call, &change, &found.subject_source, &settings.row).await?;
-    let decides_registration = mask.has("registration") || mask.has("open");
-    if decides_registration {
+    if mask.has("registration") || mask.has("open") {
         let field = "application.registration";
         settle_registration(service, call, &change, &mut settings.row, Some(&found), field).await?;
     }
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
-    // The rights that these changes need depend on the settings that were read.
-    let is_guarded = mask.has("scopes") || mask.has("subject_source") || decides_registration;
-    let version = (!application.etag.is_empty() || is_guarded).then_some(found.version);
-    let is_unchanged = Condition::all()
-        .add_option(version.map(|version| Column::Version.eq(version)))
-        // The access URL and the callback hosts were checked against each other.
-        .add_option(mask.has("access_url").then(|| Column::CallbackHosts.eq(&found.callback_hosts)))
-        .add_option(mask.has("callback_hosts").then(|| Column::AccessUrl.eq(&found.access_url)));
-    let update = Update::new(application::Entity, Column::Id.eq(id), change.now)
-        .set_all(settings.row)
-        .filter(is_unchanged);
-    let changed = update.exec_settings(&change, &found).await?.ok_or(Error::EtagMismatch)?;
+    let update =
+        Update::new(application::Entity, Column::Id.eq(id), change.now).set_all(settings.row);
+    let changed = update.exec_settings(&change, &found).await?.ok_or(Error::ApplicationNotFound)?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),

@@ -2,12 +2,12 @@ use std::sync::Arc;
 
 use api::organisation::v1::*;
 use prost_types::FieldMask;
-use sea_orm::{ActiveModelTrait as _, ActiveValue::Set, EntityTrait as _};
+use sea_orm::{ActiveModelTrait as _, ActiveValue::Set, ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 
 use super::{add_role, create, id, new, renaming};
 use crate::{
-    entity::application,
+    entity::{application, audit_record},
     testing::{Account, TestService, reason, violations},
 };
 
@@ -257,6 +257,26 @@ async fn a_removed_scope_api_does_not_come_back(test_infra: TestInfra) {
         let is_removed = !left.contains(&"api".to_owned());
         assert_eq!(is_removed, answers[0] == "OK", "{round}: {answers:?}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn an_update_that_undoes_a_parallel_one_is_reported_as_a_change() {
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let created = create(&owner, &root).await;
+    let database = &fixture.service.database;
+    let tx = database.begin().await.unwrap();
+    tx.execute_unprepared("UPDATE applications SET display_name = 'Other'").await.unwrap();
+    let commit = async {
+        testkit::until_waiting(database, 1).await;
+        tx.commit().await.unwrap();
+    };
+    let mut client = owner.applications();
+    let undo = client.update_application(renaming(&created.id, &created.display_name));
+    tokio::join!(undo, commit).0.unwrap();
+    let records = audit_record::Entity::find().all(database.read()).await.unwrap();
+    assert!(records.iter().any(|it| it.details.contains("settings=display_name")), "{records:?}");
 }
 
 async fn a_manager_updates_only_the_fields_in_the_mask(test_infra: TestInfra) {
