@@ -106,6 +106,11 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("access_request", _, "role_deleted" | "application_removed" | "organisation_moved") => {
             "history-request-gone"
         }
+        // Early releases recorded no reason.
+        ("access_request", MembersRemove | MembersEnd, "") => "history-request-ended",
+        ("access_request", RolesDelete | ApplicationsRemove | OrganisationsMove, "") => {
+            "history-request-gone"
+        }
         ("access_request", InvitationsAccept, _) if state.is_empty() => "history-waits",
         // Only a request that proposes a role for another member names that member.
         ("access_request", AccessRequestsCreate, _) if !detail(record, "member").is_empty() => {
@@ -174,7 +179,8 @@ mod tests {
         for &action in AuditAction::ALL {
             let is_change = kinds.split(' ').any(|kind| is_own_target(action, kind));
             assert_eq!(find_message(&named("history", action)).is_some(), is_change, "{action:?}");
-            let is_exempt = never_refused.split(' ').any(|it| action.as_str().starts_with(it));
+            let is_exempt = never_refused.split(' ').any(|it| action.as_str().starts_with(it))
+                && action != UsersFindUnused;
             assert!(is_exempt || find_message(&tried(action)).is_some(), "add {}", tried(action));
         }
     }

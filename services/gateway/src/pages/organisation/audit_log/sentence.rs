@@ -14,7 +14,11 @@ impl Names {
     /// Writes a record as a sentence. One of a newer release gets a neutral sentence.
     pub fn sentence(&self, record: &AuditRecord) -> Vec<Part> {
         let who = self.actor(record);
-        let action = AuditAction::parse(&record.action);
+        let action = match record.action.as_str() {
+            // The name in early releases.
+            "access_requests.keep_time" => Some(AuditAction::AccessRequestsRemindAndExpire),
+            name => AuditAction::parse(name),
+        };
         if !record.refusal.is_empty() {
             let attempt = action.and_then(|it| find_message(&tried(it)));
             let attempt = attempt.unwrap_or_else(|| translate("history-try-other"));
@@ -133,6 +137,9 @@ mod tests {
             ("access_requests.withdraw access_request reason=membership_ended", "withdrew"),
             ("roles.delete access_request reason=role_deleted", "no longer available"),
             ("access_requests.remind_and_expire access_request overdue", "in time"),
+            ("access_requests.keep_time access_request overdue", "in time"),
+            ("members.remove access_request state=withdrawn", "a membership ended"),
+            ("roles.delete access_request state=withdrawn", "no longer available"),
         ] {
             assert!(tell(record).contains(expected), "{record}: {}", tell(record));
         }
