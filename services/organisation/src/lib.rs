@@ -2,7 +2,7 @@
 //!
 //! Each module uses only those before it:
 //!
-//! - `domain`: types and rules without I/O, such as the catalogue of permissions.
+//! - `domain`: types and rules without I/O, such as sets of permissions.
 //! - `entity`, `error`, `migration`, `rate_limits`: tables and queries, error reasons, the schema, the rate limits.
 //! - `grants`: the grant ceiling, and the only code that writes rights.
 //! - `writers`: the only code that writes invitations, organisations, roles and applications.

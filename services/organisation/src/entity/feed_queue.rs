@@ -3,7 +3,7 @@
 //! Each function adds the rows that match a condition, with one statement. Call it in the transaction that changes
 //! them: before they are deleted, or cease to match.
 //!
-//! Memberships and access name the directory that has changed them, if one has. It changes no other kind in its own name.
+//! Memberships and access name the directory that has changed them, if one has.
 
 use sea_orm::{
     ActiveValue::Set,

@@ -61,7 +61,7 @@ pub(super) async fn advance(
         let Some(row) = locked.get_mut(&mail.invitation_id) else { continue };
         let is_link = mail.kind == Kind::Link;
         // The reconciler of Usher 0.3.0 takes held events for lost, so the email may have been sent.
-        // The outcome beside a resend may be that of a reminder.
+        // For a resend, the stored outcome may be a reminder's.
         let has_outcome =
             row.issue == mail.issue && row.delivery_state != Some(DeliveryState::Queued);
         if is_link && has_outcome && !mail.is_resend {
