@@ -13,7 +13,7 @@ impl Redis {
     pub async fn read_with_time(&self, key: &str) -> Result<(Vec<u8>, Duration), Unavailable> {
         let mut call = redis::pipe();
         call.cmd("GET").arg(key).cmd("TIME").ignore_errors();
-        let (value, time): (RedisResult<Option<Vec<u8>>>, RedisResult<(u64, u64)>) =
+        let (value, time): (RedisResult<Option<Vec<u8>>>, RedisResult<_>) =
             self.connection.query(&call).await?;
         let time = match time {
             Ok((seconds, micros)) => Duration::from_secs(seconds) + Duration::from_micros(micros),
