@@ -126,7 +126,7 @@ async fn derive(
 ) -> Result<(), DbErr> {
     let members = BTreeSet::from_iter(difference.0.iter().map(|(member, _)| *member));
     match cause {
-        Cause::Renewal | Cause::Redefinition => {}
+        Cause::Redefinition => {}
         Cause::Addition(_, offered)
         | Cause::Grant(offered)
         | Cause::Update(_, offered)
@@ -185,6 +185,13 @@ async fn derive(
                 requests::withdraw_of_former_member(change, member).await?;
             }
             report(change, difference, cause).await?;
+        }
+        // The person is a member again at once, so their requests stay.
+        Cause::Renewal => {
+            announce(change, difference, cause).await?;
+            for record in records(difference, cause) {
+                change.record_as_usher(kernel::AuditAction::MembersEnd, record).await?;
+            }
         }
         // The one record about the organisation or the application stands for all members.
         Cause::Move(is_lost) => {

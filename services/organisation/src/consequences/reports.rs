@@ -36,7 +36,9 @@ pub(super) async fn announce(
             Effect::Begun => api::events::MEMBERSHIP_BEGUN,
             Effect::Suspended => api::events::MEMBERSHIP_SUSPENDED,
             Effect::Resumed => api::events::MEMBERSHIP_RESUMED,
-            Effect::Ended if matches!(cause, Cause::Expiry) => api::events::MEMBERSHIP_ENDED,
+            Effect::Ended if matches!(cause, Cause::Expiry | Cause::Renewal) => {
+                api::events::MEMBERSHIP_ENDED
+            }
             Effect::Ended => api::events::MEMBERSHIP_REMOVED,
             Effect::AccessGranted(..) => api::events::APPLICATION_ACCESS_GRANTED,
             Effect::AccessWithdrawn(_) => api::events::APPLICATION_ACCESS_WITHDRAWN,
