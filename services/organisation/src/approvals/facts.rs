@@ -148,7 +148,8 @@ impl RequestFacts {
 
     /// Returns what a request asks for, as it is now. `None` if a role or the application no longer exists.
     fn resolve(&self, found: &Model) -> Option<ResolvedOffer> {
-        let (at, keys) = (found.organisation_id, found.roles.split_whitespace());
+        let at = found.organisation_id;
+        let keys = found.roles.split_whitespace();
         if let Some(id) = found.requested_application() {
             let application = Some(self.applications.get(&(at, id))?.clone());
             let access = self.roles.find(id, keys)?;
