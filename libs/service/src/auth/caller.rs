@@ -27,6 +27,7 @@ pub struct Caller {
     token: Arc<str>,
     /// The time at which the token expires.
     expires_at: Time,
+    is_usher: bool,
 }
 
 /// The kind of a caller, with its data.
@@ -70,6 +71,7 @@ impl Caller {
             strength: Strength::of_acr(&claims.acr).unwrap_or_default(),
             token: token.into(),
             expires_at,
+            is_usher: false,
         })
     }
 
@@ -88,7 +90,20 @@ impl Caller {
             strength: Strength::Password,
             token: "".into(),
             expires_at,
+            is_usher: false,
         }
+    }
+
+    /// Returns Usher itself, for a command that works directly on the databases. It may do all that the platform owner
+    /// may. No token yields this caller.
+    pub fn usher(now: Time) -> Self {
+        let kind = CallerKind::Service { scopes: Vec::new() };
+        Self { is_usher: true, ..Self::background(Uuid::nil(), kind, now) }
+    }
+
+    /// Returns true for [`Self::usher`].
+    pub fn is_usher(&self) -> bool {
+        self.is_usher
     }
 
     /// Returns the caller of a request. Every RPC that needs a token has one.
