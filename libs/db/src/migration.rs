@@ -30,7 +30,7 @@ use std::pin::Pin;
 use sea_orm::DbErr;
 
 use crate::Engine;
-pub use older::{lock_out_older, require_none_older};
+pub use older::{has_process_without_log, lock_out_older, require_none_older};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 

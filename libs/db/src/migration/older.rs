@@ -1,4 +1,5 @@
-//! Keeps releases before 0.3.0 away from imported people, whose rows they would misread.
+//! Finds running processes of older releases. Those before 0.3.0 are kept away from imported people, whose rows they
+//! would misread.
 
 use sea_orm::{ConnectionTrait as _, DbErr, Statement};
 
@@ -7,18 +8,29 @@ use crate::{Database, Engine};
 
 /// Fails while a service of 0.2.0 or earlier is connected to the database. Only PostgreSQL can tell.
 pub async fn require_none_older(database: &Database) -> Result<(), MigrationError> {
-    if database.engine() != Engine::Postgres {
-        return Ok(());
-    }
-    let connection = database.write();
-    let select = "SELECT application_name FROM pg_stat_activity WHERE datname = current_database()
-        AND application_name IN ('usher-identity', 'usher-organisation', 'usher-notification')";
-    let select = Statement::from_string(connection.get_database_backend(), select);
-    let Some(row) = connection.query_one_raw(select).await? else { return Ok(()) };
-    let name: String = row.try_get_by_index(0)?;
+    let Some(name) = find_connected(database, "").await? else { return Ok(()) };
     Err(MigrationError::Refused(format!(
         "a process of Usher 0.2.0 or earlier is running ({name}): finish the upgrade first"
     )))
+}
+
+/// Returns true while a service of 0.3.0 or earlier, which has no event log, is connected to the database.
+pub async fn has_process_without_log(database: &Database) -> Result<bool, DbErr> {
+    Ok(find_connected(database, "( 0[.]3[.].*)?").await?.is_some())
+}
+
+/// Returns the name of a connected service. `version` is a regular expression for the end of the name.
+async fn find_connected(database: &Database, version: &str) -> Result<Option<String>, DbErr> {
+    if database.engine() != Engine::Postgres {
+        return Ok(None);
+    }
+    let connection = database.write();
+    let select = format!(
+        "SELECT application_name FROM pg_stat_activity WHERE datname = current_database()
+        AND application_name ~ '^usher-(identity|organisation|notification){version}$'"
+    );
+    let select = Statement::from_string(connection.get_database_backend(), select);
+    connection.query_one_raw(select).await?.map(|row| row.try_get_by_index(0)).transpose()
 }
 
 /// Makes 0.2.0 refuse to start on these tables, from now on. Later releases are unaffected.
