@@ -394,6 +394,7 @@ impl From<Model> for proto::User {
             must_change_password: user.must_change_password,
             is_platform_owner: user.is_platform_owner,
             email_unverified: user.is_email_unverified,
+            ..Self::default()
         }
     }
 }
