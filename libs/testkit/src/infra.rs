@@ -167,16 +167,6 @@ impl TestInfra {
         Served { url, channel: endpoint.connect_lazy(), stop, running: tokio::spawn(running) }
     }
 
-    /// Returns a request in the name of a person.
-    pub fn as_person<T>(&self, person: Uuid, message: T) -> Request<T> {
-        with_token(&self.person_token(person), message)
-    }
-
-    /// Returns a request in the name of a service account with these scopes (separated by spaces).
-    pub fn as_service<T>(&self, scopes: &str, message: T) -> Request<T> {
-        with_token(&self.service_token(scopes), message)
-    }
-
     /// Returns an access token of a person, for a new session.
     pub fn person_token(&self, person: Uuid) -> String {
         let clock = &self.infra.clock;
