@@ -46,7 +46,7 @@ pub mod notification {
     }
 }
 
-/// The API for operators, which several services have: outboxes and resource keys.
+/// The API for operators, which several services have: outboxes, event logs and resource keys.
 pub mod operations {
     #[allow(missing_docs, clippy::all)]
     pub mod v1 {
@@ -59,6 +59,25 @@ pub mod operations {
 /// For example, `organisation.invitation.created.v1` is `INVITATION_CREATED`.
 pub mod events {
     include!(concat!(env!("OUT_DIR"), "/events.rs"));
+
+    /// The events that their service also keeps in its event log, so that Usher's own consumers can catch up.
+    pub const LOGGED: &[&str] = &[
+        APPLICATION_ACCESS_WITHDRAWN,
+        APPLICATION_UPDATED,
+        DIRECTORY_CHANGED,
+        MEMBERSHIP_ENDED,
+        MEMBERSHIP_REMOVED,
+        MEMBERSHIP_SUSPENDED,
+        MEMBERSHIP_UPDATED,
+        ORGANISATION_ARCHIVED,
+        PLATFORM_OWNER_CREATED,
+        SENDER_DELETED,
+        SENDER_UPDATED,
+        SERVICE_ACCOUNT_CHANGED,
+        TEMPLATE_DELETED,
+        TEMPLATE_UPDATED,
+        USER_CHANGED,
+    ];
 }
 
 /// Converts a time to a protobuf timestamp.
