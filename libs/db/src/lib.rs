@@ -7,9 +7,11 @@
 //! a schema named after it on PostgreSQL, a file named after it on SQLite.
 
 pub mod attempts;
+pub mod catch_up;
 mod connect;
 mod connection;
 mod count;
+pub mod event_log;
 mod hosts;
 pub mod idempotency;
 pub mod inbox;

@@ -38,7 +38,13 @@ pub use run::{check, has_rows, migrate, plan};
 const SHARED: &str = include_str!("migration/shared.sql");
 
 /// The steps of the tables that every service has.
-const SHARED_STEPS: &[Step] = &[];
+const SHARED_STEPS: &[Step] = &[Step {
+    format: 4,
+    oldest_reader: 1,
+    sql: include_str!("migration/format_4.sql"),
+    postgres: "",
+    sqlite: "",
+}];
 
 /// The tables of one service.
 #[derive(Clone, Copy)]
@@ -49,6 +55,8 @@ pub struct Tables {
     pub first: &'static str,
     /// The steps to the later formats, oldest first. A service without a change has no step for a format.
     pub steps: &'static [Step],
+    /// The steps of the tables that every service has.
+    pub shared_steps: &'static [Step],
     /// The conversion from format 0, if the service had tables then.
     pub format_0: Option<Format0>,
 }
@@ -84,14 +92,14 @@ pub type Fill = for<'a> fn(&'a crate::Transaction) -> Filling<'a>;
 pub type Filling<'a> = Pin<Box<dyn Future<Output = Result<(), DbErr>> + Send + 'a>>;
 
 impl Tables {
-    /// Describes tables that have only one format.
+    /// Describes the tables of a service that has no steps of its own.
     pub const fn new(service: &'static str, first: &'static str) -> Self {
-        Self { service, first, steps: &[], format_0: None }
+        Self { service, first, steps: &[], shared_steps: SHARED_STEPS, format_0: None }
     }
 
     /// Returns the newest format that this version knows.
     pub fn newest(&self) -> i32 {
-        SHARED_STEPS.iter().chain(self.steps).map(|step| step.format).max().unwrap_or(1)
+        self.shared_steps.iter().chain(self.steps).map(|step| step.format).max().unwrap_or(1)
     }
 
     /// Returns the name of the schema from which [`Fill`] reads.
@@ -110,8 +118,12 @@ impl Tables {
 
     /// Returns the SQL of the step to a format, and the oldest format that can still read the result.
     fn step(&self, format: i32, engine: Engine) -> (String, i32) {
-        let steps: Vec<_> =
-            SHARED_STEPS.iter().chain(self.steps).filter(|step| step.format == format).collect();
+        let steps: Vec<_> = self
+            .shared_steps
+            .iter()
+            .chain(self.steps)
+            .filter(|step| step.format == format)
+            .collect();
         let sql = steps.iter().flat_map(|step| match engine {
             Engine::Postgres => [step.sql, step.postgres],
             Engine::Sqlite => [step.sql, step.sqlite],

@@ -9,15 +9,16 @@
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     ActiveValue::Set,
-    Condition, ExprTrait as _, FromQueryResult as _, QueryOrder as _, QuerySelect as _,
+    Condition, DbBackend, ExprTrait as _, FromQueryResult as _, QueryOrder as _, QuerySelect as _,
     QueryTrait as _,
     entity::prelude::*,
     sea_query::{
-        Alias, Expr, IntoIden, LockBehavior, LockType, OnConflict, PostgresQueryBuilder, Query,
+        Alias, CommonTableExpression, Expr, IntoIden, LockBehavior, LockType, OnConflict,
+        PostgresQueryBuilder, Query,
     },
 };
 
-use crate::{Database, Engine, Page, PageRequest, Transaction, time_key};
+use crate::{Database, Engine, Page, PageRequest, Transaction, event_log, time_key};
 
 /// An event that waits in the outbox.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -83,12 +84,31 @@ pub struct Event {
 
 /// Writes events in the transaction of the change that they report.
 pub async fn insert(tx: &Transaction, events: Vec<Event>) -> Result<(), DbErr> {
+    insert_and_log(tx, events, &[]).await
+}
+
+/// Writes events as [`insert`] does. Those with one of these routing keys also go into the [`event_log`].
+pub async fn insert_and_log(
+    tx: &Transaction,
+    events: Vec<Event>,
+    logged: &[&str],
+) -> Result<(), DbErr> {
     if events.is_empty() {
         return Ok(());
     }
     tx.note_events(events.iter().map(|event| event.routing_key.clone()));
-    Entity::insert_many(events.into_iter().map(row)).exec_without_returning(&**tx).await?;
-    Ok(())
+    let log = event_log::insert(events.iter().filter(|it| logged.contains(&&*it.routing_key)));
+    let mut insert = Entity::insert_many(events.into_iter().map(row)).into_query();
+    if let Some(log) = log {
+        if tx.get_database_backend() == DbBackend::Postgres {
+            // This saves a round trip.
+            insert
+                .with_cte(CommonTableExpression::new().table_name("logged").query(log).to_owned());
+        } else {
+            tx.execute(&log).await?;
+        }
+    }
+    tx.execute(&insert).await.map(drop)
 }
 
 /// Writes an event that was in the outbox before.

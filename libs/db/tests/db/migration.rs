@@ -51,7 +51,7 @@ const THIRD: Step = Step {
     sqlite: "",
 };
 
-const OLD: Tables = Tables::new("test", FIRST);
+const OLD: Tables = Tables { shared_steps: &[], ..Tables::new("test", FIRST) };
 const NEW: Tables = Tables { steps: &[SECOND], ..OLD };
 const NEWEST: Tables = Tables { steps: &[SECOND, THIRD], ..OLD };
 
