@@ -19,6 +19,7 @@
 
 mod backup;
 mod format_0;
+mod in_use;
 mod login;
 mod older;
 mod outcome;
@@ -30,6 +31,7 @@ use std::pin::Pin;
 use sea_orm::DbErr;
 
 use crate::Engine;
+pub use in_use::is_in_use;
 pub use older::{has_process_without_log, lock_out_older, require_none_older};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
