@@ -160,3 +160,8 @@ pub fn refused_sms(ticket: &str) -> String {
 /// The identity service renews it every second. It disappears if the cache loses its contents, or if the
 /// identity service cannot reach it.
 pub const ENDED_SESSIONS_KNOWN: &str = "usher:ended-sessions-known";
+
+/// The cache key of the mark that a restore may have lost sessions whose access tokens are still valid.
+///
+/// Nobody can list these sessions, so no cache is complete while the mark lasts.
+pub const SESSIONS_RESTORED: &str = "usher:sessions-restored";

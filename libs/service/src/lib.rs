@@ -28,7 +28,7 @@ pub use events::root_slots::{RootSlot, RootSlots};
 pub use events::timer::{Timer, health::TimerHealth};
 pub use http_client::{HttpClient, HttpError, Proxy, WebhookResponse, http_client_builder};
 pub use idempotency::{RequestKey, RequestKeyError};
-pub use infra::{ENDED_SESSIONS_KNOWN, Infra, ended_session, refused_sms};
+pub use infra::{ENDED_SESSIONS_KNOWN, Infra, SESSIONS_RESTORED, ended_session, refused_sms};
 pub use mail_pace::{MailPace, max_waiting_mails};
 pub use peers::{Auth, Peer, Peers};
 pub use resource_keys::{list_resource_keys, parse_adoption};

@@ -8,7 +8,7 @@ use std::{
 use cache::{Cache, Unavailable};
 use kernel::Uuid;
 
-use crate::{ENDED_SESSIONS_KNOWN, batch::Batched, ended_session};
+use crate::{ENDED_SESSIONS_KNOWN, SESSIONS_RESTORED, batch::Batched, ended_session};
 
 /// A query whether a session has ended.
 #[derive(Clone)]
@@ -41,12 +41,14 @@ async fn look_up(
     sessions: BTreeSet<Uuid>,
 ) -> Result<HashMap<Uuid, bool>, Unavailable> {
     let marks = sessions.iter().copied().map(ended_session);
-    let keys: Vec<_> = marks.chain([ENDED_SESSIONS_KNOWN.to_owned()]).collect();
+    let keys: Vec<_> =
+        marks.chain([ENDED_SESSIONS_KNOWN, SESSIONS_RESTORED].map(str::to_owned)).collect();
     let mut marks = cache.values(&keys).await?;
-    // A cache in memory is always complete: the identity service runs in the same process.
+    let is_restored = marks.pop().is_some_and(|mark| mark > 0);
+    // A cache in memory misses no mark: the identity service runs in the same process.
     let knows_all = marks.pop().is_some_and(|mark| mark > 0) || matches!(cache, Cache::Memory(_));
     let ended = sessions.into_iter().zip(marks).map(|(session, mark)| (session, mark > 0));
-    Ok(ended.filter(|(_, has_ended)| *has_ended || knows_all).collect())
+    Ok(ended.filter(|(_, has_ended)| *has_ended || (knows_all && !is_restored)).collect())
 }
 
 #[cfg(test)]
