@@ -121,6 +121,7 @@ actions! {
     PermissionsExplain = "permissions.explain",
     PermissionsListPermitted = "permissions.list_permitted",
     PermissionsListSubject = "permissions.list_subject",
+    PlatformRestore = "platform.restore",
     ResourceKeysAdopt = "resource_keys.adopt",
     ResourceKeysList = "resource_keys.list",
     RolesCreate = "roles.create",

@@ -1245,6 +1245,7 @@ history-users-unlock = { $who } hat die Anmeldesperre von { $whom } aufgehoben.
 history-users-send-password-reset = { $who } hat { $whom } einen Link für ein neues Passwort gesendet.
 history-users-import = { $who } hat { $whom } aus einem anderen System importiert.
 history-users-export = { $who } hat alle Personen exportiert.
+history-platform-restore = { $who } hat nach der Wiederherstellung einer Sicherung alle Sitzungen beendet.
 history-users-dispose = { $who } hat ein Konto entfernt, das nie benutzt wurde.
 history-try-other = etwas tun
 history-try-members-create = ein Mitglied hinzufügen

@@ -1245,6 +1245,7 @@ history-users-unlock = { $who } lifted the lockout of { $whom }.
 history-users-send-password-reset = { $who } sent { $whom } a password reset link.
 history-users-import = { $who } imported { $whom } from another system.
 history-users-export = { $who } exported all people.
+history-platform-restore = { $who } ended all sessions after a restore from a backup.
 history-users-dispose = { $who } removed an account that was never used.
 history-try-other = do something
 history-try-members-create = add a member

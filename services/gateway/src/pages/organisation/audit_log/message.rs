@@ -47,7 +47,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         InvitationsAccept | MembersCreate | MembersEnd | MembersProposeName | MembersRemove | MembersRestore
         | MembersResume | MembersSuspend | MembersUpdate => kind == "membership",
         OrganisationsArchive | OrganisationsCreate | OrganisationsLoseLastOwner | OrganisationsMove
-        | OrganisationsRestore | OrganisationsUpdate | UsersExport => kind == "organisation",
+        | OrganisationsRestore | OrganisationsUpdate | PlatformRestore | UsersExport => kind == "organisation",
         RolesCreate | RolesDelete | RolesUpdate => kind == "role",
         SendersDelete | SendersUpdate => kind == "sender",
         ServiceAccountsCreate | ServiceAccountsDelete | ServiceAccountsDisable | ServiceAccountsEnable
@@ -175,7 +175,7 @@ mod tests {
         // Timers, events and commands have these actions, and no RPC does.
         let never_refused = "access_requests.remind_and_expire directories.create directories.delete \
                              directories.update invitations.expire invitations.remind invitations.renew members.end \
-                             organisations.lose_last_owner senders. service_accounts. templates. users.";
+                             organisations.lose_last_owner platform. senders. service_accounts. templates. users.";
         for &action in AuditAction::ALL {
             let is_change = kinds.split(' ').any(|kind| is_own_target(action, kind));
             assert_eq!(find_message(&named("history", action)).is_some(), is_change, "{action:?}");
