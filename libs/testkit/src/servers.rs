@@ -252,3 +252,17 @@ pub fn redis() -> String {
 pub fn redis_with_tls() -> String {
     Servers::of_this_run().redis_with_tls()
 }
+
+/// Runs one of the programs that belong to the PostgreSQL server of this URL.
+pub async fn run_postgres_program(url: &str, program: &str, arguments: &[&str]) {
+    let database = db::DatabaseUrl::parse(url).expect("a URL");
+    let database = db::Database::connect(&database, "backup", 1).await.expect("a database");
+    let select = "SELECT setting FROM pg_config WHERE name = 'BINDIR'";
+    let select = sea_orm::Statement::from_string(database.read().get_database_backend(), select);
+    let row = database.read().query_one_raw(select).await.expect("an answer").expect("a row");
+    let folder: String = row.try_get_by_index(0).expect("a folder");
+    database.close().await;
+    let ended = std::process::Command::new(format!("{folder}/{program}")).args(arguments).output();
+    let ended = ended.expect("a program of PostgreSQL");
+    assert!(ended.status.success(), "{program}: {ended:?}");
+}

@@ -1,24 +1,10 @@
 //! An operator restores a dump of the database, and people go on.
 
-use std::process::Command;
-
-use sea_orm::{ConnectionTrait as _, Statement};
 use stories::{PASSWORD, Platform, binary};
-use testkit::{eventually, servers::Servers};
-
-/// Runs one of the programs that belong to the PostgreSQL server of this URL.
-async fn run(url: &str, program: &str, arguments: &[&str]) {
-    let database = db::DatabaseUrl::parse(url).expect("a URL");
-    let database = db::Database::connect(&database, "backup", 1).await.expect("a database");
-    let select = "SELECT setting FROM pg_config WHERE name = 'BINDIR'";
-    let select = Statement::from_string(database.read().get_database_backend(), select);
-    let row = database.read().query_one_raw(select).await.expect("an answer").expect("a row");
-    let folder: String = row.try_get_by_index(0).expect("a folder");
-    database.close().await;
-    let ended = Command::new(format!("{folder}/{program}")).args(arguments).output();
-    let ended = ended.expect("a program of PostgreSQL");
-    assert!(ended.status.success(), "{program}: {ended:?}");
-}
+use testkit::{
+    eventually,
+    servers::{Servers, run_postgres_program},
+};
 
 /// The broker and the cache are new, as after the loss of all servers.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -45,12 +31,12 @@ async fn after_a_restore_mails_that_were_sent_stay_sent() {
     let file = lost.folder().join("usher.dump");
     let file = file.to_str().expect("a path");
     let url = lost.database_url();
-    run(&url, "pg_dump", &["--format=custom", "--file", file, &url]).await;
+    run_postgres_program(&url, "pg_dump", &["--format=custom", "--file", file, &url]).await;
 
     let servers = Servers::of_this_run();
     let database = servers.empty_postgres().await;
     let url = database.url();
-    run(&url, "pg_restore", &["--exit-on-error", "--dbname", &url, file]).await;
+    run_postgres_program(&url, "pg_restore", &["--exit-on-error", "--dbname", &url, file]).await;
     let restored = Platform::on_with_program(&binary(), &servers, database, &[]).await;
     let owner = restored.owner().await;
     owner.invite(&root, "grace@example.com", "user").await;
