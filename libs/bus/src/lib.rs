@@ -78,6 +78,8 @@ pub struct QueueDepth {
     pub messages: u32,
     /// Those of them that wait for a consumer, and not for their next attempt.
     pub ready: u32,
+    /// Those of them that wait for the first retry step, as messages do that a busy consumer has deferred.
+    pub deferred: u32,
     /// The connected consumers.
     pub consumers: u32,
 }

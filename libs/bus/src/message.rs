@@ -217,6 +217,11 @@ impl RetrySteps {
         fitting.or(self.0.iter().max()).copied().unwrap_or_default()
     }
 
+    /// Returns the step in whose delay queue a message waits after this attempt, or `None` if it was the last attempt.
+    pub fn backoff(&self, attempt: u32, min_backoff: Duration) -> Option<Duration> {
+        self.after(attempt).map(|step| step.max(self.at_least(min_backoff)))
+    }
+
     /// Returns the backoff after the attempt with this number (from 1); the last step if there are no more.
     pub fn after_or_last(&self, attempt: u32) -> Duration {
         self.after(attempt).or(self.0.last().copied()).unwrap_or_default()

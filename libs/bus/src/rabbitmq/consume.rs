@@ -224,11 +224,7 @@ impl RabbitMq {
         let attempt = refusal.attempt(&message);
         let (step, reason) = match refusal {
             HandlerError::Retry(_) | HandlerError::RetryAttempt(..) => {
-                let min_backoff = self.steps.at_least(refusal.min_backoff());
-                (
-                    self.steps.after(attempt).map(|step| step.max(min_backoff)),
-                    FailureReason::Exhausted,
-                )
+                (self.steps.backoff(attempt, refusal.min_backoff()), FailureReason::Exhausted)
             }
             HandlerError::Defer(pause, _) => {
                 (Some(self.steps.longest_within(*pause)), FailureReason::Exhausted)

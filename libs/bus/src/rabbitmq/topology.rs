@@ -108,12 +108,21 @@ pub(super) async fn depth(
     };
     let own = ask(queue.to_owned()).await?;
     let mut messages = own.message_count();
+    let mut deferred = 0;
     for step in steps.0.iter().collect::<BTreeSet<_>>() {
         // A consumer with other steps has other delay queues.
         let Ok(delayed) = ask(delay_queue(queue, *step)).await else { break };
         messages += delayed.message_count();
+        if steps.0.first() == Some(step) {
+            deferred = delayed.message_count();
+        }
     }
-    Ok(QueueDepth { messages, ready: own.message_count(), consumers: own.consumer_count() })
+    Ok(QueueDepth {
+        messages,
+        ready: own.message_count(),
+        deferred,
+        consumers: own.consumer_count(),
+    })
 }
 
 /// Returns the name of the queue in which messages wait for their next attempt.

@@ -526,7 +526,7 @@ async fn the_depth_of_a_queue_includes_its_refused_messages() {
         Arc::new(|_| Box::pin(async { Err(HandlerError::Retry("not yet".to_owned())) }));
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &message("test.created.v1")).await;
-    let expected = QueueDepth { messages: 1, ready: 0, consumers: 1 };
+    let expected = QueueDepth { messages: 1, ready: 0, deferred: 1, consumers: 1 };
     eventually("the message waits", async || {
         (bus.depth(LEFT.name).await == Some(expected)).then_some(())
     })

@@ -73,7 +73,7 @@ async fn reconcile(service: &Organisations, bus: &Bus, repairs: &Counter) -> Res
     let unpublished = unpublished(service, &due).await?;
     let queue = match bus {
         // The outbox is the queue of this bus.
-        Bus::Memory(_) => Some(QueueDepth { messages: 0, ready: 0, consumers: 1 }),
+        Bus::Memory(_) => Some(QueueDepth { messages: 0, ready: 0, deferred: 0, consumers: 1 }),
         Bus::RabbitMq(_) => bus.depth(MAIL_QUEUES[0]).await,
     };
     // If the queues hold a message for each waiting invitation, none is lost. A paused mailer keeps them there.

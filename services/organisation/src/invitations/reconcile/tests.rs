@@ -12,7 +12,8 @@ testkit::on_both_databases!(
     an_email_is_checked_only_after_its_release_and_its_turn,
 );
 
-const IDLE: Option<QueueDepth> = Some(QueueDepth { messages: 0, ready: 0, consumers: 1 });
+const IDLE: Option<QueueDepth> =
+    Some(QueueDepth { messages: 0, ready: 0, deferred: 0, consumers: 1 });
 
 fn delivery(issue: i32, state: Reported, second: i64) -> Delivery {
     let updated_at = Some(api::timestamp(Time::UNIX_EPOCH + Duration::seconds(second)));
@@ -29,7 +30,8 @@ fn only_an_event_with_a_known_id_and_no_trace_is_republished() {
     };
     let reissued_by_release = Model { mail_event_issue: 1, ..known.clone() };
     let of_release = Model { mail_event_id: None, mail_event_issue: 0, ..known.clone() };
-    let queue = |messages, ready, consumers| Some(QueueDepth { messages, ready, consumers });
+    let queue =
+        |messages, ready, consumers| Some(QueueDepth { messages, ready, deferred: 0, consumers });
     let sent = || Verdict::Correct(DeliveryState::Sent, String::new(), Some(Time::UNIX_EPOCH));
     let cases = [
         (&known, vec![], IDLE, Verdict::Republish),
