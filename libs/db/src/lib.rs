@@ -24,6 +24,7 @@ mod pool;
 mod prune;
 mod refused;
 pub mod resource_keys;
+pub mod sent_events;
 mod transaction;
 mod words;
 

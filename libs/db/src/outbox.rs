@@ -277,13 +277,18 @@ pub async fn finish(database: &Database, ids: &[Uuid], now: Time) -> Result<bool
     let delete = Entity::delete_many().filter(Column::Id.is_in(ids.iter().copied()));
     let mut delete = delete.into_query();
     // A removal that PostgreSQL forgets in a crash only sends its events again, so it need not wait for the disk.
-    let skips_disk = (database.engine() == Engine::Postgres)
-        .then(|| Expr::cust("set_config('synchronous_commit', 'off', true)"));
+    let skips_disk = skip_disk(database);
     delete.returning(
         Query::returning().exprs([Expr::exists(unclaimed)].into_iter().chain(skips_disk)),
     );
     let rows = database.write().query_all(&delete).await?;
     rows.first().map_or(Ok(true), |row| row.try_get_by_index(0))
+}
+
+/// Returns an expression with which the commit of its statement does not wait for PostgreSQL's disk.
+pub(crate) fn skip_disk(database: &Database) -> Option<Expr> {
+    (database.engine() == Engine::Postgres)
+        .then(|| Expr::cust("set_config('synchronous_commit', 'off', true)"))
 }
 
 /// Postpones events that the bus did not take: they are retried at `at`.

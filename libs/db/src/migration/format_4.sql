@@ -22,6 +22,19 @@ CREATE TABLE event_log_bounds (
 );
 INSERT INTO event_log_bounds VALUES (1, 0, 0, 0);
 
+-- Events that the broker has confirmed, until their consumer is done with them.
+CREATE TABLE sent_events (
+    id uuid NOT NULL PRIMARY KEY,
+    queue text NOT NULL,
+    routing_key text NOT NULL,
+    subject uuid NOT NULL,
+    payload bytea NOT NULL,
+    created_at timestamptz NOT NULL,
+    due_at timestamptz NOT NULL,
+    overdue_at timestamptz NOT NULL
+);
+CREATE INDEX sent_events_overdue ON sent_events (queue, overdue_at);
+
 -- How far this service has read the logs of the others.
 CREATE TABLE event_cursors (
     source text NOT NULL PRIMARY KEY,
