@@ -202,7 +202,7 @@ async fn a_cluster_works_with_one_shard_but_not_with_two() {
 
 #[tokio::test]
 #[ignore = "needs Redis: cargo xtask test"]
-async fn a_value_is_shared_although_an_acl_forbids_time() {
+async fn the_time_is_the_servers_although_an_acl_forbids_time() {
     let server = testkit::OwnRedis::start("user default on nopass ~* +@all -time").await;
     let cache = Cache::open(&CacheUrl::Redis(server.url()), None).unwrap();
     let Cache::Redis(redis) = cache else { panic!("the cache is in memory") };
@@ -212,7 +212,12 @@ async fn a_value_is_shared_although_an_acl_forbids_time() {
     let before = std::time::UNIX_EPOCH.elapsed().unwrap();
     let (value, time) = redis.read_with_time("pace").await.unwrap();
     assert_eq!(value, b"first");
-    assert!(time >= before);
+    let after = std::time::UNIX_EPOCH.elapsed().unwrap();
+    assert!((before.as_millis()..=after.as_millis()).contains(&time.as_millis()), "{time:?}");
+
+    // This process's clock may be skewed, so it never stands in.
+    server.ask("ACL SETUSER default -pttl").await;
+    assert!(redis.read_with_time("pace").await.is_err());
 }
 
 /// A node of the cluster that never answers.
