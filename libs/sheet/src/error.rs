@@ -52,6 +52,16 @@ pub enum SheetError {
         /// The number of the second column.
         second: usize,
     },
+    /// The header could also be a person's answers in a form, so its column must be chosen or ignored.
+    #[error("column {number} is {name} only if line {line} is the header, not a person's answers")]
+    HeaderUnclear {
+        /// The line of the header, from 1.
+        line: u64,
+        /// Our name of the column.
+        name: &'static str,
+        /// The number of the column, from 1.
+        number: usize,
+    },
     /// No column has the email addresses.
     #[error("no column has the invitees' email addresses. The file has these columns: {found}")]
     NoAddresses {

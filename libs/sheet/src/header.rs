@@ -46,7 +46,7 @@ pub(crate) struct Header {
     /// The choices between several columns.
     pub notices: Vec<Notice>,
     profiles: Vec<Profile>,
-    /// Our columns that several of the file's could be, with the indexes of these.
+    /// Our columns that a person must choose, with the indexes of the candidates.
     doubts: Vec<(&'static str, Vec<usize>)>,
 }
 
@@ -88,6 +88,12 @@ impl Header {
                 header.choose_optional(table, column, &meanings);
                 continue;
             }
+            let with_addresses = (0..names.len()).filter(|it| header.profiles[*it].addresses > 0);
+            let with_addresses = Vec::from_iter(with_addresses);
+            if table.may_be_answers && with_addresses.len() > 1 {
+                header.assign(column, with_addresses);
+                continue;
+            }
             let found = AddressColumn::find(table, &header.profiles, &meanings);
             if let (Some(kind), [best]) = (found.notice, &*found.best) {
                 header.note(table, kind, *best, &found.all);
@@ -124,6 +130,10 @@ impl Header {
             ([self.profiles[*it].is_empty(), is_landline, !is_exact(*it)], rank(name))
         });
         let Some(&best) = indexes.first() else { return };
+        if table.may_be_answers && !column.name.contains("name") {
+            self.doubts.push((column.name, vec![best]));
+            return;
+        }
         self.columns[best] = Some(column);
         indexes.retain(|it| *it != best && !self.profiles[*it].is_empty());
         indexes.truncate(MAX_NAMED);
@@ -184,6 +194,11 @@ impl Header {
                     indexes.iter().take(NAMED_COLUMNS).map(|it| self.heading(table, *it));
                 Err(SheetError::SeveralAddresses { candidates: candidates.collect() })
             }
+            Some((name, indexes)) if indexes.len() == 1 => Err(SheetError::HeaderUnclear {
+                line: table.names.line,
+                name,
+                number: indexes[0] + 1,
+            }),
             Some((name, indexes)) => Err(SheetError::ColumnRepeated {
                 name,
                 first: indexes[0] + 1,

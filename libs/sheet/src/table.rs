@@ -22,6 +22,8 @@ pub(crate) struct Table {
     /// A summary that has skipped the rows above the names.
     pub titles: Summary,
     pub names: Record,
+    /// True if the names could also be the answers of a person who filled in a form.
+    pub may_be_answers: bool,
     pub body: Records,
     pub cancellation: Cancellation,
 }
@@ -42,6 +44,7 @@ impl Table {
         let mut best = Evidence::default();
         let mut names_line = 0;
         let mut separator = ',';
+        let mut may_be_answers = false;
         for sample in &samples {
             for (index, evidence) in candidates(&sample.rows, choices, &text.cancellation)? {
                 text.cancellation.check()?;
@@ -52,6 +55,7 @@ impl Table {
                     best = evidence;
                     names_line = sample.rows[index].record.line;
                     separator = sample.separator;
+                    may_be_answers = may_continue_table(&sample.rows, index);
                 }
             }
         }
@@ -74,7 +78,7 @@ impl Table {
         if names.cells.len() > MAX_COLUMNS {
             return Err(SheetError::TooManyColumns);
         }
-        Ok(Self { titles, names, body, cancellation: text.cancellation.clone() })
+        Ok(Self { titles, names, may_be_answers, body, cancellation: text.cancellation.clone() })
     }
 
     /// Returns a table whose columns have empty names, if the first row is a person already.
@@ -87,6 +91,7 @@ impl Table {
         Some(Self {
             titles: Summary::default(),
             names: Record { cells: vec![String::new(); width], ..Record::default() },
+            may_be_answers: false,
             body: Records::new(text, sample.separator),
             cancellation: text.cancellation.clone(),
         })
@@ -147,8 +152,7 @@ fn is_person(rows: &[SampleRow], index: usize, choices: &[(String, String)]) -> 
     let people = if has_people_below { below } else { above };
     let columns: BTreeSet<_> = people.iter().flat_map(|it| it.addresses.iter().copied()).collect();
     let filled_cells = record.texts().len();
-    // An empty row usually ends the titles.
-    let is_attached = above.last().is_some_and(|it| it.record.last_line + 1 == record.line);
+    let is_attached = is_attached(rows, index);
     // Titles can have addresses too.
     let heads_addresses = has_people_below
         && columns.iter().take(ADDRESS_COLUMNS).any(|column| {
@@ -202,6 +206,27 @@ fn is_answer(rows: &[SampleRow], index: usize, is_heading: impl Fn(&str) -> bool
     width > 1
         && above.iter().filter(|it| it.record.cells.len() == width).any(begins_table)
         && meanings.any(|it| !it.column.ends_with("name"))
+}
+
+/// True if the titles above a row could also be the questions of a form, or earlier answers.
+fn may_continue_table(rows: &[SampleRow], index: usize) -> bool {
+    let above = &rows[..index];
+    let record = &rows[index].record;
+    let begins_table = |row: &SampleRow| {
+        let cells = &row.record.cells;
+        let questions = cells.iter().filter(|it| it.contains(char::is_alphabetic)).count();
+        match row.has_address() {
+            true => row.addresses.iter().any(|it| names_addresses(&excerpt(record.cell(*it)))),
+            false => questions > 1 && !cells.contains(&String::new()),
+        }
+    };
+    is_attached(rows, index)
+        && above.iter().filter(|it| it.record.cells.len() == record.cells.len()).any(begins_table)
+}
+
+/// True if a row directly follows another one. An empty row usually ends the titles.
+fn is_attached(rows: &[SampleRow], index: usize) -> bool {
+    rows[..index].last().is_some_and(|it| it.record.last_line + 1 == rows[index].record.line)
 }
 
 fn evidence(row: &Record, choices: &[(String, String)]) -> Evidence {

@@ -81,6 +81,26 @@ fn an_answer_without_an_address_is_not_the_header() {
 }
 
 #[test]
+fn a_header_that_could_be_an_answer_chooses_no_role_or_address() {
+    for above in ["Kontakt,Sonst", "Kontakt,Sonst\nb@,", "b@,"] {
+        let sheet = short(&format!("{above}\nemail,role\na@,admin"));
+        let error = sheet.open().err();
+        let is_asked =
+            matches!(error, Some(SheetError::HeaderUnclear { name: "role", number: 2, .. }));
+        assert!(is_asked, "{above}: {error:?}");
+        assert_eq!(sheet.headings().unwrap()[1].column, None);
+        for (choice, roles) in [("#2", "admin"), ("", "")] {
+            let row = choose(sheet.clone(), "role", choice).open().unwrap().last().unwrap();
+            assert_eq!(row.unwrap().invitation.roles.concat(), roles);
+        }
+    }
+    let sheet = short("Kontakt,Sonst\nnone,email\na@,eve@");
+    assert!(matches!(sheet.open(), Err(SheetError::SeveralAddresses { .. })));
+    assert_eq!(outcomes(&choose(sheet, "email", "#1")), ["a@x.org"]);
+    assert_eq!(first("Choir,Spring\n\nEmail,Role\na@x.org,admin").roles, ["admin"]);
+}
+
+#[test]
 fn a_comment_chooses_no_encoding() {
     // These are UTF-8, Windows-1250 and MacRoman, as Windows-1252 shows them.
     for word in ["MÃ¼ller\n", "Micha³ ", "MŸller "] {

@@ -107,9 +107,9 @@ fn unusable(error: &SheetError) -> Error {
         SheetError::Workbook => "workbook",
         SheetError::WorkbookTooLarge | SheetError::WorkbookTooComplex => "too_large",
         SheetError::NoAddresses { .. } => "no_email_column",
-        SheetError::ColumnRepeated { .. } | SheetError::SeveralAddresses { .. } => {
-            "column_repeated"
-        }
+        SheetError::ColumnRepeated { .. }
+        | SheetError::HeaderUnclear { .. }
+        | SheetError::SeveralAddresses { .. } => "column_repeated",
         SheetError::Unreadable(_) | SheetError::TooManyColumns | SheetError::Cancelled => {
             "unreadable"
         }

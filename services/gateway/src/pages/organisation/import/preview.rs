@@ -22,8 +22,8 @@ pub(super) struct Preview {
     pub spellings: Vec<(Encoding, Vec<String>)>,
     /// The sheet of a workbook that is read, and then its other sheets with addresses.
     pub sheets: Vec<String>,
-    /// True if the reader finds the addresses without a choice.
-    has_clear_headers: bool,
+    /// True if the reader understands the columns without a choice.
+    pub has_clear_headers: bool,
 }
 
 impl Preview {

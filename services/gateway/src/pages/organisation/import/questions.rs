@@ -133,7 +133,7 @@ impl Answers {
     pub fn columns(&self, preview: &Preview) -> Vec<InvitationImportColumn> {
         let leaves_out_phones =
             preview.others.iter().any(|it| it.has_phones && it.column.is_none());
-        if self.meanings == recognised(preview) && !leaves_out_phones {
+        if preview.has_clear_headers && self.meanings == recognised(preview) && !leaves_out_phones {
             return Vec::new();
         }
         let column = |name: &str| {

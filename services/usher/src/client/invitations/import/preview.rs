@@ -27,6 +27,9 @@ pub(super) fn open(sheet: &Sheet) -> anyhow::Result<Rows> {
         SheetError::ColumnRepeated { name, first, .. } => {
             anyhow!("{error}. Choose one, for example with --column '{name}=#{first}'")
         }
+        SheetError::HeaderUnclear { name, number, .. } => anyhow!(
+            "{error}. Read it with --column '{name}=#{number}', or ignore it with --column {name}="
+        ),
         SheetError::SeveralAddresses { candidates } => {
             let options = candidates.iter().map(|it| {
                 let examples = it.examples.join(", ");
