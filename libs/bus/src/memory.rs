@@ -31,6 +31,8 @@ struct Consumer {
     queue: Queue,
     handler: Handler,
     permits: Arc<Semaphore>,
+    /// The permits of messages with priority, which so wait for no others.
+    priority_permits: Arc<Semaphore>,
     running: TaskTracker,
 }
 
@@ -107,12 +109,15 @@ impl MemoryBus {
 
     /// Binds the queue of a consumer. It stays bound until its [`Binding`] has run or is dropped.
     pub(crate) fn bind(&self, queue: Queue, handler: Handler) -> Binding {
-        let permits = Arc::new(Semaphore::new(queue.concurrency.into()));
-        let running = TaskTracker::new();
-        let consumer =
-            Consumer { queue, handler, permits: permits.clone(), running: running.clone() };
-        lock(&self.consumers).push(consumer);
-        Binding { bus: self.clone(), permits, running }
+        let consumer = Consumer {
+            queue,
+            handler,
+            permits: Arc::new(Semaphore::new(queue.concurrency.into())),
+            priority_permits: Arc::new(Semaphore::new(queue.concurrency.into())),
+            running: TaskTracker::new(),
+        };
+        lock(&self.consumers).push(consumer.clone());
+        Binding { bus: self.clone(), consumer }
     }
 
     pub(crate) fn bind_dead_letters(&self, handler: DeadLetterHandler) {
@@ -126,8 +131,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 pub(crate) struct Binding {
     bus: MemoryBus,
-    permits: Arc<Semaphore>,
-    running: TaskTracker,
+    consumer: Consumer,
 }
 
 impl Binding {
@@ -135,13 +139,14 @@ impl Binding {
         stop.cancelled().await;
         // Messages that wait for a permit, and new ones, now find the semaphore closed and are postponed.
         // Messages that have begun are finished. Then the queue is unbound.
-        self.permits.close();
-        self.running.close();
-        self.running.wait().await;
+        self.consumer.permits.close();
+        self.consumer.priority_permits.close();
+        self.consumer.running.close();
+        self.consumer.running.wait().await;
     }
 
     fn unbind(&self) {
-        lock(&self.bus.consumers).retain(|consumer| !Arc::ptr_eq(&consumer.permits, &self.permits));
+        lock(&self.bus.consumers).retain(|it| !Arc::ptr_eq(&it.permits, &self.consumer.permits));
     }
 }
 
@@ -157,7 +162,8 @@ const PERMIT_WAIT: Duration = Duration::from_secs(1);
 
 impl Consumer {
     async fn handle(&self, message: Message) -> Result<(), HandlerError> {
-        let Ok(Ok(_permit)) = timeout(PERMIT_WAIT, self.permits.acquire()).await else {
+        let permits = if message.has_priority { &self.priority_permits } else { &self.permits };
+        let Ok(Ok(_permit)) = timeout(PERMIT_WAIT, permits.acquire()).await else {
             // The handler has not begun, so this uses no attempt.
             let why = "the consumer is busy or stopping".to_owned();
             return Err(HandlerError::Defer(Duration::ZERO, why));
@@ -195,6 +201,7 @@ mod tests {
             must_arrive: true,
             queue: None,
             redelivered: false,
+            has_priority: false,
         }
     }
 

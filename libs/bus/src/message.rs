@@ -36,6 +36,8 @@ pub struct Message {
     ///
     /// A consumer always reads `true`: a message that a queue has accepted must not get lost.
     pub must_arrive: bool,
+    /// True if the message overtakes the others that wait in its queue. RabbitMQ 3 ignores it.
+    pub has_priority: bool,
 }
 
 /// The queue of a consumer, with its bindings.

@@ -6,6 +6,8 @@ mod proxy;
 mod rabbitmq;
 
 use std::{
+    io::{Read as _, Write as _},
+    net::TcpStream,
     sync::{
         Arc, Mutex,
         atomic::{AtomicBool, AtomicU32, Ordering},
@@ -79,6 +81,7 @@ fn message(routing_key: &str) -> Message {
         must_arrive: true,
         queue: None,
         redelivered: false,
+        has_priority: false,
     }
 }
 
@@ -402,6 +405,55 @@ async fn a_queue_limits_how_many_messages_are_handled_at_once(bus: Bus) {
         .await;
     let max_running = max_running.load(Ordering::SeqCst);
     assert!((2..=4).contains(&max_running), "{max_running} at once");
+}
+
+#[tokio::test]
+async fn a_message_with_priority_overtakes_a_backlog_in_process() {
+    assert!(priority_overtakes(open(&BusUrl::Memory)).await);
+}
+
+#[tokio::test]
+#[ignore = "needs RabbitMQ: cargo xtask test"]
+async fn a_message_with_priority_overtakes_a_backlog_from_rabbitmq_4() {
+    let host = servers::rabbitmq().await;
+    // The client library does not show the version, which the server names in its greeting.
+    let server = host.url.parse::<lapin::uri::AMQPUri>().unwrap().authority;
+    let mut socket = TcpStream::connect((server.host, server.port)).unwrap();
+    socket.write_all(b"AMQP\0\0\x09\x01").unwrap();
+    let mut greeting = [0; 2_048];
+    let length = socket.read(&mut greeting).unwrap();
+    let version = greeting[..length].windows(14).find(|it| it.starts_with(b"versionS")).unwrap();
+    let overtakes = priority_overtakes(open(&BusUrl::RabbitMq(host.url.clone()))).await;
+    assert_eq!(overtakes, !version.ends_with(b"3."));
+}
+
+async fn priority_overtakes(bus: Bus) -> bool {
+    let start = CancellationToken::new();
+    let received = ReceivedMessages::default();
+    let started = start.clone();
+    let keep = received.handler();
+    let handler: Handler = Arc::new(move |message| {
+        let started = started.clone();
+        let received = keep(message);
+        Box::pin(async move {
+            started.cancelled().await;
+            tokio::task::yield_now().await;
+            received.await
+        })
+    });
+    let _running = RunningConsumer::start(&bus, LEFT, handler);
+    // In one process, a publish waits for the consumer.
+    if matches!(bus, Bus::Memory(_)) {
+        start.cancel();
+    }
+    publish(&bus, &message("test.created.v1")).await;
+    let mut batch: Vec<_> = (0..28).map(|_| message("test.created.v1")).collect();
+    batch.push(Message { has_priority: true, ..message("test.created.v1") });
+    bus.publish(batch).await;
+    start.cancel();
+    eventually("all messages are handled", async || (received.ids().len() == 30).then_some(()))
+        .await;
+    received.0.lock().unwrap()[..15].iter().any(|it| it.has_priority)
 }
 
 async fn a_stopping_consumer_finishes_the_message_that_it_has_begun(bus: Bus) {

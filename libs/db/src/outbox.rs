@@ -80,7 +80,12 @@ pub struct Event {
     pub queue: Option<String>,
     /// The service that published the event first, if it was another one.
     pub source: Option<String>,
+    /// True if the event is claimed before the waiting events of other subjects.
+    pub has_priority: bool,
 }
+
+/// The backlog that an event with priority overtakes.
+const HEAD_START: Duration = Duration::hours(1);
 
 /// Writes events in the transaction of the change that they report.
 pub async fn insert(tx: &Transaction, events: Vec<Event>) -> Result<(), DbErr> {
@@ -137,7 +142,7 @@ fn row(event: Event) -> ActiveModel {
         payload: Set(event.payload),
         traceparent: Set(event.traceparent),
         created_at: Set(event.at),
-        available_at: Set(event.at),
+        available_at: Set(if event.has_priority { event.at - HEAD_START } else { event.at }),
         attempts: Set(0),
         dead: Set(None),
         must_arrive: Set(event.must_arrive),

@@ -131,5 +131,6 @@ fn into_event(row: Model) -> outbox::Event {
         must_arrive: true,
         queue: Some(row.queue),
         source: None,
+        has_priority: false,
     }
 }

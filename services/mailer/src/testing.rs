@@ -352,6 +352,7 @@ impl TestService {
             attempt: 1,
             queue: None,
             redelivered: false,
+            has_priority: false,
         }
     }
 

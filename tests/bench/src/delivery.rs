@@ -98,6 +98,7 @@ async fn relayed(channel: &Channel, database: &Database) -> Result<f64> {
         must_arrive: true,
         queue: None,
         source: None,
+        has_priority: false,
     };
     let tx = database.begin().await?;
     for _ in 0..EVENTS / 1_000 {

@@ -299,6 +299,9 @@ fn get(headers: &FieldTable, name: &str) -> Option<String> {
     }
 }
 
+/// The priority that quorum queues give a message without one. Any higher one overtakes it.
+const NORMAL_PRIORITY: u8 = 4;
+
 pub(super) fn properties(message: &Message) -> BasicProperties {
     let mut headers = FieldTable::default();
     let mut set = |name: &str, value: &str| set(&mut headers, name, value);
@@ -318,6 +321,7 @@ pub(super) fn properties(message: &Message) -> BasicProperties {
     BasicProperties::default()
         .with_content_type("application/protobuf".into())
         .with_delivery_mode(2)
+        .with_priority(NORMAL_PRIORITY + u8::from(message.has_priority))
         .with_message_id(message.id.to_string().into())
         .with_headers(headers)
 }
@@ -356,5 +360,6 @@ fn without_payload(properties: &BasicProperties, redelivered: bool) -> Option<Me
         redelivered,
         // A delay queue and the queue of dead letters must not lose the message.
         must_arrive: true,
+        has_priority: *properties.priority() > Some(NORMAL_PRIORITY),
     })
 }

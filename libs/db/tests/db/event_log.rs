@@ -31,6 +31,7 @@ async fn write(database: &Database, days: impl IntoIterator<Item = u16>) -> Tran
         must_arrive: true,
         queue: None,
         source: None,
+        has_priority: false,
     };
     let tx = database.begin().await.unwrap();
     outbox::insert_and_log(&tx, days.into_iter().map(event).collect(), &["logged"]).await.unwrap();

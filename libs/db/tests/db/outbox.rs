@@ -42,6 +42,7 @@ fn event(&(id, subject): &(u128, u128), at: Time) -> Event {
         must_arrive: true,
         queue: None,
         source: None,
+        has_priority: false,
     }
 }
 

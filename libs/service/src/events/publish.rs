@@ -1,5 +1,6 @@
 //! Publishes events through the transactional outbox.
 
+use api::identity::v1::{AccountMail, AccountMailDue};
 use db::{DbErr, Transaction, outbox};
 use kernel::{Clock, Uuid};
 use prost::Message;
@@ -41,7 +42,7 @@ impl Event {
         Self { id: Some(id), traceparent, ..self }
     }
 
-    /// Sends the event to one queue, as a replay that other subscribers do not see.
+    /// Sends the event to one queue, so that other subscribers do not see it again.
     pub fn only_for(self, queue: &str) -> Self {
         Self { queue: Some(queue.to_owned()), ..self }
     }
@@ -51,6 +52,7 @@ impl Event {
             id: self.id.unwrap_or_else(|| clock.new_id()),
             routing_key: self.routing_key.to_owned(),
             subject: self.subject,
+            has_priority: has_priority(self.routing_key, &self.payload),
             payload: self.payload,
             traceparent: self.traceparent,
             at: clock.now(),
@@ -59,6 +61,14 @@ impl Event {
             source: None,
         }
     }
+}
+
+/// Returns true if an event asks for a code. Codes share a queue with password resets, which strangers can flood.
+pub(super) fn has_priority(routing_key: &str, payload: &[u8]) -> bool {
+    routing_key == api::events::ACCOUNT_MAIL
+        && AccountMailDue::decode(payload).is_ok_and(|it| {
+            matches!(it.mail(), AccountMail::SignInCode | AccountMail::VerificationCode)
+        })
 }
 
 /// Writes events to the outbox, in one statement. They leave after `tx` has committed.

@@ -19,6 +19,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
+use super::publish::has_priority;
 use crate::{
     Timer, deadline,
     server::module::LONG_HANDLER_TIMEOUT,
@@ -322,6 +323,7 @@ impl Relay {
             must_arrive: row.must_arrive,
             queue: row.queue.clone(),
             redelivered: false,
+            has_priority: has_priority(&row.routing_key, &row.payload),
         }
     }
 }

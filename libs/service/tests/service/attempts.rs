@@ -65,6 +65,7 @@ impl Scene {
             queue: None,
             redelivered: false,
             must_arrive: true,
+            has_priority: false,
         }
     }
 

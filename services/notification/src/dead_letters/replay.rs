@@ -51,5 +51,6 @@ fn event(row: Model) -> Option<Event> {
         must_arrive: true,
         queue: Some(row.queue),
         source: row.source.strip_prefix("usher/").map(str::to_owned),
+        has_priority: false,
     })
 }

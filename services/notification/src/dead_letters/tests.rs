@@ -87,6 +87,7 @@ fn message(fixture: &TestService) -> Message {
         queue: None,
         redelivered: false,
         must_arrive: true,
+        has_priority: false,
     }
 }
 

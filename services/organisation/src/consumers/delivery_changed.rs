@@ -193,6 +193,7 @@ mod tests {
                 attempt: 1,
                 queue: None,
                 redelivered: false,
+                has_priority: false,
             };
             handle(&self.fixture.service, message).await
         }

@@ -258,6 +258,7 @@ mod tests {
             attempt: 1,
             queue: None,
             redelivered: false,
+            has_priority: false,
         }
     }
 

@@ -246,6 +246,7 @@ mod tests {
             must_arrive: true,
             queue: None,
             redelivered: false,
+            has_priority: false,
         };
         for _ in 0..2 {
             handle(&fixture.service, message.clone()).await.unwrap();

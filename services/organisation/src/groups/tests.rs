@@ -99,6 +99,7 @@ impl TestService {
             must_arrive: true,
             queue: None,
             redelivered: false,
+            has_priority: false,
         }
     }
 

@@ -143,6 +143,7 @@ impl SlowMail {
             attempt: 1,
             queue: None,
             redelivered: false,
+            has_priority: false,
         }
     }
 

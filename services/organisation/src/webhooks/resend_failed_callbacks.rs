@@ -90,5 +90,6 @@ fn event(row: Model) -> outbox::Event {
         // Only the webhook's own queue gets the copy.
         queue: Some(row.queue),
         source: None,
+        has_priority: false,
     }
 }

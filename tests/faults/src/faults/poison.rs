@@ -77,6 +77,7 @@ async fn put_row(database: &Database) {
         must_arrive: true,
         queue: None,
         source: None,
+        has_priority: false,
     };
     let tx = database.begin().await.expect("a transaction");
     outbox::insert(&tx, vec![event]).await.expect("a row");

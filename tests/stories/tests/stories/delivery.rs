@@ -344,6 +344,7 @@ async fn the_same_event_delivered_twice_sends_one_mail() {
         must_arrive: true,
         queue: None,
         redelivered: false,
+        has_priority: false,
     };
     let answers = bus.publish(vec![message; 10]).await;
     assert!(answers.iter().all(Result::is_ok), "{answers:?}");

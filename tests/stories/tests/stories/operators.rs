@@ -158,6 +158,7 @@ async fn poison_becomes_dead_letters_and_other_invitations_are_mailed() {
         queue: None,
         redelivered: false,
         must_arrive: true,
+        has_priority: false,
     };
     let unknown = InvitationCreated {
         invitation_id: Clock::System.new_id().to_string(),

@@ -2,6 +2,7 @@
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
+use api::identity::v1::{AccountMail, AccountMailDue};
 use bus::{BusUrl, Handler, Queue};
 use kernel::Uuid;
 use sea_orm::ConnectionTrait as _;
@@ -42,6 +43,27 @@ async fn tables(folder: &tempfile::TempDir) -> Database {
     let tables = db::migration::Tables::new("test", "");
     db::migration::migrate(&url, &tables, "test").await.unwrap();
     Database::connect(&url, "test", 2).await.unwrap()
+}
+
+#[tokio::test]
+async fn a_code_leaves_before_earlier_resets_and_with_priority() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let clock = Clock::System;
+    let kinds =
+        [AccountMail::PasswordReset, AccountMail::SignInCode, AccountMail::VerificationCode];
+    let events = kinds.map(|kind| {
+        let data = AccountMailDue { mail: kind.into(), ..Default::default() };
+        crate::Event::required(api::events::ACCOUNT_MAIL, clock.new_id(), &data)
+    });
+    let tx = database.begin().await.unwrap();
+    crate::publish(&tx, &clock, events).await.unwrap();
+    tx.commit().await.unwrap();
+
+    let relay = relay(&database, Bus::open(&BusUrl::Memory, None, RetrySteps::default()), &clock);
+    for is_code in [true, true, false] {
+        assert_eq!(relay.message(&relay.claim().await.unwrap()[0]).has_priority, is_code);
+    }
 }
 
 #[tokio::test]

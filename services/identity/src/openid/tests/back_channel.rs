@@ -296,6 +296,7 @@ fn message(scene: &Scene, routing_key: &str, payload: Vec<u8>) -> Message {
         must_arrive: true,
         queue: None,
         redelivered: false,
+        has_priority: false,
     }
 }
 

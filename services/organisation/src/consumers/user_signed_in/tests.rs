@@ -38,6 +38,7 @@ async fn sign_in_now(fixture: &TestService, who: &Account, has_mfa: bool) -> Str
         must_arrive: false,
         queue: None,
         redelivered: false,
+        has_priority: false,
     };
     handle(&fixture.service, message).await.unwrap();
     at.date_naive().to_string()

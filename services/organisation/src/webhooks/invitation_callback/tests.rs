@@ -200,6 +200,7 @@ async fn a_repeated_event_causes_one_callback(test_infra: TestInfra) {
         must_arrive: true,
         queue: None,
         redelivered: false,
+        has_priority: false,
     };
     for _ in 0..2 {
         handle(service, &service::RootSlots::new(super::QUEUE), message.clone()).await.unwrap();

@@ -57,6 +57,7 @@ async fn a_webhook_has_the_former_subject_for_as_long_as_it_can_be_sent(test_inf
         must_arrive: true,
         queue: None,
         redelivered: false,
+        has_priority: false,
     };
     handle(&scene.fixture.service, &RootSlots::new(QUEUE), message).await.unwrap();
     assert_eq!(data(scene.sink.got().remove(4)), expected);
