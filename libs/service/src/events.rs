@@ -1,6 +1,8 @@
-//! Events and background work: the outbox and its relay, the retries of consumers, and timers.
+//! Events and background work: the outbox and its relay, the event log, the retries and catch-up of consumers, and timers.
 
 pub(crate) mod attempts;
+pub(crate) mod catch_up;
+pub(crate) mod event_log;
 pub(crate) mod outboxes;
 pub(crate) mod publish;
 pub(crate) mod relay;

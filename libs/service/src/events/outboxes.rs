@@ -106,6 +106,6 @@ fn stuck_event(row: outbox::Model) -> StuckEvent {
     }
 }
 
-fn failed(error: DbErr) -> Status {
+pub(super) fn failed(error: DbErr) -> Status {
     if db::is_unavailable(&error) { status::unavailable(&error) } else { status::internal(&error) }
 }

@@ -72,12 +72,15 @@ pub(super) fn has_priority(routing_key: &str, payload: &[u8]) -> bool {
 }
 
 /// Writes events to the outbox, in one statement. They leave after `tx` has committed.
+///
+/// Those of [`api::events::LOGGED`] also go into the event log.
 pub async fn publish(
     tx: &Transaction,
     clock: &Clock,
     events: impl Into<Vec<Event>>,
 ) -> Result<(), DbErr> {
-    outbox::insert(tx, events.into().into_iter().map(|event| event.into_row(clock)).collect()).await
+    let rows = events.into().into_iter().map(|event| event.into_row(clock)).collect();
+    outbox::insert_and_log(tx, rows, api::events::LOGGED).await
 }
 
 /// Writes events that were counted before to the outbox, unless they are still there. Each keeps its identifier.

@@ -34,6 +34,7 @@ pub struct Timer {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Polling,
+    CatchUp,
     Measurement,
     Hourly,
 }
@@ -52,6 +53,7 @@ impl Kind {
     fn schedule(self) -> Schedule {
         let seconds = match self {
             Self::Polling => [1, 45, 30],
+            Self::CatchUp => [1, 45, 2],
             Self::Measurement => [10, 10, 10],
             Self::Hourly => [3_600, 300, 120],
         };
@@ -71,6 +73,15 @@ impl Timer {
         work: fn(&S) -> Run<'_, bool>,
     ) -> Self {
         Self::of_kind(Kind::Polling, name, state, work, |has_more| has_more)
+    }
+
+    /// Creates a polling timer that resumes within seconds of an outage. A shutdown cancels its run.
+    pub(crate) fn catch_up<S: Send + Sync + 'static>(
+        name: &str,
+        state: S,
+        work: fn(&S) -> Run<'_, bool>,
+    ) -> Self {
+        Self::of_kind(Kind::CatchUp, name, state, work, |has_more| has_more)
     }
 
     /// Creates a timer that measures or probes something every ten seconds. A shutdown cancels its run.

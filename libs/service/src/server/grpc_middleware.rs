@@ -106,7 +106,11 @@ pub(crate) async fn guard(
         let labels = [label("method", method), label("reason", reason)];
         middleware.instruments.refusals.add(1, &labels);
     }
-    span.in_scope(|| tracing::info!(?code, elapsed_ms = elapsed.as_millis() as u64, "rpc"));
+    // The services poll for events and keys, which would fill the output of an idle system.
+    let is_poll = method.ends_with("/ReadEventLog") || method.ends_with("/GetKeySet");
+    if code != Code::Ok || !is_poll {
+        span.in_scope(|| tracing::info!(?code, elapsed_ms = elapsed.as_millis() as u64, "rpc"));
+    }
     response
 }
 

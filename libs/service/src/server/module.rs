@@ -12,7 +12,7 @@ use tonic::service::Routes;
 use tracing::Instrument as _;
 
 use crate::{
-    Timer, deadline,
+    Auth, Timer, deadline,
     telemetry::{self, Instruments, label},
 };
 
@@ -21,6 +21,12 @@ pub type Check = Arc<dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send +
 
 /// A check that returns true if a session has ended.
 pub type SessionCheck = Arc<dyn Fn(Uuid) -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync>;
+
+/// Signs a token for the service's own calls. `None` if that fails.
+pub(crate) type OwnAuth = Arc<dyn Fn() -> Option<Auth> + Send + Sync>;
+
+/// Returns true for a missed event that must not wait behind a backlog.
+pub(crate) type IsUrgent = fn(&Message) -> bool;
 
 /// A service that is ready to run. The function `build(&Infra)` of each service returns one.
 pub struct Module {
@@ -33,6 +39,8 @@ pub struct Module {
     /// Only the identity service has it: the check of a session in its database, for the time while the cache
     /// is down.
     pub has_ended: Option<SessionCheck>,
+    /// Only the identity service has it, because it has no account: the token with which it reads event logs.
+    pub own_auth: Option<OwnAuth>,
     /// The pages and REST endpoints, if there are any.
     pub http: Option<axum::Router>,
     /// The consumers on the bus. If there is a database, its table `attempts` counts their attempts
@@ -87,6 +95,7 @@ impl Module {
             grpc: None,
             public: &[],
             has_ended: None,
+            own_auth: None,
             http: None,
             consumers: Vec::new(),
             dead_letters: None,
@@ -102,7 +111,9 @@ impl Module {
 pub struct Consumer {
     /// The queue.
     pub queue: Queue,
-    handler: Handler,
+    pub(crate) handler: Handler,
+    /// `None` if the consumer does not catch up.
+    pub(crate) is_urgent: Option<IsUrgent>,
 }
 
 /// Time for a consumer to handle one message. It outlasts a database failover, because an unrecorded effect is
@@ -133,6 +144,19 @@ impl Consumer {
         Self::within(LONG_HANDLER_TIMEOUT, queue, handle)
     }
 
+    /// Makes the consumer pull the events of [`api::events::LOGGED`] that the bus has not delivered in time.
+    ///
+    /// The handler must note each event in the inbox of its module's database. It gets missed events in any order,
+    /// perhaps while it handles their copies from the bus. Failures are retried every few seconds, for days.
+    pub fn with_catch_up(self, is_urgent: IsUrgent) -> Self {
+        Self { is_urgent: Some(is_urgent), ..self }
+    }
+
+    /// Returns true after [`Self::with_catch_up`].
+    pub fn catches_up(&self) -> bool {
+        self.is_urgent.is_some()
+    }
+
     fn within<F, W>(limit: Duration, queue: Queue, handle: F) -> Self
     where
         F: Fn(Message) -> W + Send + Sync + 'static,
@@ -148,11 +172,7 @@ impl Consumer {
             let parts = parts.clone();
             Box::pin(async move { observe(queue, limit, &parts.0, &parts.1, message).await })
         });
-        Self { queue, handler }
-    }
-
-    pub(crate) fn handler(&self) -> Handler {
-        self.handler.clone()
+        Self { queue, handler, is_urgent: None }
     }
 }
 

@@ -7,9 +7,10 @@ use std::{
 };
 
 use anyhow::Context as _;
+use api::operations::v1::event_log_service_server::EventLogServiceServer;
 use axum::middleware;
 use bus::Bus;
-use db::{Database, attempts, idempotency, inbox};
+use db::{Database, attempts, event_log, idempotency, inbox};
 use kernel::Clock;
 use tokio::{net::TcpListener, task::JoinSet};
 use tokio_util::sync::CancellationToken;
@@ -17,8 +18,10 @@ use tonic::{service::Routes, transport::Server};
 use tower::{ServiceExt as _, service_fn};
 
 use crate::{
-    Check, Drain, Infra, Module, Timer,
+    Check, Consumer, Drain, Infra, Module, Timer,
     events::attempts::Attempts,
+    events::catch_up,
+    events::event_log::{EVENT_LOG_RETENTION, EventLog},
     events::outboxes::Outbox,
     events::relay::{self, Relay},
     server::grpc_middleware::{self, GrpcMiddleware},
@@ -42,6 +45,7 @@ const DATABASE_CLOSE_WAIT: Duration = Duration::from_millis(500);
 const CONNECTION_LIFETIME: Duration = Duration::from_secs(1_800);
 /// Retention of the records by which consumers deduplicate events and count attempts. It exceeds any retry backoff.
 const INBOX_RETENTION: kernel::Duration = kernel::Duration::days(7);
+const _: () = assert!(EVENT_LOG_RETENTION.num_days() < INBOX_RETENTION.num_days());
 
 /// The listening sockets of a process. They are opened first, so that an address in use is reported early.
 pub struct Listeners {
@@ -101,7 +105,8 @@ pub async fn run(
     edges.spawn(watch_readiness(readiness.clone(), stop.clone()));
     let mut relays = Vec::new();
 
-    for module in modules {
+    for mut module in modules {
+        catch_up::add_timers(&infra, &mut module)?;
         let Module { name, grpc, public, has_ended, http, .. } = module;
         let Module { consumers, database, mut timers, .. } = module;
         let has_consumers = !consumers.is_empty();
@@ -122,9 +127,11 @@ pub async fn run(
             let listener = take(&mut listeners, name)?;
             if let Some(database) = database.clone() {
                 let (clock, peers) = (infra.clock.clone(), infra.peers(name)?);
+                let log = EventLogServiceServer::new(EventLog(database.clone()));
                 let outbox = Outbox { service: name, database, clock, peers };
                 let bytes = infra.settings.message_bytes;
                 routes = routes.add_service(outbox.server().max_decoding_message_size(bytes));
+                routes = routes.add_service(log.max_decoding_message_size(bytes));
             }
             let (identity, instruments) = (infra.peers(name)?, Instruments::new());
             let state = GrpcMiddleware {
@@ -144,8 +151,7 @@ pub async fn run(
             let listener = take(&mut listeners, name)?;
             edges.spawn(http::serve(router, listener, stop.clone()));
         }
-        for consumer in consumers {
-            let (queue, mut handler) = (consumer.queue, consumer.handler());
+        for Consumer { queue, mut handler, .. } in consumers {
             if let Some(database) = database.clone() {
                 let (clock, steps) = (infra.clock.clone(), infra.settings.retry_steps.clone());
                 handler = Attempts { database, clock, steps }.counting(queue, handler);
@@ -219,6 +225,7 @@ fn common_timers(
     let mut timers = vec![
         relay::measurement(service, database.clone(), clock.clone()),
         prune("inbox", |it, now| Box::pin(inbox::prune(it, now - INBOX_RETENTION))),
+        prune("event-log", |it, now| Box::pin(event_log::prune(it, now - EVENT_LOG_RETENTION))),
         prune("idempotency-keys", |it, now| {
             Box::pin(idempotency::prune(it, now - idempotency::KEY_RETENTION))
         }),
