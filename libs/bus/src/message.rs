@@ -26,7 +26,7 @@ pub struct Message {
     pub attempt: u32,
     /// The only queue that gets the message, or `None` for all queues that are bound to its routing key.
     ///
-    /// It is set when an operator replays a dead letter of that queue.
+    /// It is set when an operator replays a dead letter of that queue, or a service repeats an event for it.
     pub queue: Option<String>,
     /// True if the broker has delivered the message before and got no acknowledgement.
     ///
