@@ -20,6 +20,7 @@ pub(crate) mod report_bounce;
 pub(crate) mod resend;
 pub(crate) mod resend_failed;
 mod resending;
+pub(crate) mod restore_hold;
 mod retry;
 pub(crate) mod retry_now;
 pub(crate) mod withdraw;

@@ -42,7 +42,7 @@ use db::{
     Database, DbErr,
     migration::{Format0, Migration, Step, Tables},
 };
-use kernel::{Clock, MailDomain, SealKey};
+use kernel::{Clock, MailDomain, SealKey, Uuid};
 use service::{Gauge, Infra, MAIL_QUEUES, Module, Peers, Timer};
 
 use crate::{
@@ -50,16 +50,28 @@ use crate::{
     entity::sender::SenderSettings, instruments::Instruments,
 };
 
+pub use deliveries::restore_hold::RestoreHold;
+pub use entity::restore::HoldDecision;
+
 const NAME: &str = "notification";
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
-    steps: &[Step {
-        format: 2,
-        oldest_reader: 1,
-        sql: include_str!("migration/format_2.sql"),
-        postgres: "",
-        sqlite: "",
-    }],
+    steps: &[
+        Step {
+            format: 2,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_2.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+        Step {
+            format: 4,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_4.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+    ],
     format_0: Some(Format0 { migrations: 11, fill: migration::from_format_0::fill }),
     ..Tables::new("notification", include_str!("migration/tables.sql"))
 };
@@ -86,11 +98,14 @@ struct Notification {
     mail_domain: String,
     /// The daily rate limit of emails to one address. It counts the emails that people ask for.
     emails_per_recipient: cache::RateLimit,
+    /// The newest restore from a backup. It changes only while the service is stopped.
+    restore_id: Option<Uuid>,
 }
 
 impl Notification {
-    fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
+    async fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
         Ok(Self {
+            restore_id: entity::restore::newest(database.read()).await?.map(|it| it.id),
             database,
             clock: infra.clock.clone(),
             cache: infra.cache.clone(),
@@ -125,7 +140,7 @@ impl Notification {
 /// Builds the service, ready to run.
 pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     let database = infra.tables(&TABLES).await?;
-    let notification = Arc::new(Notification::new(infra, database.clone())?);
+    let notification = Arc::new(Notification::new(infra, database.clone()).await?);
     let hourly = |name, work| Timer::hourly(name, notification.clone(), work);
     let timers = vec![
         deliveries::recover::timer(notification.clone(), infra.bus.clone()),
@@ -134,6 +149,9 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
         }),
         Timer::measurement("notification.dead-letter-metrics", database.clone(), |it| {
             Box::pin(measure_dead_letters(it))
+        }),
+        Timer::measurement("notification.restore-metrics", notification.clone(), |it| {
+            Box::pin(deliveries::restore_hold::measure(it))
         }),
         hourly("notification.dead-letters-prune", |it| Box::pin(dead_letters::keep::prune(it))),
         hourly("notification.deliveries-prune", |it| Box::pin(deliveries::prune::prune(it))),

@@ -66,7 +66,7 @@ impl TestService {
         test_infra.migrate("notification", crate::migrate).await;
         let published = listen(&test_infra);
         let database = test_infra.infra.database("notification").await.unwrap();
-        let notification = crate::Notification::new(&test_infra.infra, database).unwrap();
+        let notification = crate::Notification::new(&test_infra.infra, database).await.unwrap();
         let served = serve(&test_infra).await;
         Self {
             test_infra,

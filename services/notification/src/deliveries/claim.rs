@@ -18,7 +18,7 @@ use crate::{
     entity::{
         attempt,
         delivery::{self, Model, State},
-        suppression,
+        restore, suppression,
     },
     error::Error,
 };
@@ -34,6 +34,8 @@ use crate::{
 ///
 /// An address on the suppression list gets no email. If it has only unsubscribed, it gets no reminders. Every
 /// reminder that is sent has a link to unsubscribe.
+///
+/// An email from before a restore is held until the operator decides about it.
 ///
 /// Needs the scope `deliveries.write`. Events: `notification.delivery.suppressed.v1` or `….failed.v1`, if the
 /// call leads to such a state.
@@ -71,11 +73,21 @@ async fn claim_all(
     let suppressed = suppression::find_reasons(&tx, recipients).await?;
     let mut claims = Claims { notification, suppressed, now, changed: Vec::new() };
 
+    let later_restore =
+        |mail: &ClaimRequest| notification.restore_id.filter(|id| mail.event_id < *id);
+    let hold = match mails.iter().find_map(later_restore) {
+        Some(id) => restore::lock_reason(&tx, id).await?,
+        None => None,
+    };
+
     // Most deliveries are new, so each is inserted with its claim.
     let mut new = Vec::with_capacity(mails.len());
     for mail in mails {
         let mut row = mail.row(notification, now)?;
-        claims.claim_or_end(mail, &mut row);
+        match later_restore(mail).and(hold) {
+            Some(reason) => row.change_state(State::Suppressed, reason, now),
+            None => claims.claim_or_end(mail, &mut row),
+        }
         new.push(row);
     }
     let inserted = delivery::insert_if_absent(&tx, &new).await?;

@@ -100,8 +100,7 @@ pub(crate) async fn resend_failed_deliveries(
         }
         match delivery::lock(&tx, listed.id).await? {
             Some(mut row) if row.version == listed.version => {
-                let has_issue = row.invitation_id.is_some() && row.issue > 0;
-                let reason = if has_issue { Reason::Held } else { Reason::Resent };
+                let reason = row.bulk_reason();
                 requeue(&tx, notification, &mut row, reason).await?;
                 resent.push(row);
             }

@@ -101,6 +101,8 @@ pub(crate) enum Reason {
     Superseded,
     AccountClosed,
     RecipientChanged,
+    RestoreHeld,
+    RestoreDropped,
 }
 
 impl Reason {
@@ -134,6 +136,8 @@ impl Reason {
             Self::Superseded => "superseded",
             Self::AccountClosed => "account_closed",
             Self::RecipientChanged => "recipient_changed",
+            Self::RestoreHeld => "restore_held",
+            Self::RestoreDropped => "restore_dropped",
         }
     }
 

@@ -142,6 +142,11 @@ impl Model {
         self.reason == Reason::Held.as_str()
     }
 
+    /// Returns the reason with which the email is queued as one of many. An invitation's waits in the mail queue.
+    pub(crate) fn bulk_reason(&self) -> Reason {
+        if self.invitation_id.is_some() && self.issue > 0 { Reason::Held } else { Reason::Resent }
+    }
+
     /// Changes the state and its reason. The time of a change is never before the last one, even if the
     /// clocks of two machines differ.
     pub(crate) fn change_state(&mut self, state: State, reason: Reason, now: Time) {
