@@ -32,6 +32,7 @@ pub use infra::{ENDED_SESSIONS_KNOWN, Infra, SESSIONS_RESTORED, ended_session, r
 pub use mail_pace::{MailPace, max_waiting_mails};
 pub use peers::{Auth, Peer, Peers};
 pub use resource_keys::{list_resource_keys, parse_adoption};
+pub use server::grpc_middleware::TOKEN_REFUSED;
 pub use server::http_middleware::HttpMiddleware;
 pub use server::management::Management;
 pub use server::module::{Check, Consumer, Drain, Module, SessionCheck};

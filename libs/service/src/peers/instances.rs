@@ -101,7 +101,7 @@ impl Instances {
         ))
     }
 
-    fn with(endpoint: FromFiles<Endpoint>, lookup: Lookup) -> Self {
+    pub fn with(endpoint: FromFiles<Endpoint>, lookup: Lookup) -> Self {
         let known = Mutex::default();
         let looked_up = AsyncMutex::default();
         Self { endpoint, lookup, known, looked_up, turn: AtomicUsize::default() }

@@ -10,13 +10,16 @@ use std::{
 
 use futures::future::BoxFuture;
 use h2::Reason;
-use http::{HeaderValue, Request, Response, header::CONTENT_TYPE};
+use http::{
+    HeaderValue, Request, Response,
+    header::{AUTHORIZATION, CONTENT_TYPE},
+};
 use http_body_util::{BodyExt as _, Full};
 use tonic::{Code, Status, body::Body, transport};
 use tower::{Service, ServiceExt as _};
 use tracing::Instrument as _;
 
-use super::instances::Instances;
+use super::{account::Account, instances::Instances};
 use crate::{server::grpc_middleware, telemetry};
 
 /// The connections to the processes of another service, for calls whose request is one message.
@@ -27,6 +30,9 @@ use crate::{server::grpc_middleware, telemetry};
 /// A server sends GOAWAY when a connection is old or when it stops. Calls that arrive just then are not handled, and
 /// are retried. A call that may have been handled is never retried: it fails with `UNAVAILABLE`, and its caller
 /// decides.
+///
+/// If an instance refuses the token of this service, the token is replaced once. The other instances are tried too,
+/// because during a rolling restart they may have other keys.
 #[derive(Clone)]
 pub struct RetryingChannel(pub(super) Arc<Instances>);
 
@@ -60,6 +66,8 @@ impl Service<Request<Body>> for RetryingChannel {
             let mut next = VecDeque::from(instances.round_robin().await);
             let mut repetitions = 0..RETRIES;
             let mut can_look_up = true;
+            let account = head.extensions.remove::<Arc<Account>>();
+            let mut can_renew = true;
             let mut why = "its name has no address".to_owned();
             loop {
                 if next.is_empty() && mem::take(&mut can_look_up) {
@@ -69,13 +77,28 @@ impl Service<Request<Body>> for RetryingChannel {
                     let text = format!("no instance of the service is reachable: {why}");
                     return Err(Status::unavailable(text));
                 };
+                if let Some(token) = account.as_ref().and_then(|it| it.header()) {
+                    head.headers.insert(AUTHORIZATION, token);
+                }
                 let request = Request::from_parts(head.clone(), Body::new(body.clone()));
-                let answer = instance.channel.clone().oneshot(request).await;
+                let mut answer = instance.channel.clone().oneshot(request).await;
                 if let Err(error) = &answer
                     && let Some(error) = causes(error).find_map(|it| it.downcast_ref())
                 {
                     instance.back_off(error);
                     why = error.to_string();
+                    continue;
+                }
+                // The mark is always removed: a handler may pass the status on to a caller whose own token is valid.
+                if let Ok(answer) = &mut answer
+                    && answer.headers_mut().remove(grpc_middleware::TOKEN_REFUSED).is_some()
+                    && let Some(account) = &account
+                {
+                    if mem::take(&mut can_renew) {
+                        account.wait_for_renewal(head.headers.remove(AUTHORIZATION)).await?;
+                        next.push_front(instance);
+                    }
+                    why = "it refuses the token of this service".to_owned();
                     continue;
                 }
                 match answer {

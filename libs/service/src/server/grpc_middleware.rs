@@ -15,7 +15,7 @@ use axum::{
     response::Response,
 };
 use futures::FutureExt as _;
-use http::{HeaderMap, header::AUTHORIZATION};
+use http::{HeaderMap, HeaderValue, header::AUTHORIZATION};
 use kernel::Uuid;
 use tokio::time::Instant;
 use tonic::{Code, Status};
@@ -48,6 +48,11 @@ pub(crate) struct GrpcMiddleware {
     /// The time until which the identity service is not asked, because it has not answered.
     pub backoff_until: Mutex<Option<Instant>>,
 }
+
+/// The response header that marks a call as not handled, because its access token was refused.
+///
+/// The reason `TOKEN_INVALID` alone does not say that: handlers also give it for a token inside the message.
+pub const TOKEN_REFUSED: &str = "usher-token-refused";
 
 /// Time for the identity service to check a session while Redis is unavailable.
 const SESSION_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
@@ -121,15 +126,23 @@ impl GrpcMiddleware {
             let text = format!("this is the {} service: call the {service} service", self.name);
             return refuse(Status::unimplemented(text));
         }
+        let mut has_bad_token = false;
         match self.caller(request.headers()).await {
             Ok(Some(caller)) => {
                 request.extensions_mut().insert(caller);
             }
-            _ if self.is_public(request.uri().path()) => {}
-            Ok(None) => return refuse(unauthenticated()),
+            outcome if self.is_public(request.uri().path()) => {
+                has_bad_token = outcome.is_ok() && request.headers().contains_key(AUTHORIZATION);
+            }
+            Ok(None) => return refuse_token(),
             Err(status) => return refuse(status),
         }
-        next.run(request).await
+        let response = next.run(request).await;
+        // A public RPC ignores a bad token. If it needs a scope after all, the caller must learn the real cause.
+        if has_bad_token && reason_of(response.headers()).is_some_and(|it| it == "SCOPE_MISSING") {
+            return refuse_token();
+        }
+        response
     }
 
     /// Returns the name of the service that a method belongs to, if it is not this one.
@@ -245,6 +258,12 @@ fn correct_decode_error(response: Response) -> Response {
 fn reason_of(headers: &HeaderMap) -> Option<String> {
     let status = Status::from_header_map(headers)?;
     Some(status.get_details_error_info()?.reason).filter(|it| it != crate::INVALID_ARGUMENT)
+}
+
+fn refuse_token() -> Response {
+    let mut response = refuse(unauthenticated());
+    response.headers_mut().insert(TOKEN_REFUSED, HeaderValue::from_static("true"));
+    response
 }
 
 fn refuse(status: Status) -> Response {

@@ -101,7 +101,7 @@ async fn a_token_for_other_services_is_signed_once_a_minute(test_infra: TestInfr
     let scene = Scene::set(test_infra).await;
     let token = |scope| match scene.identity.own_auth(scope).unwrap() {
         Auth::Bearer(token) => token,
-        Auth::Anonymous => panic!("no token"),
+        other => panic!("{other:?}"),
     };
     let first = token("clients.read");
     assert_ne!(token("users.dispose"), first);
