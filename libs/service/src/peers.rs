@@ -15,6 +15,7 @@ use tonic::{
     Request, Status,
     metadata::MetadataValue,
     service::{Interceptor, interceptor::InterceptedService},
+    transport::Channel,
 };
 
 use crate::{Caller, Settings, TlsFiles, deadline};
@@ -75,6 +76,11 @@ impl Peers {
     /// Returns a connection to the identity service.
     pub fn identity(&self, auth: Auth) -> Peer {
         peer(&self.identity, auth)
+    }
+
+    /// Returns a plain connection to each instance of the identity service.
+    pub(crate) async fn identity_instances(&self) -> Vec<Channel> {
+        self.identity.0.channels().await
     }
 
     /// Returns a connection to the organisation service.

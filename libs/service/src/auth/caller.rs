@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kernel::{EmailAddress, Strength, Time, Uuid};
 use tonic::{Code, Request, Status};
 
-use crate::{Auth, Claims, auth::token::ACCESS_TOKEN_LIFETIME};
+use crate::{Auth, Claims, Keys, auth::token::ACCESS_TOKEN_LIFETIME};
 
 /// The caller of an RPC. All its data comes from a verified access token.
 #[derive(Clone, Debug)]
@@ -28,6 +28,8 @@ pub struct Caller {
     /// The time at which the token expires.
     expires_at: Time,
     is_usher: bool,
+    /// The keys that have verified the token.
+    keys: Option<Keys>,
 }
 
 /// The kind of a caller, with its data.
@@ -72,7 +74,13 @@ impl Caller {
             token: token.into(),
             expires_at,
             is_usher: false,
+            keys: None,
         })
+    }
+
+    /// Notes the keys that have verified the token, for [`Self::require_token`].
+    pub(crate) fn verified_by(self, keys: &Keys) -> Self {
+        Self { keys: Some(keys.clone()), ..self }
     }
 
     /// Returns a caller whose work goes on in the background, such as an import.
@@ -91,6 +99,7 @@ impl Caller {
             token: "".into(),
             expires_at,
             is_usher: false,
+            keys: None,
         }
     }
 
@@ -153,12 +162,12 @@ impl Caller {
         self.expires_at - ACCESS_TOKEN_LIFETIME
     }
 
-    /// Returns an error if the token has expired.
+    /// Returns an error if the token has expired, or its key has been removed.
     ///
     /// A long call must check this, so that it does not outlive its token. A person whose sessions have ended
     /// gets no new token.
     pub fn require_token(&self, now: Time) -> Result<(), Status> {
-        if now < self.expires_at {
+        if now < self.expires_at && self.keys.as_ref().is_none_or(|it| it.has_key_of(&self.token)) {
             Ok(())
         } else {
             Err(crate::server::grpc_middleware::unauthenticated())

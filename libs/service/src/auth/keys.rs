@@ -2,21 +2,25 @@
 
 use std::{
     collections::HashMap,
+    fmt,
     sync::{Arc, RwLock},
     time::Duration,
 };
 
-use api::identity::v1::{
-    GetKeySetRequest, GetKeySetResponse, key_service_client::KeyServiceClient,
-};
+use api::identity::v1::{GetKeySetRequest, key_service_client::KeyServiceClient};
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use db::DbErr;
+use futures::future::join_all;
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use kernel::Clock;
-use tokio::{sync::Mutex, time::Instant};
-use tonic::Status;
+use tokio::{
+    sync::Mutex,
+    time::{Instant, timeout},
+};
+use tonic::{Code, Status};
 
 use crate::{
-    Auth, Claims, Peers, VerifyingKey,
+    Claims, Peers, Timer, VerifyingKey,
     auth::token::{ISSUER, TOKEN_TYPE, eddsa},
 };
 
@@ -31,11 +35,16 @@ struct Inner {
     /// The cache of verified tokens by their SHA-256, each with its key ID.
     verified: RwLock<HashMap<[u8; 32], (String, Claims)>>,
     source: Option<Peers>,
+    /// The time of the last fetch for an unknown key. Every fetch holds this lock, so no older set replaces a newer one.
     last_fetch: Mutex<Option<Instant>>,
 }
 
-/// The shortest time between two fetches of the keys, so that forged tokens cause no traffic.
-const FETCH_INTERVAL: Duration = Duration::from_secs(5);
+/// The shortest time between two fetches for unknown keys, so that forged tokens cause little traffic.
+const FETCH_INTERVAL: Duration = Duration::from_secs(1);
+/// The time between two fetches in the background, which notice that a key was removed.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
+/// Time for the identity service to send its key set to another service.
+const KEY_FETCH_TIMEOUT: Duration = Duration::from_secs(3);
 /// Size of an access token that Usher will verify. Its own have about 700 bytes.
 const MAX_TOKEN_BYTES: usize = 4_096;
 /// Clock skew between instances that is tolerated at the start of an access token's lifetime.
@@ -51,7 +60,7 @@ impl Keys {
         this
     }
 
-    /// Creates a set of keys that is fetched from the identity service when a token names an unknown key.
+    /// Creates a set of keys that is fetched from the identity service: by a timer, and when a token names an unknown key.
     pub fn published(source: Peers) -> Self {
         Self::new(Some(source))
     }
@@ -85,6 +94,22 @@ impl Keys {
         let now = clock.now().timestamp();
         let latest_start = now + MAX_CLOCK_SKEW.num_seconds();
         Ok(claims.filter(|claims| now < claims.exp && claims.nbf <= latest_start))
+    }
+
+    /// Returns the timer that keeps published keys current. A token with a known key never waits for it.
+    pub(crate) fn timer(&self, service: &str) -> Option<Timer> {
+        let timer = Timer::measurement(&format!("{service}.key-set"), self.clone(), |keys| {
+            Box::pin(async move {
+                let _turn = keys.0.last_fetch.lock().await;
+                keys.fetch().await.map_err(DbErr::Custom)
+            })
+        });
+        self.0.source.is_some().then(|| timer.every(REFRESH_INTERVAL))
+    }
+
+    /// Returns true if the key that a token names has not been removed.
+    pub(crate) fn has_key_of(&self, token: &str) -> bool {
+        key_id(token).is_some_and(|id| self.known(&id).is_some())
     }
 
     /// Returns the cached claims of a verified token, unless its key was removed since.
@@ -124,22 +149,21 @@ impl Keys {
         if let Some(key) = self.known(id) {
             return Ok(Some(key));
         }
-        let Some(peers) = self.0.source.as_ref() else { return Ok(None) };
+        if self.0.source.is_none() {
+            return Ok(None);
+        }
         let mut last_fetch = self.0.last_fetch.lock().await;
         // Another call may have fetched the key while this one waited.
         if let Some(key) = self.known(id) {
             return Ok(Some(key));
         }
         if last_fetch.is_none_or(|at| at.elapsed() >= FETCH_INTERVAL) {
-            let mut client = KeyServiceClient::new(peers.identity(Auth::Anonymous));
-            let answer = client.get_key_set(GetKeySetRequest {}).await;
+            // Set twice: the call may be cancelled, and those that wait for a slow fetch must not repeat it.
             *last_fetch = Some(Instant::now());
-            match answer {
-                Ok(answer) => self.learn_published(answer.into_inner()),
-                Err(status) => {
-                    tracing::warn!(code = ?status.code(), "the key set cannot be fetched");
-                }
+            if let Err(error) = self.fetch().await {
+                tracing::warn!("{error}");
             }
+            *last_fetch = Some(Instant::now());
         }
         if self.has_no_keys() {
             return Err(crate::unavailable(
@@ -149,10 +173,31 @@ impl Keys {
         Ok(self.known(id))
     }
 
-    fn learn_published(&self, answer: GetKeySetResponse) {
-        let keys = answer.keys.into_iter();
+    /// Replaces the keys by those that any instance of the identity service publishes. If none answers, they stay.
+    ///
+    /// All instances are asked, because their keys differ during a rolling restart.
+    async fn fetch(&self) -> Result<(), String> {
+        let Some(peers) = &self.0.source else { return Ok(()) };
+        let calls = peers.identity_instances().await.into_iter().map(|channel| async move {
+            let mut client = KeyServiceClient::new(channel);
+            timeout(KEY_FETCH_TIMEOUT, client.get_key_set(GetKeySetRequest {})).await
+        });
+        let mut keys = Vec::new();
+        let mut code = Code::Unavailable;
+        for answer in join_all(calls).await {
+            match answer {
+                Ok(Ok(answer)) => keys.extend(answer.into_inner().keys),
+                Ok(Err(status)) => code = status.code(),
+                Err(_) => code = Code::DeadlineExceeded,
+            }
+        }
+        if keys.is_empty() {
+            return Err(format!("the identity service has sent no key set: {code:?}"));
+        }
+        let keys = keys.into_iter();
         let keys = keys.map(|key| VerifyingKey { key_id: key.key_id, public_key: key.public_key });
         self.learn(&keys.collect::<Vec<_>>());
+        Ok(())
     }
 
     fn has_no_keys(&self) -> bool {
@@ -172,6 +217,12 @@ impl Keys {
         if let Ok(mut known) = self.0.known.write() {
             *known = decoding.collect();
         }
+    }
+}
+
+impl fmt::Debug for Keys {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Keys").finish_non_exhaustive()
     }
 }
 

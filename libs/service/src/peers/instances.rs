@@ -133,6 +133,14 @@ impl Instances {
         self.lock().iter().filter(|instance| !instance.is_backed_off()).cloned().collect()
     }
 
+    /// Returns the connections to all instances, including those that have just started, unless DNS is slow.
+    pub async fn channels(self: &Arc<Self>) -> Vec<Channel> {
+        let this = self.clone();
+        let lookup = tokio::spawn(async move { this.look_up().await });
+        let _ = tokio::time::timeout(LOOKUP_INTERVAL, lookup).await;
+        self.lock().iter().map(|instance| instance.channel.clone()).collect()
+    }
+
     /// Returns true if it is time for another lookup, and none is in progress.
     fn is_outdated(&self) -> bool {
         let looked_up = self.looked_up.try_lock();

@@ -168,7 +168,7 @@ impl GrpcMiddleware {
         {
             return Ok(None);
         }
-        Ok(Caller::from_claims(claims, token))
+        Ok(Caller::from_claims(claims, token).map(|it| it.verified_by(&self.infra.keys)))
     }
 
     /// Returns true if a session has ended.

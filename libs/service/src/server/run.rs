@@ -144,6 +144,7 @@ pub async fn run(
                 identity,
                 backoff_until: Default::default(),
             };
+            timers.extend(infra.keys.timer(name));
             let (readiness, stop) = (readiness.clone(), stop_services.clone());
             services.spawn(serve_grpc(routes, state, readiness, listener, stop));
         }
