@@ -16,7 +16,7 @@ pub use message::{
     DeadLetter, DeadLetterHandler, FailureReason, HandlerError, Message, PublishError, Queue,
     RetrySteps,
 };
-pub use rabbitmq::RabbitMq;
+pub use rabbitmq::{RabbitMq, topology::DEAD_LETTERS};
 
 use std::sync::Arc;
 

@@ -5,7 +5,7 @@
 
 mod consume;
 mod publish;
-mod topology;
+pub(crate) mod topology;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -15,7 +15,7 @@ use crate::{Queue, QueueDepth, RetrySteps};
 pub(super) const EXCHANGE: &str = "usher.events";
 
 /// The queue of all dead letters.
-pub(super) const DEAD_LETTERS: &str = "usher.dead-letters";
+pub const DEAD_LETTERS: &str = "usher.dead-letters";
 
 /// Unacknowledged deliveries of a message before it is dead-lettered. Either the message crashes its consumer's
 /// process, or another message does that while this one is handled.
@@ -109,7 +109,8 @@ pub(super) async fn depth(
     let own = ask(queue.to_owned()).await?;
     let mut messages = own.message_count();
     let mut deferred = 0;
-    for step in steps.0.iter().collect::<BTreeSet<_>>() {
+    let has_delay_queues = queue != DEAD_LETTERS;
+    for step in steps.0.iter().filter(|_| has_delay_queues).collect::<BTreeSet<_>>() {
         // A consumer with other steps has other delay queues.
         let Ok(delayed) = ask(delay_queue(queue, *step)).await else { break };
         messages += delayed.message_count();

@@ -107,6 +107,7 @@ pub async fn run(
 
     for mut module in modules {
         catch_up::add_timers(&infra, &mut module)?;
+        module.timers.extend(dependency_metrics::queue_depths(&module, &infra.bus));
         let Module { name, grpc, public, has_ended, http, .. } = module;
         let Module { consumers, database, mut timers, .. } = module;
         let has_consumers = !consumers.is_empty();

@@ -11,7 +11,7 @@ use db::Database;
 use opentelemetry::global;
 use tokio_util::sync::CancellationToken;
 
-use crate::{Gauge, Settings, certificate_expiry, telemetry::label};
+use crate::{Gauge, Module, Settings, Timer, certificate_expiry, telemetry::label};
 
 /// The interval between two measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
@@ -78,6 +78,30 @@ impl DependencyMetrics {
         };
         tokio::join!(database, broker, cache);
     }
+}
+
+/// Returns the timer that measures each RabbitMQ queue that a module consumes.
+///
+/// The gauge is not `usher_queue_messages`, because released alerting rules take all its series for emails.
+pub(crate) fn queue_depths(module: &Module, bus: &Bus) -> Option<Timer> {
+    let mut queues = Vec::from_iter(module.consumers.iter().map(|it| it.queue.name));
+    queues.extend(module.dead_letters.is_some().then_some(bus::DEAD_LETTERS));
+    if queues.is_empty() || matches!(bus, Bus::Memory(_)) {
+        return None;
+    }
+    let name = format!("{}.consumer-metrics", module.name);
+    let gauge = Gauge::new("usher_consumer_backlog", "Messages waiting in the queue of a consumer");
+    Some(Timer::measurement(&name, (bus.clone(), queues, gauge), |(bus, queues, gauge)| {
+        Box::pin(async move {
+            for queue in queues {
+                // Without a response, the last number stays. `usher_connected` shows that the broker is unavailable.
+                if let Some(depth) = bus.depth(queue).await {
+                    gauge.set(&[("queue", queue)], depth.messages.into());
+                }
+            }
+            Ok(())
+        })
+    }))
 }
 
 /// Registers the metric of when the TLS certificates between services expire. The files may change.
