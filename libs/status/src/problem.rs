@@ -46,6 +46,10 @@ pub enum Problem {
     EmailsDelayed {
         is_stuck: bool,
     },
+    /// This many emails wait for the operator's decision after a restore.
+    EmailsHeld(u64),
+    /// The consumers of these queues are behind the event log of another service.
+    CopiesLag(Vec<String>),
     DeadLetters,
     /// These timers keep failing in at least one process.
     TimersFailing(Vec<String>),
@@ -57,6 +61,8 @@ impl Problem {
         match self {
             Self::Disconnected(_, Server::Cache | Server::Sms)
             | Self::OutboxStuck
+            | Self::EmailsHeld(_)
+            | Self::CopiesLag(_)
             | Self::DeadLetters
             | Self::TimersFailing(_) => Verdict::Yes,
             Self::MailPaused
@@ -89,6 +95,8 @@ impl Problem {
             Self::OutboxStuck => "events are stuck in an outbox".into(),
             Self::EmailsFailed(failures) => format!("the last {failures} emails failed"),
             Self::EmailsDelayed { .. } => "invitation emails are delayed".into(),
+            Self::EmailsHeld(count) => format!("emails are held after a restore ({count})"),
+            Self::CopiesLag(queues) => format!("copies lag, so leavers may keep access ({})", queues.join(", ")),
             Self::DeadLetters => "messages were dead-lettered".into(),
             Self::TimersFailing(timers) => format!("background work keeps failing ({})", timers.join(", ")),
         }
@@ -110,6 +118,8 @@ impl Problem {
                 "`usher deliveries list --state queued` shows delayed emails, and `usher deliveries retry` \
                  retries them now. Usher republishes lost events after three minutes"
             }
+            Self::EmailsHeld(_) => "run `usher after-restore --emails release`, or `--emails drop`",
+            Self::CopiesLag(_) => "unless an import is running, check the consuming service's log",
             Self::DeadLetters => "run `usher dead-letters list`",
             Self::TimersFailing(_) => "search the service's log for the timer's name",
         }
@@ -167,6 +177,16 @@ pub(crate) fn problems(metrics: &Metrics, services: &[Service], now: Time) -> Ve
     if wait >= LATE_SECONDS && !is_due_to_rate(wait) {
         // The server of one recipient may delay an email for long, while all others go out.
         problems.push(Problem::EmailsDelayed { is_stuck: wait.min(idle) >= STUCK_SECONDS });
+    }
+    let held = gauge("usher_emails_held_after_restore");
+    if held > 0 {
+        problems.push(Problem::EmailsHeld(held));
+    }
+    let late =
+        metrics.samples("usher_copy_lag_seconds").filter(|it| it.value as u64 >= LATE_SECONDS);
+    let queues = BTreeSet::from_iter(late.filter_map(|it| it.label("queue")));
+    if !queues.is_empty() {
+        problems.push(Problem::CopiesLag(queues.into_iter().map(str::to_owned).collect()));
     }
     if gauge("usher_dead_letters_waiting") > 0 {
         problems.push(Problem::DeadLetters);
@@ -231,6 +251,9 @@ mod tests {
             ("usher_mail_paused 1", Verdict::Late, Some("--state queued")),
             ("usher_invitations_counted_timestamp_seconds 960", Verdict::Yes, None),
             ("usher_invitations_counted_timestamp_seconds 959", Verdict::No, Some("locks")),
+            (r#"usher_copy_lag_seconds{queue="a"} 29.9"#, Verdict::Yes, None),
+            (r#"usher_copy_lag_seconds{queue="a"} 30"#, Verdict::Yes, Some("consuming service")),
+            ("usher_emails_held_after_restore 1", Verdict::Yes, Some("after-restore")),
             ("usher_outbox_dead 1", Verdict::Yes, Some("outbox status")),
             ("usher_dead_letters_waiting 1", Verdict::Yes, Some("dead-letters list")),
         ] {

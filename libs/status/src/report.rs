@@ -1,6 +1,6 @@
 //! The numbers of the dashboard, and what they mean. A number is `None` if its service does not answer.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kernel::Time;
 use serde::Serialize;
@@ -23,6 +23,8 @@ pub struct Report {
     pub totals: Totals,
     pub backlogs: Vec<Backlog>,
     pub mail_backlog: Option<MailBacklog>,
+    /// How far the slowest consumer is behind the event log of another service.
+    pub copy_lag_seconds: Option<u64>,
     pub integrations: Vec<Integration>,
     #[serde(skip)]
     pub services: Vec<Service>,
@@ -71,13 +73,12 @@ impl Backlog {
 }
 
 /// The place of a backlog.
-#[derive(Clone, Copy)]
 pub enum BacklogKind {
     Invitations,
     /// The outbox of a service.
     Outbox(&'static str),
-    /// A queue of the mailer.
-    Queue(&'static str),
+    /// A queue of the broker.
+    Queue(String),
 }
 
 impl Report {
@@ -93,6 +94,7 @@ impl Report {
             totals: totals(metrics),
             backlogs: backlogs(metrics),
             mail_backlog: MailBacklog::new(metrics, now, verdict == Verdict::Yes),
+            copy_lag_seconds: metrics.max("usher_copy_lag_seconds", &[]),
             integrations: integrations(metrics),
             services,
             last_sent_at: last_sent
@@ -139,21 +141,47 @@ fn backlogs(metrics: &Metrics) -> Vec<Backlog> {
         count: metrics.max("usher_outbox_waiting", &[("service", service)]),
         oldest_seconds: metrics.max("usher_outbox_oldest_seconds", &[("service", service)]),
     });
-    let queues = MAIL_QUEUES.iter().map(|queue| Backlog {
-        name: format!("mails in {queue}"),
-        label: format!("queue {queue}"),
-        kind: BacklogKind::Queue(queue),
-        count: metrics.max("usher_queue_messages", &[("queue", queue)]),
-        oldest_seconds: None,
-    });
-    // Only RabbitMQ has queues.
-    let queues = queues.filter(|queue| queue.count.is_some());
-    [invitations].into_iter().chain(outboxes).chain(queues).collect()
+    [invitations].into_iter().chain(outboxes).chain(queues(metrics)).collect()
+}
+
+/// Returns the queues of RabbitMQ. Those of the mailer come first, and are measured even while it is down.
+fn queues(metrics: &Metrics) -> Vec<Backlog> {
+    let backlog = |queue: &str, contents, gauge| {
+        Some(Backlog {
+            name: format!("{contents} in {queue}"),
+            label: format!("queue {queue}"),
+            kind: BacklogKind::Queue(queue.to_owned()),
+            count: Some(metrics.max(gauge, &[("queue", queue)])?),
+            oldest_seconds: None,
+        })
+    };
+    let gauge = "usher_consumer_backlog";
+    let all = BTreeSet::from_iter(metrics.samples(gauge).filter_map(|it| it.label("queue")));
+    let others = all.into_iter().filter(|queue| !MAIL_QUEUES.contains(queue));
+    let mails = MAIL_QUEUES.map(|queue| backlog(queue, "mails", "usher_queue_messages"));
+    mails.into_iter().chain(others.map(|queue| backlog(queue, "events", gauge))).flatten().collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_queue_has_one_row_and_the_worst_lag_counts() {
+        let page = |count| {
+            format!(
+                r#"usher_consumer_backlog{{queue="any.queue"}} {count}
+usher_consumer_backlog{{queue="mailer.accounts"}} 1
+usher_queue_messages{{queue="mailer.accounts"}} 1
+usher_copy_lag_seconds{{queue="any.queue"}} {count}"#
+            )
+        };
+        let metrics = Metrics::new(vec![page(7), page(2)]);
+        let rows =
+            queues(&metrics).into_iter().map(|it| format!("{} {}", it.count.unwrap(), it.name));
+        assert_eq!(Vec::from_iter(rows), ["1 mails in mailer.accounts", "7 events in any.queue"]);
+        assert_eq!(Report::new(&metrics, Time::UNIX_EPOCH).copy_lag_seconds, Some(7));
+    }
 
     #[test]
     fn the_json_keeps_its_released_names() {

@@ -2489,6 +2489,8 @@ status-unreadable = Einladungen lassen sich nicht lesen. Suchen Sie in der Daten
 status-outbox-stuck = Events hängen in einer Outbox fest. Führen Sie <code>usher outbox status</code> aus.
 status-emails-failed = Die letzten { $count } E-Mails sind fehlgeschlagen. <a href="/platform/deliveries?state=failed">Fehlgeschlagene E-Mails ansehen</a>
 status-emails-delayed = Einladungs-E-Mails verzögern sich. <a href="/platform/deliveries?state=queued">Wartende E-Mails ansehen</a>
+status-emails-held = Nach einer Wiederherstellung zurückgehaltene E-Mails: { $emails }. Führen Sie <code>usher after-restore --emails release</code> oder <code>--emails drop</code> aus.
+status-copies-lag = Kopien sind im Rückstand, Ausgeschiedene haben womöglich noch Zugriff: { $queues }. Falls kein Import läuft, prüfen Sie das Log des empfangenden Dienstes.
 status-timers-failing = Hintergrundaufgaben schlagen wiederholt fehl: { $timers }. Suchen Sie im Log des Dienstes nach dem Namen des Timers.
 status-dead-letters = Nachrichten ließen sich nicht verarbeiten. <a href="#dead-letters">Dead Letters ansehen</a>
 status-emails = E-Mails nach Ergebnis
@@ -2539,6 +2541,7 @@ status-queues = Warteschlangen
     .oldest = Ältester Eintrag
     .unknown = Unbekannt
     .invitations = Ungesendete Einladungen
+    .copy-lag = Rückstand der Kopien zwischen Diensten
     .outbox = Outbox von { $service }
 dead-letters = Dead Letters
     .none = Keine Nachricht wartet auf eine Entscheidung.

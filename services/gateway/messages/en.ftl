@@ -2489,6 +2489,8 @@ status-unreadable = Invitations cannot be read. Look for locks and slow queries 
 status-outbox-stuck = Events are stuck in an outbox. Run <code>usher outbox status</code>.
 status-emails-failed = The last { $count } emails failed. <a href="/platform/deliveries?state=failed">See failed emails</a>
 status-emails-delayed = Invitation emails are delayed. <a href="/platform/deliveries?state=queued">See waiting emails</a>
+status-emails-held = Emails held after a restore: { $emails }. Run <code>usher after-restore --emails release</code>, or <code>--emails drop</code>.
+status-copies-lag = Copies lag, so leavers may keep access: { $queues }. Unless an import is running, check the consuming service’s log.
 status-timers-failing = Background work keeps failing: { $timers }. Search the service’s log for the timer’s name.
 status-dead-letters = Messages were dead-lettered. <a href="#dead-letters">See dead letters</a>
 status-emails = Emails by outcome
@@ -2539,6 +2541,7 @@ status-queues = Queues
     .oldest = Oldest
     .unknown = Unknown
     .invitations = Unsent invitations
+    .copy-lag = Copy lag between services
     .outbox = Outbox of { $service }
 dead-letters = Dead letters
     .none = No message waits for a decision.

@@ -32,6 +32,9 @@ pub(super) fn print(report: &Report, out: Out<'_>) -> io::Result<()> {
     for backlog in backlogs {
         table.row([&backlog.label, &number(backlog.count), &backlog.age().unwrap_or_default()]);
     }
+    if let Some(seconds) = report.copy_lag_seconds {
+        table.row(["copy lag", "", &format!("{seconds} s")]);
+    }
     table.print(out)?;
 
     writeln!(out)?;

@@ -28,6 +28,12 @@ pub(super) fn problem(problem: &Problem) -> String {
             markup_with("status-emails-failed", (*count).try_into().unwrap_or(usize::MAX), &[])
         }
         Problem::EmailsDelayed { .. } => plain("status-emails-delayed"),
+        Problem::EmailsHeld(count) => {
+            markup_with("status-emails-held", 0, &[("emails", &count.to_string())])
+        }
+        Problem::CopiesLag(queues) => {
+            markup_with("status-copies-lag", 0, &[("queues", &queues.join(", "))])
+        }
         Problem::DeadLetters => plain("status-dead-letters"),
         Problem::TimersFailing(timers) => {
             markup_with("status-timers-failing", 0, &[("timers", &timers.join(", "))])
@@ -92,9 +98,9 @@ pub(super) fn latency(connection: &Connection) -> String {
 }
 
 pub(super) fn backlog(backlog: &Backlog) -> String {
-    match backlog.kind {
+    match &backlog.kind {
         BacklogKind::Invitations => translate("status-queues.invitations"),
         BacklogKind::Outbox(service) => translate_with("status-queues.outbox", "service", service),
-        BacklogKind::Queue(name) => name.to_owned(),
+        BacklogKind::Queue(name) => name.clone(),
     }
 }
