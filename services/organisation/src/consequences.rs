@@ -2,6 +2,7 @@
 //! access requests.
 //!
 //! Each write of `grants` returns a [`Difference`]. The use case passes it to [`apply`], with its [`Cause`].
+//! A write of `people` returns an [`AccountEffect`].
 //!
 //! # Lock order
 //!
@@ -30,6 +31,7 @@
 //! - A move and the replacement of a role keep no order after lock 4, which they take exclusively. That keeps out all
 //!   grants, but not the timers or the end of an account.
 
+mod accounts;
 pub(crate) mod deferred;
 pub(crate) mod endings;
 mod reports;
@@ -46,7 +48,7 @@ use sea_orm::{
 };
 use service::Event;
 
-pub(crate) use self::reports::action_of;
+pub(crate) use self::{accounts::AccountEffect, reports::action_of};
 use self::{
     reports::{announce, records, report},
     settlement::Offered,
@@ -80,8 +82,9 @@ pub(crate) enum Cause<'a> {
     Approval(Uuid, Offered),
     /// The groups of a member give other roles than before.
     Groups,
-    /// `users import`, with its records about accounts. They share the statements of the other records.
-    Import(&'a [Record]),
+    /// `users import`, with its records about accounts, which share the statements of the other records, and its
+    /// effects on their copies.
+    Import(&'a [Record], &'a [(Uuid, AccountEffect)]),
     /// Another role takes the place of a deleted one. That makes these pending requests duplicates of others.
     Replacement { old: &'a role::Model, duplicates: Vec<access_request::Model> },
     /// A role takes the place of one with the same key, by which events, invitations and requests name it.
@@ -152,10 +155,12 @@ async fn derive(
         }
         // The outbox sends the events of one organisation one after another, so an event for each person would hold
         // up invitations. The timer of access requests closes those that are granted.
-        Cause::Import(accounts) => {
+        Cause::Import(accounts, effects) => {
             change.record_each([&records(difference, cause), *accounts].concat()).await?;
             let key = [Invitation::InviteeId, Invitation::OrganisationId];
             deferred::queue(change, db::by_keys(change, &key, members)).await?;
+            let gains = effects.iter().filter(|(_, effect)| *effect == AccountEffect::Gain);
+            deferred::queue_invitees(change, gains.map(|(user, _)| *user).collect()).await?;
         }
         Cause::Replacement { old, duplicates } => {
             requests::withdraw_each(change, duplicates, "role_deleted").await?;

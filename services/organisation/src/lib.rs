@@ -7,7 +7,6 @@
 //! - `grants`: the grant ceiling, and the only code that writes rights.
 //! - `writers`: the only code that writes invitations, organisations, roles and applications.
 //! - `state`: what every use case works with.
-//! - `people`: copies of the identity service's accounts.
 //! - `reindex`: search words and sort keys for the rows of earlier releases.
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
 //! - `resource_keys`: the keys of `usher apply`.
@@ -16,6 +15,7 @@
 //! - `mail_queue`: the emails about invitations that wait for their turn.
 //! - `approvals`: opens and settles access requests, and finds their approvers.
 //! - `consequences`: all that follows from a change of rights, and the order of locks.
+//! - `people`: copies of the identity service's accounts.
 //! - `offers`: the steps that invitations, access requests and direct additions share.
 //! - `permissions`: permission checks (RBAC).
 //! - `access_requests`: members ask for roles and applications, and approvers decide.

@@ -15,20 +15,21 @@ use sea_orm::{
 use service::{Caller, CallerKind};
 
 use crate::{
+    change::Change,
+    consequences::AccountEffect,
     entity::person::{self, ActiveModel, Column, Entity, WORDS},
     grants::bookkeeping,
 };
 
 /// Stores the name and address from a person's access token. Does nothing for a service account.
-pub(crate) async fn remember_caller(
-    tx: &db::Connection,
-    caller: &Caller,
-    now: Time,
-) -> Result<(), DbErr> {
+pub(crate) async fn remember_caller(change: &Change<'_>, caller: &Caller) -> Result<(), DbErr> {
     match &caller.kind {
         CallerKind::Person { email, display_name, .. } => {
             let as_of = caller.issued_at();
-            remember(tx, caller.subject, email.as_str(), display_name, as_of, now).await
+            let id = caller.subject;
+            let effect =
+                remember(change, id, email.as_str(), display_name, as_of, change.now).await?;
+            effect.apply(change, id).await
         }
         CallerKind::Service { .. } => Ok(()),
     }
@@ -36,9 +37,8 @@ pub(crate) async fn remember_caller(
 
 /// Does what [`remember_caller`] does for each caller. One query is enough if nothing has changed.
 pub(crate) async fn remember_callers(
-    tx: &db::Connection,
+    change: &Change<'_>,
     mut callers: Vec<&Caller>,
-    now: Time,
 ) -> Result<(), DbErr> {
     // All transactions write in the same order, so that they cannot deadlock. The newest token counts.
     callers.sort_by_key(|caller| (caller.subject, Reverse(caller.issued_at())));
@@ -48,12 +48,13 @@ pub(crate) async fn remember_callers(
         return Ok(());
     }
     let known =
-        person::of(tx, &callers.iter().map(|caller| caller.subject).collect::<Vec<_>>()).await?;
+        person::of(change, &callers.iter().map(|caller| caller.subject).collect::<Vec<_>>())
+            .await?;
     for caller in callers {
         if let CallerKind::Person { email, display_name } = &caller.kind
             && !known.get(&caller.subject).is_some_and(|it| it.has(email.as_str(), display_name))
         {
-            remember_caller(tx, caller, now).await?;
+            remember_caller(change, caller).await?;
         }
     }
     Ok(())
@@ -69,7 +70,7 @@ pub(crate) async fn suspend(
     is_suspended: bool,
     as_of: Time,
     now: Time,
-) -> Result<(), DbErr> {
+) -> Result<AccountEffect, DbErr> {
     let applied = Entity::update_many()
         .col_expr(Column::SuspensionAsOf, Expr::value(as_of))
         .col_expr(Column::IsSuspended, Expr::value(is_suspended))
@@ -78,9 +79,12 @@ pub(crate) async fn suspend(
         .exec(tx)
         .await?;
     if applied.rows_affected == 0 {
-        return Ok(());
+        return Ok(AccountEffect::None);
     }
-    bookkeeping::copy_suspension(tx, user_id, is_suspended, now).await
+    if !bookkeeping::copy_suspension(tx, user_id, is_suspended, now).await? {
+        return Ok(AccountEffect::None);
+    }
+    Ok(if is_suspended { AccountEffect::Claims } else { AccountEffect::Gain })
 }
 
 /// Stores the name and address of a user or service account, as the identity service knew them at a time.
@@ -94,10 +98,10 @@ pub(crate) async fn remember(
     display_name: &str,
     as_of: Time,
     now: Time,
-) -> Result<(), DbErr> {
+) -> Result<AccountEffect, DbErr> {
     let known = Entity::find_by_id(user_id).one(tx).await?;
-    if known.is_some_and(|it| it.as_of > as_of || it.has(email, display_name)) {
-        return Ok(());
+    if known.as_ref().is_some_and(|it| it.as_of > as_of || it.has(email, display_name)) {
+        return Ok(AccountEffect::None);
     }
     let row = ActiveModel {
         user_id: Set(user_id),
@@ -121,8 +125,10 @@ pub(crate) async fn remember(
         .to_owned();
     // Another call may have stored a later copy since.
     if Entity::insert(row).on_conflict(upsert).exec_without_returning(tx).await? == 0 {
-        return Ok(());
+        return Ok(AccountEffect::None);
     }
     WORDS.replace(tx, user_id, display_name).await?;
-    bookkeeping::copy_name(tx, user_id, display_name, now).await
+    bookkeeping::copy_name(tx, user_id, display_name, now).await?;
+    // No application knows a person who had no copy.
+    Ok(if known.is_some() { AccountEffect::Claims } else { AccountEffect::None })
 }

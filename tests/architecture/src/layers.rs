@@ -14,11 +14,11 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "user_transfer", "owner", "consumers", "timers", "grpc",
     ]),
     ("organisation", &[
-        "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "people", "reindex",
-        "call", "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
-        "consequences", "offers", "permissions", "access_requests", "applications", "roles", "groups", "group_mappings",
-        "memberships", "invitations", "invitation_imports", "application_access", "organisations", "onboarding",
-        "user_transfer", "consumers", "timers", "grpc",
+        "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "reindex", "call",
+        "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
+        "consequences", "people", "offers", "permissions", "access_requests", "applications", "roles", "groups",
+        "group_mappings", "memberships", "invitations", "invitation_imports", "application_access", "organisations",
+        "onboarding", "user_transfer", "consumers", "timers", "grpc",
     ]),
 ];
 

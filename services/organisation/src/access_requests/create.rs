@@ -78,7 +78,7 @@ pub(crate) async fn create(
         deadlines: Deadlines::starting_at(change.now, service.request_periods),
     };
     // The emails contain the caller's name.
-    people::remember_caller(&change, call, change.now).await?;
+    people::remember_caller(&change, call).await?;
     if application.is_none() {
         require_domain(&change, requester, organisation).await?;
     }

@@ -26,7 +26,7 @@ const BATCH: usize = 50;
 const POLL: Duration = Duration::from_secs(5);
 
 /// Queues the members who have an open invitation among these, with one statement.
-pub(crate) async fn queue(
+pub(super) async fn queue(
     change: &Change<'_>,
     invitations: Select<invitation::Entity>,
 ) -> Result<(), DbErr> {
@@ -46,6 +46,14 @@ pub(crate) async fn queue(
         .map_err(|error| DbErr::Custom(error.to_string()))?
         .to_owned();
     change.execute(&insert).await.map(drop)
+}
+
+/// Queues these people wherever they are members with an open invitation.
+pub(super) async fn queue_invitees(change: &Change<'_>, people: Vec<Uuid>) -> Result<(), DbErr> {
+    if people.is_empty() {
+        return Ok(());
+    }
+    queue(change, db::by_keys(change, &[Invitation::InviteeId], people)).await
 }
 
 /// Returns the timer that works through the queue.

@@ -104,7 +104,7 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
     match cause {
         Cause::Invitation(id, _) => record.invitation(*id),
         Cause::Approval(id, _) => record.access_request(*id),
-        Cause::Founding | Cause::Groups | Cause::Import(_) => record.action(action_of(effect)),
+        Cause::Founding | Cause::Groups | Cause::Import(..) => record.action(action_of(effect)),
         _ => record,
     }
 }

@@ -49,7 +49,9 @@ async fn make_owner(
 ) -> Result<(), Error> {
     let change = service.begin_as_usher(AuditAction::MembersCreate).await?;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
-        people::remember(&change, id, email, display_name, change.now, change.now).await?;
+        let effect =
+            people::remember(&change, id, email, display_name, change.now, change.now).await?;
+        effect.apply(&change, id).await?;
         match change.write(&Grant::of_founder(change.new_member(id, PLATFORM))).await {
             // Nobody has rights at the platform before its owner. So a membership there is from an earlier event.
             Err(Error::AlreadyMember { .. }) => {}

@@ -12,18 +12,17 @@ use crate::{
     Organisations,
     audit::write::{RemoteAction, record_remote_action},
     change::Change,
-    consequences::{deferred, endings, settlement},
-    entity::{
-        audit_record::ActorKind, former_subject, group_queue, invitation, organisation::PLATFORM,
-    },
+    consequences::{AccountEffect, endings, settlement},
+    entity::{audit_record::ActorKind, former_subject, group_queue, organisation::PLATFORM},
     groups::{cleanup, reconciler},
-    people, webhooks,
+    people,
 };
 
 const QUEUE: Queue =
     Queue { name: "organisation.users", bindings: &[api::events::USER_CHANGED], concurrency: 4 };
 
-/// The actions that can change the claims of a person.
+/// The actions that can change the claims of a person. They count even if the copy stays as it is, because an
+/// earlier release may have updated it without a webhook.
 const CHANGE_CLAIMS: [AuditAction; 7] = [
     AuditAction::UsersProvision,
     AuditAction::UsersUpdate,
@@ -137,10 +136,12 @@ async fn follow(
     let mut directory = None;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
         let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(action.at);
-        people::remember(&change, id, &user.email, &user.display_name, as_of, change.now).await?;
+        let of_name =
+            people::remember(&change, id, &user.email, &user.display_name, as_of, change.now)
+                .await?;
         let is_suspended = user.status() == UserStatus::Suspended;
-        people::suspend(&change, id, is_suspended, as_of, change.now).await?;
-        people::sign_in::store(&change, id, user, read_at).await?;
+        let of_suspension = people::suspend(&change, id, is_suspended, as_of, change.now).await?;
+        let of_sign_in = people::sign_in::store(&change, id, user, read_at).await?;
         let may_release =
             action.action == AuditAction::UsersProvision || user.status() == UserStatus::Disposed;
         directory =
@@ -152,14 +153,6 @@ async fn follow(
             group_queue::add_deactivated(&change, actor, id, change.now).await?;
             directory = Some(actor);
         }
-        if CHANGE_CLAIMS.contains(&action.action) {
-            webhooks::access::about_person(&change, id).await?;
-        }
-        if action.action == AuditAction::UsersVerifyEmail {
-            // Until now, the invitations to this address may have been meant for another person.
-            let key = [invitation::Column::InviteeId];
-            deferred::queue(&change, db::by_keys(&change, &key, [id])).await?;
-        }
         if let Some(successor) = replaced_by {
             settlement::reassign(&change, id, successor).await?;
         }
@@ -170,6 +163,12 @@ async fn follow(
             // A membership may have begun while the account was being erased.
             endings::end_all(&change, id).await?;
             former_subject::mark_erased(&change, id, change.now).await?;
+        } else {
+            let of_event = match CHANGE_CLAIMS.contains(&action.action) {
+                true => AccountEffect::Claims,
+                false => AccountEffect::None,
+            };
+            of_event.max(of_name).max(of_suspension).max(of_sign_in).apply(&change, id).await?;
         }
         if action.action == AuditAction::UsersErase {
             settlement::erase_invitee(&change, id).await?;
@@ -406,13 +405,16 @@ mod tests {
         let database = fixture.service.database.write();
         let now = fixture.now();
         let hour = Duration::hours(1);
-        people::suspend(database, ada.id, true, now + hour, now + hour).await.unwrap();
-        people::suspend(database, ada.id, false, now, now).await.unwrap();
+        let _ = people::suspend(database, ada.id, true, now + hour, now + hour).await.unwrap();
+        let _ = people::suspend(database, ada.id, false, now, now).await.unwrap();
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         // A token says nothing about the suspension, however new it is.
         let later = now + hour * 3;
-        people::remember(database, ada.id, "ada@example.com", "Ada L", later, later).await.unwrap();
-        people::suspend(database, ada.id, false, now + hour * 2, now + hour * 2).await.unwrap();
+        let _ = people::remember(database, ada.id, "ada@example.com", "Ada L", later, later)
+            .await
+            .unwrap();
+        let _ =
+            people::suspend(database, ada.id, false, now + hour * 2, now + hour * 2).await.unwrap();
         assert!(fixture.allows(&ada, &root, "members.read").await);
     }
 

@@ -9,22 +9,23 @@ use crate::entity::{
     membership::{self, Column, Entity, Model, State},
 };
 
-/// Copies the suspension of an account to its memberships.
+/// Copies the suspension of an account to its memberships. Returns false if none changes.
 pub(crate) async fn copy_suspension(
     tx: &db::Connection,
     user: Uuid,
     is_suspended: bool,
     now: Time,
-) -> Result<(), DbErr> {
+) -> Result<bool, DbErr> {
     let copy = Entity::update_many()
         .col_expr(Column::IsAccountSuspended, Expr::value(is_suspended))
         .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::SubjectId.eq(user))
         .filter(Column::IsAccountSuspended.ne(is_suspended));
     if copy.exec(tx).await?.rows_affected == 0 {
-        return Ok(());
+        return Ok(false);
     }
-    feed_queue::add_members(tx, Column::SubjectId.eq(user), None).await
+    feed_queue::add_members(tx, Column::SubjectId.eq(user), None).await?;
+    Ok(true)
 }
 
 /// Copies the name of an account to its memberships, because lists of members are ordered by it.

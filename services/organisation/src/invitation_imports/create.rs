@@ -141,7 +141,7 @@ pub(crate) async fn create(
             .await?;
     }
     // The rows are checked and invited in the name of this person, who may be unknown here so far.
-    people::remember_caller(&change, call, change.now).await?;
+    people::remember_caller(&change, call).await?;
     change.record(Record::of("invitation_import", id, organisation)).await?;
     let invitation_import = to_proto(service, &change, import).await?;
     change.commit(CreateInvitationImportResponse { invitation_import }).await

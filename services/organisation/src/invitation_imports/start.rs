@@ -51,7 +51,7 @@ pub(crate) async fn start(
         import.next_batch_at = Some(change.now);
         let row = import.clone().into_active_model().reset_all();
         Entity::update(row).exec(change.connection()).await?;
-        people::remember_caller(&change, call, change.now).await?;
+        people::remember_caller(&change, call).await?;
         change.record(Record::of("invitation_import", id, import.organisation_id)).await?;
     }
     let invitation_import = to_proto(service, &change, import).await?;

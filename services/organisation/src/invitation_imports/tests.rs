@@ -200,7 +200,7 @@ async fn a_batch_is_dropped_if_its_inviter_has_lost_the_right(test_infra: TestIn
     let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let (claimed, batch) = first_batch(&mut fixture, &admin, &root, 3).await;
     let database = fixture.service.database.write();
-    people::suspend(database, admin.id, true, fixture.now(), fixture.now()).await.unwrap();
+    let _ = people::suspend(database, admin.id, true, fixture.now(), fixture.now()).await.unwrap();
     batch.store(&fixture.service, &claimed).await.unwrap();
     let import = stored(&fixture).await;
     assert_eq!(import.state, invitation_import::State::Stopped);

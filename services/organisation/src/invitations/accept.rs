@@ -79,7 +79,7 @@ pub(crate) async fn accept(
         return Err(Error::DirectoryRequired);
     }
     call.require_strength(sign_in.strength())?;
-    people::remember_caller(&change, call, change.now).await?;
+    people::remember_caller(&change, call).await?;
     publish_settled(&change, &found, State::Accepted).await?;
     if policy.approval_required() && !is_first_owner {
         found.access_request_id =

@@ -91,7 +91,7 @@ pub(crate) async fn apply(
         ..offer.apply_to(found.clone())
     };
     save(change, found, &changed).await?;
-    people::remember_caller(change, call, change.now).await?;
+    people::remember_caller(change, call).await?;
     let id = found.id;
     let event = InvitationUpdated {
         invitation_id: id.to_string(),

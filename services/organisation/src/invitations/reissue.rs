@@ -60,7 +60,7 @@ pub(crate) async fn reissue(
     if !is_first_owner {
         resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
     }
-    people::remember_caller(&change, call, change.now).await?;
+    people::remember_caller(&change, call).await?;
     let inviter = Inviter { id: call.subject, kind: call.grantor_kind().into(), rights };
     let (change, found) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
     let invitation = Some(Invitation { gives_no_access, ..found.into_proto(now) });
@@ -76,7 +76,7 @@ async fn remind_member(
     accepted: invitation::Model,
 ) -> Result<ReissueInvitationResponse, Error> {
     let change = service.begin(call).await?;
-    people::remember_caller(&change, call, change.now).await?;
+    people::remember_caller(&change, call).await?;
     let mail = MembershipMailDue {
         organisation_id: accepted.organisation_id.to_string(),
         user_id: accepted.invitee_id.to_string(),

@@ -146,8 +146,7 @@ async fn record_created(
     created: &[&NewInvitation<'_>],
 ) -> Result<(), DbErr> {
     // The email names the inviter.
-    people::remember_callers(change, created.iter().map(|it| &**it.call).collect(), change.now)
-        .await?;
+    people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
     let mut mails = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
     for NewInvitation { call, row, root, is_bulk, .. } in created {

@@ -40,7 +40,7 @@ pub(crate) async fn take_over(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::InvitationsUpdate)?;
-    people::remember_caller(&change, call, change.now).await?;
+    people::remember_caller(&change, call).await?;
     let mut after = Uuid::nil();
     let mut answer = TakeOverInvitationsResponse::default();
     loop {

@@ -118,10 +118,12 @@ pub(crate) async fn create(
     let email = &account.email;
     let name = &account.display_name;
     let as_of = account.as_of.unwrap_or(change.now);
-    people::remember(&change, subject, email, name, as_of, change.now).await?;
+    let mut effect = people::remember(&change, subject, email, name, as_of, change.now).await?;
     if account.is_email_unverified {
-        people::sign_in::store_verification(&change, subject, true, read_at).await?;
+        effect =
+            effect.max(people::sign_in::store_verification(&change, subject, true, read_at).await?);
     }
+    effect.apply(&change, subject).await?;
     let difference = change.write(&grant).await?;
     let mut mail = None;
     if !is_service_account && !is_registering {

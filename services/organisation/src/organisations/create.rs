@@ -74,7 +74,7 @@ pub(crate) async fn create(
     resource_keys::claim(&change, call, resource_keys::ORGANISATION, key.as_deref(), id).await?;
     new.insert(service, &change, call, id, parent, &rights).await?;
     if parent == PLATFORM && !call.is_provisioning() {
-        people::remember_caller(&change, call, change.now).await?;
+        people::remember_caller(&change, call).await?;
         let founder = change.new_member(call.subject, id);
         let grant =
             Grant::of_founder(NewMember { is_service_account: !call.is_person(), ..founder });

@@ -6,7 +6,7 @@
 use api::identity::v1::{
     BatchGetUsersRequest, GetUserRequest, User, UserStatus, user_service_client::UserServiceClient,
 };
-use kernel::{Duration, Time, TimeZone};
+use kernel::{AuditAction, Duration, Time, TimeZone};
 use sea_orm::{
     QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
@@ -17,6 +17,7 @@ use tonic::Status;
 
 use crate::{
     Organisations,
+    consequences::AccountEffect,
     entity::person::{Column, Entity},
     grants::bookkeeping,
 };
@@ -58,13 +59,18 @@ pub(crate) async fn refresh(service: &Organisations, mut ids: Vec<Uuid>) -> Resu
     };
     let failed = |status: Status| DbErr::Custom(format!("BatchGetUsers: {:?}", status.code()));
     let mut answers = read.await.map_err(failed)?.into_inner().responses;
-    let tx = service.database.begin().await?;
+    let change = service.begin_as_usher(AuditAction::UsersUpdate).await?;
+    let mut effects = Vec::new();
     for (index, id) in (0..).zip(ids) {
         // A service account is no user.
         let user = answers.remove(&index).and_then(|it| it.user).unwrap_or_default();
-        store(&tx, id, &user, read_at).await?;
+        effects.push((id, store(&change, id, &user, read_at).await?));
     }
-    tx.commit().await
+    // Access requests are locked after all people.
+    for (id, effect) in effects {
+        effect.apply(&change, id).await?;
+    }
+    change.commit_as_usher().await
 }
 
 /// Updates the copy of an account, unless it is newer. `read_at` is a time before the account was read.
@@ -73,12 +79,13 @@ pub(crate) async fn store(
     id: Uuid,
     user: &User,
     read_at: Time,
-) -> Result<(), DbErr> {
+) -> Result<AccountEffect, DbErr> {
     let is_enrolled = matches!(user.status(), UserStatus::Active | UserStatus::Suspended);
     let has_mfa = user.has_mfa.filter(|_| is_enrolled);
-    if has_mfa.is_some() {
-        store_verification(tx, id, user.email_unverified, read_at).await?;
-    }
+    let effect = match has_mfa {
+        Some(_) => store_verification(tx, id, user.email_unverified, read_at).await?,
+        None => AccountEffect::None,
+    };
     // An identity service of an earlier release tells nothing of this, so the timer asks again.
     let as_of = if is_enrolled && has_mfa.is_none() { Time::UNIX_EPOCH } else { read_at };
     let signed_in_at = user.last_sign_in_at.as_ref().and_then(api::time).filter(|_| is_enrolled);
@@ -97,7 +104,8 @@ pub(crate) async fn store(
         .col_expr(Column::SignInAsOf, Expr::value(as_of))
         .filter(Column::UserId.eq(id))
         .filter(Column::SignInAsOf.lte(read_at));
-    update.exec(tx).await.map(drop)
+    update.exec(tx).await?;
+    Ok(effect)
 }
 
 /// Updates whether an address is unverified, unless the copy is newer. `read_at` is a time before the account was read.
@@ -106,15 +114,18 @@ pub(crate) async fn store_verification(
     id: Uuid,
     is_unverified: bool,
     read_at: Time,
-) -> Result<(), DbErr> {
+) -> Result<AccountEffect, DbErr> {
     let update = Entity::update_many()
         .col_expr(Column::IsEmailUnverified, Expr::value(is_unverified))
         .filter(Column::UserId.eq(id))
         .filter(Column::IsEmailUnverified.ne(is_unverified))
         .filter(Column::SignInAsOf.lte(read_at));
-    let Some(changed) = update.exec_with_returning(tx).await?.pop() else { return Ok(()) };
+    let Some(changed) = update.exec_with_returning(tx).await?.pop() else {
+        return Ok(AccountEffect::None);
+    };
     // As after a new address, the memberships count as changed and enter the feed.
-    bookkeeping::copy_name(tx, id, &changed.display_name, read_at).await
+    bookkeeping::copy_name(tx, id, &changed.display_name, read_at).await?;
+    Ok(if is_unverified { AccountEffect::Claims } else { AccountEffect::Gain })
 }
 
 /// Returns the start of the day in UTC. No more is stored, so that no filter can tell the hour.

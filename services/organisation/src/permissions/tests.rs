@@ -326,9 +326,15 @@ async fn the_permissions_of_a_subject_are_those_that_checks_allow(test_infra: Te
     assert_eq!(violations(all(&ada, "me", "").await), ["subject_id", "organisation_id"]);
 
     // The memberships of a suspended account are active, but give no rights.
-    people::suspend(fixture.service.database.write(), ada.id, true, fixture.now(), fixture.now())
-        .await
-        .unwrap();
+    let _ = people::suspend(
+        fixture.service.database.write(),
+        ada.id,
+        true,
+        fixture.now(),
+        fixture.now(),
+    )
+    .await
+    .unwrap();
     assert!(!fixture.allows(&ada, &root, "members.read").await);
     assert_eq!(all(&owner, &ada_id, &root).await.unwrap(), []);
     let suspended = (false, Missing::Suspended, grounds(&root, 0, "approver"));

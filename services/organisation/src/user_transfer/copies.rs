@@ -11,16 +11,23 @@ use sea_orm::{
 use transfer::Account;
 
 use crate::{
+    consequences::AccountEffect,
     entity::person::{self, Column, Entity, Model, WORDS},
     people,
 };
 
-/// Stores the copies, and returns them. They stay as they are until the transaction ends.
+/// The stored copies. They stay as they are until the transaction ends.
+pub(super) struct Copies {
+    pub people: HashMap<Uuid, Model>,
+    /// The effects on those that differed from their accounts.
+    pub effects: Vec<(Uuid, AccountEffect)>,
+}
+
 pub(super) async fn store(
     tx: &db::Transaction,
     mut accounts: Vec<&Account>,
     now: Time,
-) -> Result<HashMap<Uuid, Model>, DbErr> {
+) -> Result<Copies, DbErr> {
     // See the lock order in `consequences`.
     accounts.sort_by_key(|account| account.id);
     let known = person::of(tx, &Vec::from_iter(accounts.iter().map(|it| it.id))).await?;
@@ -40,19 +47,20 @@ pub(super) async fn store(
         }
     }
 
+    let mut effects = Vec::new();
     for part in earlier.chunks(ROWS_PER_INSERT) {
         let rows = Entity::find().filter(Column::UserId.is_in(part.iter().map(|it| it.id)));
         let rows = rows.order_by_asc(Column::UserId).lock(LockType::NoKeyUpdate).all(&**tx).await?;
         copies.extend(rows.into_iter().map(|it| (it.user_id, it)));
         for account in part {
             if copies.get(&account.id).is_some_and(|copy| differs(copy, account)) {
-                follow(tx, account, now).await?;
+                effects.push((account.id, follow(tx, account, now).await?));
                 let copy = Entity::find_by_id(account.id).one(&**tx).await?;
                 copies.extend(copy.map(|it| (it.user_id, it)));
             }
         }
     }
-    Ok(copies)
+    Ok(Copies { people: copies, effects })
 }
 
 fn differs(copy: &Model, account: &Account) -> bool {
@@ -61,12 +69,18 @@ fn differs(copy: &Model, account: &Account) -> bool {
         || copy.is_email_unverified != account.is_email_unverified
 }
 
-async fn follow(tx: &db::Transaction, account: &Account, now: Time) -> Result<(), DbErr> {
+async fn follow(
+    tx: &db::Transaction,
+    account: &Account,
+    now: Time,
+) -> Result<AccountEffect, DbErr> {
     let Account { id, email, display_name, is_suspended, is_email_unverified, updated_at } =
         account;
-    people::remember(tx, *id, email, display_name, *updated_at, now).await?;
-    people::suspend(tx, *id, *is_suspended, *updated_at, now).await?;
-    people::sign_in::store_verification(tx, *id, *is_email_unverified, *updated_at).await
+    let of_name = people::remember(tx, *id, email, display_name, *updated_at, now).await?;
+    let of_suspension = people::suspend(tx, *id, *is_suspended, *updated_at, now).await?;
+    let of_verification =
+        people::sign_in::store_verification(tx, *id, *is_email_unverified, *updated_at).await?;
+    Ok(of_name.max(of_suspension).max(of_verification))
 }
 
 fn row_of(account: &Account) -> Model {

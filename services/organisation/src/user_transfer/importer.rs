@@ -118,7 +118,7 @@ impl Importer {
         }
         let accounts =
             entries.iter().filter_map(|it| it.account.as_ref()).filter(|_| !self.is_dry_run);
-        let people = copies::store(&change, accounts.collect(), change.now).await?;
+        let copies = copies::store(&change, accounts.collect(), change.now).await?;
 
         let mut entries: Vec<_> =
             entries.iter_mut().filter_map(|it| Some((it.account.as_ref()?.id, it))).collect();
@@ -134,7 +134,8 @@ impl Importer {
         }
 
         let updated = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Updated);
-        let updated = Vec::from_iter(updated.map(|(user, _)| *user));
+        let mut updated = BTreeSet::from_iter(updated.map(|(user, _)| *user));
+        updated.extend(copies.effects.iter().map(|(user, _)| *user));
         let subject = [application_access::Column::SubjectId];
         let held = db::by_keys::<application_access::Entity, _>(&change, &subject, updated);
         let held = held.all(change.connection()).await?.into_iter().map(|it| it.application_id);
@@ -150,7 +151,7 @@ impl Importer {
             if !db::insert_all(&change, former_subjects).await? {
                 return Err(Error::EtagMismatch);
             }
-            rights.write(&change, &people).await?;
+            rights.write(&change, &copies).await?;
             change.commit_as_usher().await?;
         }
         Ok(catalogue.applications.into_keys().chain(held).collect())

@@ -10,13 +10,13 @@ use sea_orm::{
 };
 use transfer::{Entry, Outcome};
 
-use super::offers::Offer;
+use super::{copies::Copies, offers::Offer};
 use crate::{
     audit::write::Record,
     change::Change,
     consequences::{self, Cause},
     domain::role::{Role, Roles},
-    entity::{audit_record, imported_membership, membership, organisation::PLATFORM, person},
+    entity::{audit_record, imported_membership, membership, organisation::PLATFORM},
     error::Error,
     grants::{Grant, Grantor, Holding, Member, MemberKey, NewMember},
 };
@@ -147,13 +147,9 @@ impl Rights {
         Ok(())
     }
 
-    /// Writes the planned changes. `people` are locked.
-    pub(super) async fn write(
-        mut self,
-        change: &Change<'_>,
-        people: &HashMap<Uuid, person::Model>,
-    ) -> Result<(), Error> {
-        let difference = Grant::write_all(change, &self.grants, people, change.now).await?;
+    /// Writes the planned changes.
+    pub(super) async fn write(mut self, change: &Change<'_>, copies: &Copies) -> Result<(), Error> {
+        let difference = Grant::write_all(change, &self.grants, &copies.people, change.now).await?;
         let mut rows = Vec::new();
         for (key, was_stored) in self.changed {
             if was_stored {
@@ -165,7 +161,8 @@ impl Rights {
             rows.push(row.into_active_model());
         }
         db::insert_all(change, rows).await?;
-        Ok(consequences::apply(change, difference, Cause::Import(&self.account_records)).await?)
+        let cause = Cause::Import(&self.account_records, &copies.effects);
+        Ok(consequences::apply(change, difference, cause).await?)
     }
 }
 

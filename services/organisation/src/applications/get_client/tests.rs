@@ -131,7 +131,7 @@ async fn t12_only_an_active_member_has_access(test_infra: TestInfra) {
     };
     owner.memberships().suspend_membership(request).await.unwrap();
     let locked_out = member("locked-out").await;
-    people::suspend(database, locked_out.id, true, now, now).await.unwrap();
+    let _ = people::suspend(database, locked_out.id, true, now, now).await.unwrap();
     for who in [suspended, locked_out] {
         let left = access(&fixture, &application, &who, "").await;
         assert!(left.is_empty(), "{}: {left:?}", who.email);

@@ -98,7 +98,7 @@ async fn a_member_shows_the_day_of_their_sign_in_and_their_mfa(test_infra: TestI
     let second = sign_in_now(&fixture, &ada, true).await;
     // An answer that was read earlier is stored late.
     let database = fixture.service.database.write();
-    sign_in::store(database, ada.id, &User::default(), earlier).await.unwrap();
+    let _ = sign_in::store(database, ada.id, &User::default(), earlier).await.unwrap();
     assert_eq!(shown(&fixture.renew(&owner), &root, &ada).await, (second, Some(true)));
 
     let checker = fixture.account("checker", "permissions.check");

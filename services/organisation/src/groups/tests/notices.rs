@@ -21,7 +21,9 @@ async fn crowd(trust: &Trust, count: u128) -> Vec<Uuid> {
     let now = trust.fixture.now();
     let tx = trust.fixture.service.database.begin().await.unwrap();
     for id in &ids {
-        people::remember(&tx, *id, &format!("{id}@example.com"), "Sam", now, now).await.unwrap();
+        let _ = people::remember(&tx, *id, &format!("{id}@example.com"), "Sam", now, now)
+            .await
+            .unwrap();
     }
     person::Entity::update_many()
         .col_expr(person::Column::ProvisionedBy, Expr::value(trust.directory))

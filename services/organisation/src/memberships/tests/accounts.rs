@@ -60,9 +60,9 @@ async fn the_last_owner_must_name_a_successor(test_infra: TestInfra) {
     assert!(get(&owner, &root, &owner).await.is_ok(), "nothing has changed");
     // Suspending the account first does not help: it can be resumed.
     let database = fixture.service.database.write();
-    people::suspend(database, owner.id, true, fixture.now(), fixture.now()).await.unwrap();
+    let _ = people::suspend(database, owner.id, true, fixture.now(), fixture.now()).await.unwrap();
     assert_eq!(reason(remove_all(&platform, &owner).await), "LAST_OWNER");
-    people::suspend(database, owner.id, false, fixture.now(), fixture.now()).await.unwrap();
+    let _ = people::suspend(database, owner.id, false, fixture.now(), fixture.now()).await.unwrap();
     set_roles(&owner, &root, &ada, &["owner"]).await.unwrap();
     remove_all(&owner, &owner).await.unwrap();
 }

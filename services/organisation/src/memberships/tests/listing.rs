@@ -91,7 +91,7 @@ async fn people_are_found_by_every_word_of_their_name(test_infra: TestInfra) {
     let database = fixture.service.database.write();
     let ada = fixture.person("ada@example.com");
     let name = "Augusta Ada King-Noël, Countess of Lovelace";
-    people::remember(database, ada.id, &ada.email, name, fixture.now(), fixture.now())
+    let _ = people::remember(database, ada.id, &ada.email, name, fixture.now(), fixture.now())
         .await
         .unwrap();
     let request = CreateInvitationRequest {

@@ -51,7 +51,7 @@ impl School {
             // The others keep the name of their access token, which is that of their address.
             if ["bjo", "wan"].contains(&user) {
                 let database = fixture.service.database.write();
-                people::remember(
+                let _ = people::remember(
                     database,
                     who.id,
                     &email,
@@ -117,7 +117,7 @@ async fn people_are_found_in_any_spelling_and_sorted_by_last_name(test_infra: Te
     assert!(!reindex(database.clone()).await.unwrap());
 
     let zoe = school.fixture.person("zoe.abel@example.com");
-    people::remember(
+    let _ = people::remember(
         database.write(),
         zoe.id,
         &zoe.email,

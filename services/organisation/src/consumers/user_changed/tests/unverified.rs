@@ -30,7 +30,8 @@ async fn imported(fixture: &TestService, root: &str) -> Account {
     let ada = fixture.member(ADA, root, &["user"]).await;
     set_unverified(fixture, &ada, true);
     let database = fixture.service.database.write();
-    people::sign_in::store_verification(database, ada.id, true, fixture.now()).await.unwrap();
+    let _ =
+        people::sign_in::store_verification(database, ada.id, true, fixture.now()).await.unwrap();
     ada
 }
 
@@ -224,13 +225,13 @@ async fn a_copy_of_the_verification_is_repaired_but_never_by_an_older_one(test_i
     owner.memberships().create_membership(request).await.unwrap();
     // An earlier release does not know the field.
     let unknown = User { status: UserStatus::Active.into(), ..Default::default() };
-    people::sign_in::store(database, ada.id, &unknown, fixture.now()).await.unwrap();
+    let _ = people::sign_in::store(database, ada.id, &unknown, fixture.now()).await.unwrap();
     assert!(person::is_unverified(database, ada.id).await.unwrap());
 
     let earlier = fixture.now() - Duration::seconds(1);
     set_unverified(&fixture, &ada, false);
     fixture.tell_sign_ins();
     people::sign_in::refresh(&fixture.service, vec![ada.id]).await.unwrap();
-    people::sign_in::store_verification(database, ada.id, true, earlier).await.unwrap();
+    let _ = people::sign_in::store_verification(database, ada.id, true, earlier).await.unwrap();
     assert!(!person::is_unverified(database, ada.id).await.unwrap());
 }
