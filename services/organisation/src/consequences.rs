@@ -2,7 +2,7 @@
 //! access requests.
 //!
 //! Each write of `grants` returns a [`Difference`]. The use case passes it to [`apply`], with its [`Cause`].
-//! A write of `people` returns an [`AccountEffect`].
+//! A write of `people` returns an [`AccountEffect`], and one of `writers` the applications to [`notify`].
 //!
 //! # Lock order
 //!
@@ -64,6 +64,7 @@ use crate::{
     },
     grants::{Difference, Effect},
     webhooks,
+    writers::Outdated,
 };
 
 /// The reason why rights have changed.
@@ -87,7 +88,7 @@ pub(crate) enum Cause<'a> {
     Import(&'a [Record], &'a [(Uuid, AccountEffect)]),
     /// Another role takes the place of a deleted one. That makes these pending requests duplicates of others.
     Replacement { old: &'a role::Model, duplicates: Vec<access_request::Model> },
-    /// A role takes the place of one with the same key, by which events, invitations and requests name it.
+    /// An organisation's role takes the place of one with the same key.
     Redefinition,
     /// The directory of the selected people is deleted, so their roles count as granted directly.
     DirectoryRemoval(&'a SelectStatement),
@@ -122,6 +123,16 @@ pub(crate) fn apply<'a>(
     Box::pin(async move { derive(change, &difference, &cause).await })
 }
 
+/// Sends applications the webhook that asks them to reconcile all their users.
+pub(crate) async fn notify(change: &Change<'_>, outdated: Outdated) -> Result<(), DbErr> {
+    match outdated {
+        Outdated::None => Ok(()),
+        Outdated::Application(id) => webhooks::access::about_application(change, id).await,
+        Outdated::UsedAt(id) => webhooks::access::about_organisation(change, id).await,
+        Outdated::UsedInSubtree(id) => webhooks::access::about_subtree(change, id).await,
+    }
+}
+
 async fn derive(
     change: &Change<'_>,
     difference: &Difference,
@@ -129,6 +140,7 @@ async fn derive(
 ) -> Result<(), DbErr> {
     let members = BTreeSet::from_iter(difference.0.iter().map(|(member, _)| *member));
     match cause {
+        // Events, invitations and requests name a role by its key, and no claim has the roles of organisations.
         Cause::Redefinition => {}
         Cause::Addition(_, offered)
         | Cause::Grant(offered)

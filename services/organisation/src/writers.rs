@@ -2,6 +2,8 @@
 //!
 //! Each write adds its rows to the change feed, so no use case can forget that. `tests/architecture` fails if other
 //! code writes these tables. Rights have their own writer, [`crate::grants`].
+//!
+//! A write that can change the claims of many people returns the applications that are now [`Outdated`].
 
 pub(crate) mod applications;
 pub(crate) mod invitations;
@@ -10,6 +12,18 @@ pub(crate) mod roles;
 
 use kernel::Time;
 use sea_orm::{ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::IntoCondition};
+
+/// The applications whose knowledge of all their users a write has outdated.
+#[derive(Clone, Copy)]
+#[must_use = "pass it to `consequences::notify`"]
+pub(crate) enum Outdated {
+    None,
+    Application(Uuid),
+    /// Those that people use at this organisation.
+    UsedAt(Uuid),
+    /// Those that people use at this organisation, or below it.
+    UsedInSubtree(Uuid),
+}
 
 /// An `UPDATE` that only the writer of its table can run.
 #[must_use]

@@ -20,8 +20,8 @@ const WRITERS: [(&str, &[&str]); 8] = [
 const RESERVED: [(&str, &[&str]); 8] = [
     ("feed_queue", &["grants", "writers", "feed/seal"]),
     ("withdrawal::delete", &["grants", "consequences"]),
-    ("about_member", &["consequences", "webhooks/access"]),
-    ("about_access", &["consequences", "webhooks/access"]),
+    ("webhooks::access", &["consequences", "webhooks"]),
+    ("AccessChanged", &["webhooks"]),
     ("MembershipChanged", &["consequences"]),
     ("ApplicationAccessChanged", &["consequences"]),
     // No rule can read the SQL of these.
@@ -188,6 +188,7 @@ mod tests {
         for code in [
             "use crate::grants::withdrawal::{delete, delete_access};",
             "fn f() { webhooks::access::about_member(change, subject, organisation); }",
+            "use crate::webhooks::{access, health};",
             "use api::organisation::v1::MembershipChanged;",
         ] {
             assert!(is_found("memberships/remove.rs", code), "{code}");

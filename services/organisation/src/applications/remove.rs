@@ -74,5 +74,9 @@ async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<
         .eq(api.organisation_id)
         .and(Application::ApiApplicationId.eq(api.id));
     let update = Update::new(application::Entity, calls_it, change.now);
-    update.set(Application::ApiApplicationId, None::<Uuid>).exec(change).await.map(drop)
+    update
+        .set(Application::ApiApplicationId, None::<Uuid>)
+        .exec_without_webhook(change)
+        .await
+        .map(drop)
 }

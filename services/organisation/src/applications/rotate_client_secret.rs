@@ -51,7 +51,8 @@ pub(crate) async fn rotate_client_secret(
         .set(Column::EarlierClientSecretHash, earlier)
         .set(Column::EarlierClientSecretExpiresAt, ends_at)
         .set(Column::ClientSecretHash, hash);
-    let rotated = update.exec(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
+    let rotated =
+        update.exec_without_webhook(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, rotated.organisation_id)).await?;
     let default = role::by_id(&change, [rotated.default_role_id]).await?.to_string();
     let application = Some(rotated.into_proto(default, now));

@@ -15,12 +15,12 @@ use crate::{
     application_lookup::find_managed,
     audit::write::Record,
     call::Call,
+    consequences,
     entity::{
         application::{self, Column},
         role,
     },
     error::Error,
-    webhooks,
     writers::Update,
 };
 
@@ -80,18 +80,14 @@ pub(crate) async fn update(
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
     let update =
         Update::new(application::Entity, Column::Id.eq(id), change.now).set_all(settings.row);
-    let changed = update.exec_settings(&change, &found).await?.ok_or(Error::ApplicationNotFound)?;
+    let (changed, outdated) =
+        update.exec_settings(&change, &found).await?.ok_or(Error::ApplicationNotFound)?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),
     };
     change.publish([Event::optional(api::events::APPLICATION_UPDATED, id, &event)]).await?;
-    if changed.access_url != found.access_url
-        || changed.default_role_id != found.default_role_id
-        || changed.changes_access(&found)
-    {
-        webhooks::access::about_application(&change, id).await?;
-    }
+    consequences::notify(&change, outdated).await?;
     let record = Record::of("application", id, changed.organisation_id);
     change.record(record.detail(mask.to_string()).settings(&found, &changed)).await?;
     let default = role::by_id(&change, [changed.default_role_id]).await?.to_string();

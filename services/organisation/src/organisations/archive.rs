@@ -2,7 +2,7 @@ use api::organisation::v1::{
     ArchiveOrganisationRequest, ArchiveOrganisationResponse, OrganisationChanged,
 };
 use kernel::{Fields, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*};
+use sea_orm::EntityTrait as _;
 use service::Event;
 
 use super::view::find_proto;
@@ -10,14 +10,11 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    consequences,
     domain::permission::Permission,
-    entity::{
-        ancestor,
-        organisation::{self, Column, Entity},
-    },
+    entity::organisation::{self, Entity},
     error::Error,
-    webhooks,
-    writers::Update,
+    writers,
 };
 
 /// Archives an organisation and all below it. If it was already archived on its own, nothing changes.
@@ -44,17 +41,10 @@ pub(crate) async fn archive(
         let answer = find_proto(&change, id, &rights).await?;
         return change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await;
     }
-    // Change only organisations with the same `archived_by` as this one. Those below it that were archived on
-    // their own keep theirs.
-    let same_state = match found.archived_by {
-        None => Column::ArchivedBy.is_null(),
-        Some(above) => Column::ArchivedBy.eq(above),
-    };
-    let archived = Column::Id.in_subquery(ancestor::subtree(id)).and(same_state);
-    Update::new(Entity, archived, change.now).set(Column::ArchivedBy, id).exec(&change).await?;
+    let outdated = writers::organisations::archive(&change, &found, change.now).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_ARCHIVED, id, &event)]).await?;
-    webhooks::access::about_subtree(&change, id).await?;
+    consequences::notify(&change, outdated).await?;
     change.record(Record::of("organisation", id, id)).await?;
     let answer = find_proto(&change, id, &rights).await?;
     change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await

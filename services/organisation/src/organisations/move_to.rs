@@ -159,7 +159,7 @@ async fn delete_roles(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
         return Ok(());
     }
     for role in role::of_root(id).all(change.connection()).await? {
-        writers::roles::delete(change, role.id).await?;
+        consequences::notify(change, writers::roles::delete(change, &role).await?).await?;
         let event = RoleChanged { role_id: role.id.to_string() };
         change.publish([Event::optional(api::events::ROLE_DELETED, role.id, &event)]).await?;
     }

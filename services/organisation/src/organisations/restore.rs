@@ -1,8 +1,7 @@
 use api::organisation::v1::{
     OrganisationChanged, RestoreOrganisationRequest, RestoreOrganisationResponse,
 };
-use kernel::{Fields, Uuid, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*};
+use kernel::{Fields, parse_id};
 use service::Event;
 
 use super::view::find_proto;
@@ -10,14 +9,11 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    consequences,
     domain::{permission::Permission, rights::Denied},
-    entity::{
-        ancestor,
-        organisation::{self, Column},
-    },
+    entity::organisation,
     error::Error,
-    webhooks,
-    writers::Update,
+    writers,
 };
 
 /// Restores an archived organisation, and all below it that were archived with it. If it is not archived,
@@ -47,12 +43,10 @@ pub(crate) async fn restore(
         let answer = find_proto(&change, id, &rights).await?;
         return change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await;
     }
-    let restored = Column::Id.in_subquery(ancestor::subtree(id)).and(Column::ArchivedBy.eq(id));
-    let update = Update::new(organisation::Entity, restored, change.now);
-    update.set(Column::ArchivedBy, None::<Uuid>).exec_unlisted(&change, &[]).await?;
+    let outdated = writers::organisations::restore(&change, id, change.now).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_RESTORED, id, &event)]).await?;
-    webhooks::access::about_subtree(&change, id).await?;
+    consequences::notify(&change, outdated).await?;
     change.record(Record::of("organisation", id, id)).await?;
     // The caller has their full rights again.
     let rights = service.rights(call, &change, id).await?;

@@ -2,7 +2,7 @@ use api::organisation::v1::{
     Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
     UpdateOrganisationResponse,
 };
-use kernel::{Colour, DisplayName, Fields, Mask, TimeZone, Uuid, fold, parse_id};
+use kernel::{Colour, DisplayName, Fields, Mask, TimeZone, fold, parse_id};
 use sea_orm::{Value, entity::prelude::*};
 use service::Event;
 
@@ -17,10 +17,10 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
+    consequences,
     domain::{note::Note, permission::Permission},
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
-    webhooks,
     writers::Update,
 };
 
@@ -141,17 +141,9 @@ pub(crate) async fn update(
     let sign_in = sign_in.plan(&change, call, &found, &rights).await?;
     columns.extend(sign_in.columns);
     let only_this = (!expected.is_empty()).then_some(found.version);
-    // No access webhook has the name of the platform.
-    let is_renamed =
-        id != PLATFORM && name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
-    if is_renamed || external_id.as_ref().is_some_and(|it| *it != found.external_id) {
-        webhooks::access::about_organisation(&change, id).await?;
-    }
-    write(&change, id, only_this, name, external_id, policy, columns).await?;
+    let changed = write(&change, &found, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
-    let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
-    let changed = changed.ok_or(Error::OrganisationNotFound)?;
     let record = Record::of("organisation", id, id).detail(mask.to_string());
     let record = record.settings(&found, &changed);
     change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?;
@@ -186,13 +178,14 @@ fn read_appearance(fields: &mut Fields, mask: &Mask, wanted: Appearance) -> Vec<
 
 async fn write(
     change: &Change<'_>,
-    id: Uuid,
+    found: &organisation::Model,
     only_this: Option<i32>,
     name: Option<DisplayName>,
     external_id: Option<String>,
     policy: PolicyChange,
     columns: Vec<(Column, Value)>,
-) -> Result<(), Error> {
+) -> Result<organisation::Model, Error> {
+    let id = found.id;
     let mut update = Update::new(organisation::Entity, Column::Id.eq(id), change.now);
     if let Some(version) = only_this {
         update = update.filter(Column::Version.eq(version));
@@ -238,17 +231,15 @@ async fn write(
     for (column, value) in columns {
         update = update.set(column, value);
     }
-    let written = update.exec(change).await;
+    let written = update.exec_settings(change, found).await;
     let written = written.map_err(|error| {
         external_id::write_error(error, external_id.as_deref().unwrap_or_default())
     })?;
-    if !written {
-        return Err(Error::EtagMismatch);
-    }
+    let (changed, outdated) = written.ok_or(Error::EtagMismatch)?;
+    consequences::notify(change, outdated).await?;
     // No search finds the platform.
     if id != PLATFORM && (name.is_some() || external_id.is_some()) {
-        let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
-        changed.ok_or(Error::OrganisationNotFound)?.write_words(change).await?;
+        changed.write_words(change).await?;
     }
-    Ok(())
+    Ok(changed)
 }

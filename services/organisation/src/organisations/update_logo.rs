@@ -44,7 +44,10 @@ pub(crate) async fn update_logo(
     }
     let logo = png.map(|png| logo::Model { id: service.clock.new_id(), png });
     let update = Update::new(organisation::Entity, Column::Id.eq(id), change.now);
-    update.set(Column::LogoId, logo.as_ref().map(|logo| logo.id)).exec(&change).await?;
+    update
+        .set(Column::LogoId, logo.as_ref().map(|logo| logo.id))
+        .exec_without_webhook(&change)
+        .await?;
     if let Some(logo) = logo {
         logo::Entity::insert(logo.into_active_model())
             .exec_without_returning(change.connection())

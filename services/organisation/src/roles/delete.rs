@@ -17,7 +17,7 @@ use crate::{
     },
     error::Error,
     grants::{Grantor, Replacement},
-    roles, webhooks, writers,
+    roles, writers,
 };
 
 /// Deletes a role. If it is in use, the request must name a replacement.
@@ -81,12 +81,10 @@ pub(crate) async fn delete(
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}
     }
-    writers::roles::delete(&change, id).await?;
+    let outdated = writers::roles::delete(&change, &found.role).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional(api::events::ROLE_DELETED, id, &event)]).await?;
-    if found.role.is_application_role {
-        webhooks::access::about_application(&change, found.role.owner_id).await?;
-    }
+    consequences::notify(&change, outdated).await?;
     change.record(record).await?;
     change.commit(DeleteRoleResponse {}).await
 }

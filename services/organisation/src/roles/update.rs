@@ -8,13 +8,14 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    consequences,
     domain::{
         rights::{Denied, GrantorKind},
         role::BuiltIn,
     },
     entity::role::{self, Column},
     error::Error,
-    roles, webhooks,
+    roles,
     writers::Update,
 };
 
@@ -89,14 +90,10 @@ pub(crate) async fn update(
         .set(Column::GivenBelow, changed.given_below)
         // The grant ceiling was checked for this version, even if the request has no etag.
         .filter(Column::Version.eq(before));
-    if !update.exec(&change).await? {
-        return Err(Error::EtagMismatch);
-    }
+    let outdated = update.exec(&change, &changed).await?.ok_or(Error::EtagMismatch)?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional(api::events::ROLE_UPDATED, id, &event)]).await?;
-    if changed.is_application_role {
-        webhooks::access::about_application(&change, changed.owner_id).await?;
-    }
+    consequences::notify(&change, outdated).await?;
     change.record(record(&found, &changed)).await?;
     let answer = VisibleRole { role: changed, ..found }.into_proto();
     change.commit_unless(validate_only, UpdateRoleResponse { role: Some(answer) }).await

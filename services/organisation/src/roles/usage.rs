@@ -79,7 +79,7 @@ pub(crate) async fn replace(
         .in_subquery(ancestor::subtree(root))
         .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
     let update = Update::new(organisation::Entity, has_default, now);
-    update.set(organisation::Column::DefaultRole, &new.key).exec(tx).await?;
+    update.set(organisation::Column::DefaultRole, &new.key).exec_without_webhook(tx).await?;
     for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         let offers_them = invitation::Column::OrganisationId
@@ -125,10 +125,11 @@ pub(crate) async fn replace_in_application(
     organisation: Uuid,
     now: Time,
 ) -> Result<(), DbErr> {
+    // The deletion of the role calls the application.
     Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
         .set(application::Column::DefaultRoleId, new.id)
         .filter(application::Column::DefaultRoleId.eq(old.id))
-        .exec(tx)
+        .exec_without_webhook(tx)
         .await?;
     let offers = offered_of_application(old.owner_id);
     for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {

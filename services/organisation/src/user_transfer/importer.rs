@@ -11,10 +11,10 @@ use super::{
     subjects::{self, Claims},
 };
 use crate::{
-    Organisations, TABLES,
+    Organisations, TABLES, consequences,
     entity::{application, application_access, organisation},
     error::Error,
-    webhooks,
+    writers::Outdated,
 };
 
 /// Imports organisations, roles, and the rights of people. It sends no email.
@@ -101,7 +101,7 @@ impl Importer {
         }
         let change = self.service.begin_as_usher(AuditAction::UsersImport).await?;
         for application in self.applications {
-            webhooks::access::about_application(&change, application).await?;
+            consequences::notify(&change, Outdated::Application(application)).await?;
         }
         Ok(change.commit_as_usher().await?)
     }

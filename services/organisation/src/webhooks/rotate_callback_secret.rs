@@ -29,7 +29,8 @@ pub(crate) async fn rotate_callback_secret(
     let found = find_managed(&change, call, id).await?;
     let update = Update::new(application::Entity, Column::Id.eq(id), change.now)
         .set(Column::SecretGeneration, Expr::col(Column::SecretGeneration).add(1));
-    let rotated = update.exec(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
+    let rotated =
+        update.exec_without_webhook(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     // The answer is stored for repeated requests. The secret must not be stored.
     change.commit(RotateCallbackSecretResponse { callback_secret: String::new() }).await?;

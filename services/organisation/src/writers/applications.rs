@@ -1,6 +1,6 @@
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::Update;
+use super::{Outdated, Update};
 use crate::entity::{
     application::{Column, Entity, Model},
     application_access::Column as Access,
@@ -29,8 +29,11 @@ pub(crate) async fn delete(tx: &db::Connection, id: Uuid) -> Result<(), DbErr> {
 }
 
 impl Update<Entity> {
-    /// Runs the update, and returns the changed rows.
-    pub(crate) async fn exec(self, tx: &db::Connection) -> Result<Vec<Model>, DbErr> {
+    /// Runs an update that changes nobody's claims, and returns the changed rows.
+    pub(crate) async fn exec_without_webhook(
+        self,
+        tx: &db::Connection,
+    ) -> Result<Vec<Model>, DbErr> {
         feed_queue::add_applications(tx, self.which).await?;
         self.statement.exec_with_returning(tx).await
     }
@@ -40,8 +43,8 @@ impl Update<Entity> {
         self,
         tx: &db::Connection,
         before: &Model,
-    ) -> Result<Option<Model>, DbErr> {
-        let Some(after) = self.exec(tx).await?.pop() else { return Ok(None) };
+    ) -> Result<Option<(Model, Outdated)>, DbErr> {
+        let Some(after) = self.exec_without_webhook(tx).await?.pop() else { return Ok(None) };
         if after.default_role_id != before.default_role_id {
             // The default role is given below, unless it says otherwise.
             feed_queue::add_roles(tx, role::Column::OwnerId.eq(after.id)).await?;
@@ -49,6 +52,10 @@ impl Update<Entity> {
         if after.changes_access(before) {
             feed_queue::add_access(tx, Access::ApplicationId.eq(after.id), None).await?;
         }
-        Ok(Some(after))
+        let is_outdated = after.access_url != before.access_url
+            || after.default_role_id != before.default_role_id
+            || after.changes_access(before);
+        let outdated = if is_outdated { Outdated::Application(after.id) } else { Outdated::None };
+        Ok(Some((after, outdated)))
     }
 }

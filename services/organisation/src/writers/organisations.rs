@@ -1,6 +1,7 @@
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use kernel::Time;
+use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
 
-use super::Update;
+use super::{Outdated, Update};
 use crate::entity::{
     ancestor, feed_queue,
     organisation::{Column, Entity, Model, PLATFORM},
@@ -14,9 +15,52 @@ pub(crate) async fn insert(tx: &db::Connection, row: &Model) -> Result<(), DbErr
     feed_queue::add_organisations(tx, Column::Id.eq(row.id)).await
 }
 
+/// Archives an organisation and all below it. The tree must be locked.
+pub(crate) async fn archive(
+    tx: &db::Connection,
+    top: &Model,
+    now: Time,
+) -> Result<Outdated, DbErr> {
+    // Those below it that were archived on their own keep their `archived_by`.
+    let same_state = match top.archived_by {
+        None => Column::ArchivedBy.is_null(),
+        Some(above) => Column::ArchivedBy.eq(above),
+    };
+    let archived = Column::Id.in_subquery(ancestor::subtree(top.id)).and(same_state);
+    feed_queue::add_organisations(tx, archived.clone()).await?;
+    Update::new(Entity, archived, now).set(Column::ArchivedBy, top.id).run(tx).await?;
+    Ok(Outdated::UsedInSubtree(top.id))
+}
+
+/// Restores an organisation, and all that were archived with it. The tree must be locked.
+pub(crate) async fn restore(tx: &db::Connection, top: Uuid, now: Time) -> Result<Outdated, DbErr> {
+    let restored = Column::Id.in_subquery(ancestor::subtree(top)).and(Column::ArchivedBy.eq(top));
+    let update = Update::new(Entity, restored, now).set(Column::ArchivedBy, None::<Uuid>);
+    update.exec_unlisted(tx, &[]).await?;
+    Ok(Outdated::UsedInSubtree(top))
+}
+
 impl Update<Entity> {
-    /// Runs the update. Returns false if it changes no row.
-    pub(crate) async fn exec(self, tx: &db::Connection) -> Result<bool, DbErr> {
+    /// Runs an update of one locked organisation's settings. Returns `None` if it changes no row.
+    pub(crate) async fn exec_settings(
+        self,
+        tx: &db::Connection,
+        before: &Model,
+    ) -> Result<Option<(Model, Outdated)>, DbErr> {
+        feed_queue::add_organisations(tx, self.which).await?;
+        let Some(after) = self.statement.exec_with_returning(tx).await?.pop() else {
+            return Ok(None);
+        };
+        let is_renamed =
+            after.display_name != before.display_name || after.external_id != before.external_id;
+        // No claim has the name of the platform.
+        let is_outdated = is_renamed && after.id != PLATFORM;
+        let outdated = if is_outdated { Outdated::UsedAt(after.id) } else { Outdated::None };
+        Ok(Some((after, outdated)))
+    }
+
+    /// Runs an update that changes nobody's claims. Returns false if it changes no row.
+    pub(crate) async fn exec_without_webhook(self, tx: &db::Connection) -> Result<bool, DbErr> {
         feed_queue::add_organisations(tx, self.which.clone()).await?;
         self.run(tx).await
     }

@@ -1,6 +1,6 @@
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::Update;
+use super::{Outdated, Update};
 use crate::entity::{
     feed_queue,
     role::{Column, Entity, Model},
@@ -13,15 +13,25 @@ pub(crate) async fn insert(tx: &db::Connection, row: &Model) -> Result<bool, DbE
     Ok(is_new)
 }
 
-pub(crate) async fn delete(tx: &db::Connection, id: Uuid) -> Result<(), DbErr> {
-    feed_queue::add_roles(tx, Column::Id.eq(id)).await?;
-    Entity::delete_by_id(id).exec(tx).await.map(drop)
+pub(crate) async fn delete(tx: &db::Connection, role: &Model) -> Result<Outdated, DbErr> {
+    feed_queue::add_roles(tx, Column::Id.eq(role.id)).await?;
+    Entity::delete_by_id(role.id).exec(tx).await?;
+    Ok(outdated_by(role))
 }
 
 impl Update<Entity> {
-    /// Runs the update. Returns false if it changes no row.
-    pub(crate) async fn exec(self, tx: &db::Connection) -> Result<bool, DbErr> {
+    /// Runs an update of this role. Returns `None` if it changes no row.
+    pub(crate) async fn exec(
+        self,
+        tx: &db::Connection,
+        role: &Model,
+    ) -> Result<Option<Outdated>, DbErr> {
         feed_queue::add_roles(tx, self.which.clone()).await?;
-        self.run(tx).await
+        Ok(self.run(tx).await?.then(|| outdated_by(role)))
     }
+}
+
+/// Claims name only the roles of the application, not those of organisations.
+fn outdated_by(role: &Model) -> Outdated {
+    if role.is_application_role { Outdated::Application(role.owner_id) } else { Outdated::None }
 }
