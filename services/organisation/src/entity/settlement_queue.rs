@@ -11,6 +11,8 @@ pub(crate) struct Model {
     pub subject_id: Uuid,
     #[sea_orm(primary_key, auto_increment = false)]
     pub organisation_id: Uuid,
+    /// The time of the change or, after a failure, of the next attempt.
+    pub due_at: DateTimeUtc,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]

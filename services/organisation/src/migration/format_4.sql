@@ -37,5 +37,7 @@ CREATE TABLE settlement_queue (
     change_id uuid NOT NULL,
     subject_id uuid NOT NULL,
     organisation_id uuid NOT NULL,
+    due_at timestamptz NOT NULL,
     PRIMARY KEY (change_id, subject_id, organisation_id)
 );
+CREATE INDEX settlement_queue_due ON settlement_queue (due_at);
