@@ -98,7 +98,7 @@ async fn is_granted(change: &Change<'_>, request: &Model) -> Result<bool, DbErr>
     if let Some(id) = request.invitation_id {
         let offer = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let Some(offer) = offer else { return Ok(false) };
-        return Ok(!invitation::find_covered(change, &[&offer], change.now).await?.is_empty());
+        return invitation::has_offered_roles(change, &offer, change.now).await;
     }
     let among = match request.application_id {
         Some(application) => role::of_application(application),

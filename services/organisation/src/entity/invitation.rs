@@ -15,7 +15,7 @@ use sea_orm::{
 use super::{queued_mail, role};
 use crate::domain::{rights::GrantorKind, validity::Validity};
 
-pub(crate) use cover::{Cover, find_covered};
+pub(crate) use cover::{Cover, find_covered, has_offered_roles};
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, queued_except, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{

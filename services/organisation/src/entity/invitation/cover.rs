@@ -16,8 +16,8 @@ use crate::entity::{
 /// The way in which a member has all that an invitation offers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Cover {
-    /// The invitation may still be of use: a group gives some of it, or the membership lacks consent or ends first.
-    ForNow,
+    /// The invitation may still be of use: a group gives some of it, and can take that away.
+    ByGroup,
     ForGood,
 }
 
@@ -26,12 +26,37 @@ type HeldRoles = HashMap<(Uuid, Uuid, Option<Uuid>), HashMap<String, Cover>>;
 
 /// Returns the covered invitations by identifier, with at most four queries.
 ///
-/// A suspended or ended membership covers nothing. Nor does that of an unverified address, because the invitation may
-/// be meant for another person.
+/// A membership covers nothing if it is suspended, lacks consent, begins later than the offer or ends first. Nor does
+/// that of an unverified address, because the invitation may be meant for another person.
 pub(crate) async fn find_covered(
     connection: &db::Connection,
     invitations: &[&Model],
     now: Time,
+) -> Result<HashMap<Uuid, Cover>, DbErr> {
+    find(connection, invitations, now, |offer, member, now| {
+        let useful_until =
+            offer.membership_expires_at.unwrap_or(offer.expires_at).min(offer.expires_at);
+        let ends_first = member.expires_at.is_some_and(|end| end < useful_until);
+        let begins_later = member.valid_from > offer.membership_valid_from.max(Some(now));
+        !(member.lacks_consent || begins_later || ends_first)
+    })
+    .await
+}
+
+/// Returns true if the invitee has the offered roles. Unlike [`find_covered`], it compares no dates and needs no consent.
+pub(crate) async fn has_offered_roles(
+    connection: &db::Connection,
+    invitation: &Model,
+    now: Time,
+) -> Result<bool, DbErr> {
+    Ok(!find(connection, &[invitation], now, |_, _, _| true).await?.is_empty())
+}
+
+async fn find(
+    connection: &db::Connection,
+    invitations: &[&Model],
+    now: Time,
+    is_enough: fn(&Model, &membership::Model, Time) -> bool,
 ) -> Result<HashMap<Uuid, Cover>, DbErr> {
     let members = find_members(connection, invitations, now).await?;
     if members.is_empty() {
@@ -51,9 +76,7 @@ pub(crate) async fn find_covered(
         };
         let cover = cover(it, None, &it.roles)?.min(access);
         let member = members.get(&(it.invitee_id, it.organisation_id))?;
-        let useful_until = it.membership_expires_at.unwrap_or(it.expires_at).min(it.expires_at);
-        let ends_first = member.expires_at.is_some_and(|end| end < useful_until);
-        Some((it.id, if member.lacks_consent || ends_first { Cover::ForNow } else { cover }))
+        is_enough(it, member, now).then_some((it.id, cover))
     });
     Ok(covered.collect())
 }
@@ -107,7 +130,7 @@ async fn held_roles(
     }
     let mut held = HeldRoles::new();
     for (subject, organisation, application, is_from_group, key) in rows {
-        let cover = if is_from_group { Cover::ForNow } else { Cover::ForGood };
+        let cover = if is_from_group { Cover::ByGroup } else { Cover::ForGood };
         held.entry((subject, organisation, application)).or_default().insert(key, cover);
     }
     Ok(held)
