@@ -25,7 +25,7 @@
 //! `UNAVAILABLE`, or its event or timer runs again.
 //!
 //! - A change of an account and the reconciler of groups lock the person before their invitations.
-//! - A deactivation, and the end of several memberships, settle requests before they have all locks of 7 and 8.
+//! - A deactivation, and the start or end of several memberships, settle requests before all locks of 7 and 8.
 //! - An acceptance, an approval, a restored membership and a new request lock a membership before the person.
 //! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
 //! - A move and the replacement of a role keep no order after lock 4, which they take exclusively. That keeps out all
@@ -187,7 +187,14 @@ async fn derive(
             let is_theirs = Invitation::InviteeId.in_subquery((*people).clone());
             deferred::queue(change, invitation::Entity::find().filter(is_theirs)).await?;
         }
-        Cause::Start => announce(change, difference, cause).await?,
+        // The timer has locked the membership, so it is too late to lock invitations.
+        Cause::Start => {
+            announce(change, difference, cause).await?;
+            for member in members {
+                deferred::queue_invitees(change, vec![member.0]).await?;
+                requests::close_granted(change, member).await?;
+            }
+        }
         Cause::Founding | Cause::Withdrawal => report(change, difference, cause).await?,
         Cause::Suspension | Cause::Removal(_) => {
             for member in members {

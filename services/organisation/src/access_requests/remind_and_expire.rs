@@ -55,7 +55,7 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
         .await?;
     for request in &claimed {
         let Some(planned) = request.next_change_at else { continue };
-        // Roles also arrive without a grant to this person: a membership begins, or one role replaces another.
+        // Bulk changes close no requests: an import, or the replacement of a role.
         if requests::close(&change, request).await? {
             continue;
         }

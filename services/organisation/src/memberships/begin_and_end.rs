@@ -35,7 +35,7 @@ pub(crate) async fn begin_and_end(service: &Organisations) -> Result<bool, DbErr
     if due(now).limit(1).one(service.database.read()).await?.is_none() {
         return Ok(false);
     }
-    let change = service.begin_as_usher(AuditAction::MembersEnd).await?;
+    let mut change = service.begin_as_usher(AuditAction::MembersEnd).await?;
     let rows = due(change.now)
         .limit(BATCH)
         .lock_with_behavior(LockType::Update, LockBehavior::SkipLocked)
@@ -43,11 +43,13 @@ pub(crate) async fn begin_and_end(service: &Organisations) -> Result<bool, DbErr
         .await?;
     for row in &rows {
         if row.next_change_at == row.valid_from {
+            change.act_as_usher(AuditAction::MembersUpdate);
             let difference = bookkeeping::schedule_end(&change, row, change.now).await?;
             consequences::apply(&change, difference, Cause::Start).await?;
         }
         // An owner with an end is no permanent owner, so no root loses its last one.
         if row.expires_at.is_some_and(|until| until <= change.now) {
+            change.act_as_usher(AuditAction::MembersEnd);
             endings::end(&change, row, Cause::Expiry).await?;
         }
     }
