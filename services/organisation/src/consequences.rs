@@ -98,8 +98,10 @@ pub(crate) enum Cause<'a> {
     Withdrawal,
     /// A caller suspends a member.
     Suspension,
-    /// A member with these roles leaves or is removed, or their account is deleted.
+    /// A member with these roles leaves or is removed.
     Removal(&'a Roles),
+    /// The account of a member with these roles is deleted.
+    Erasure(&'a Roles),
     /// The groups that gave a member these roles no longer do, so the membership ends.
     GroupsLeft(&'a Roles),
     /// A membership reaches its end.
@@ -196,7 +198,7 @@ async fn derive(
             }
         }
         Cause::Founding | Cause::Withdrawal => report(change, difference, cause).await?,
-        Cause::Suspension | Cause::Removal(_) => {
+        Cause::Suspension | Cause::Removal(_) | Cause::Erasure(_) => {
             for member in members {
                 settlement::revoke_offered(change, member.0, member.1).await?;
                 requests::withdraw(change, requests::is_below(member), "membership_ended").await?;

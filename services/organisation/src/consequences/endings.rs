@@ -25,7 +25,7 @@ pub(crate) async fn end(
     // The applications are found by the access, which goes with the membership.
     webhooks::access::about_member(change, subject_id, organisation_id).await?;
     let difference = withdrawal::delete(change, member, change.directory(), change.now).await?;
-    if let Cause::Removal(_) | Cause::GroupsLeft(_) = cause {
+    if let Cause::Removal(_) | Cause::Erasure(_) | Cause::GroupsLeft(_) = cause {
         // An earlier removal must not bring back a membership from before this one.
         let earlier = removal::Entity::delete_by_id((subject_id, organisation_id));
         earlier.exec(change.connection()).await?;
@@ -41,7 +41,7 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
     let mut ownerless = Vec::new();
     for found in held.all(change.connection()).await? {
         let roles = membership::roles(change, subject, found.organisation_id).await?;
-        end(change, &found, Cause::Removal(&roles)).await?;
+        end(change, &found, Cause::Erasure(&roles)).await?;
         if !ownership::lock_and_check_owner(change, &found, &roles, change.now).await? {
             ownerless.push(found.organisation_id);
         }

@@ -80,6 +80,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
     Some(match (record.target_kind.as_str(), action, detail(record, "reason")) {
         ("membership", MembersCreate, _) if is_own => "history-joined",
         ("membership", MembersUpdate, _) => return membership_update(record),
+        ("membership", MembersRemove, "account_deleted") if is_own => "history-erased",
         ("membership", MembersRemove, _) if is_own => "history-left",
         ("membership", AccessRequestsApprove, _) => "history-gave",
         ("membership", UsersErase | UsersDispose | ServiceAccountsDelete, _) => "history-erased",

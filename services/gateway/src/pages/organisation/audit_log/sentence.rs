@@ -226,6 +226,12 @@ mod tests {
                 "Grace Hopper revoked the invitation of eve@example.com.",
             ),
             ("members.remove", ("membership", "g"), &[], "Grace Hopper left the organisation."),
+            (
+                "members.remove",
+                ("membership", "g"),
+                &["reason=account_deleted"],
+                "The membership of Grace Hopper ended, because the account was deleted.",
+            ),
             // Another person can have the same name.
             ("members.remove", ("membership", "h"), &[], "Grace Hopper removed Grace Hopper."),
             (
