@@ -23,6 +23,7 @@ use crate::{
     groups::tests as groups,
     invitations::{expire::expire, remind::remind, tests as invitations},
     memberships::begin_and_end::begin_and_end,
+    people::sign_in,
     testing::{Account, TestService},
 };
 
@@ -104,7 +105,10 @@ impl<'a> Scene<'a> {
             ["timer", "reminders"] => while remind(service).await? {},
             ["timer", "settlements"] => while deferred::settle(service).await? {},
             ["timer", "expiry"] => while expire(service).await? {},
-            ["import", role] => self.import(role).await?,
+            ["import", role] => self.import(role, Time::UNIX_EPOCH).await?,
+            ["import", role, "with", "newer", "account"] => {
+                self.import(role, fixture.now()).await?
+            }
             ["account", ref words @ ..] => self.change_account(words).await?,
             ["directory", ref words @ ..] => self.change_directory(words).await?,
             ["organisation", ref words @ ..] => self.change_organisation(words).await?,
@@ -121,7 +125,13 @@ impl<'a> Scene<'a> {
         let user_id = self.member.id.to_string();
         let tomorrow = api::timestamp(self.start + Duration::days(1));
         let valid_from = words.ends_with(&["from", "tomorrow"]).then_some(tomorrow);
-        let expires_at = words.ends_with(&["until", "tomorrow"]).then_some(tomorrow);
+        let expires_at = match *words {
+            [.., "until", "tomorrow"] => Some(tomorrow),
+            [.., "for", hours, "hours"] => {
+                Some(api::timestamp(self.start + Duration::hours(hours.parse()?)))
+            }
+            _ => None,
+        };
         let by = if words[0] == "leave" { &self.member } else { &self.owner };
         let mut client = by.memberships();
         match *words {
@@ -319,6 +329,16 @@ impl<'a> Scene<'a> {
                 let request = request!(CreateMembershipRequest { organisation_id: id, user_id });
                 head.memberships().create_membership(request).await?;
             }
+            ["rename"] => {
+                let organisation = Some(request!(Organisation { id, display_name }));
+                let update_mask = mask("display_name");
+                client
+                    .update_organisation(request!(UpdateOrganisationRequest {
+                        organisation,
+                        update_mask
+                    }))
+                    .await?;
+            }
             ["archive"] => {
                 client.archive_organisation(request!(ArchiveOrganisationRequest { id })).await?;
             }
@@ -350,6 +370,15 @@ impl<'a> Scene<'a> {
         match *words {
             ["suspend"] => report(UserStatus::Suspended, UserChange::Suspended).await,
             ["resume"] => report(UserStatus::Active, UserChange::Resumed).await,
+            // No event reports this.
+            ["found", state @ ("verified" | "unverified")] => {
+                fixture.change_account(&self.member, |user| {
+                    user.email_unverified = state == "unverified";
+                    user.has_mfa = Some(false);
+                });
+                fixture.tell_sign_ins();
+                sign_in::refresh(&fixture.service, vec![id]).await?;
+            }
             ["erase"] => {
                 fixture.delete_account(&self.member);
                 report(UserStatus::Disposed, UserChange::Erased).await;
@@ -439,7 +468,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Imports Ada with a role, and as an editor of the wiki.
-    async fn import(&self, role: &str) -> Result<()> {
+    async fn import(&self, role: &str, updated_at: Time) -> Result<()> {
         let Account { id, email, .. } = self.member.clone();
         let memberships = vec![transfer::Membership {
             organisation: self.id("school"),
@@ -449,7 +478,7 @@ impl<'a> Scene<'a> {
         }];
         let person =
             transfer::Person { subject: id.to_string(), memberships, ..Default::default() };
-        let account = Some(transfer::Account { id, email, ..Default::default() });
+        let account = Some(transfer::Account { id, email, updated_at, ..Default::default() });
         let mut entries = [transfer::Entry { person, account, ..Default::default() }];
         let mut importer = Importer::open(&self.fixture.test_infra.infra, "legacy", false).await?;
         // The fixture counts the statements of its own pool.
