@@ -438,6 +438,16 @@ tests:
     promql_expr_test:
       - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherDatabaseRefusesWrites"}', value: 1 }] }
 
+  - name: UsherCopiesLag
+    interval: 1m
+    input_series:
+      - { series: 'usher_copy_lag_seconds{service="organisation", queue="organisation.users"}', values: 2x5 60+60x9 }
+      - { series: 'usher_copy_lag_seconds{service="identity", queue="identity.access"}', values: 2 60 120 29x12 }
+      - { series: 'usher_consumer_backlog{queue="organisation.users"}', values: 9x15 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherCopiesLag"}', value: 1 }] }
+
   - name: UsherGroupChangesWait
     interval: 1m
     input_series:

@@ -142,6 +142,16 @@ groups:
           description: An event has waited for {{ humanizeDuration $value }}. Either RabbitMQ is unavailable, or no queue accepts the event.
           runbook_url: https://example.com/usher/runbooks.md#ushereventswait
 
+      # A large import can cause this, so it pages nobody.
+      - alert: UsherCopiesLag
+        expr: max by (service, queue) (usher_copy_lag_seconds) >= 30
+        for: 4m
+        labels: { severity: warning }
+        annotations:
+          summary: The {{ $labels.service }} service lags behind the changes of another service
+          description: The consumer of {{ $labels.queue }} is {{ humanizeDuration $value }} behind. Leavers may keep their rights.
+          runbook_url: https://example.com/usher/runbooks.md#ushercopieslag
+
       - alert: UsherDeadLetters
         expr: max(usher_dead_letters_waiting) > 0 or max(usher_outbox_dead) > 0
         labels: { severity: warning }

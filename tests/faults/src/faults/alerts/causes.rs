@@ -40,11 +40,12 @@ pub(super) struct Panel {
 const VERDICT: Panel = Panel { title: "Do invitations go out?", symptom: ">= 30" };
 const DEAD_LETTERS: Panel = Panel { title: "Dead letters", symptom: "> 0" };
 const TIMERS: Panel = Panel { title: "Failing timers", symptom: "> 0" };
+const COPY_LAG: Panel = Panel { title: "Copy lag", symptom: ">= 30" };
 const SIGN_INS: Panel = Panel { title: "Refused or failed", symptom: "> 10" };
 const CERTIFICATES: Panel = Panel { title: "Certificate expiry", symptom: "< 7 * 86400" };
 
 /// The faults of the services and their servers.
-pub const CAUSES: [Cause; 12] = [
+pub const CAUSES: [Cause; 13] = [
     Cause::new("mailer stopped", VERDICT, &["InvitationsWait", "MailsWait", "ServiceGone"]),
     Cause::new("mailer stuck", VERDICT, &["InvitationsWait"]),
     Cause::new("SMTP down", VERDICT, &["InvitationsWait", "Disconnected"]),
@@ -54,6 +55,7 @@ pub const CAUSES: [Cause; 12] = [
     Cause::new("database full", VERDICT, &["DatabaseRefusesWrites", "CallsFail", "PagesFail"]),
     Cause::new("table locked", VERDICT, &["DatabaseConnectionsUsedUp"]),
     Cause::new("table missing", TIMERS, &["TimerFails"]),
+    Cause::new("identity stopped", COPY_LAG, &["CopiesLag"]),
     Cause::new("unreadable message", DEAD_LETTERS, &["DeadLetters"]),
     Cause::new("passwords guessed", SIGN_INS, &["SignInsFail"]),
     Cause::new("certificate ends", CERTIFICATES, &["CertificateEnds"]),
@@ -117,6 +119,7 @@ impl Cause {
                 let rename = "ALTER TABLE audit_chain RENAME TO missing";
                 database.write().execute_unprepared(rename).await.expect("a renamed table");
             }
+            "identity stopped" => scene.platform.process("identity").kill(),
             "unreadable message" => put_message(&channel_to(&scene.platform.bus).await).await,
             "passwords guessed" => {
                 let mut pace = tokio::time::interval(std::time::Duration::from_millis(200));
