@@ -438,6 +438,14 @@ tests:
     promql_expr_test:
       - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherDatabaseRefusesWrites"}', value: 1 }] }
 
+  - name: Polls between the services hide no failing calls
+    interval: 1m
+    input_series:
+      - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.KeyService/GetKeySet", code="Ok"}', values: 0+96x10 }
+      - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.UserService/GetUser", code="Internal"}', values: 0+2x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherCallsFail"}', value: 1 }] }
+
   - name: UsherCopiesLag
     interval: 1m
     input_series:

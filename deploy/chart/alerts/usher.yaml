@@ -72,13 +72,15 @@ groups:
           description: The gateway answers {{ humanizePercentage $value }} of page and REST requests with a 5xx status.
           runbook_url: https://example.com/usher/runbooks.md#usherpagesfail
 
+      # The services poll each other, which would hide the failures of a quiet platform.
       - alert: UsherCallsFail
         expr: |
           sum by (service) (label_replace(
-            rate(usher_rpc_server_duration_seconds_count{code=~"Unavailable|Internal|DeadlineExceeded|Unknown|DataLoss"}[3m]),
+            rate(usher_rpc_server_duration_seconds_count{method!~".+/(GetKeySet|ReadEventLog)", code=~"Unavailable|Internal|DeadlineExceeded|Unknown|DataLoss"}[3m]),
             "service", "$1", "method", "([a-z]+).+"))
           / sum by (service) (label_replace(
-            rate(usher_rpc_server_duration_seconds_count[3m]), "service", "$1", "method", "([a-z]+).+")) > 0.05
+            rate(usher_rpc_server_duration_seconds_count{method!~".+/(GetKeySet|ReadEventLog)"}[3m]),
+            "service", "$1", "method", "([a-z]+).+")) > 0.05
         for: 4m
         labels: { severity: critical }
         annotations:
