@@ -8,6 +8,7 @@ mod apply;
 mod audit;
 mod bulk;
 mod certificates;
+mod connection;
 mod credentials;
 mod dead_letters;
 mod deliveries;

@@ -8,17 +8,14 @@ use api::identity::v1::{
     session_service_client::SessionServiceClient,
 };
 use secrecy::{ExposeSecret as _, SecretString};
-use tonic::{
-    Request, Status,
-    metadata::AsciiMetadataValue,
-    service::{Interceptor, interceptor::InterceptedService},
-    transport::Channel,
+use tonic::transport::Channel;
+
+use super::{
+    Certificates, Options,
+    connection::{Bearer, Connection},
+    credentials::Credentials,
+    refusal::to_error,
 };
-
-use super::{Certificates, Options, UsageError, credentials::Credentials, refusal::to_error};
-
-/// A connection that adds the caller's token to each call.
-pub(super) type Connection = InterceptedService<Channel, Bearer>;
 
 /// Connections to the services, and the caller's credentials and tokens.
 pub(super) struct Session {
@@ -37,10 +34,6 @@ struct Tokens {
     /// The refresh token of a person's session.
     refresh: Option<SecretString>,
 }
-
-/// Adds an access token to each call.
-#[derive(Clone)]
-pub(super) struct Bearer(AsciiMetadataValue);
 
 /// The remaining lifetime below which a token is replaced.
 const REFRESH_MARGIN: Duration = Duration::from_secs(60);
@@ -76,13 +69,13 @@ impl Session {
     /// The first call signs in. A later call gets a new token if the old one is valid for less than a minute.
     pub(super) async fn organisation(&mut self) -> anyhow::Result<Connection> {
         let bearer = self.bearer().await?;
-        Ok(InterceptedService::new(self.organisation.clone(), bearer))
+        Ok(Connection::new(self.organisation.clone(), bearer))
     }
 
     /// Returns a connection to the identity service, and signs in if necessary.
     pub(super) async fn identity(&mut self) -> anyhow::Result<Connection> {
         let bearer = self.bearer().await?;
-        Ok(InterceptedService::new(self.identity.clone(), bearer))
+        Ok(Connection::new(self.identity.clone(), bearer))
     }
 
     /// Returns another caller's session on the same connections.
@@ -99,7 +92,7 @@ impl Session {
     /// Returns a connection to the notification service, and signs in if necessary.
     pub(super) async fn notification(&mut self) -> anyhow::Result<Connection> {
         let bearer = self.bearer().await?;
-        Ok(InterceptedService::new(self.notification.clone(), bearer))
+        Ok(Connection::new(self.notification.clone(), bearer))
     }
 
     /// Returns a connection to each service that has an outbox, with its name. Signs in if necessary.
@@ -110,9 +103,7 @@ impl Session {
             ("organisation", &self.organisation),
             ("notification", &self.notification),
         ];
-        Ok(channels.map(|(name, channel)| {
-            (name, InterceptedService::new(channel.clone(), bearer.clone()))
-        }))
+        Ok(channels.map(|(name, channel)| (name, Connection::new(channel.clone(), bearer.clone()))))
     }
 
     /// Discards the access token, so that the next connection gets a new one.
@@ -145,9 +136,11 @@ impl Session {
 
     async fn sign_in(&self) -> anyhow::Result<Tokens> {
         match &self.credentials {
-            Credentials::Token(token) => {
-                Ok(Tokens { bearer: Bearer::of(token)?, until: None, refresh: None })
-            }
+            Credentials::Token(token) => Ok(Tokens {
+                bearer: Bearer::of(token.expose_secret())?,
+                until: None,
+                refresh: None,
+            }),
             // The file has the refresh token, because other commands use it, too.
             Credentials::Stored(file) => {
                 let (access, lifetime) = file.access().await?;
@@ -169,10 +162,11 @@ impl Session {
                     secret: secret.expose_secret().to_owned(),
                 };
                 let mut client = ServiceAccountServiceClient::new(self.identity.clone());
-                let answer =
-                    client.issue_service_token(request).await.map_err(|it| to_error(&it))?;
-                let answer = answer.into_inner();
-                Tokens::new(answer.access_token, answer.expires_in, None)
+                let answer = client.issue_service_token(request.clone()).await;
+                let answer = answer.map_err(|it| to_error(&it))?.into_inner();
+                let mut tokens = Tokens::new(answer.access_token, answer.expires_in, None)?;
+                tokens.bearer.renewal = Some((self.identity.clone(), request));
+                Ok(tokens)
             }
         }
     }
@@ -186,7 +180,7 @@ impl Session {
             return;
         }
         if let Ok(bearer) = self.bearer().await {
-            let identity = InterceptedService::new(self.identity.clone(), bearer);
+            let identity = Connection::new(self.identity.clone(), bearer);
             let mut client = SessionServiceClient::new(identity);
             let _ = client.revoke_current_session(RevokeCurrentSessionRequest::default()).await;
         }
@@ -203,30 +197,13 @@ impl Tokens {
         let seconds =
             lifetime.map_or(0, |lifetime| u64::try_from(lifetime.seconds).unwrap_or_default());
         let until = Instant::now() + Duration::from_secs(seconds).saturating_sub(REFRESH_MARGIN);
-        Ok(Self { bearer: Bearer::of(&access.into())?, until: Some(until), refresh })
+        Ok(Self { bearer: Bearer::of(&access)?, until: Some(until), refresh })
     }
 
     fn of_session(tokens: Option<SessionTokens>) -> anyhow::Result<Self> {
         let SessionTokens { access_token, expires_in, refresh_token } =
             tokens.context("the identity service returned no tokens")?;
         Self::new(access_token, expires_in, Some(refresh_token.into()))
-    }
-}
-
-impl Bearer {
-    pub(super) fn of(token: &SecretString) -> anyhow::Result<Self> {
-        let value = format!("Bearer {}", token.expose_secret().trim());
-        let mut value: AsciiMetadataValue =
-            value.parse().map_err(|_| UsageError::new("USHER_TOKEN is not a token"))?;
-        value.set_sensitive(true);
-        Ok(Self(value))
-    }
-}
-
-impl Interceptor for Bearer {
-    fn call(&mut self, mut request: Request<()>) -> Result<Request<()>, Status> {
-        request.metadata_mut().insert("authorization", self.0.clone());
-        Ok(request)
     }
 }
 

@@ -12,9 +12,13 @@ use api::identity::v1::{
 };
 use kernel::{Clock, Duration, Time};
 use serde::{Deserialize, Serialize};
-use tonic::{Code, service::interceptor::InterceptedService};
+use tonic::Code;
 
-use super::{Certificates, UsageError, refusal::to_error, session::Bearer};
+use super::{
+    Certificates, UsageError,
+    connection::{Bearer, Connection},
+    refusal::to_error,
+};
 
 /// The file with the session of `usher login`. The other commands use it.
 pub(super) struct SessionFile {
@@ -127,10 +131,7 @@ impl SessionFile {
             // The session may require MFA first.
             Err(error) => return self.revoke_by_refresh_token(identity).await.map_err(|_| error),
         };
-        let identity = InterceptedService::new(
-            self.certificates.channel(identity)?,
-            Bearer::of(&token.into())?,
-        );
+        let identity = Connection::new(self.certificates.channel(identity)?, Bearer::of(&token)?);
         let mut client = SessionServiceClient::new(identity);
         match client.revoke_current_session(RevokeCurrentSessionRequest::default()).await {
             Err(status) if status.code() != Code::Unauthenticated => Err(to_error(&status)),

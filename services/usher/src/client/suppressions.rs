@@ -65,7 +65,7 @@ impl SuppressionsCommand {
     }
 }
 
-type Client = SuppressionServiceClient<super::session::Connection>;
+type Client = SuppressionServiceClient<super::connection::Connection>;
 
 async fn list(mut client: Client, email: String, limit: u32) -> anyhow::Result<Vec<Suppression>> {
     read_pages(limit, async |page_size, page_token| {

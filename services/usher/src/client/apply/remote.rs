@@ -26,10 +26,7 @@ use super::{
     kind::{Kind, PLATFORM},
     message::{put, resources, text},
 };
-use crate::client::{
-    refusal::to_error,
-    session::{Connection, Session},
-};
+use crate::client::{connection::Connection, refusal::to_error, session::Session};
 
 /// A session, and the identifiers behind the keys. A refused call is an error that holds its [`Status`].
 pub(super) struct Remote {

@@ -3,7 +3,7 @@ use api::organisation::v1::{
 };
 
 use super::{
-    super::{refusal::to_error, session::Connection},
+    super::{connection::Connection, refusal::to_error},
     Invitee,
 };
 
