@@ -21,8 +21,14 @@ async fn the_status_follows_an_invitation_and_misses_a_stopped_mailer() {
     let owner = platform.owner().await;
     let root = owner.create_organisation("ABC Holdings", None).await;
     platform.member(&owner, &root, "ada@example.com", "user").await;
-    let screen = ["Do invitations go out? Yes", "1 1 1 0 0 1"];
+    let screen = [
+        "Do invitations go out? Yes",
+        "1 1 1 0 0 1",
+        "queue organisation.users 0",
+        "queue usher.dead-letters 0",
+    ];
     assert_eq!(until_shown(&platform, &screen).await, Some(0));
+    assert!(platform.status().await.1.contains("\ncopy lag "));
 
     platform.process("mailer").kill();
     owner.invite(&root, "eve@example.com", "user").await;
