@@ -16,6 +16,7 @@ mod doctor;
 mod every_rpc;
 mod import;
 mod invitations;
+mod keys;
 mod links;
 mod main_story;
 mod openid;
