@@ -40,6 +40,16 @@ async fn the_page_asks_which_of_several_columns_has_the_addresses() {
 }
 
 #[tokio::test]
+async fn a_column_whose_header_could_be_an_answer_is_ignored_unless_chosen() {
+    let double = Double::start().await;
+    let file = b"Kontakt,Sonst\nemail,role\na@example.com,admin\n";
+    submit_file(&double, file, &[]).await.is_page(StatusCode::OK);
+    submit_file(&double, file, &[("step", "answer"), ("address", "1")]).await;
+    let columns = double.last_request::<CreateInvitationImportRequest>().columns;
+    assert!(columns.iter().any(|it| it.name == "role" && it.header.is_empty()));
+}
+
+#[tokio::test]
 async fn three_names_show_which_encoding_is_right() {
     let double = Double::start().await;
     let file =
