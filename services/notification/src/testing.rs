@@ -94,6 +94,11 @@ impl TestService {
         self.peers.settle(invitation);
     }
 
+    /// Returns the number of calls for the emails of invitations.
+    pub(crate) fn mail_calls(&self) -> usize {
+        self.peers.mail_calls()
+    }
+
     /// Names the platform, and gives every organisation a time zone.
     pub(crate) fn brand(&self, platform_name: &str, time_zone: &str) {
         self.peers.brand(platform_name, time_zone);

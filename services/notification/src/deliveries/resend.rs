@@ -1,13 +1,20 @@
+use std::slice;
+
 use api::notification::v1::{ResendDeliveryRequest, ResendDeliveryResponse};
 use kernel::{Fields, parse_id};
 use service::{Caller, RequestKey};
 
 use super::{
     find_to_resend, may_see_all,
-    resending::{count_mail, requeue, require_needed, require_resendable},
+    resending::{count_mail, find_superseded, requeue, require_resendable},
     to_api,
 };
-use crate::{Notification, domain::delivery::Reason, entity::delivery, error::Error};
+use crate::{
+    Notification,
+    domain::delivery::Reason,
+    entity::{delivery, suppression},
+    error::Error,
+};
 
 /// Resends a delivery, as a new email with new attempts.
 ///
@@ -41,8 +48,10 @@ pub(crate) async fn resend_delivery(
     if let Some(first) = key.replay(&notification.database, notification.clock.now()).await? {
         return Ok(first);
     }
-    require_resendable(database, &row, force).await?;
-    require_needed(notification, &row).await?;
+    require_resendable(&row, suppression::find_reason(database, &row.recipient).await?, force)?;
+    if find_superseded(notification, slice::from_ref(&row)).await.contains(&id) {
+        return Err(Error::DeliverySuperseded);
+    }
     count_mail(notification, &row.recipient).await?;
     let now = notification.clock.now();
 
@@ -51,8 +60,8 @@ pub(crate) async fn resend_delivery(
         return Ok(first);
     }
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
-    require_resendable(&tx, &row, force).await?;
-    requeue(&tx, notification, &mut row, Reason::Resent).await?;
+    require_resendable(&row, suppression::find_reason(&tx, &row.recipient).await?, force)?;
+    requeue(&tx, notification, slice::from_mut(&mut row), |_| Reason::Resent).await?;
     let delivery = Some(to_api(row.clone(), sees_all));
     let response = key.commit(tx, ResendDeliveryResponse { delivery }).await?;
 

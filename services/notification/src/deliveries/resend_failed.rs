@@ -1,27 +1,30 @@
+use std::collections::{HashMap, HashSet};
+
 use api::notification::v1::{
     BulkResult, ResendFailedDeliveriesRequest, ResendFailedDeliveriesResponse,
 };
 use db::PageRequest;
-use kernel::{Fields, Malformed, Time};
+use kernel::{Fields, Malformed, Time, Uuid};
 use service::{Caller, RequestKey, rate_limits::hashed};
 
 use super::{
     RESEND,
-    resending::{count_mail, requeue, require_needed, require_resendable},
+    resending::{count_mail, find_superseded, requeue, require_resendable},
 };
 use crate::{
     Notification,
     domain::{delivery::Reason, template::Template},
-    entity::delivery::{self, Model, State},
+    entity::{
+        delivery::{self, Model, State},
+        suppression,
+    },
     error::Error,
     period,
     rights::{PLATFORM, has_permission, require_operator},
 };
 
-/// Each email can cost a call to the organisation service.
+/// The emails of a page share their statements, and one call to the organisation service.
 const PAGE_SIZE: i32 = 50;
-/// On a busy machine, a page ends early after this time, so that the call meets its deadline.
-const PAGE_TIME: kernel::Duration = kernel::Duration::seconds(1);
 
 /// Emails that a person waits for, and can request again. Hours later, they would look like an attack.
 const SHORT_LIVED: [Template; 6] = [
@@ -64,24 +67,17 @@ pub(crate) async fn resend_failed_deliveries(
         return Ok(first);
     }
     let rows = delivery::list_undelivered(notification.database.read(), &period, &page).await?;
-    let mut page = page.cut(rows, |row| row.id);
-    let now = notification.clock.now();
+    let page = page.cut(rows, |row| row.id);
+    let facts = PageFacts::load(notification, &page.rows).await?;
     let mut results = Vec::new();
     for row in &page.rows {
-        let skip_reason = skip_reason(notification, row, period.start, dry_run).await?;
+        let skip_reason = skip_reason(notification, &facts, row, period.start, dry_run).await?;
         results.push(BulkResult {
             email: row.recipient.clone(),
             delivery_id: row.id.to_string(),
             last_error: row.last_error.clone(),
             skip_reason: skip_reason.unwrap_or_default().to_owned(),
         });
-        if notification.clock.now() - now > PAGE_TIME {
-            break;
-        }
-    }
-    if results.len() < page.rows.len() {
-        let shorter = PageRequest::parse(&mut fields, results.len() as i32, page_token);
-        page = shorter.ok_or(Error::Invalid(fields))?.cut(page.rows, |row| row.id);
     }
     let mut response =
         ResendFailedDeliveriesResponse { results, next_page_token: page.next_page_token };
@@ -90,32 +86,54 @@ pub(crate) async fn resend_failed_deliveries(
     }
 
     let tx = notification.database.begin().await?;
-    if let Some(first) = key.claim(&tx, now).await? {
+    if let Some(first) = key.claim(&tx, notification.clock.now()).await? {
         return Ok(first);
     }
+    let locked = delivery::lock_all(&tx, page.rows.iter().map(|row| row.id).collect()).await?;
     let mut resent = Vec::new();
     for (listed, result) in page.rows.iter().zip(&mut response.results) {
         if !result.skip_reason.is_empty() {
             continue;
         }
-        match delivery::lock(&tx, listed.id).await? {
-            Some(mut row) if row.version == listed.version => {
-                let reason = row.bulk_reason();
-                requeue(&tx, notification, &mut row, reason).await?;
-                resent.push(row);
-            }
-            _ => result.skip_reason = "changed".to_owned(),
+        match locked.iter().find(|row| row.id == listed.id && row.version == listed.version) {
+            Some(row) => resent.push(row.clone()),
+            None => result.skip_reason = "changed".to_owned(),
         }
     }
+    requeue(&tx, notification, &mut resent, Model::bulk_reason).await?;
     let response = key.commit(tx, response).await?;
 
     resent.iter().for_each(|row| notification.instruments.delivery(row));
     Ok(response)
 }
 
+/// The facts that can forbid the resends of a page.
+struct PageFacts {
+    /// The recipients who are on the suppression list.
+    suppressed: HashMap<String, suppression::Reason>,
+    /// The deliveries that their invitation no longer needs.
+    superseded: HashSet<Uuid>,
+    /// All deliveries of the same invitations.
+    related: Vec<Model>,
+}
+
+impl PageFacts {
+    async fn load(notification: &Notification, rows: &[Model]) -> Result<Self, Error> {
+        let database = notification.database.read();
+        let recipients = rows.iter().map(|row| row.recipient.as_str());
+        let invitations = rows.iter().filter_map(|row| row.invitation_id).collect();
+        Ok(Self {
+            suppressed: suppression::find_reasons(database, recipients).await?,
+            superseded: find_superseded(notification, rows).await,
+            related: delivery::list_of_invitations(database, invitations).await?,
+        })
+    }
+}
+
 /// Returns the reason not to resend an email. Without one, a real run counts it towards its address's limit.
 async fn skip_reason(
     notification: &Notification,
+    facts: &PageFacts,
     row: &Model,
     since: Time,
     dry_run: bool,
@@ -128,21 +146,16 @@ async fn skip_reason(
     if SHORT_LIVED.iter().any(|it| it.key() == row.template) {
         return Ok(Some("short_lived"));
     }
-    let database = notification.database.read();
-    match require_resendable(database, row, false).await {
+    match require_resendable(row, facts.suppressed.get(&row.recipient).copied(), false) {
         Err(Error::AddressSuppressed) => return Ok(Some("address_suppressed")),
         Err(Error::DeliveryResentTooOften(_)) => return Ok(Some("resent_too_often")),
         other => other?,
     }
-    match require_needed(notification, row).await {
-        Err(Error::DeliverySuperseded) => return Ok(Some("obsolete")),
-        other => other?,
+    if facts.superseded.contains(&row.id) {
+        return Ok(Some("obsolete"));
     }
-    if row.invitation_id.is_some() {
-        let others = delivery::list_with_same_link(database, row).await?;
-        if others.iter().any(|other| is_duplicate(row, other, since)) {
-            return Ok(Some("duplicate"));
-        }
+    if facts.related.iter().any(|other| is_duplicate(row, other, since)) {
+        return Ok(Some("duplicate"));
     }
     let is_limited = if dry_run {
         let limit = notification.emails_per_recipient;
@@ -154,8 +167,11 @@ async fn skip_reason(
     Ok(is_limited.then_some("rate_limited"))
 }
 
-/// Returns true if `other`, which has the same link, makes a resend of `row` needless.
+/// Returns true if `other` has the same link, and makes a resend of `row` needless.
 fn is_duplicate(row: &Model, other: &Model, since: Time) -> bool {
+    if other.id == row.id || other.invitation_id != row.invitation_id || other.issue != row.issue {
+        return false;
+    }
     let is_reminder = |it: &Model| it.template == Template::InvitationReminder.key();
     if other.id > row.id {
         return is_reminder(other) && (other.state == State::Sent || !other.state.is_final());
@@ -167,11 +183,18 @@ fn is_duplicate(row: &Model, other: &Model, since: Time) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    };
+
     use api::notification::v1::{
         AttemptOutcome, ClaimDeliveryRequest, CreateSuppressionRequest, DeliveryChanged,
         DeliveryHeld, WithdrawDeliveryRequest, WithdrawalReason,
+        delivery_service_client::DeliveryServiceClient,
     };
     use kernel::Duration;
+    use service::Module;
     use testkit::TestInfra;
 
     use super::{ResendFailedDeliveriesRequest as Request, *};
@@ -181,6 +204,7 @@ mod tests {
         the_failures_of_the_period_are_resent_once_and_none_in_a_dry_run,
         emails_that_nobody_needs_are_skipped_with_their_reason,
         parallel_runs_over_several_pages_resend_each_email_once,
+        more_emails_need_no_more_statements_or_calls,
         neither_a_dry_run_nor_a_retry_counts_towards_the_daily_limit,
         a_held_email_is_asked_for_daily_and_others_leave_at_once,
         both_permissions_and_a_period_are_required,
@@ -316,10 +340,36 @@ mod tests {
         assert_eq!(queued(&fixture).await.len(), 52);
     }
 
+    async fn more_emails_need_no_more_statements_or_calls(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let statements = Arc::new(AtomicUsize::new(0));
+        let counter = statements.clone();
+        let database = fixture.notification.database.clone().observed(move |_| {
+            counter.fetch_add(1, Ordering::Relaxed);
+        });
+        let infra = &fixture.test_infra.infra;
+        let observed = Arc::new(Notification::new(infra, database).await.unwrap());
+        let grpc = Some(crate::grpc::routes(observed, infra.settings.message_bytes));
+        let served = fixture.test_infra.serve(Module { grpc, ..Module::new(crate::NAME) }).await;
+        let token = fixture.test_infra.service_token(SCOPES);
+        let mut operator = DeliveryServiceClient::new(served.connection(&token));
+        statements.store(0, Ordering::Relaxed);
+        for count in [1, 4] {
+            let request = from_now(&fixture);
+            for _ in 0..count {
+                fail(&fixture, &fixture.new_mail()).await;
+            }
+            operator.resend_failed_deliveries(request).await.unwrap();
+            assert_eq!(statements.swap(0, Ordering::Relaxed), 9);
+        }
+        assert_eq!(fixture.mail_calls(), 2);
+        assert_eq!(queued(&fixture).await.len(), 5);
+    }
+
     async fn neither_a_dry_run_nor_a_retry_counts_towards_the_daily_limit(
         mut test_infra: TestInfra,
     ) {
-        std::sync::Arc::make_mut(&mut test_infra.infra.settings).mails_per_recipient_day = 2;
+        Arc::make_mut(&mut test_infra.infra.settings).mails_per_recipient_day = 2;
         let fixture = TestService::set(test_infra).await;
         let request = from_now(&fixture);
         let dry_run = Request { dry_run: true, ..request.clone() };

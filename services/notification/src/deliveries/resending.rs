@@ -1,13 +1,17 @@
 //! The rules and the effect of a resend, of one email or of many.
 
+use std::collections::HashSet;
+
 use api::organisation::v1::{
-    GetInvitationMailRequest, invitation_service_client::InvitationServiceClient,
+    BatchGetInvitationMailsRequest, GetInvitationMailRequest,
+    invitation_service_client::InvitationServiceClient,
 };
 use cache::RateLimit;
 use db::Transaction;
+use kernel::Uuid;
 use service::rate_limits::hashed;
 
-use super::{new_message_id, publish};
+use super::{event, new_message_id};
 use crate::{
     Notification,
     domain::{
@@ -22,27 +26,31 @@ use crate::{
     error::Error,
 };
 
-/// Queues a locked delivery as a new email.
+/// Queues locked deliveries as new emails. The number of statements does not depend on their number.
 pub(super) async fn requeue(
     tx: &Transaction,
     notification: &Notification,
-    row: &mut Model,
-    reason: Reason,
+    rows: &mut [Model],
+    reason: fn(&Model) -> Reason,
 ) -> Result<(), Error> {
     let now = notification.clock.now();
     // A held email returns to the mailer as its first event, which may be dead-lettered again.
-    if reason == Reason::Held && row.is_abandoned() {
-        dead_letter::delete_discarded(tx, row.event_id, service::MAIL_QUEUES[0]).await?;
+    let returning = rows.iter().filter(|row| reason(row) == Reason::Held && row.is_abandoned());
+    let returning = Vec::from_iter(returning.map(|row| row.event_id));
+    if !returning.is_empty() {
+        dead_letter::delete_discarded(tx, returning, service::MAIL_QUEUES[0]).await?;
     }
     // A worker may still be sending an email that has bounced in the meantime. Its record is refused, because the
     // claim is lost.
-    attempt::mark_lost(tx, row, now).await?;
-    row.claim_id = None;
-    row.start_again(new_message_id(notification, row.id)?);
-    row.change_state(State::Queued, reason, now);
-    delivery::save(tx, row.clone()).await?;
-    publish(tx, notification, row).await?;
-    Ok(())
+    attempt::mark_all_lost(tx, rows, now).await?;
+    for row in &mut *rows {
+        row.claim_id = None;
+        row.start_again(new_message_id(notification, row.id)?);
+        row.change_state(State::Queued, reason(row), now);
+    }
+    delivery::save_all(tx, rows.to_vec()).await?;
+    let events = Vec::from_iter(rows.iter().filter_map(event));
+    Ok(service::publish(tx, &notification.clock, events).await?)
 }
 
 /// Counts the email towards the daily rate limit of its address.
@@ -57,10 +65,10 @@ pub(super) async fn count_mail(notification: &Notification, recipient: &str) -> 
     }
 }
 
-/// Fails if the state, the number of resends or the suppression list forbids a resend.
-pub(super) async fn require_resendable(
-    connection: &db::Connection,
+/// Fails if the state, the number of resends or the suppression of the recipient forbids a resend.
+pub(super) fn require_resendable(
     row: &Model,
+    suppression: Option<suppression::Reason>,
     force: bool,
 ) -> Result<(), Error> {
     let may_be_sent = match row.state {
@@ -74,27 +82,35 @@ pub(super) async fn require_resendable(
     if row.generation >= MAX_GENERATIONS {
         return Err(Error::DeliveryResentTooOften(MAX_GENERATIONS));
     }
-    if suppression::blocking_reason(connection, &row.recipient, &row.template).await?.is_some() {
+    if suppression.is_some_and(|it| it.blocks(&row.template)) {
         return Err(Error::AddressSuppressed);
     }
     Ok(())
 }
 
-/// Fails if the email is about an invitation that does not need it any more. No transaction may be open.
+/// Returns those of at most 100 deliveries whose invitation does not need them any more. No transaction may be open.
 ///
 /// The mailer finds this out, too, and sends nothing. So if the organisation service gives no answer, let the
-/// resend through.
-pub(super) async fn require_needed(notification: &Notification, row: &Model) -> Result<(), Error> {
-    let Some(invitation) = row.invitation_id.filter(|_| row.issue > 0) else { return Ok(()) };
-    let request = GetInvitationMailRequest {
-        invitation_id: invitation.to_string(),
-        issue: row.issue,
-        expired: row.template == Template::InvitationExpired.key(),
-    };
-    let Ok(auth) = notification.peers.own().await else { return Ok(()) };
-    let mut client = InvitationServiceClient::new(notification.peers.organisation(auth));
-    match client.get_invitation_mail(request).await {
-        Ok(answer) if answer.get_ref().superseded => Err(Error::DeliverySuperseded),
-        _ => Ok(()),
+/// resends through.
+pub(super) async fn find_superseded(notification: &Notification, rows: &[Model]) -> HashSet<Uuid> {
+    let mut ids = Vec::new();
+    let mut requests = Vec::new();
+    for row in rows {
+        let Some(invitation) = row.invitation_id.filter(|_| row.issue > 0) else { continue };
+        ids.push(row.id);
+        requests.push(GetInvitationMailRequest {
+            invitation_id: invitation.to_string(),
+            issue: row.issue,
+            expired: row.template == Template::InvitationExpired.key(),
+        });
     }
+    if requests.is_empty() {
+        return HashSet::new();
+    }
+    let Ok(auth) = notification.peers.own().await else { return HashSet::new() };
+    let mut client = InvitationServiceClient::new(notification.peers.organisation(auth));
+    let answer = client.batch_get_invitation_mails(BatchGetInvitationMailsRequest { requests });
+    let mails = answer.await.map(|it| it.into_inner().responses).unwrap_or_default();
+    let superseded = mails.into_iter().filter(|(_, mail)| mail.superseded);
+    superseded.filter_map(|(index, _)| ids.get(index as usize).copied()).collect()
 }

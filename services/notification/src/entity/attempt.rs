@@ -6,7 +6,8 @@ use api::notification::v1::{AttemptOutcome, DeliveryAttempt};
 use db::Transaction;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ActiveValue::Set, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::OnConflict,
+    ActiveValue::Set, Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*,
+    sea_query::OnConflict,
 };
 
 use super::delivery;
@@ -125,6 +126,20 @@ pub(crate) async fn mark_lost(
     delivery: &delivery::Model,
     now: Time,
 ) -> Result<(), DbErr> {
+    mark_all_lost(tx, std::slice::from_ref(delivery), now).await
+}
+
+/// Does for each delivery what [`mark_lost`] does, with one statement.
+pub(crate) async fn mark_all_lost(
+    tx: &Transaction,
+    deliveries: &[delivery::Model],
+    now: Time,
+) -> Result<(), DbErr> {
+    let last_attempts = deliveries.iter().fold(Condition::any(), |any, it| {
+        any.add(
+            Condition::all().add(Column::DeliveryId.eq(it.id)).add(Column::Number.eq(it.attempts)),
+        )
+    });
     let lost = ActiveModel {
         ended_at: Set(Some(now)),
         outcome: Set(Some(Outcome::Lost)),
@@ -132,8 +147,7 @@ pub(crate) async fn mark_lost(
     };
     Entity::update_many()
         .set(lost)
-        .filter(Column::DeliveryId.eq(delivery.id))
-        .filter(Column::Number.eq(delivery.attempts))
+        .filter(last_attempts)
         .filter(Column::Outcome.is_null())
         .exec(&**tx)
         .await

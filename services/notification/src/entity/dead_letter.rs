@@ -112,14 +112,14 @@ pub(crate) async fn decide(
     Ok(update.exec(connection).await?.rows_affected == 1)
 }
 
-/// Deletes an event's discarded dead letter of a queue, so that [`keep`] stores its next failure there.
+/// Deletes the events' discarded dead letters of a queue, so that [`keep`] stores their next failure there.
 pub(crate) async fn delete_discarded(
     connection: &db::Connection,
-    event: Uuid,
+    events: Vec<Uuid>,
     queue: &str,
 ) -> Result<(), DbErr> {
     let discarded = Entity::delete_many()
-        .filter(Column::EventId.eq(event))
+        .filter(Column::EventId.is_in(events))
         .filter(Column::Queue.eq(queue))
         .filter(Column::State.eq(State::Discarded));
     discarded.exec(connection).await.map(drop)

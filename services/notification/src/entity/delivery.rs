@@ -315,17 +315,12 @@ pub(crate) async fn list_undelivered(
     Ok(rows)
 }
 
-/// Returns the other deliveries with the same invitation link: the invitation's email, and a few reminders.
-pub(crate) async fn list_with_same_link(
+/// Returns all deliveries of some invitations.
+pub(crate) async fn list_of_invitations(
     connection: &db::Connection,
-    row: &Model,
+    invitations: Vec<Uuid>,
 ) -> Result<Vec<Model>, DbErr> {
-    let of_invitation = Entity::find().filter(Column::InvitationId.eq(row.invitation_id));
-    of_invitation
-        .filter(Column::Issue.eq(row.issue))
-        .filter(Column::Id.ne(row.id))
-        .all(connection)
-        .await
+    db::by_keys::<Entity, _>(connection, &[Column::InvitationId], invitations).all(connection).await
 }
 
 /// The filter of a list of deliveries. A field that is `None` does not filter.

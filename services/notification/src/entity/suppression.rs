@@ -57,14 +57,12 @@ pub(crate) async fn lock(tx: &Transaction, email: &str) -> Result<Option<Model>,
     Entity::find_by_id(email.to_owned()).lock(LockType::Update).one(&**tx).await
 }
 
-/// Returns the reason why a normalised address gets no email of a template. `None` if it gets the email.
-pub(crate) async fn blocking_reason(
+/// Returns the reason why a normalised address is on the list.
+pub(crate) async fn find_reason(
     connection: &db::Connection,
     email: &str,
-    template: &str,
 ) -> Result<Option<Reason>, DbErr> {
-    let reason = find(connection, email).await?.map(|row| row.reason);
-    Ok(reason.filter(|reason| reason.blocks(template)))
+    Ok(find(connection, email).await?.map(|row| row.reason))
 }
 
 /// Returns those of the normalised addresses that are on the list, each with its reason.

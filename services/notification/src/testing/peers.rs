@@ -12,9 +12,10 @@ use api::{
     },
     organisation::v1::{
         Appearance, BatchCheckPermissionsRequest, BatchCheckPermissionsResponse,
-        CheckPermissionRequest, CheckPermissionResponse, GetAppearanceRequest,
-        GetAppearanceResponse, GetInvitationMailRequest, GetInvitationMailResponse,
-        GetOrganisationPathRequest, GetOrganisationPathResponse,
+        BatchGetInvitationMailsRequest, BatchGetInvitationMailsResponse, CheckPermissionRequest,
+        CheckPermissionResponse, GetAppearanceRequest, GetAppearanceResponse,
+        GetInvitationMailRequest, GetInvitationMailResponse, GetOrganisationPathRequest,
+        GetOrganisationPathResponse,
         invitation_service_server::{InvitationService, InvitationServiceServer},
         organisation_service_server::{OrganisationService, OrganisationServiceServer},
         permission_service_server::{PermissionService, PermissionServiceServer},
@@ -35,6 +36,7 @@ struct PeerState {
     asked: Vec<String>,
     /// The invitations that are no longer pending.
     settled: HashSet<String>,
+    mail_calls: usize,
     /// The token of the service's own account.
     own: String,
     appearance: GetAppearanceResponse,
@@ -70,6 +72,10 @@ impl Peers {
 
     pub(super) fn settle(&self, invitation: &str) {
         self.0.lock().unwrap().settled.insert(invitation.to_owned());
+    }
+
+    pub(super) fn mail_calls(&self) -> usize {
+        self.0.lock().unwrap().mail_calls
     }
 
     pub(super) fn asked(&self) -> Vec<String> {
@@ -147,16 +153,20 @@ impl OrganisationService for Peers {
 }
 
 impl InvitationService for Peers {
-    async fn get_invitation_mail(
+    async fn batch_get_invitation_mails(
         &self,
-        request: Request<GetInvitationMailRequest>,
-    ) -> Result<Response<GetInvitationMailResponse>, Status> {
+        request: Request<BatchGetInvitationMailsRequest>,
+    ) -> Result<Response<BatchGetInvitationMailsResponse>, Status> {
         let own = self.0.lock().unwrap().own.clone();
         assert_eq!(authorisation(&request), format!("Bearer {own}"), "in the service's own name");
-        let GetInvitationMailRequest { invitation_id, issue, expired } = request.into_inner();
-        let is_settled = self.0.lock().unwrap().settled.contains(&invitation_id);
-        let superseded = is_settled || issue != 1 || expired;
-        Ok(Response::new(GetInvitationMailResponse { superseded, ..Default::default() }))
+        let mut state = self.0.lock().unwrap();
+        state.mail_calls += 1;
+        let mails = request.into_inner().requests.into_iter().map(|request| {
+            let GetInvitationMailRequest { invitation_id, issue, expired } = request;
+            let superseded = state.settled.contains(&invitation_id) || issue != 1 || expired;
+            GetInvitationMailResponse { superseded, ..Default::default() }
+        });
+        Ok(Response::new(BatchGetInvitationMailsResponse { responses: (0..).zip(mails).collect() }))
     }
 }
 
