@@ -140,8 +140,7 @@ async fn the_status_shows_a_moving_backlog_and_says_yes() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all"]
 async fn a_wave_of_refused_invitations_is_resent_once() {
-    // More than the window and a mailer can hold.
-    const WAVE: usize = 500;
+    const WAVE: usize = 2_000;
     let platform = Platform::on_real_servers_with(&LONG_STEPS).await;
     let sink = sink(&platform);
     sink.reply_to("", Reply::Line("550 5.1.1 User unknown"), 1);
