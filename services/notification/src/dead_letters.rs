@@ -6,7 +6,7 @@ pub(crate) mod keep;
 pub(crate) mod list;
 pub(crate) mod replay;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 use api::notification::v1::{DeadLetter, DeadLetterReason, DeadLetterState};
 use bus::FailureReason;

@@ -295,7 +295,7 @@ async fn an_unreadable_dead_letter_can_only_be_discarded(test_infra: TestInfra) 
 }
 
 /// Stores a message that a queue dead-lettered.
-async fn dead_lettered(fixture: &TestService, queue: &str, message: Message) {
+pub(crate) async fn dead_lettered(fixture: &TestService, queue: &str, message: Message) {
     let dead = bus::DeadLetter {
         queue: queue.to_owned(),
         reason: FailureReason::Exhausted,
@@ -309,11 +309,18 @@ async fn dead_lettered(fixture: &TestService, queue: &str, message: Message) {
 }
 
 /// Returns the message that asked for a delivery.
-fn cause(fixture: &TestService, event: &str) -> Message {
+pub(crate) fn cause(fixture: &TestService, event: &str) -> Message {
     Message {
         id: event.parse().unwrap(),
         routing_key: "organisation.invitation.created.v1".to_owned(),
         ..message(fixture)
+    }
+}
+
+pub(crate) async fn replay_all(fixture: &TestService) {
+    let operator = fixture.account("operations.manage");
+    for DeadLetter { id, .. } in list(&operator, DeadLetterState::Waiting).await {
+        operator.dead_letters().replay_dead_letter(ReplayDeadLetterRequest { id }).await.unwrap();
     }
 }
 
@@ -334,7 +341,8 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
     dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &left.event_id)).await;
     assert_eq!(fixture.delivery_changes(&lapsed.id).await, [failed()]);
     assert_eq!(fixture.look_at(&lapsed.id).await.attempts[0].outcome(), AttemptOutcome::Lost);
-    let resent = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
+    let refused = fixture.new_mail();
+    let resent = fixture.attempt(&refused, AttemptOutcome::Failed, "refused").await;
     let request =
         ResendDeliveryRequest { id: resent.id.clone(), force: false, ..Default::default() };
     let mut operator = fixture.account("deliveries.resend").deliveries();
@@ -350,9 +358,12 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
 
     // The email is sent only after a replay.
     assert_eq!(fixture.claim(&delayed).await.claim_id, "");
-    let replayed = ClaimDeliveryRequest { replayed: true, ..delayed };
-    let sent = fixture.attempt(&replayed, AttemptOutcome::Sent, "").await;
-    assert_eq!((sent.state(), sent.id), (DeliveryState::Sent, waits.id));
+    replay_all(&fixture).await;
+    for (mail, id) in [(delayed, waits.id), (refused, resent.id)] {
+        let replayed = ClaimDeliveryRequest { replayed: true, ..mail };
+        let sent = fixture.attempt(&replayed, AttemptOutcome::Sent, "").await;
+        assert_eq!((sent.state(), sent.id), (DeliveryState::Sent, id));
+    }
 }
 
 async fn a_bulk_resend_of_a_discarded_email_can_fail_again(test_infra: TestInfra) {

@@ -16,7 +16,7 @@ use crate::{
         template::Template,
     },
     entity::{
-        attempt,
+        attempt, dead_letter,
         delivery::{self, Model, State},
         restore, suppression,
     },
@@ -131,7 +131,9 @@ impl Claims<'_> {
         row: &mut Model,
     ) -> Result<ClaimDeliveryResponse, Error> {
         if row.state.is_final() && !fault::is_off("record") {
-            let starts_again = mail.replayed && row.is_abandoned();
+            // To a mailer, every event that is sent to its queue alone looks like a replay, also a bulk resend's.
+            let starts_again =
+                mail.replayed && row.is_abandoned() && dead_letter::is_replayed(tx, row).await?;
             // A delivery that failed as lost continues, because its message has turned up.
             if !starts_again && !row.is_lost() {
                 let delivery = Some(to_api(row.clone(), true));

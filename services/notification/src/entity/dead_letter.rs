@@ -112,6 +112,24 @@ pub(crate) async fn decide(
     Ok(update.exec(connection).await?.rows_affected == 1)
 }
 
+/// Returns true if an operator has replayed a message that asks for a delivery: its first event, or a resend.
+pub(crate) async fn is_replayed(
+    connection: &db::Connection,
+    delivery: &super::delivery::Model,
+) -> Result<bool, DbErr> {
+    // The usual case comes first, because only it has an index.
+    for asks_for_it in [Column::EventId.eq(delivery.event_id), Column::Subject.eq(delivery.id)] {
+        let replayed = Entity::find()
+            .filter(asks_for_it)
+            .filter(Column::Queue.is_in(service::MAIL_QUEUES))
+            .filter(Column::State.eq(State::Replayed));
+        if replayed.one(connection).await?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Deletes the events' discarded dead letters of a queue, so that [`keep`] stores their next failure there.
 pub(crate) async fn delete_discarded(
     connection: &db::Connection,

@@ -10,6 +10,7 @@ use tonic_types::StatusExt as _;
 
 use super::*;
 use crate::{
+    dead_letters::tests::{cause, dead_lettered, replay_all},
     domain::delivery::CLAIM_LIFETIME,
     testing::{TestService, reason, violations},
 };
@@ -169,6 +170,9 @@ async fn a_failed_delivery_starts_again_only_after_a_replay(test_infra: TestInfr
     assert_eq!((failed.state(), failed.reason.as_str()), (DeliveryState::Failed, "exhausted"));
 
     let replayed = ClaimDeliveryRequest { replayed: true, ..mail.clone() };
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &mail.event_id)).await;
+    assert_eq!(fixture.claim(&replayed).await.claim_id, "", "a spare copy of a resend");
+    replay_all(&fixture).await;
     let again = fixture.attempt(&replayed, AttemptOutcome::Delayed, "unreachable").await;
     assert_eq!((again.state(), again.generation), (DeliveryState::Queued, 2));
     assert_ne!(again.message_id, failed.message_id);
@@ -180,6 +184,8 @@ async fn a_failed_delivery_starts_again_only_after_a_replay(test_infra: TestInfr
     // A replay does not help if a mail server has refused the email.
     let refused = ClaimDeliveryRequest { replayed: true, ..fixture.new_mail() };
     fixture.attempt(&refused, AttemptOutcome::Failed, "refused").await;
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &refused.event_id)).await;
+    replay_all(&fixture).await;
     assert_eq!(fixture.claim(&refused).await.claim_id, "");
 }
 
