@@ -100,7 +100,11 @@ async fn admit<'a>(
 /// Sends the email of an event at its turn. A throttled email waits for another turn, behind the others of its tenant.
 async fn handle(mailer: &Mailer, queue: usize, event: Message) -> Result<(), HandlerError> {
     if invitation_issued::is_superseded(&event) {
-        // The email of a bulk resend has a delivery already.
+        // Only the email of a bulk resend has a delivery already. Its event is sent to this queue alone.
+        if event.queue.is_none() {
+            return Ok(());
+        }
+        let _slot = mailer.withdrawal_slots.acquire().await;
         let auth = mailer.peers.own().await.map_err(|status| token_error(&status))?;
         return withdraw(mailer, auth, &event, WithdrawalReason::Superseded).await;
     }

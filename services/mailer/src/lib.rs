@@ -61,6 +61,8 @@ struct Mailer {
     sms: Option<Arc<SmsGateway>>,
     /// The SMS that are sent at once.
     sms_slots: Semaphore,
+    /// The superseded resends that are withdrawn at once. They take no turn.
+    withdrawal_slots: Semaphore,
     clock: Clock,
     from: EmailAddress,
     retry_steps: RetrySteps,
@@ -108,6 +110,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         cache: infra.cache.clone(),
         sms: infra.sms()?.map(|sms| SmsGateway::new(sms, infra.clock.clone())),
         sms_slots: Semaphore::new(infra.settings.mails_at_once.div_ceil(8).into()),
+        withdrawal_slots: Semaphore::new(infra.settings.mails_at_once.div_ceil(8).into()),
         clock: infra.clock.clone(),
         from: infra.settings.mail_from.clone(),
         retry_steps: infra.settings.retry_steps.clone(),

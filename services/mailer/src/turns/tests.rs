@@ -142,8 +142,12 @@ async fn waiting_holds_no_claim_and_an_sms_or_obsolete_email_takes_no_turn() {
     assert_eq!((fixture.world().claims.len(), fixture.sink.taken()), (1, 1));
 
     let payload = InvitationCreated { superseded: true, ..Default::default() }.encode_to_vec();
-    assert_eq!(fixture.consume(Message { payload, ..fixture.event() }).await, Ok(()));
-    assert_eq!(fixture.world().withdrawn.len(), 3);
+    // Only a resend has a delivery to withdraw.
+    for (queue, withdrawn) in [(None, 2), (Some("mailer.invitations".to_owned()), 3)] {
+        let event = Message { payload: payload.clone(), queue, ..fixture.event() };
+        assert_eq!(fixture.consume(event).await, Ok(()));
+        assert_eq!(fixture.world().withdrawn.len(), withdrawn);
+    }
     fixture.world().account_mail.recipient_phone = "+442079460000".to_owned();
     for kind in [AccountMail::SignInCode, AccountMail::VerificationCode] {
         let at_gateway = HandlerError::Reject("no SMS gateway is configured".to_owned());
