@@ -190,6 +190,19 @@ async fn an_old_end_is_a_diagnosis_only_for_somebody_who_belongs_nowhere() {
 }
 
 #[tokio::test]
+async fn the_help_desk_learns_that_an_email_is_held_after_a_restore() {
+    let double = help_desk().await;
+    double.change(|invitation| {
+        invitation.set_state(InvitationState::Pending);
+        invitation.set_delivery_state(InvitationDeliveryState::Suppressed);
+        invitation.delivery_reason = "restore_held".to_owned();
+    });
+    let page = account(&double).await;
+    page.says("it is held after a restore");
+    page.does_not_say("spam folder");
+}
+
+#[tokio::test]
 async fn the_help_desk_is_not_sent_to_the_organisation_about_a_blocked_address() {
     let double = help_desk().await;
     double.change(|invitation| {

@@ -155,7 +155,7 @@ impl Profile {
         let values = [("organisation", &*open.organisation), ("date", &*date), ("state", &*state)];
         let is_lost = match invitation.delivery_state() {
             Failed | Bounced => true,
-            Suppressed => is_blocked(reason),
+            Suppressed => is_blocked(reason) || reason.starts_with("restore_"),
             _ => false,
         };
         let diagnosis = if is_lost {
