@@ -11,6 +11,7 @@ pub(crate) mod import_key;
 pub(crate) mod imported_person;
 pub(crate) mod remembered_browser;
 pub(crate) mod resource_key;
+pub(crate) mod restore;
 pub(crate) mod scim_request;
 pub(crate) mod scim_token;
 pub(crate) mod scim_user;

@@ -33,11 +33,13 @@
 //! - `scim_provisioning`: the users and groups that directories send with SCIM.
 //! - `resource_keys`: the keys of `usher apply`.
 //! - `user_transfer`: `usher users import` and `export`.
+//! - `after_restore`: ends the sessions and links that a restore has revived.
 //! - `owner`: the platform owner, created at the first start.
 //! - `consumers`: handlers of events.
 //! - `timers`: the list of all periodic work.
 //! - `grpc`: the RPCs.
 
+mod after_restore;
 mod appearance;
 mod authenticators;
 mod consumers;
@@ -78,6 +80,7 @@ mod verifications;
 #[cfg(test)]
 mod testing;
 
+pub use after_restore::after_restore;
 pub use directories::check_all::check_all_directories;
 pub use factors::check::{MfaHealth, check_mfa};
 pub use factors::reset_at_once::reset_factors_at_once;

@@ -21,6 +21,13 @@ pub const TABLES: Tables = Tables {
             postgres: "",
             sqlite: "",
         },
+        Step {
+            format: 4,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_4.sql"),
+            postgres: "",
+            sqlite: "",
+        },
     ],
     format_0: Some(Format0 { migrations: 4, fill: from_format_0::fill }),
     ..Tables::new("identity", include_str!("migration/tables.sql"))

@@ -63,7 +63,7 @@ async fn lock_unchanged(
 }
 
 /// Begins a session for the tokens of an account.
-async fn begin_session(
+pub(crate) async fn begin_session(
     identity: &Identity,
     tx: &Transaction,
     account: Uuid,

@@ -14,6 +14,8 @@ const ENDED_SESSION_RETENTION: Duration = Duration::days(1);
 /// The generation of the refresh token that a browser keeps in a cookie. It never changes, because two tabs
 /// may refresh at once.
 pub(crate) const BROWSER: i32 = 0;
+/// The generation of a service account's session. No refresh token has it.
+pub(crate) const SERVICE: i32 = -1;
 
 /// The most sessions that one statement names. Databases limit its parameters.
 pub(crate) const PART: usize = 500;
@@ -82,8 +84,7 @@ pub(crate) fn of_service(id: Uuid, account: Uuid, now: Time) -> Model {
     Model {
         id,
         user_id: account,
-        // No refresh token has this generation.
-        generation: -1,
+        generation: SERVICE,
         device_name: String::new(),
         created_at: now,
         last_used_at: now,
@@ -162,7 +163,7 @@ pub(crate) async fn end_of_directory(
 }
 
 /// Ends the selected sessions. The lock makes sure that no other call ends one of them, too.
-async fn lock_and_end(
+pub(crate) async fn lock_and_end(
     tx: &Transaction,
     sessions: Select<Entity>,
     now: Time,

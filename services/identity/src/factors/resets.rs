@@ -69,7 +69,7 @@ pub(super) async fn needs_operator(identity: &Identity, user: Uuid) -> Result<bo
 }
 
 /// Stores that a reset was requested, agreed to or stopped. Event: `identity.user.changed.v1`.
-pub(super) async fn save(
+pub(crate) async fn save(
     identity: &Identity,
     tx: &Transaction,
     user: &user::Model,
@@ -81,7 +81,7 @@ pub(super) async fn save(
 }
 
 /// Returns the user without a reset, and ends the links that could stop it.
-pub(super) async fn end(
+pub(crate) async fn end(
     tx: &Transaction,
     user: user::Model,
     now: Time,

@@ -12,10 +12,16 @@ use std::{
 use cache::{Cache, Unavailable};
 use db::{Database, DbErr};
 use kernel::{Time, Uuid};
-use sea_orm::{EntityTrait as _, QuerySelect as _};
-use service::{ACCESS_TOKEN_SECONDS, ENDED_SESSIONS_KNOWN, SessionCheck, Timer, ended_session};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _};
+use service::{
+    ACCESS_TOKEN_SECONDS, ENDED_SESSIONS_KNOWN, SESSIONS_RESTORED, SessionCheck, Timer,
+    ended_session,
+};
 
-use crate::{Identity, entity::session};
+use crate::{
+    Identity,
+    entity::{restore, session},
+};
 
 /// The TTL of the mark that the cache is complete. The timer renews it every second.
 const KNOWN_TTL: Duration = Duration::from_secs(5);
@@ -41,9 +47,20 @@ pub(crate) fn timer(identity: Identity) -> Timer {
 async fn complete(identity: &Identity, until: &Mutex<Option<Time>>) -> Result<(), DbErr> {
     let (cache, now) = (&identity.cache, identity.clock.now());
     let last = *until.lock().unwrap_or_else(PoisonError::into_inner);
+    let oldest_token = now - kernel::Duration::seconds(ACCESS_TOKEN_SECONDS);
+    // Sessions that began after a restored backup have no row, so no cache is complete until their tokens expire.
+    let restored = restore::Entity::find().filter(restore::Column::CreatedAt.gt(oldest_token));
+    if last.is_none()
+        && let Some(restore) = restored.one(identity.database.read()).await?
+    {
+        let left = (restore.created_at - oldest_token).to_std().unwrap_or_default();
+        // A cache that misses this mark also lacks the one that it is complete.
+        let _ = cache.mark(SESSIONS_RESTORED, left + KNOWN_TTL).await;
+        return Ok(());
+    }
     let since = match (cache.value(ENDED_SESSIONS_KNOWN).await, last) {
         (Ok(1..), Some(last)) => last - OVERLAP,
-        (Ok(_), _) => now - kernel::Duration::seconds(ACCESS_TOKEN_SECONDS),
+        (Ok(_), _) => oldest_token,
         // The cache is down. The services ask for each session until the next successful run.
         (Err(_), _) => return Ok(()),
     };
@@ -84,7 +101,23 @@ mod tests {
     testkit::on_both_databases!(
         a_cache_that_was_unavailable_learns_which_sessions_have_ended,
         a_session_is_checked_in_the_database,
+        after_a_restore_the_cache_is_incomplete_while_tokens_live,
     );
+
+    async fn after_a_restore_the_cache_is_incomplete_while_tokens_live(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let infra = &fixture.test_infra.infra;
+        crate::after_restore(infra, infra.clock.now(), false).await.unwrap();
+        let mut identity = Identity::open(infra, fixture.database.clone()).unwrap();
+        let until = Mutex::new(None);
+        for expected in [[1, 0], [1, 0], [0, 1]] {
+            identity.cache = Cache::open(&cache::CacheUrl::Memory, None).unwrap();
+            complete(&identity, &until).await.unwrap();
+            let marks = [SESSIONS_RESTORED, ENDED_SESSIONS_KNOWN];
+            assert_eq!(identity.cache.values(&marks).await.unwrap(), expected);
+            fixture.pass(kernel::Duration::minutes(9));
+        }
+    }
 
     async fn a_cache_that_was_unavailable_learns_which_sessions_have_ended(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;

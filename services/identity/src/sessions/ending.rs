@@ -72,7 +72,11 @@ impl Identity {
         }
     }
 
-    async fn tell_applications(&self, tx: &Transaction, ended: &[Uuid]) -> Result<(), DbErr> {
+    pub(crate) async fn tell_applications(
+        &self,
+        tx: &Transaction,
+        ended: &[Uuid],
+    ) -> Result<(), DbErr> {
         for sessions in ended.chunks(session::PART) {
             let reached = client_session::reached(tx, sessions, self.clock.now()).await?;
             self.announce_logouts(tx, &reached).await?;

@@ -1,0 +1,5 @@
+-- The runs of `usher after-restore`.
+CREATE TABLE restores (
+    id uuid PRIMARY KEY,
+    created_at timestamptz NOT NULL
+);
