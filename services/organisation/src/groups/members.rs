@@ -21,6 +21,9 @@ use crate::{
 /// The most identifiers in one statement. Databases limit its parameters.
 const CHUNK: usize = 1_000;
 
+/// People who join or leave a SCIM group at once, and are named in its audit record. More are only counted.
+const MAX_AUDITED_GROUP_MEMBERS: usize = 20;
+
 /// The people who join and leave a group.
 #[derive(Default)]
 pub(super) struct Difference {
@@ -87,7 +90,14 @@ impl Difference {
                 .await?;
         }
         let details = format!("added={}\nremoved={}", self.added.len(), self.removed.len());
-        change.record(Record::of("group", group.id, PLATFORM).detail(details)).await?;
+        let mut record = Record::of("group", group.id, PLATFORM).detail(details);
+        for (name, users) in [("added_ids", &self.added), ("removed_ids", &self.removed)] {
+            if (1..=MAX_AUDITED_GROUP_MEMBERS).contains(&users.len()) {
+                let ids = Vec::from_iter(users.iter().map(Uuid::to_string));
+                record = record.detail(format!("{name}={}", ids.join(" ")));
+            }
+        }
+        change.record(record).await?;
 
         if !is_mapped(change, group.id).await? {
             return Ok(Vec::new());
