@@ -32,6 +32,7 @@
 //! - `directories`: SSO and the LDAP search.
 //! - `scim_provisioning`: the users and groups that directories send with SCIM.
 //! - `resource_keys`: the keys of `usher apply`.
+//! - `replay`: repeats the changes that a restore has undone.
 //! - `user_transfer`: `usher users import` and `export`.
 //! - `after_restore`: ends the sessions and links that a restore has revived.
 //! - `owner`: the platform owner, created at the first start.
@@ -64,6 +65,7 @@ mod password_resets;
 mod passwords;
 mod permissions;
 mod rate_limits;
+mod replay;
 mod resource_keys;
 mod scim_provisioning;
 mod service_accounts;
@@ -87,6 +89,7 @@ pub use factors::reset_at_once::reset_factors_at_once;
 pub use migration::TABLES;
 pub use owner::create::Owner;
 pub use password_resets::recover::recover;
+pub use replay::Replay;
 pub use user_transfer::{exporter::Exporter, importer::Importer};
 
 use db::migration::Migration;

@@ -15,7 +15,7 @@ pub(crate) mod get_status;
 mod groups;
 pub(crate) mod metrics;
 mod outcome;
-mod people;
+pub(crate) mod people;
 pub(crate) mod revoke_tokens;
 pub(crate) mod rotate_token;
 mod tokens;

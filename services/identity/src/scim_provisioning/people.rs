@@ -19,6 +19,7 @@ use super::{
     outcome::{Refusal, Reply, UNAUTHENTICATED},
 };
 use crate::{
+    Identity,
     entity::{
         directory, directory_domain,
         scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
@@ -96,7 +97,7 @@ pub(super) async fn change(
     change: &UserChange,
 ) -> Result<Reply, Refusal> {
     let tx = call.identity.database.begin().await?;
-    let (row, applied) = write(call, &tx, id, Some(change)).await?;
+    let (row, applied) = write(call, &tx, id, Some(change), false).await?;
     let detail = commit(call, tx, applied).await?;
     Ok(Reply::ok(describe(call, &row)?).with_detail(detail))
 }
@@ -106,24 +107,41 @@ pub(super) async fn change(
 /// The deactivation does not wait for the organisation service. The record goes last, so a failed call can be repeated.
 pub(super) async fn delete(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
     let tx = call.identity.database.begin().await?;
-    let (_, applied) = write(call, &tx, id, None).await?;
+    let (_, applied) = write(call, &tx, id, None, true).await?;
     commit(call, tx, applied).await?;
 
     groups::remove_member(call, id).await?;
 
     let tx = call.identity.database.begin().await?;
     // Another request may have reactivated the user in between.
-    let (_, applied) = write(call, &tx, id, None).await?;
+    let (_, applied) = write(call, &tx, id, None, true).await?;
     Entity::delete_by_id((id, call.directory)).exec(&*tx).await?;
     Ok(Reply::no_content().with_detail(commit(call, tx, applied).await?))
 }
 
-/// Changes a record and its account. Without a `change`, it prepares the deletion of the record.
+/// Deactivates a user as a request of their directory would.
+pub(crate) async fn deactivate(
+    identity: &Identity,
+    directory: Uuid,
+    id: Uuid,
+) -> Result<(), scim::Error> {
+    let call =
+        &Call { identity, directory, base_url: String::new(), projection: Default::default() };
+    let deactivation = async {
+        let tx = identity.database.begin().await?;
+        let (_, applied) = write(call, &tx, id, None, false).await?;
+        commit(call, tx, applied).await
+    };
+    deactivation.await.map(drop).map_err(|refusal| refusal.error)
+}
+
+/// Changes a record and its account. Without a `change`, it deactivates them, and `deletes` prepares a deletion.
 async fn write(
     call: &Call<'_>,
     tx: &Transaction,
     id: Uuid,
     change: Option<&UserChange>,
+    deletes: bool,
 ) -> Result<(Model, Applied), Refusal> {
     let domains = lock_domains(tx, call.directory).await?;
     let account = user::lock(tx, id).await?;
@@ -131,8 +149,7 @@ async fn write(
     let (account, stored) = account.zip(stored).ok_or(scim::Error::not_found())?;
     let before = stored.parse_record()?;
     let mut after = change.map_or_else(|| Ok(before.clone()), |it| it.apply(&before))?;
-    let deletes = change.is_none();
-    if deletes {
+    if change.is_none() {
         after.active = false;
     }
 

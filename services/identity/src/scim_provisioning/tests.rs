@@ -14,6 +14,7 @@ use crate::{
 
 mod accounts;
 mod groups;
+mod replay;
 mod sign_in;
 mod tokens;
 

@@ -58,7 +58,10 @@ pub(crate) async fn erase(
             return former.map(|_| EraseUserResponse {}).ok_or(Error::UserNotFound);
         }
     }
-    remove_memberships(identity, caller, id).await?;
+    // After a restore no service runs, and the command has ended the memberships.
+    if !caller.is_usher() {
+        remove_memberships(identity, caller, id).await?;
+    }
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;

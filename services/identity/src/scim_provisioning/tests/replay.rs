@@ -1,0 +1,68 @@
+//! Changes that are repeated after a restore.
+
+use kernel::{Duration, Uuid};
+
+use super::*;
+use crate::{
+    Replay,
+    testing::{STAFF, reason},
+};
+
+testkit::on_both_databases!(each_lost_change_is_repeated_once);
+
+async fn each_lost_change_is_repeated_once(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let infra = &fixture.test_infra.infra;
+    let directory: Uuid = scene.directory.id.parse().unwrap();
+    let ada: Uuid = fixture.id_of(STAFF.0).await.parse().unwrap();
+    let bob_id = scene.create(named(BOB)).await;
+    let bob: Uuid = bob_id.parse().unwrap();
+    let request = CreateServiceAccountRequest {
+        name: "robot".to_owned(),
+        scopes: vec!["users.read".to_owned(), "users.suspend".to_owned()],
+        ..Default::default()
+    };
+    let created = scene.owner.service_accounts().create_service_account(request).await.unwrap();
+    let robot: Uuid = created.into_inner().service_account.unwrap().id.parse().unwrap();
+    fixture.pass(Duration::seconds(1));
+    let at = infra.clock.now();
+    fixture.pass(Duration::seconds(1));
+
+    let dry = Replay::open(infra, true).await.unwrap();
+    let real = Replay::open(infra, false).await.unwrap();
+    macro_rules! once {
+        ($($change:tt)*) => {
+            for (replay, is_due) in [(&dry, true), (&real, true), (&real, false)] {
+                assert_eq!(Box::pin(replay.$($change)*).await.unwrap(), is_due);
+            }
+        };
+    }
+
+    fixture.sign_in(STAFF).await.unwrap();
+    once!(force_password_reset(ada, at));
+    assert_eq!(reason(fixture.sign_in(STAFF).await), "CREDENTIALS_INVALID");
+    assert!(!real.force_password_reset(bob, at).await.unwrap());
+
+    // The deactivation outlasts other changes, and the directory can lift it.
+    once!(deactivate(bob, directory));
+    assert_eq!(scene.patch(&bob_id, json!({"displayName": "Bob"})).await, 200);
+    assert_eq!(scene.user(&bob_id).await.status(), UserStatus::Suspended);
+    scene.set_active(&bob_id, true).await;
+    assert_eq!(scene.user(&bob_id).await.status(), UserStatus::Active);
+    once!(deactivate(ada, directory));
+    once!(suspend(bob));
+    once!(erase(bob));
+    assert!(!real.has(bob).await.unwrap() && real.has(ada).await.unwrap());
+
+    once!(revoke_scim_tokens(directory, at));
+    assert_eq!(scene.get("/Users").await.0, 401);
+    scene.rotate(&scene.directory.id, None).await;
+    assert!(!real.revoke_scim_tokens(directory, at).await.unwrap());
+    once!(delete_directory(directory));
+
+    once!(remove_scope(robot, "users.suspend"));
+    assert!(dry.remove_scope(robot, "users.read").await.unwrap());
+    once!(disable_service_account(robot));
+    once!(delete_service_account(robot));
+}
