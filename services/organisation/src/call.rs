@@ -132,6 +132,11 @@ impl Call {
         self.organisation.get().copied()
     }
 
+    /// Returns true for the callers that have the platform owner's rights without a membership.
+    pub(crate) fn is_operator(&self) -> bool {
+        self.is_provisioning() || self.is_usher()
+    }
+
     /// Returns the caller's current rights at an organisation.
     pub(crate) async fn rights(
         &self,
@@ -140,10 +145,12 @@ impl Call {
         now: Time,
     ) -> Result<Rights, DbErr> {
         self.set_organisation(organisation);
-        if self.is_provisioning() {
+        if self.is_operator() {
             let found = organisation::Entity::find_by_id(organisation).one(connection).await?;
-            let rights =
-                found.map(|it| Rights::of_provisioning(it.depth, it.archived_by.is_some()));
+            // Usher takes rights away in archived organisations too.
+            let rights = found.map(|it| {
+                Rights::of_provisioning(it.depth, it.archived_by.is_some() && !self.is_usher())
+            });
             return Ok(rights.unwrap_or_default());
         }
         let held = membership::rights(connection, self.subject, organisation, now).await?;
@@ -193,7 +200,7 @@ impl Call {
 
     /// The kind of grantor that the caller is. An application gives no more than a service account.
     pub(crate) fn grantor_kind(&self) -> GrantorKind {
-        if self.is_provisioning() {
+        if self.is_operator() {
             return GrantorKind::Provisioning;
         }
         if self.is_person() { GrantorKind::Person } else { GrantorKind::ServiceAccount }

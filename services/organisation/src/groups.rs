@@ -50,7 +50,7 @@ async fn begin<'a>(
     call: &'a Call,
     directory: Uuid,
 ) -> Result<Change<'a>, Error> {
-    if !call.has_scope(SCOPE) {
+    if !call.has_scope(SCOPE) && !call.is_usher() {
         return Err(Error::ScopeMissing(SCOPE));
     }
     let mut change = service.begin(call).await?;

@@ -28,6 +28,7 @@
 //! - `application_access`: the roles of members and invitees in applications.
 //! - `organisations`: the tree, its policies and branding.
 //! - `onboarding`: a service account creates a root, and invites its first owner.
+//! - `replay`: repeats the changes that a restore has undone.
 //! - `user_transfer`: `usher users import` and `export`.
 //! - `consumers`, `timers`, `grpc`: the entry points for events, periodic work and RPCs.
 //!
@@ -71,6 +72,7 @@ mod people;
 mod permissions;
 mod rate_limits;
 mod reindex;
+pub mod replay;
 mod resource_keys;
 mod roles;
 mod state;

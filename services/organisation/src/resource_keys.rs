@@ -38,7 +38,7 @@ pub(crate) async fn require_operator(
 ) -> Result<(), Error> {
     let rights = call.rights(connection, PLATFORM, now).await?;
     let is_owner = rights.held.iter().any(|held| held.role == BuiltIn::Owner.id());
-    if is_owner && (call.is_person() || call.is_provisioning()) {
+    if is_owner && (call.is_person() || call.is_operator()) {
         Ok(())
     } else {
         Err(Error::ScopeMissing("platform owner"))

@@ -102,7 +102,7 @@ impl Organisations {
         connection: &db::Connection,
         organisation: Uuid,
     ) -> Result<Rights, DbErr> {
-        if connection.is_transaction() || call.is_provisioning() {
+        if connection.is_transaction() || call.is_operator() {
             return call.rights(connection, organisation, self.clock.now()).await;
         }
         call.set_organisation(organisation);

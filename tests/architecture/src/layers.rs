@@ -11,14 +11,14 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors", "users", "email_changes", "password_resets", "verifications",
         "service_accounts", "device_logins", "openid", "sign_up", "directories", "scim_provisioning", "resource_keys",
-        "user_transfer", "after_restore", "owner", "consumers", "timers", "grpc",
+        "replay", "user_transfer", "after_restore", "owner", "consumers", "timers", "grpc",
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "reindex", "call",
         "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
         "consequences", "people", "offers", "permissions", "access_requests", "applications", "roles", "groups",
         "group_mappings", "memberships", "invitations", "invitation_imports", "application_access", "organisations",
-        "onboarding", "user_transfer", "consumers", "timers", "grpc",
+        "onboarding", "replay", "user_transfer", "consumers", "timers", "grpc",
     ]),
 ];
 

@@ -109,7 +109,7 @@ pub(crate) async fn record_remote_action(
     let record = Record { organisation: Some(organisation), target, details, ..Default::default() };
     let row = audit_record::Model {
         actor_id: Some(actor.0).filter(|id| !id.is_nil()),
-        actor_kind: actor.1,
+        actor_kind: if actor.0.is_nil() { ActorKind::Usher } else { actor.1 },
         ..usher_row(service, action, record, at)
     };
     insert(tx, vec![row]).await
@@ -122,6 +122,9 @@ pub(crate) fn caller_row(
     record: Record,
     now: Time,
 ) -> audit_record::Model {
+    if call.is_usher() {
+        return usher_row(service, call.action, record, now);
+    }
     let actor_kind = match call.kind {
         CallerKind::Person { .. } => ActorKind::Person,
         CallerKind::Service { .. } => ActorKind::ServiceAccount,

@@ -1,0 +1,122 @@
+//! Verifies an audit export, and compares it with the restored audit log.
+//!
+//! Records are compared by identifier and content, not by hash. The restored chain forks with the first record that
+//! it seals, and gives the backup's unsealed records other places than the export does.
+
+use std::collections::HashMap;
+
+use anyhow::{Context as _, ensure};
+use api::organisation::v1::AuditRecord;
+use kernel::{AuditAction, Duration, Time, first_id, parse_id};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+
+use super::plan::{Plan, time_of};
+use crate::{
+    audit::chain::{Head, Verifier},
+    entity::audit_record::{Column, Entity},
+};
+
+/// Lost changes that `usher after-restore` reads from one audit export.
+const MAX_LOST_CHANGES: usize = 1_000_000;
+/// The number of records in one query.
+const BATCH: usize = 500;
+/// How far the clocks of two services may differ.
+const CLOCK_SKEW: Duration = Duration::minutes(2);
+
+/// A verified export.
+#[derive(Default)]
+pub struct Export {
+    pub head: Head,
+    /// The time of its newest record.
+    pub ends_at: Time,
+    /// The number of its records that the database lacks.
+    pub lost: u64,
+    pub(super) plan: Plan,
+}
+
+impl Export {
+    /// Reads an export in one pass. It writes nothing.
+    pub(super) async fn read(
+        database: &db::Connection,
+        records: &mut dyn Iterator<Item = anyhow::Result<AuditRecord>>,
+    ) -> anyhow::Result<Self> {
+        let mut export = Self::default();
+        let mut verifier = Verifier::default();
+        loop {
+            let batch = (&mut *records).take(BATCH).collect::<anyhow::Result<Vec<_>>>()?;
+            if batch.is_empty() {
+                break;
+            }
+            let verified = batch.iter().try_for_each(|record| verifier.next(record));
+            verified.context("the export is filtered or damaged")?;
+            export.add(database, batch).await?;
+        }
+        export.head = verifier.head();
+        export.require_to_continue(database).await?;
+
+        let earliest = export.plan.entries.values().map(|it| it.at).min();
+        let mut after = earliest.map(|at| first_id(at - CLOCK_SKEW));
+        while let Some(id) = after {
+            let rows = Entity::find().filter(Column::Id.gt(id)).order_by_asc(Column::Id);
+            let rows = rows.limit(BATCH as u64).all(database).await?;
+            after = rows.last().map(|row| row.id);
+            rows.into_iter().for_each(|row| export.plan.add_stored(&row.into_proto()));
+        }
+        Ok(export)
+    }
+
+    /// Returns the detail by which the audit record of a restore names this export.
+    pub fn detail(&self) -> String {
+        format!("export={}", self.head)
+    }
+
+    async fn add(
+        &mut self,
+        database: &db::Connection,
+        batch: Vec<AuditRecord>,
+    ) -> anyhow::Result<()> {
+        let ids = Vec::from_iter(batch.iter().filter_map(|record| parse_id(&record.id).ok()));
+        let rows = Entity::find().filter(Column::Id.is_in(ids)).all(database).await?;
+        let mut stored: HashMap<_, _> =
+            rows.into_iter().map(|it| (it.id.to_string(), it)).collect();
+        for record in batch {
+            let sequence = record.sequence;
+            let row = stored.remove(&record.id);
+            ensure!(row.is_some() || sequence > 1, "the export is of another installation");
+            self.lost += u64::from(row.is_none());
+            self.ends_at = self.ends_at.max(time_of(&record));
+            self.plan.add_exported(&record, row.is_none());
+            let is_same = row.is_none_or(|row| content(row.into_proto()) == content(record));
+            ensure!(is_same, "record {sequence} of the export differs from that of the backup");
+        }
+        let is_bounded = self.plan.entries.len() <= MAX_LOST_CHANGES;
+        ensure!(
+            is_bounded,
+            "more than {MAX_LOST_CHANGES} changes are lost: restore a newer backup"
+        );
+        Ok(())
+    }
+
+    /// Requires that the export has all records of the backup.
+    async fn require_to_continue(&self, database: &db::Connection) -> anyhow::Result<()> {
+        ensure!(self.head.sequence > 0, "the export is empty");
+        let last = self.plan.last_id;
+        let until_then = Entity::find().filter(Column::Id.lte(last)).count(database).await?;
+        ensure!(
+            until_then + self.lost == self.head.sequence.unsigned_abs(),
+            "the export does not continue the backup's audit log: it lacks some of its records"
+        );
+        let later = Entity::find().filter(Column::Id.gt(last));
+        if self.lost == 0 && later.clone().one(database).await?.is_some() {
+            // An earlier run has accepted an export that ends exactly at the backup.
+            let runs = later.filter(Column::Action.eq(AuditAction::PlatformRestore.as_str()));
+            let run = runs.filter(Column::Details.contains(self.detail())).one(database).await?;
+            run.context("the export is older than the backup, or newer than the restore")?;
+        }
+        Ok(())
+    }
+}
+
+fn content(record: AuditRecord) -> AuditRecord {
+    AuditRecord { sequence: 0, previous_hash: Vec::new(), hash: Vec::new(), ..record }
+}

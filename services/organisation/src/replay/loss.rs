@@ -1,0 +1,113 @@
+//! The kinds of change that a restore must not undo.
+
+use std::fmt;
+
+use kernel::Uuid;
+
+/// A change that a restore has undone. Changes are repeated in the order of the variants.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Loss {
+    Erasure(Uuid),
+    Suspension(Uuid),
+    Deactivation {
+        user: Uuid,
+        directory: Uuid,
+    },
+    Password(Uuid),
+    ServiceAccountDeletion(Uuid),
+    Disabling(Uuid),
+    Scope(Uuid, String),
+    DirectoryDeletion(Uuid),
+    ScimTokens(Uuid),
+    Revocation(Uuid),
+    /// An accepted invitation is open again. Its link must not bring back what the person has lost since.
+    Acceptance(Uuid),
+    ImportDeletion(Uuid),
+    ImportStop(Uuid),
+    ApplicationRemoval(Uuid),
+    MappingDeletion(Uuid),
+    GroupDeletion(Uuid),
+    GroupMember {
+        group: Uuid,
+        user: Uuid,
+    },
+    MemberSuspension {
+        member: Uuid,
+        organisation: Uuid,
+    },
+    /// A membership, or some of its roles or of its access to applications.
+    Rights {
+        member: Uuid,
+        organisation: Uuid,
+    },
+    Permissions(Uuid),
+    RoleDeletion(Uuid),
+    Archiving(Uuid),
+    /// The start or the end of a membership. An accepted offer can move them too, so the operator decides.
+    Validity {
+        member: Uuid,
+        organisation: Uuid,
+    },
+    Task(Task, Uuid),
+    /// The action of records that this release cannot interpret.
+    Unknown(String),
+}
+
+/// A change that only a person can repeat, because its record lacks the new value, or because it may grant rights.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Task {
+    /// The secret with this name.
+    Secret(&'static str),
+    Provisioning,
+    Factors,
+    Address,
+    DirectoryLink,
+    /// The settings of this kind of resource.
+    Settings(&'static str),
+    Move,
+}
+
+impl fmt::Display for Loss {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Erasure(id) => write!(f, "erase user {id}"),
+            Self::Suspension(id) => write!(f, "suspend user {id}"),
+            Self::Deactivation { user, .. } => write!(f, "deactivate user {user}"),
+            Self::Password(id) => write!(f, "force a password reset for user {id}"),
+            Self::ServiceAccountDeletion(id) => write!(f, "delete service account {id}"),
+            Self::Disabling(id) => write!(f, "disable service account {id}"),
+            Self::Scope(id, scope) => write!(f, "remove scope {scope:?} of service account {id}"),
+            Self::DirectoryDeletion(id) => write!(f, "delete directory {id}"),
+            Self::ScimTokens(id) => write!(f, "revoke the SCIM tokens of directory {id}"),
+            Self::Revocation(id) | Self::Acceptance(id) => write!(f, "revoke invitation {id}"),
+            Self::ImportDeletion(id) => write!(f, "delete import {id}"),
+            Self::ImportStop(id) => write!(f, "stop import {id}"),
+            Self::ApplicationRemoval(id) => write!(f, "remove application {id}"),
+            Self::MappingDeletion(id) => write!(f, "delete group mapping {id}"),
+            Self::GroupDeletion(id) => write!(f, "delete group {id}"),
+            Self::GroupMember { group, user } => write!(f, "remove user {user} from group {group}"),
+            Self::MemberSuspension { member, organisation } => {
+                write!(f, "suspend member {member} of {organisation}")
+            }
+            Self::Rights { member, organisation } => {
+                write!(f, "remove rights of member {member} of {organisation}")
+            }
+            Self::Permissions(id) => write!(f, "remove permissions of role {id}"),
+            Self::RoleDeletion(id) => write!(f, "delete role {id}"),
+            Self::Archiving(id) => write!(f, "archive organisation {id}"),
+            Self::Validity { member, organisation } => {
+                write!(f, "check the start and end of member {member} of {organisation}")
+            }
+            Self::Task(task, id) => match task {
+                Task::Secret(name) => write!(f, "rotate the {name} {id} again"),
+                Task::Provisioning => write!(f, "have directory {id} send everything again"),
+                Task::Factors => write!(f, "check the MFA factors and phone number of user {id}"),
+                Task::Address => write!(f, "check the email addresses of user {id}"),
+                Task::DirectoryLink => write!(f, "check the directory of user {id}"),
+                Task::Settings(kind) => write!(f, "check the settings of {kind} {id}"),
+                Task::Move => write!(f, "move organisation {id} again"),
+            },
+            Self::Unknown(action) => write!(f, "read the records with unknown action {action:?}"),
+        }
+    }
+}

@@ -1,0 +1,265 @@
+//! The meaning of each audit record after a restore.
+
+use std::collections::BTreeSet;
+
+use api::organisation::v1::AuditRecord;
+use kernel::{AuditAction, Uuid, parse_id};
+
+use super::loss::{Loss, Task};
+use crate::domain::role::BuiltIn;
+
+/// The effect of a record on a [`Loss`].
+pub(super) enum Effect {
+    Make,
+    Undo,
+    /// The membership ends.
+    End,
+    /// These are now all keys of roles or permissions. The identifier is that of the roles' application.
+    Set(Option<Uuid>, BTreeSet<String>),
+    /// These roles are granted, and others stay.
+    Add(Option<Uuid>, BTreeSet<String>),
+}
+
+/// Returns the effects of a record that is no refusal. `None` if this release cannot interpret it.
+///
+/// `directory` is the actor, if that is a directory.
+pub(super) fn effects(
+    record: &AuditRecord,
+    directory: Option<Uuid>,
+) -> Option<Vec<(Loss, Effect)>> {
+    use AuditAction::*;
+    use Effect::{Add, End, Make, Set, Undo};
+
+    let action = AuditAction::parse(&record.action)?;
+    let id = parse_id(&record.target_id).unwrap_or_default();
+    let organisation = parse_id(&record.organisation_id).unwrap_or_default();
+    let application = words(record, "application").find_map(|it| parse_id(it).ok());
+    let keys = |name| BTreeSet::from_iter(words(record, name).map(str::to_owned));
+    let has = |name, any: &[&str]| words(record, name).any(|it| any.contains(&it));
+    let rights = Loss::Rights { member: id, organisation };
+    let task = |task| Loss::Task(task, id);
+    let make = |loss| vec![(loss, Make)];
+    let make_if = |losses: &[(bool, Loss)]| {
+        Vec::from_iter(losses.iter().filter(|it| it.0).map(|it| (it.1.clone(), Make)))
+    };
+    let suspension = match directory {
+        Some(directory) => Loss::Deactivation { user: id, directory },
+        None => Loss::Suspension(id),
+    };
+    let is_invitation = record.target_kind == "invitation";
+
+    Some(match action {
+        // The consequences of a change are recorded under its action.
+        _ if record.target_kind == "access_request" => Vec::new(),
+        _ if is_invitation && has("state", &["revoked"]) => make(Loss::Revocation(id)),
+        _ if is_invitation && has("state", &["accepted"]) => make(Loss::Acceptance(id)),
+        UsersDispose | UsersErase | ServiceAccountsDelete if record.target_kind == "membership" => {
+            vec![(rights, End)]
+        }
+
+        // An account that cannot be erased is at least suspended.
+        UsersErase => vec![(Loss::Erasure(id), Make), (suspension, Make)],
+        UsersSuspend => make(suspension),
+        UsersResume => vec![(suspension, Undo)],
+        UsersChangePassword => make(Loss::Password(id)),
+        UsersUpdate | UsersChangeEmail | UsersCorrectEmail | UsersReleaseEmail => {
+            let is_address =
+                has("field", &["recovery_email", "email_dispute", "email_replacement"]);
+            // An address that staff replace takes its password with it.
+            let is_replaced = action != UsersUpdate && has("field", &["email_replacement"]);
+            let is_password = has("field", &["must_change_password", "has_password"]);
+            make_if(&[
+                (is_password || is_replaced, Loss::Password(id)),
+                (is_address || action != UsersUpdate, task(Task::Address)),
+                (has("field", &FACTOR_FIELDS), task(Task::Factors)),
+                (has("field", &["directory_id", "provisioned_by_id"]), task(Task::DirectoryLink)),
+            ])
+        }
+
+        ServiceAccountsDelete => make(Loss::ServiceAccountDeletion(id)),
+        ServiceAccountsDisable => make(Loss::Disabling(id)),
+        ServiceAccountsEnable => vec![(Loss::Disabling(id), Undo)],
+        ServiceAccountsRotateSecret => make(task(Task::Secret("secret of service account"))),
+        ServiceAccountsSetScopes => {
+            let scopes = |name| keys(name).into_iter().map(|scope| Loss::Scope(id, scope));
+            let added = scopes("added_scopes").map(|it| (it, Undo));
+            scopes("removed_scopes").map(|it| (it, Make)).chain(added).collect()
+        }
+
+        DirectoriesDelete => make(Loss::DirectoryDeletion(id)),
+        DirectoriesUpdate if has("field", &["scim_tokens_revoked"]) => make(Loss::ScimTokens(id)),
+        DirectoriesUpdate if has("field", &["scim_token"]) => {
+            make(task(Task::Secret("SCIM token of directory")))
+        }
+        DirectoriesUpdate => make(task(Task::Settings("directory"))),
+        GroupsDelete => make(Loss::GroupDeletion(id)),
+        GroupsUpdate | GroupsRemoveMember => {
+            let users = |name| words(record, name).filter_map(|it| parse_id(it).ok());
+            let members = |name| users(name).map(|user| Loss::GroupMember { group: id, user });
+            let added = members("added_ids").map(|it| (it, Undo));
+            members("removed_ids").map(|it| (it, Make)).chain(added).collect()
+        }
+        GroupMappingsDelete => make(Loss::MappingDeletion(id)),
+        GroupMappingsUpdate | GroupMappingsUndo => {
+            vec![(Loss::MappingDeletion(id), Undo), (task(Task::Settings("group mapping")), Make)]
+        }
+
+        InvitationsRevoke => make(Loss::Revocation(id)),
+        InvitationsReissue => make(task(Task::Secret("link of invitation"))),
+        InvitationsUpdate => make(task(Task::Settings("invitation"))),
+        ApplicationsGrantAccess if is_invitation => make(task(Task::Settings("invitation"))),
+        InvitationImportsDelete => make(Loss::ImportDeletion(id)),
+        InvitationImportsStop => make(Loss::ImportStop(id)),
+        InvitationImportsStart => vec![(Loss::ImportStop(id), Undo)],
+
+        MembersCreate | MembersRestore | InvitationsAccept | AccessRequestsApprove => {
+            let accepted = parse_id(&record.invitation_id).map(|it| (Loss::Acceptance(it), Make));
+            accepted.into_iter().chain([(rights, Add(application, keys("roles")))]).collect()
+        }
+        MembersUpdate => {
+            let is_timed = has("changed", &["valid_from", "expires_at"]);
+            let mut effects = make_if(&[(is_timed, Loss::Validity { member: id, organisation })]);
+            effects.extend(detail(record, "roles").map(|_| (rights, Set(None, keys("roles")))));
+            effects
+        }
+        MembersRemove | MembersEnd => vec![(rights, End)],
+        MembersSuspend => make(Loss::MemberSuspension { member: id, organisation }),
+        MembersResume => vec![(Loss::MemberSuspension { member: id, organisation }, Undo)],
+        ApplicationsGrantAccess | ApplicationsWithdrawAccess => {
+            vec![(rights, Set(Some(application?), keys("roles")))]
+        }
+
+        ApplicationsRemove => make(Loss::ApplicationRemoval(id)),
+        ApplicationsRotateClientSecret => make(task(Task::Secret("client secret of application"))),
+        ApplicationsRotateCallbackSecret => {
+            make(task(Task::Secret("webhook secret of application")))
+        }
+        ApplicationsUpdate => make(task(Task::Settings("application"))),
+        OrganisationsArchive => make(Loss::Archiving(id)),
+        OrganisationsRestore => vec![(Loss::Archiving(id), Undo)],
+        OrganisationsMove => make(task(Task::Move)),
+        OrganisationsUpdate => make(task(Task::Settings("organisation"))),
+        // A role that takes the place of a built-in one may have fewer permissions.
+        RolesCreate => {
+            let replaces = |key: &str| BuiltIn::replaced_by(&key.to_lowercase()).is_some();
+            let roles = Loss::Task(Task::Settings("the roles of organisation"), organisation);
+            make_if(&[(words(record, "key").any(replaces), roles)])
+        }
+        RolesUpdate => {
+            let is_reserved =
+                has("invitable", &["false"]) || has("given_below", &["false", "default"]);
+            let mut effects = make_if(&[(is_reserved, task(Task::Settings("role")))]);
+            let set = detail(record, "permissions").map(|_| Set(None, keys("permissions")));
+            effects.extend(set.map(|set| (Loss::Permissions(id), set)));
+            effects
+        }
+        RolesDelete => make(Loss::RoleDeletion(id)),
+
+        // Timers repeat these, and all sessions end after a restore.
+        AccessRequestsRemindAndExpire
+        | InvitationsExpire
+        | InvitationsRemind
+        | UsersDispose
+        | UsersSignOut => Vec::new(),
+        // These take no right away, or only by a consequence that has its own record.
+        AccessRequestsCreate
+        | AccessRequestsReject
+        | AccessRequestsReopen
+        | AccessRequestsWithdraw
+        | ApplicationsCreate
+        | ApplicationsResendFailedCallbacks
+        | DirectoriesCreate
+        | GroupMappingsCreate
+        | GroupsCreate
+        | InvitationImportsCreate
+        | InvitationsCorrectEmail
+        | InvitationsCreate
+        | InvitationsDecline
+        | InvitationsImport
+        | InvitationsRenew
+        | InvitationsReplaceOwner
+        | InvitationsResend
+        | InvitationsTakeOver
+        | MembersProposeName
+        | OrganisationsCreate
+        | OrganisationsLoseLastOwner
+        | PlatformRestore
+        | ResourceKeysAdopt
+        | SendersDelete
+        | SendersUpdate
+        | ServiceAccountsCreate
+        | TemplatesDelete
+        | TemplatesUpdate
+        | UsersImport
+        | UsersProvision
+        | UsersSendPasswordReset
+        | UsersUnlock
+        | UsersVerifyEmail => Vec::new(),
+        // These only read.
+        AccessRequestsGet
+        | AccessRequestsGetMail
+        | AccessRequestsList
+        | AccessRequestsListOwn
+        | ApplicationsFindLostAccess
+        | ApplicationsGet
+        | ApplicationsGetClient
+        | ApplicationsGetPersonAccess
+        | ApplicationsList
+        | ApplicationsListAccess
+        | ApplicationsListFailedCallbacks
+        | ApplicationsListOwn
+        | AuditExport
+        | AuditList
+        | ChangesList
+        | DirectoriesGetNotices
+        | GroupMappingsGet
+        | GroupMappingsList
+        | GroupsFind
+        | InvitationImportsGet
+        | InvitationImportsList
+        | InvitationImportsListRows
+        | InvitationsGet
+        | InvitationsGetMail
+        | InvitationsList
+        | InvitationsListOwn
+        | MembersCountManagers
+        | MembersGet
+        | MembersGetMail
+        | MembersList
+        | MembersListOwn
+        | MembersSignInPolicy
+        | OrganisationsGet
+        | OrganisationsGetPath
+        | OrganisationsList
+        | OrganisationsPreviewMove
+        | PermissionsBatchCheck
+        | PermissionsCheck
+        | PermissionsExplain
+        | PermissionsListPermitted
+        | PermissionsListSubject
+        | ResourceKeysList
+        | RolesGet
+        | RolesList
+        | RolesListPermissions
+        | UsersExport
+        | UsersFindUnused => Vec::new(),
+    })
+}
+
+/// The fields of a user's record that concern MFA.
+const FACTOR_FIELDS: [&str; 4] = ["factors", "all_factors", "factor_reset", "phone"];
+
+/// Returns the value of the detail `name=value`.
+pub(super) fn detail<'a>(record: &'a AuditRecord, name: &str) -> Option<&'a str> {
+    record.details.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='))
+}
+
+/// Returns the words of all details with this name.
+pub(super) fn words<'a>(
+    record: &'a AuditRecord,
+    name: &'static str,
+) -> impl Iterator<Item = &'a str> {
+    let values =
+        record.details.iter().filter_map(move |it| it.strip_prefix(name)?.strip_prefix('='));
+    values.flat_map(str::split_whitespace)
+}

@@ -1,0 +1,212 @@
+//! Folds audit records into the changes that still stand. No I/O.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api::organisation::v1::AuditRecord;
+use kernel::{AuditAction, Time, Uuid, parse_id};
+
+use super::{
+    loss::{Loss, Task},
+    meaning::{Effect, detail, effects, words},
+};
+use crate::entity::invitation;
+
+/// The lost changes. It takes the records of the export first, and then those of the restored database.
+#[derive(Default)]
+pub(super) struct Plan {
+    pub entries: BTreeMap<Loss, Entry>,
+    /// All directories so far. A record does not tell them from service accounts.
+    directories: BTreeSet<Uuid>,
+    /// The newest identifier in the export. Records with a later one were written after the restore.
+    pub last_id: Uuid,
+}
+
+/// The last state of a lost change.
+#[derive(Default)]
+pub struct Entry {
+    /// The sequence of its last record in the export.
+    pub sequence: i64,
+    /// The time of that record.
+    pub at: Time,
+    pub(super) stands: bool,
+    /// True if the membership has ended in between, so that only later grants count.
+    has_ended: bool,
+    /// The keys that are left: of roles in an application, or else of a member's roles or a role's permissions.
+    kept: BTreeMap<Option<Uuid>, BTreeSet<String>>,
+}
+
+impl Entry {
+    /// Returns false if the role or the permission with this key was taken away.
+    pub(super) fn keeps(&self, application: Option<Uuid>, key: &str) -> bool {
+        self.kept.get(&application).map_or(!self.has_ended, |keys| keys.contains(key))
+    }
+
+    /// Returns true if the membership has ended, and no new one has begun.
+    pub(super) fn is_removed(&self) -> bool {
+        self.has_ended && self.kept.get(&None).is_none_or(BTreeSet::is_empty)
+    }
+
+    fn apply(&mut self, effect: Effect) {
+        match effect {
+            Effect::Make => self.stands = true,
+            Effect::Undo => self.stands = false,
+            Effect::End => {
+                self.stands = true;
+                self.has_ended = true;
+                self.kept.clear();
+            }
+            Effect::Set(application, keys) => {
+                self.stands = true;
+                self.kept.insert(application, keys);
+            }
+            Effect::Add(application, keys) => {
+                if self.has_ended || self.kept.contains_key(&application) {
+                    self.kept.entry(application).or_default().extend(keys);
+                }
+            }
+        }
+    }
+}
+
+impl Plan {
+    /// Takes the next record of the export. It is lost if the database lacks it.
+    pub(super) fn add_exported(&mut self, record: &AuditRecord, is_lost: bool) {
+        self.last_id = self.last_id.max(parse_id(&record.id).unwrap_or_default());
+        let directory = self.acting_directory(record);
+        if !is_lost || !record.refusal.is_empty() {
+            return;
+        }
+        let unknown = || vec![(Loss::Unknown(record.action.clone()), Effect::Make)];
+        let mut effects = effects(record, directory).unwrap_or_else(unknown);
+        effects.extend(directory.map(|id| (Loss::Task(Task::Provisioning, id), Effect::Make)));
+        let at = time_of(record);
+        for (loss, effect) in effects {
+            if let (&Loss::Rights { member, organisation }, Effect::Add(..)) = (&loss, &effect) {
+                let Some(rights) = self.entries.get(&loss) else { continue };
+                // A membership that is restored, or that a group gives, returns with its suspension.
+                let is_restored = record.action == AuditAction::MembersRestore.as_str();
+                if rights.is_removed() && directory.is_none() && !is_restored {
+                    self.entries.remove(&Loss::MemberSuspension { member, organisation });
+                }
+            }
+            let entry = self.entries.entry(loss).or_default();
+            if !is_from_identity(record) || at >= entry.at {
+                entry.sequence = record.sequence;
+                entry.at = at;
+                entry.apply(effect);
+            }
+        }
+    }
+
+    /// Takes a record of the database. If it is later than a lost change, what it has granted stays.
+    pub(super) fn add_stored(&mut self, record: &AuditRecord) {
+        let directory = self.acting_directory(record);
+        let is_new = parse_id(&record.id).is_ok_and(|id| id > self.last_id);
+        // A repair of a copy only follows the restored account.
+        let is_change = record.refusal.is_empty() && detail(record, "reason") != Some("full_sync");
+        if !is_change || !is_new && !is_from_identity(record) {
+            return;
+        }
+        if let Some((old, new)) = detail(record, "key").zip(detail(record, "replacement")) {
+            // The holders of a deleted role have got another one.
+            let kept = self.entries.values_mut().flat_map(|it| it.kept.values_mut());
+            kept.filter(|keys| keys.contains(old)).for_each(|keys| keys.extend([new.to_owned()]));
+        }
+        let mut effects = effects(record, directory).unwrap_or_default();
+        if let [(Loss::MemberSuspension { member, organisation }, Effect::Undo)] = effects[..] {
+            // This also answers the suspension of a member whose roles were all replaced.
+            effects.push((Loss::Rights { member, organisation }, Effect::Undo));
+        }
+        if detail(record, "added").is_some_and(|it| it != "0")
+            && detail(record, "added_ids").is_none()
+        {
+            // Anybody may be among the many who have joined the group.
+            let group = parse_id(&record.target_id).unwrap_or_default();
+            let member = |user| Loss::GroupMember { group, user };
+            let members = self.entries.range(member(Uuid::nil())..=member(Uuid::max()));
+            effects.extend(members.map(|(loss, _)| (loss.clone(), Effect::Undo)));
+        }
+        for (loss, effect) in effects {
+            let Some(entry) = self.entries.get_mut(&loss) else { continue };
+            if is_from_identity(record) && time_of(record) <= entry.at {
+                continue;
+            }
+            match effect {
+                Effect::Undo | Effect::Add(..) => entry.apply(effect),
+                Effect::Set(application, mut keys) => {
+                    keys.retain(|key| words(record, "before").all(|held| held != key));
+                    entry.apply(Effect::Add(application, keys));
+                }
+                Effect::Make if is_repeated_once(&loss) => entry.apply(Effect::Undo),
+                Effect::Make | Effect::End => {}
+            }
+        }
+    }
+
+    /// Returns a change if it still stands.
+    pub(super) fn standing(&self, loss: &Loss) -> Option<&Entry> {
+        let entry = self.entries.get(loss).filter(|it| it.stands)?;
+        // Once the directory is gone or has released the account, staff can lift its deactivation.
+        if let Loss::Deactivation { user, directory } = *loss
+            && let Some(resumed) = self.entries.get(&Loss::Suspension(user)).filter(|it| !it.stands)
+        {
+            let ends = [Loss::DirectoryDeletion(directory), Loss::Task(Task::DirectoryLink, user)];
+            let mut ends = ends.iter().filter_map(|it| self.entries.get(it));
+            if ends.any(|end| (entry.at..=resumed.at).contains(&end.at)) {
+                return None;
+            }
+        }
+        Some(entry)
+    }
+
+    /// Returns true if a directory's deactivation of this user stands.
+    pub(super) fn is_deactivated(&self, user: Uuid) -> bool {
+        let by = |directory| Loss::Deactivation { user, directory };
+        self.entries
+            .range(by(Uuid::nil())..=by(Uuid::max()))
+            .any(|it| self.standing(it.0).is_some())
+    }
+
+    /// Returns true if accepting an invitation again would give what its invitee has lost since.
+    pub(super) fn returns_rights(&self, offer: &invitation::Model) -> bool {
+        let member = offer.invitee_id;
+        let organisation = offer.organisation_id;
+        let has_lost = self.standing(&Loss::Rights { member, organisation }).is_some_and(|entry| {
+            let keeps = |application, keys: &str| {
+                keys.split_whitespace().all(|key| entry.keeps(application, key))
+            };
+            !keeps(None, &offer.roles) || !keeps(offer.application_id, &offer.application_roles)
+        });
+        let suspensions =
+            [Loss::Suspension(member), Loss::MemberSuspension { member, organisation }];
+        has_lost
+            || self.is_deactivated(member)
+            || suspensions.iter().any(|it| self.standing(it).is_some())
+    }
+
+    /// Notes the directory that a record is about, and returns the one that is its actor.
+    fn acting_directory(&mut self, record: &AuditRecord) -> Option<Uuid> {
+        if record.target_kind == "directory" {
+            self.directories.extend(parse_id(&record.target_id).ok());
+        }
+        parse_id(&record.actor_id).ok().filter(|id| self.directories.contains(id))
+    }
+}
+
+/// Returns true if a later record of the same change settles it. For other changes, the present state decides.
+///
+/// The record that undoes it again may still be on its way from the identity service.
+fn is_repeated_once(loss: &Loss) -> bool {
+    use Loss::{Deactivation, Disabling, Scope, Suspension, Validity};
+    matches!(loss, Suspension(_) | Deactivation { .. } | Disabling(_) | Scope(..) | Validity { .. })
+        || matches!(loss, Loss::Task(Task::Secret(_) | Task::Move, _))
+}
+
+/// The records of the identity service arrive late and in any order, so their time counts instead of their place.
+fn is_from_identity(record: &AuditRecord) -> bool {
+    ["user", "service_account", "directory"].contains(&record.target_kind.as_str())
+}
+
+pub(super) fn time_of(record: &AuditRecord) -> Time {
+    record.at.as_ref().and_then(api::time).unwrap_or_default()
+}

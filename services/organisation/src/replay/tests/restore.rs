@@ -1,0 +1,272 @@
+//! Real changes after a backup of the embedded database, and their replay.
+
+use std::sync::Arc;
+
+use api::organisation::v1::*;
+use kernel::{Duration, Uuid};
+use sea_orm::ConnectionTrait as _;
+use testkit::TestInfra;
+
+use super::{super::mask, export, read};
+use crate::{
+    applications::tests as applications,
+    grants::Member,
+    groups::tests::{create_mapping, delete_mapping},
+    testing::{Account, TestService, reason},
+};
+
+struct Scene {
+    fixture: TestService,
+    operator: Account,
+    owner: Account,
+    root: String,
+    records: Vec<AuditRecord>,
+}
+
+impl Scene {
+    async fn new() -> Self {
+        let fixture = TestService::of_depth(TestInfra::sqlite().await, 3).await;
+        let (owner, root) = fixture.root("Trust").await;
+        Self { operator: fixture.operator(), fixture, owner, root, records: Vec::new() }
+    }
+
+    async fn member(&self, name: &str, roles: &[&str]) -> Account {
+        self.fixture.member(&format!("{name}@example.com"), &self.root, roles).await
+    }
+
+    async fn back_up(&self) {
+        let folder = self.fixture.test_infra.folder().join("backup");
+        std::fs::create_dir(&folder).unwrap();
+        let copy = format!("VACUUM INTO '{}/organisation.db'", folder.display());
+        self.fixture.service.database.write().execute_unprepared(&copy).await.unwrap();
+    }
+
+    async fn restore(&mut self) {
+        self.records = export(&self.fixture).await;
+        let url = db::DatabaseUrl::Sqlite(self.fixture.test_infra.folder().join("backup"));
+        Arc::make_mut(&mut self.fixture.test_infra.infra.settings).database_url = url;
+        self.fixture.restart_after(Duration::seconds(1)).await;
+        self.operator = self.fixture.operator();
+    }
+
+    /// Returns the kind of each change that was due, or the reason of its refusal.
+    async fn replay(&self, is_dry_run: bool) -> String {
+        let replay = read(&self.fixture, &self.records, is_dry_run).await.unwrap();
+        let mut outcomes = Vec::new();
+        for (loss, entry) in replay.losses() {
+            match Box::pin(replay.repeat(loss, entry)).await {
+                Ok(false) => {}
+                Ok(true) => {
+                    outcomes.extend(format!("{loss:?}").split(['(', ' ']).next().map(str::to_owned))
+                }
+                refused => outcomes.push(reason(refused)),
+            }
+        }
+        outcomes.join(" ")
+    }
+
+    async fn held(&self, who: &Account) -> String {
+        let database = self.fixture.service.database.read();
+        let member = Member::read(database, who.id, self.root.parse().unwrap()).await.unwrap();
+        let holding = member.map(|it| it.holding().clone()).unwrap_or_default();
+        let access = String::from_iter(holding.access.values().map(|it| format!(" +{}", it.roles)));
+        format!("{}{access}{}", holding.roles, if holding.is_suspended { " suspended" } else { "" })
+    }
+
+    async fn set_roles(&self, who: &Account, roles: &[&str]) {
+        let membership = Some(Membership {
+            organisation_id: self.root.clone(),
+            user_id: who.id.to_string(),
+            roles: roles.iter().map(ToString::to_string).collect(),
+            ..Default::default()
+        });
+        let request = UpdateMembershipRequest {
+            membership,
+            update_mask: mask("roles"),
+            ..Default::default()
+        };
+        self.operator.memberships().update_membership(request).await.unwrap();
+    }
+
+    async fn grant(&self, application: &str, who: &Account, roles: &[&str]) {
+        let request = applications::grant(application, &self.root, who, roles);
+        self.operator.applications().grant_application_access(request).await.unwrap();
+    }
+
+    async fn remove(&self, who: &Account) {
+        let request = RemoveMembershipRequest {
+            organisation_id: self.root.clone(),
+            user_id: who.id.to_string(),
+            ..Default::default()
+        };
+        self.operator.memberships().remove_membership(request).await.unwrap();
+    }
+
+    async fn suspend(&self, who: &Account) {
+        let request = SuspendMembershipRequest {
+            organisation_id: self.root.clone(),
+            user_id: who.id.to_string(),
+            ..Default::default()
+        };
+        self.operator.memberships().suspend_membership(request).await.unwrap();
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn members_lose_their_rights_again_and_gain_none() {
+    let mut scene = Scene::new().await;
+    let wiki = applications::create(&scene.owner, &scene.root).await.id;
+    applications::add_role(&scene.fixture, &wiki, "chief", false).await;
+    let removed = scene.member("removed", &["user"]).await;
+    let suspended = scene.member("suspended", &["user"]).await;
+    let reduced = scene.member("reduced", &["admin", "user"]).await;
+    let demoted = scene.member("demoted", &["admin"]).await;
+    let promoted = scene.member("promoted", &["user"]).await;
+    scene.grant(&wiki, &reduced, &["chief", "user"]).await;
+    scene.grant(&wiki, &scene.owner, &["user"]).await;
+    scene.remove(&scene.operator).await;
+    scene.back_up().await;
+
+    scene.suspend(&removed).await;
+    scene.remove(&removed).await;
+    scene.suspend(&suspended).await;
+    scene.set_roles(&reduced, &["approver", "user"]).await;
+    scene.grant(&wiki, &reduced, &["user"]).await;
+    scene.set_roles(&demoted, &["user"]).await;
+    scene.set_roles(&promoted, &["owner"]).await;
+    scene.remove(&scene.owner).await;
+    let newcomer = scene.member("newcomer", &["user"]).await;
+    scene.suspend(&newcomer).await;
+    scene.restore().await;
+
+    let before = export(&scene.fixture).await;
+    assert!(scene.replay(true).await.contains("Rights"));
+    assert_eq!(export(&scene.fixture).await, before);
+    let outcomes = "MemberSuspension MemberSuspension LAST_OWNER Rights Rights FailedPrecondition";
+    assert_eq!(scene.replay(false).await, outcomes);
+    for (who, held) in [
+        (&scene.owner, "owner"),
+        (&removed, ""),
+        (&suspended, "user suspended"),
+        (&reduced, "user +user"),
+        (&demoted, "admin suspended"),
+        (&promoted, "user"),
+    ] {
+        assert_eq!(scene.held(who).await, held, "{}", who.email);
+    }
+    let written = export(&scene.fixture).await.split_off(before.len());
+    assert!(written.iter().any(|it| it.action == "members.remove"));
+    assert!(written.iter().all(|it| it.actor_kind() == ActorKind::Usher && it.actor_id.is_empty()));
+
+    // A second run completes the first, and leaves new grants alone.
+    scene.member("removed", &["user"]).await;
+    scene.member("newcomer", &["user"]).await;
+    scene.set_roles(&reduced, &["admin"]).await;
+    scene.grant(&wiki, &reduced, &["chief"]).await;
+    scene.set_roles(&demoted, &["user"]).await;
+    scene.set_roles(&promoted, &["owner"]).await;
+    assert_eq!(scene.replay(false).await, "Rights");
+    assert_eq!(scene.held(&scene.owner).await, "");
+    assert_eq!(scene.replay(false).await, "");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn invitations_applications_roles_and_organisations_end_again() {
+    let mut scene = Scene::new().await;
+    let Scene { fixture, owner, root, .. } = &scene;
+    let school = fixture.organisation(owner, "School", root).await;
+    let wiki = applications::create(owner, root).await.id;
+    let revoked = fixture.invite(owner, &school, "revoked@example.com").await;
+    let invitees = ["left", "stayed"].map(|name| fixture.person(&format!("{name}@example.com")));
+    let mut accepted = Vec::new();
+    for who in &invitees {
+        accepted.push(fixture.invite(owner, root, &who.email).await);
+    }
+    let permissions = |other: &str| vec!["organisations.read".to_owned(), other.to_owned()];
+    let mut roles = Vec::new();
+    for key in ["clerk", "unused"] {
+        let request = CreateRoleRequest {
+            organisation_id: root.clone(),
+            key: key.to_owned(),
+            display_name: key.to_owned(),
+            permissions: permissions("audit.read"),
+            ..Default::default()
+        };
+        roles.extend(owner.roles().create_role(request).await.unwrap().into_inner().role);
+    }
+    scene.back_up().await;
+
+    let request = RevokeInvitationRequest { id: revoked, ..Default::default() };
+    owner.invitations().revoke_invitation(request).await.unwrap();
+    for (who, id) in invitees.iter().zip(accepted.clone()) {
+        let request = AcceptInvitationRequest { id, ..Default::default() };
+        who.invitations().accept_invitation(request).await.unwrap();
+    }
+    scene.remove(&invitees[0]).await;
+    let request = RemoveApplicationRequest { id: wiki, ..Default::default() };
+    owner.applications().remove_application(request).await.unwrap();
+    let role = Some(Role { permissions: permissions("members.read"), ..roles[0].clone() });
+    let request =
+        UpdateRoleRequest { role, update_mask: mask("permissions"), ..Default::default() };
+    owner.roles().update_role(request).await.unwrap();
+    let request = DeleteRoleRequest { id: roles[1].id.clone(), ..Default::default() };
+    owner.roles().delete_role(request).await.unwrap();
+    let request = ArchiveOrganisationRequest { id: school, ..Default::default() };
+    owner.organisations().archive_organisation(request).await.unwrap();
+    scene.restore().await;
+
+    let outcomes = "Revocation Acceptance ApplicationRemoval Permissions RoleDeletion Archiving";
+    assert_eq!(scene.replay(true).await, outcomes);
+    assert_eq!(scene.replay(false).await, outcomes);
+    assert_eq!(scene.replay(false).await, "");
+    assert_eq!(
+        export(&scene.fixture).await.iter().filter(|it| it.target_id == accepted[0]).count(),
+        2
+    );
+    let request = GetRoleRequest { id: roles[0].id.clone() };
+    let role = scene.operator.roles().get_role(request).await.unwrap().into_inner().role;
+    assert_eq!(role.unwrap().permissions, ["organisations.read"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_roles_of_groups_go_again_or_are_reported() {
+    let mut scene = Scene::new().await;
+    let Scene { fixture, operator, root, .. } = &scene;
+    let directory = fixture.directory().await;
+    let crowd = Vec::from_iter((1..=20).map(|it| Uuid::from_u128(it << 64)));
+    let mut people = Vec::new();
+    let mut groups = Vec::new();
+    let mut mappings = Vec::new();
+    for name in ["left", "unmapped", "deleted", "unnamed", "deactivated"] {
+        let who = fixture.person(&format!("{name}@example.com"));
+        fixture.provision(&who, directory, true).await;
+        groups.push(fixture.group(directory, name, &[who.id]).await);
+        let mapping = GroupMapping {
+            directory_id: directory.to_string(),
+            group_name: name.to_owned(),
+            organisation_id: root.clone(),
+            roles: vec!["user".to_owned()],
+            ..Default::default()
+        };
+        mappings.extend(create_mapping(operator, mapping, false).await.unwrap().group_mapping);
+        people.push(who);
+    }
+    fixture.regroup(directory, &groups[3], &crowd, &[]).await;
+    scene.back_up().await;
+
+    fixture.regroup(directory, &groups[0], &[], &[people[0].id]).await;
+    delete_mapping(operator, &mappings[1].id, false).await.unwrap();
+    let request = DeleteGroupRequest { directory_id: directory.to_string(), id: groups[2].clone() };
+    fixture.identity().groups().delete_group(request).await.unwrap();
+    fixture.regroup(directory, &groups[3], &[], &[crowd, vec![people[3].id]].concat()).await;
+    fixture.provision(&people[4], directory, false).await;
+    scene.restore().await;
+
+    assert_eq!(
+        scene.replay(false).await,
+        "MappingDeletion GroupDeletion GroupMember ROLE_FROM_GROUP"
+    );
+    for who in &people[..3] {
+        assert_eq!(scene.held(who).await, "", "{}", who.email);
+    }
+}
