@@ -1,7 +1,7 @@
 //! `usher audit`: shows, exports and verifies the audit log.
 
 mod export;
-mod line;
+pub(super) mod line;
 mod list;
 mod verify;
 

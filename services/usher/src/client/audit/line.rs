@@ -1,4 +1,10 @@
-use anyhow::Context as _;
+use std::{
+    fs::File,
+    io::{BufRead as _, BufReader, Read as _},
+    path::Path,
+};
+
+use anyhow::{Context as _, ensure};
 use api::organisation::v1::{ActorKind, AuditRecord};
 use chrono::SecondsFormat;
 use kernel::Time;
@@ -28,6 +34,27 @@ pub(super) struct Line {
     pub(super) details: Vec<String>,
     pub(super) previous_hash: String,
     pub(super) hash: String,
+}
+
+/// The longest line of an export. It bounds the memory that a wrong file takes.
+const LINE_BYTES: usize = 1 << 20;
+
+/// Returns the records of an exported file, one at a time. An error names its line.
+pub(crate) fn read_export(
+    path: &Path,
+) -> anyhow::Result<impl Iterator<Item = anyhow::Result<AuditRecord>>> {
+    let mut file = BufReader::new(File::open(path).with_context(|| path.display().to_string())?);
+    let mut read = move || -> anyhow::Result<Option<AuditRecord>> {
+        let mut line = String::new();
+        if (&mut file).take(LINE_BYTES as u64).read_line(&mut line)? == 0 {
+            return Ok(None);
+        }
+        ensure!(line.len() < LINE_BYTES, "it is too long for an audit record");
+        serde_json::from_str::<Line>(&line)?.try_into().map(Some)
+    };
+    Ok((1_u64..).map_while(move |number| {
+        read().with_context(|| format!("{}, line {number}", path.display())).transpose()
+    }))
 }
 
 const KINDS: [(ActorKind, &str); 4] = [

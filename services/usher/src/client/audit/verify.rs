@@ -1,14 +1,7 @@
-use std::{
-    fs::File,
-    io::{BufRead as _, BufReader},
-    path::Path,
-    time::Duration,
-};
+use std::{path::Path, time::Duration};
 
 use anyhow::Context as _;
-use api::organisation::v1::{
-    AuditRecord, ExportAuditRecordsRequest, audit_service_client::AuditServiceClient,
-};
+use api::organisation::v1::{ExportAuditRecordsRequest, audit_service_client::AuditServiceClient};
 use indicatif::ProgressBar;
 use organisation::audit::chain::{ChainError, Head, Verifier, hexadecimal};
 use serde_json::json;
@@ -19,7 +12,7 @@ use super::{
         refusal::to_error,
         session::Session,
     },
-    line::Line,
+    line::read_export,
 };
 
 /// Verifies the whole audit log in the service.
@@ -52,14 +45,10 @@ pub(super) fn file(
     output: Output,
     out: Out<'_>,
 ) -> anyhow::Result<()> {
-    let file = File::open(path).with_context(|| path.display().to_string())?;
+    let records = read_export(path)?;
     let mut verification = Verification::new(expected_head);
-    for (index, line) in BufReader::new(file).lines().enumerate() {
-        let place = || format!("{}, line {}", path.display(), index + 1);
-        let line = line.with_context(place)?;
-        let line: Line = serde_json::from_str(&line).with_context(place)?;
-        let record = AuditRecord::try_from(line).with_context(place)?;
-        if let Err(broken) = verification.verifier.next(&record) {
+    for (index, record) in records.enumerate() {
+        if let Err(broken) = verification.verifier.next(&record?) {
             return report(Err(broken), output, out);
         }
         if index % 500 == 0 {
@@ -119,9 +108,10 @@ fn report(verified: Result<Head, ChainError>, output: Output, out: Out<'_>) -> a
 
 #[cfg(test)]
 mod tests {
+    use api::organisation::v1::AuditRecord;
     use organisation::audit::chain::hash;
 
-    use super::*;
+    use super::{super::line::Line, *};
 
     fn chain(length: i64) -> Vec<AuditRecord> {
         let mut records: Vec<AuditRecord> = Vec::new();
@@ -185,5 +175,8 @@ mod tests {
         std::fs::write(written.path(), "{\"sequence\":1}\n").unwrap();
         let outcome = file(written.path(), None, Output::Table, &mut Vec::new());
         assert!(format!("{:#}", outcome.unwrap_err()).contains("line 1"));
+        std::fs::write(written.path(), " ".repeat(2 << 20)).unwrap();
+        let outcome = file(written.path(), None, Output::Table, &mut Vec::new());
+        assert!(format!("{:#}", outcome.unwrap_err()).contains("line 1: it is too long"));
     }
 }
