@@ -225,7 +225,8 @@ async fn apply(service: &Organisations, row: &Model, verdict: Verdict) -> Result
         let root = organisation::root(&tx, row.organisation_id).await?;
         let single = queued_mail::Model::link(row, root, now);
         let mail = queued_mail::Entity::find_by_id(single.id).one(&*tx).await?.unwrap_or(single);
-        service::republish_all(&tx, &service.clock, vec![mail.event(false)]).await?;
+        let event = mail.event(false).only_for(MAIL_QUEUES[0]);
+        service::republish_all(&tx, &service.clock, vec![event]).await?;
     }
     tx.commit().await?;
     Ok(true)

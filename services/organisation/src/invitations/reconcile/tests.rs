@@ -84,6 +84,7 @@ async fn a_lost_event_is_repeated_under_its_first_id_and_ever_more_rarely(test_i
         assert_eq!(minutes, [3, 12, 48], "{key}");
         let copies = events.messages(key);
         assert_eq!(copies.len(), 4, "{key}");
+        assert!(copies[1..].iter().all(|it| it.queue.is_some()), "no other subscriber gets them");
         assert!(copies.iter().all(|it| (it.id, &it.payload) == (copies[0].id, &copies[0].payload)));
         fixture.renew(&owner).invitations().reissue_invitation(request.clone()).await.unwrap();
     }
