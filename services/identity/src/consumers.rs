@@ -5,6 +5,7 @@ pub(crate) mod lost_access;
 
 use api::notification::v1::DeliveryChanged;
 use bus::Queue;
+use db::DbErr;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::EntityTrait as _;
@@ -25,6 +26,8 @@ const QUEUE: Queue = Queue {
 };
 
 /// Returns the consumer that removes an unused account when its person was told, or cannot be told.
+///
+/// It also ends the repeats of a security email that has an outcome.
 pub(crate) fn consumer(identity: Identity) -> Consumer {
     Consumer::new(QUEUE, move |message| {
         let identity = identity.clone();
@@ -39,11 +42,25 @@ async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerErro
         return Ok(());
     }
     let id = parse_id(&event.user_id).map_err(|_| HandlerError::unreadable())?;
-    settle(identity, id).await.map_err(|error| HandlerError::Retry(error.to_string()))
+    if let Ok(cause) = parse_id(&event.event_id) {
+        db::sent_events::delete(&identity.database, cause).await.map_err(retry)?;
+    }
+    settle(identity, id).await.map_err(retry)
+}
+
+fn retry(error: DbErr) -> HandlerError {
+    HandlerError::Retry(error.to_string())
+}
+
+/// Notes in the inbox that an event is handled, so that it is neither pulled nor repeated.
+async fn mark_handled(identity: &Identity, queue: &Queue, event: Uuid) -> Result<(), DbErr> {
+    let tx = identity.database.begin().await?;
+    db::inbox::claim(&tx, queue.name, event, identity.clock.now()).await?;
+    tx.commit().await
 }
 
 /// Removes a user who waits for that. Without an invitation, such a person gets no other email about their account.
-pub(crate) async fn settle(identity: &Identity, id: Uuid) -> Result<(), db::DbErr> {
+pub(crate) async fn settle(identity: &Identity, id: Uuid) -> Result<(), DbErr> {
     let user = user::Entity::find_by_id(id).one(identity.database.read()).await?;
     if let Some(user) = user.filter(|user| user.expiry_mailed_at.is_some()) {
         disposal::remove(identity, &user).await?;

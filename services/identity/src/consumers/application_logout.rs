@@ -7,6 +7,7 @@ use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, HttpClient, HttpError, Message, RootSlots, WebhookResponse};
 
+use super::{mark_handled, retry};
 use crate::{Identity, entity::client_session, openid::logout_token};
 
 pub(crate) const QUEUE: Queue =
@@ -46,7 +47,9 @@ pub(crate) async fn handle(
     }
     let no_token = |error| HandlerError::Retry(format!("no logout token: {error:?}"));
     let target = logout_token::find_target(identity, application).await.map_err(no_token)?;
-    let Some(target) = target else { return Ok(()) };
+    let Some(target) = target else {
+        return mark_handled(identity, &QUEUE, message.id).await.map_err(retry);
+    };
     // The slot comes first, so that a deferred message costs no signature.
     let _slot = slots.take(target.root)?;
     let token = logout_token::write(identity, &target, event).await.map_err(no_token)?;
@@ -63,10 +66,6 @@ pub(crate) async fn handle(
         Err(HttpError::Forbidden(why)) => Err(HandlerError::Reject(why.to_owned())),
         Err(HttpError::Unreachable(why)) => Err(HandlerError::Retry(why)),
     }
-}
-
-fn retry(error: DbErr) -> HandlerError {
-    HandlerError::Retry(error.to_string())
 }
 
 /// Notes the answer after the request, so that no transaction is open while the application answers.

@@ -75,7 +75,7 @@ async fn deliver(
             ));
         }
         // The application or its URL was removed, so nobody waits for the call.
-        return Ok(());
+        return callback::mark_handled(service, &QUEUE, message.id).await.map_err(retry);
     };
     let mut data = json!({ "application_id": event.application_id });
     if !event.user_id.is_empty() {
