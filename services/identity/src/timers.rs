@@ -1,5 +1,7 @@
 //! The list of the service's timers.
 
+use std::time::Duration;
+
 use db::DbErr;
 use futures::TryFutureExt as _;
 use service::Timer;
@@ -7,6 +9,7 @@ use service::Timer;
 use crate::{
     Identity,
     authenticators::totp,
+    consumers::lost_access,
     directories, email_changes,
     entity::{self, client_session, device_login, remembered_browser, session, ticket},
     error::Error,
@@ -40,6 +43,8 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         hourly("identity.unused-accounts-prune", |it| {
             Box::pin(users::disposal::run(it, false).map_ok(drop).map_err(Error::into_db_error))
         }),
+        hourly("identity.access-check", |it| Box::pin(lost_access::check_all_if_due(it)))
+            .every(Duration::from_secs(30)),
         hourly("identity.key-rotation", |it| {
             Box::pin(openid::keys::rotate(it).map_err(Error::into_db_error))
         }),

@@ -10,6 +10,7 @@ use prost::Message as _;
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Consumer, HandlerError, Message};
 
+use super::mark_handled;
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
@@ -55,6 +56,19 @@ pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), 
     let affected = affected(&message).ok_or_else(HandlerError::unreadable)?;
     let checked = check(identity, affected).await;
     checked.map_err(|error| HandlerError::Retry(format!("access is not checked: {error:?}")))
+}
+
+/// Checks all sign-ins after a gap in the organisation service's event log, and weekly.
+///
+/// The inbox notes a finished check under the number of gaps, and forgets it after a week.
+pub(crate) async fn check_all_if_due(identity: &Identity) -> Result<(), DbErr> {
+    let gaps = db::catch_up::gaps(identity.database.read(), "organisation").await?;
+    let id = Uuid::from_u64_pair(0, gaps.unsigned_abs());
+    if db::inbox::is_handled(&identity.database, QUEUE.name, id).await? {
+        return Ok(());
+    }
+    check(identity, Condition::all()).await.map_err(Error::into_db_error)?;
+    mark_handled(identity, &QUEUE, id).await
 }
 
 /// Returns the condition for the sign-ins that an event can affect. `None` if it cannot be read.

@@ -27,6 +27,7 @@ testkit::on_both_databases!(
     a_logout_token_has_the_former_subject_of_its_sign_in,
     a_repeated_event_causes_one_logout_token,
     a_loss_of_access_is_found_on_a_later_page_and_told_once,
+    a_gap_in_the_event_log_causes_a_check_of_all_sign_ins,
 );
 
 /// Signs a person in to Usher. The portal has a server, which gives these answers first.
@@ -281,6 +282,12 @@ async fn a_repeated_event_causes_one_logout_token(test_infra: TestInfra) {
     }
     assert!(has_signed().await);
     assert_eq!(portal.got().len(), 1);
+
+    // A logout that nobody waits for must not seem lost.
+    scene.change(|it| it.application.backchannel_logout_url.clear());
+    let id = scene.fixture.new_id();
+    handle(&scene.identity, &webhooks, &slots, Message { id, ..message }).await.unwrap();
+    assert!(db::inbox::is_handled(&scene.fixture.database, QUEUE.name, id).await.unwrap());
 }
 
 fn message(scene: &Scene, routing_key: &str, payload: Vec<u8>) -> Message {
@@ -326,4 +333,24 @@ async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: Tes
     claims(&scene, &shop, 1).await;
     wait_until_all_are_told(&scene).await;
     assert_eq!(portal.got().len(), 1);
+}
+
+async fn a_gap_in_the_event_log_causes_a_check_of_all_sign_ins(test_infra: TestInfra) {
+    let (scene, portal) = set(test_infra, &[]).await;
+    let database = &scene.fixture.database;
+    let is_signed_out_by_check = async || {
+        lost_access::check_all_if_due(&scene.identity).await.unwrap();
+        let row = client_session::Entity::find().one(database.read()).await.unwrap().unwrap();
+        row.access_lost_at.is_some()
+    };
+    scene.sign_in("openid").await;
+    assert!(!is_signed_out_by_check().await);
+    scene.change(|it| it.access.clear());
+    assert!(!is_signed_out_by_check().await, "no check is due");
+
+    let from = db::catch_up::cursor(database, "organisation").await.unwrap();
+    let to = db::event_log::Cursor { epoch: 1, ..from };
+    db::catch_up::advance(database, "organisation", from, to, true, Vec::new()).await.unwrap();
+    assert!(is_signed_out_by_check().await);
+    claims(&scene, &portal, 1).await;
 }
