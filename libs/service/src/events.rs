@@ -6,5 +6,6 @@ pub(crate) mod event_log;
 pub(crate) mod outboxes;
 pub(crate) mod publish;
 pub(crate) mod relay;
+pub(crate) mod repeats;
 pub(crate) mod root_slots;
 pub(crate) mod timer;

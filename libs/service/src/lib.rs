@@ -24,6 +24,7 @@ pub use auth::caller::{Caller, CallerKind};
 pub use auth::keys::Keys;
 pub use auth::token::{ACCESS_TOKEN_SECONDS, Claims, Signer, VerifyingKey};
 pub use events::publish::{Event, publish, republish_all};
+pub use events::repeats::REPEATED_EVENTS;
 pub use events::root_slots::{RootSlot, RootSlots};
 pub use events::timer::{Timer, health::TimerHealth};
 pub use http_client::{HttpClient, HttpError, Proxy, WebhookResponse, http_client_builder};

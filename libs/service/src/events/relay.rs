@@ -239,9 +239,9 @@ impl Relay {
         drop(turn);
         let answers: Vec<_> = rows.iter().zip(answers).collect();
         let taken = answers.iter().filter(|(_, answer)| answer.is_ok());
-        let finished: Vec<_> = taken.map(|(row, _)| row.id).collect();
+        let finished: Vec<_> = taken.map(|(row, _)| *row).collect();
         // This comes first: if the process crashes before it, the events are sent again.
-        let finish = || outbox::finish(&self.database, &finished, self.clock.now());
+        let finish = || self.finish(&finished);
         let has_more = self.write_outcome(lease_end, finish).await.unwrap_or(true);
         let mut postponed = Vec::new();
         let mut bus_error = None;
@@ -293,7 +293,7 @@ impl Relay {
         }
     }
 
-    fn message(&self, row: &outbox::Model) -> Message {
+    pub(super) fn message(&self, row: &outbox::Model) -> Message {
         let span = tracing::info_span!(
             "publish",
             otel.kind = "producer",

@@ -24,6 +24,7 @@ use crate::{
     events::event_log::{EVENT_LOG_RETENTION, EventLog},
     events::outboxes::Outbox,
     events::relay::{self, Relay},
+    events::repeats,
     server::grpc_middleware::{self, GrpcMiddleware},
     server::http,
     server::incoming::accept_connections,
@@ -156,12 +157,15 @@ pub async fn run(
         for Consumer { queue, mut handler, .. } in consumers {
             if let Some(database) = database.clone() {
                 let (clock, steps) = (infra.clock.clone(), infra.settings.retry_steps.clone());
-                handler = Attempts { database, clock, steps }.counting(queue, handler);
+                let attempts = Attempts { database, clock, steps };
+                handler = attempts.clone().counting(queue, handler);
+                handler = repeats::noting_retries(name, &infra.bus, attempts, queue.name, handler);
             }
             edges.spawn(infra.bus.consume(queue, handler, stop.clone()));
         }
         if let Some(database) = database {
             timers.extend(common_timers(name, &database, &infra.clock, has_consumers));
+            timers.extend(repeats::timers(name, &infra, &database));
             relays.push(Relay {
                 service: name,
                 database,

@@ -13,6 +13,7 @@ mod delivery;
 mod directories;
 mod docs;
 mod doctor;
+mod emptied_broker;
 mod every_rpc;
 mod import;
 mod invitations;

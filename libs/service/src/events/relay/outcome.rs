@@ -3,17 +3,28 @@
 use std::time::Duration;
 
 use bus::Bus;
-use db::{DbErr, outbox};
+use db::{DbErr, outbox, sent_events};
 use kernel::{Time, Uuid};
 use tokio::time::sleep;
 
 use super::{Relay, attempt_of, bounded};
+use crate::events::repeats;
 
 /// The backoff when writing an event's outcome fails. It applies only on the in-process bus, where the lease is long.
 const WRITE_BACKOFF: [Duration; 3] =
     [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(25)];
 
 impl Relay {
+    /// Removes confirmed events as [`outbox::finish`] does, and keeps those that are repeated if the broker loses them.
+    pub(crate) async fn finish(&self, rows: &[&outbox::Model]) -> Result<bool, DbErr> {
+        let now = self.clock.now();
+        let to_keep = |row: &&outbox::Model| repeats::to_keep(self.service, &self.bus, row, now);
+        let kept = rows.iter().filter_map(to_keep).collect();
+        sent_events::insert(&self.database, kept).await?;
+        let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
+        outbox::finish(&self.database, &ids, now).await
+    }
+
     /// Makes events available for the next claim at once.
     pub(super) async fn put_back(&self, rows: &[outbox::Model]) {
         let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
