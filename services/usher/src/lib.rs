@@ -23,5 +23,6 @@ pub const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "+", env!("BUILD_CO
 
 #[cfg(test)]
 mod tests {
+    mod lost_events;
     mod reference;
 }
