@@ -92,6 +92,8 @@ pub use password_resets::recover::recover;
 pub use replay::Replay;
 pub use user_transfer::{exporter::Exporter, importer::Importer};
 
+use std::sync::Arc;
+
 use db::migration::Migration;
 use service::{Gauge, HttpClient, Infra, Module};
 
@@ -123,9 +125,11 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     module.timers = timers::all(&identity);
     module.consumers = vec![
         consumers::consumer(identity.clone()),
-        consumers::lost_access::consumer(identity.clone()),
+        consumers::lost_access::consumer(identity.clone()).with_catch_up(|_| true),
         consumers::application_logout::consumer(identity.clone(), HttpClient::new(&infra.settings)),
     ];
+    let signing = identity.clone();
+    module.own_auth = Some(Arc::new(move || signing.own_auth("").ok()));
     module.has_ended = Some(sessions::ended::check(database.clone()));
     module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
     module.public = grpc::PUBLIC;
