@@ -123,11 +123,12 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     let database = organisations.database.clone();
     let mut module = Module::new(NAME);
     module.consumers = vec![
-        consumers::platform_owner_created::consumer(organisations.clone()),
+        consumers::platform_owner_created::consumer(organisations.clone()).with_catch_up(|_| true),
         consumers::delivery_changed::consumer(organisations.clone()),
         consumers::delivery_held::consumer(organisations.clone()),
-        consumers::remote_audit::consumer(organisations.clone()),
-        consumers::user_changed::consumer(organisations.clone()),
+        consumers::remote_audit::consumer(organisations.clone()).with_catch_up(|_| true),
+        consumers::user_changed::consumer(organisations.clone())
+            .with_catch_up(consumers::user_changed::is_urgent),
         consumers::user_signed_in::consumer(organisations.clone()),
         webhooks::invitation_callback::consumer(organisations.clone()),
         webhooks::access_callback::consumer(organisations.clone()),

@@ -56,6 +56,12 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     followed.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
+/// Returns true for an event that ends or restores rights. It must not wait behind a directory's first sync.
+pub(crate) fn is_urgent(message: &Message) -> bool {
+    let change = UserChanged::decode(message.payload.as_slice()).map(|it| it.change());
+    matches!(change, Ok(UserChange::Suspended | UserChange::Resumed | UserChange::Erased))
+}
+
 /// Returns the user, and the record for the audit log.
 fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)> {
     let user = parse_id(&event.user_id).ok()?;
