@@ -10,7 +10,7 @@ use prost::Message as _;
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Consumer, HandlerError, Message};
 
-use super::mark_handled;
+use super::{mark_handled, retry};
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
@@ -55,7 +55,8 @@ pub(crate) fn consumer(identity: Identity) -> Consumer {
 pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerError> {
     let affected = affected(&message).ok_or_else(HandlerError::unreadable)?;
     let checked = check(identity, affected).await;
-    checked.map_err(|error| HandlerError::Retry(format!("access is not checked: {error:?}")))
+    checked.map_err(|error| HandlerError::Retry(format!("access is not checked: {error:?}")))?;
+    mark_handled(identity, &QUEUE, message.id).await.map_err(retry)
 }
 
 /// Checks all sign-ins after a gap in the organisation service's event log, and weekly.

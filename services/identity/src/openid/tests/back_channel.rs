@@ -326,6 +326,7 @@ async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: Tes
     let event = message(&scene, "organisation.organisation.archived.v1", Vec::new());
     let handle = || lost_access::handle(&scene.identity, event.clone());
     tokio::try_join!(handle(), handle()).unwrap();
+    assert!(db::inbox::is_handled(database, "identity.access", event.id).await.unwrap());
     assert_eq!(reason(scene.user_info(&tokens.access_token).await), "TOKEN_INVALID");
     claims(&scene, &portal, 1).await;
 
