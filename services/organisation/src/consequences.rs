@@ -192,8 +192,9 @@ async fn derive(
         // The timer has locked the membership, so it is too late to lock invitations.
         Cause::Start => {
             announce(change, difference, cause).await?;
+            let key = [Invitation::InviteeId, Invitation::OrganisationId];
             for member in members {
-                deferred::queue_invitees(change, vec![member.0]).await?;
+                deferred::queue(change, db::by_keys(change, &key, [member])).await?;
                 requests::close_granted(change, member).await?;
             }
         }

@@ -149,6 +149,7 @@ impl Life {
             (due + out.clone().count(database).await.unwrap() == 0).then_some(())
         })
         .await;
+        self.fixture.settle_deferred().await;
     }
 
     pub(super) fn who(&self, person: usize) -> &Account {

@@ -171,7 +171,7 @@ impl Model {
         members.chain(offers).filter(|at| *at > self.now).min()
     }
 
-    /// Lets time pass: memberships end and invitations expire.
+    /// Lets time pass: memberships begin and end, and invitations expire.
     pub(super) fn pass(&mut self, hours: Hours) {
         self.now += hours;
         let now = self.now;
@@ -179,6 +179,11 @@ impl Model {
         for it in self.invitations.iter_mut().filter(|it| it.stands == State::Pending) {
             if it.until <= now {
                 it.stands = State::Expired;
+            }
+        }
+        for ((person, node), member) in self.memberships.clone() {
+            if member.from.is_some_and(|from| now - hours < from && from <= now) {
+                self.settle(person, node);
             }
         }
     }

@@ -114,6 +114,7 @@ impl Model {
         for it in self.invitations.iter_mut().filter(|it| (it.person, it.node) == (person, node)) {
             let is_covered = !member.suspended
                 && !member.lacks_consent
+                && member.from.is_none_or(|start| start <= self.now)
                 && member.until.is_none_or(|end| end >= it.until)
                 && it.roles.is_subset(&member.roles);
             match it.stands {
