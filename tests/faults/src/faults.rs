@@ -3,6 +3,7 @@
 mod alerts;
 mod broker;
 mod cluster;
+mod copies;
 mod crashes;
 mod emptied;
 mod inbox;
@@ -29,6 +30,7 @@ pub use alerts::{
 };
 pub use broker::{fill_disk_of_broker, leave_broker_down};
 pub use cluster::{Cluster, DISTURBANCES};
+pub use copies::{disturb_events, lose_account_events, restore_dump_in_flight};
 pub use crashes::{CRASH_POINTS, CrashPoint, crash_after_each_mail, crash_at_point};
 pub use emptied::empty_broker;
 pub use inbox::deliver_to_inbox_twice;

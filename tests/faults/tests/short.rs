@@ -153,6 +153,24 @@ async fn commits_that_wait_for_a_lost_standby_do_not_pile_up() {
     testkit::eventually("commits succeed again", async || write().await.ok()).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
+async fn rights_follow_accounts_although_their_events_are_lost() {
+    println!("recovery: {:.1?}", lose_account_events().await);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
+async fn a_leaver_is_out_although_the_dump_lacks_the_event() {
+    println!("recovery: {:.1?}", restore_dump_in_flight().await);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test"]
+async fn dropped_late_and_doubled_events_end_in_the_same_rights() {
+    disturb_events(0..size(1, 4), size(25, 60)).await;
+}
+
 fn assert_no_call_failed(outcome: &Outcome) {
     outcome.expect_right();
     assert_eq!(outcome.acknowledged, outcome.attempted, "{outcome}");
