@@ -109,7 +109,7 @@ pub(super) async fn remove_all(
         first_factor_at: None,
         wrong_codes: 0,
         codes_paused_until: None,
-        updated_at: now,
+        updated_at: user.next_update(now),
         ..end(tx, user, now).await?
     };
     user::save_factors(tx, &user).await?;

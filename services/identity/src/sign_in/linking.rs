@@ -167,7 +167,7 @@ impl FederatedLogin {
         }
         let before = user.clone();
         user.email = email.into();
-        user.updated_at = identity.clock.now();
+        user.updated_at = user.updated_at.max(identity.clock.now());
         set_addresses(tx, user, user.updated_at).await?;
         Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
     }

@@ -36,7 +36,7 @@ pub(super) async fn verify(
         user.first_password_at = Some(identity.clock.now());
     }
     user.is_email_unverified = false;
-    user.updated_at = identity.clock.now();
+    user.updated_at = user.updated_at.max(identity.clock.now());
     user::Entity::update_many()
         .col_expr(user::Column::IsEmailUnverified, Expr::value(false))
         .col_expr(user::Column::UpdatedAt, Expr::value(user.updated_at))

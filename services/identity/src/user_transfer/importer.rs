@@ -134,7 +134,8 @@ impl Batch<'_> {
                 let user = writes.apply(identity, before.clone(), &row, *now)?;
                 writes.updates.push((before.clone(), user.clone()));
                 entry.outcome = Outcome::Updated;
-                (user, row, Some(*now))
+                let written_at = user.updated_at;
+                (user, row, Some(written_at))
             }
             (Action::Join(user), Some(row)) => {
                 entry.outcome = Outcome::Updated;

@@ -108,7 +108,7 @@ impl Writes {
             time_zone: row.time_zone.clone(),
             phone: row.phone.clone(),
             is_email_unverified: !row.is_email_verified,
-            updated_at: now,
+            updated_at: user.updated_at.max(now),
             ..user
         })
     }

@@ -60,7 +60,7 @@ pub(crate) async fn activate(
         .col_expr(user::Column::MustChangePassword, Expr::value(false))
         .col_expr(user::Column::Locale, Expr::value(locale.as_str()))
         .col_expr(user::Column::DisplayName, Expr::value(name.as_str()))
-        .col_expr(user::Column::UpdatedAt, Expr::value(now))
+        .col_expr(user::Column::UpdatedAt, user::updated_at(now))
         .filter(user::Column::Id.eq(id))
         .filter(user::Column::Status.eq(user::Status::Invited))
         .exec(&**tx)

@@ -31,7 +31,7 @@ pub(crate) async fn rename_invited(
     let tx = identity.database.begin().await?;
     let renamed = user::Entity::update_many()
         .col_expr(Column::DisplayName, Expr::value(name.as_str()))
-        .col_expr(Column::UpdatedAt, Expr::value(identity.clock.now()))
+        .col_expr(Column::UpdatedAt, user::updated_at(identity.clock.now()))
         .filter(Column::Id.eq(id))
         .filter(Column::Status.eq(Status::Invited))
         .exec(&*tx)
