@@ -8,7 +8,15 @@ use sea_orm::{
     sea_query::{Expr, LockType},
 };
 
-use crate::{Identity, entity::user, error::Error, events::publish_change};
+use crate::{
+    Identity,
+    entity::{
+        former_user::{RemovalReason, remove_user},
+        user,
+    },
+    error::Error,
+    events::publish_change,
+};
 
 /// The top-level domain that never has a mailbox (RFC 2606).
 const INVALID: &str = ".invalid";
@@ -70,7 +78,7 @@ pub(crate) async fn free_address(
     taker: Uuid,
 ) -> Result<(), Error> {
     let Some(holder) = find_invited_holder(tx, email, taker).await? else { return Ok(()) };
-    user::remove(tx, &holder, identity.clock.now()).await?;
+    remove_user(tx, &holder, RemovalReason::ReplacedBy(taker), identity.clock.now()).await?;
     publish_change(identity, tx, holder.id, UserChange::Disposed, None, Some(taker)).await?;
     Ok(())
 }

@@ -190,6 +190,7 @@ async fn t03_a_confirmed_address_belongs_to_one_account(test_infra: TestInfra) {
     let disposed = disposed.map(|it| UserChanged::decode(&*it.payload).unwrap());
     let disposed: Vec<_> = disposed.filter(|it| it.user_id == invited).collect();
     assert_eq!(disposed[0].replaced_by_id, invite(NEW).await);
+    assert_eq!((former.erased, &former.replaced_by_id), (false, &disposed[0].replaced_by_id));
 
     // The address of a person who can sign in stays theirs.
     let other = invite("other@example.com").await;

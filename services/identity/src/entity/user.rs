@@ -2,12 +2,11 @@ use api::identity::v1 as proto;
 use db::{Transaction, Words};
 use kernel::{Duration, EmailAddress, Time};
 use sea_orm::{
-    ExprTrait as _, IntoActiveModel as _, QuerySelect as _,
+    ExprTrait as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Expr, LockType},
 };
 
-use super::former_user;
 use crate::domain::etag;
 
 /// One account for one person.
@@ -82,6 +81,8 @@ pub(crate) struct Model {
     pub suspension_causes: i32,
     /// The hash of the `externalId` with which `provisioned_by` last deactivated the user.
     pub leaver_external_id_hash: Option<Vec<u8>>,
+    /// The `updated_at` of the last deactivation by a directory.
+    pub deactivated_at: Option<DateTimeUtc>,
 }
 
 /// A reason why an account is suspended. Its value is its bit.
@@ -282,13 +283,17 @@ pub(crate) async fn set_causes(
     causes: i32,
     now: Time,
 ) -> Result<(), DbErr> {
+    user.updated_at = user.next_update(now);
+    if causes & Cause::Directory as i32 != 0 && !user.has_cause(Cause::Directory) {
+        user.deactivated_at = Some(user.updated_at);
+    }
     user.status = if causes == 0 { Status::Active } else { Status::Suspended };
     user.suspension_causes = causes;
     user.dispute_ends_at = None;
-    user.updated_at = user.next_update(now);
     Entity::update_many()
         .col_expr(Column::Status, Expr::value(user.status))
         .col_expr(Column::SuspensionCauses, Expr::value(causes))
+        .col_expr(Column::DeactivatedAt, Expr::value(user.deactivated_at))
         .col_expr(Column::DisputeEndsAt, Expr::value(None::<Time>))
         .col_expr(Column::UpdatedAt, Expr::value(user.updated_at))
         .filter(Column::Id.eq(user.id))
@@ -343,17 +348,6 @@ pub(crate) fn of_any_email(email: &EmailAddress) -> Select<Entity> {
     Entity::find().filter(Column::Email.eq(email).or(Column::RecoveryEmail.eq(email)))
 }
 
-/// Removes a user, whose row must be locked. Only the identifier is kept, so that nothing matches the person
-/// any more.
-pub(crate) async fn remove(tx: &Transaction, user: &Model, now: Time) -> Result<(), DbErr> {
-    let removed_at = std::cmp::max(now, user.updated_at);
-    let former = former_user::Model { id: user.id, created_at: user.created_at, removed_at };
-    former_user::Entity::insert(former.into_active_model()).exec_without_returning(&**tx).await?;
-    super::imported_person::clear(tx, user.id).await?;
-    Entity::delete_by_id(user.id).exec(&**tx).await?;
-    Ok(())
-}
-
 impl From<Model> for proto::User {
     fn from(user: Model) -> Self {
         let status = match user.status {
@@ -394,7 +388,9 @@ impl From<Model> for proto::User {
             must_change_password: user.must_change_password,
             is_platform_owner: user.is_platform_owner,
             email_unverified: user.is_email_unverified,
-            ..Self::default()
+            deactivated_at: user.deactivated_at.map(api::timestamp),
+            erased: false,
+            replaced_by_id: String::new(),
         }
     }
 }

@@ -23,7 +23,10 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::
 
 use crate::{
     Identity,
-    entity::user::{self, Column, Entity, Model, Status},
+    entity::{
+        former_user::{RemovalReason, remove_user},
+        user::{self, Column, Entity, Model, Status},
+    },
     error::Error,
     events::publish_change,
 };
@@ -145,7 +148,7 @@ pub(crate) async fn remove(identity: &Identity, found: &Model) -> Result<bool, D
     let is_same =
         |user: &Model| user.status == Status::Invited && user.invited_at == found.invited_at;
     let Some(user) = user.filter(is_same) else { return Ok(false) };
-    user::remove(&tx, &user, identity.clock.now()).await?;
+    remove_user(&tx, &user, RemovalReason::Unused, identity.clock.now()).await?;
     publish_change(identity, &tx, user.id, UserChange::Disposed, None, None).await?;
     tx.commit().await?;
     Ok(true)

@@ -77,7 +77,7 @@ pub(crate) async fn erase(
         .filter(ticket::Column::Address.eq(&user.email))
         .exec(&*tx)
         .await?;
-    user::remove(&tx, &user, now).await?;
+    former_user::remove_user(&tx, &user, former_user::RemovalReason::Erased, now).await?;
     publish_change(identity, &tx, id, UserChange::Erased, Some(caller), None).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;

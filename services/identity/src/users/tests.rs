@@ -347,6 +347,7 @@ async fn an_erased_account_leaves_only_its_identifier(test_infra: TestInfra) {
         status: UserStatus::Disposed.into(),
         created_at: former.created_at,
         updated_at: former.updated_at,
+        erased: true,
         ..Default::default()
     };
     assert_eq!(former, left);

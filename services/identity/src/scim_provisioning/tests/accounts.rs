@@ -21,6 +21,7 @@ testkit::on_both_databases!(
     each_cause_of_a_suspension_is_lifted_by_its_author,
     delete_keeps_the_account_and_erasure_removes_the_record,
     a_deleted_directory_leaves_its_deactivations_to_staff,
+    the_time_of_a_deactivation_outlasts_it,
     a_reused_address_does_not_revive_a_deleted_user,
     a_reactivation_revives_no_password_and_serves_no_successor,
 );
@@ -247,6 +248,18 @@ async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfr
     scene.set_active(&id, true).await;
     assert_eq!(scene.detail().await, "The account was reactivated.");
     assert_eq!(Vec::from_iter(scene.user(&id).await.suspension_causes()), [Administrator]);
+}
+
+async fn the_time_of_a_deactivation_outlasts_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let id = scene.create(named(BOB)).await;
+    suspend(&scene, &id).await;
+    assert_eq!(scene.user(&id).await.deactivated_at, None);
+    scene.set_active(&id, false).await;
+    let deactivated = scene.user(&id).await;
+    resume(&scene, &id).await;
+    scene.set_active(&id, true).await;
+    assert_eq!(scene.user(&id).await.deactivated_at, deactivated.updated_at);
 }
 
 async fn delete_keeps_the_account_and_erasure_removes_the_record(test_infra: TestInfra) {
