@@ -6,7 +6,7 @@ use service::Caller;
 use tonic::Request;
 
 use crate::{
-    Identity,
+    Identity, copies,
     device::{Device, network::ClientNetwork},
     device_logins, directories, email_changes,
     error::Error,
@@ -36,6 +36,11 @@ service::rpcs! {
         #[public] complete_sign_up => sign_up::complete::complete(Device::of(device));
         #[public] confirm_name => users::confirm_name::confirm_name;
         #[public] undo_email_change => email_changes::undo::undo;
+    }
+
+    CopyService {
+        export_user_ids => copies::export_user_ids;
+        export_directories => copies::export_directories;
     }
 
     DeviceLoginService {

@@ -32,6 +32,7 @@
 //! - `directories`: SSO and the LDAP search.
 //! - `scim_provisioning`: the users and groups that directories send with SCIM.
 //! - `resource_keys`: the keys of `usher apply`.
+//! - `copies`: the originals of the organisation service's copies.
 //! - `replay`: repeats the changes that a restore has undone.
 //! - `user_transfer`: `usher users import` and `export`.
 //! - `after_restore`: ends the sessions and links that a restore has revived.
@@ -44,6 +45,7 @@ mod after_restore;
 mod appearance;
 mod authenticators;
 mod consumers;
+mod copies;
 mod device;
 mod device_logins;
 mod directories;

@@ -5,7 +5,7 @@ use std::sync::{Arc, MutexGuard};
 use api::identity::v1::{
     CreateSessionRequest, CreateSessionResponse, Device, GetSignInStatusRequest,
     ListSignInsRequest, ListUsersRequest, SignIn, SignInStatus,
-    challenge_service_client::ChallengeServiceClient,
+    challenge_service_client::ChallengeServiceClient, copy_service_client::CopyServiceClient,
     device_login_service_client::DeviceLoginServiceClient,
     directory_service_client::DirectoryServiceClient, factor_service_client::FactorServiceClient,
     open_id_service_client::OpenIdServiceClient, scim_service_client::ScimServiceClient,
@@ -221,6 +221,10 @@ impl Caller {
 
     pub(crate) fn factors(&self) -> FactorServiceClient<Connection> {
         FactorServiceClient::new(self.0.clone())
+    }
+
+    pub(crate) fn copies(&self) -> CopyServiceClient<Connection> {
+        CopyServiceClient::new(self.0.clone())
     }
 
     pub(crate) fn verifications(&self) -> VerificationServiceClient<Connection> {

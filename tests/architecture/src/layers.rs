@@ -11,7 +11,7 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors", "users", "email_changes", "password_resets", "verifications",
         "service_accounts", "device_logins", "openid", "sign_up", "directories", "scim_provisioning", "resource_keys",
-        "replay", "user_transfer", "after_restore", "owner", "consumers", "timers", "grpc",
+        "copies", "replay", "user_transfer", "after_restore", "owner", "consumers", "timers", "grpc",
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "reindex", "call",
