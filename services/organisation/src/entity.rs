@@ -11,6 +11,7 @@ pub(crate) mod directory_loss;
 pub(crate) mod feed_entry;
 pub(crate) mod feed_queue;
 pub(crate) mod former_subject;
+pub(crate) mod full_sync;
 pub(crate) mod group;
 pub(crate) mod group_mapping;
 pub(crate) mod group_mapping_change;

@@ -22,6 +22,7 @@
 //! - `applications`: OpenID Connect clients, their settings and secrets.
 //! - `roles`: named sets of permissions.
 //! - `groups`: the groups that directories send with SCIM, and the reconciler of their members' roles.
+//! - `copies`: keeps the copies of accounts and directories in sync, after events and by a full sync.
 //! - `group_mappings`: which roles a group gives.
 //! - `memberships`: the members of organisations.
 //! - `invitations`, `invitation_imports`: Usher's main job, for one person or for a whole file.
@@ -52,6 +53,7 @@ mod call;
 mod change;
 mod consequences;
 mod consumers;
+mod copies;
 mod domain;
 mod entity;
 mod error;

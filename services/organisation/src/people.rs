@@ -1,6 +1,6 @@
-//! Keeps the copies of accounts in sync with the identity service: name, email address, suspension and sign-in.
+//! Writes the copies of accounts: name, email address, suspension and sign-in.
 
-pub(crate) mod provisioning;
+pub(crate) mod revision;
 pub(crate) mod sign_in;
 
 use std::cmp::Reverse;
@@ -23,16 +23,7 @@ use crate::{
 
 /// Stores the name and address from a person's access token. Does nothing for a service account.
 pub(crate) async fn remember_caller(change: &Change<'_>, caller: &Caller) -> Result<(), DbErr> {
-    match &caller.kind {
-        CallerKind::Person { email, display_name, .. } => {
-            let as_of = caller.issued_at();
-            let id = caller.subject;
-            let effect =
-                remember(change, id, email.as_str(), display_name, as_of, change.now).await?;
-            effect.apply(change, id).await
-        }
-        CallerKind::Service { .. } => Ok(()),
-    }
+    remember_callers(change, vec![caller]).await
 }
 
 /// Does what [`remember_caller`] does for each caller. One query is enough if nothing has changed.
@@ -51,10 +42,22 @@ pub(crate) async fn remember_callers(
         person::of(change, &callers.iter().map(|caller| caller.subject).collect::<Vec<_>>())
             .await?;
     for caller in callers {
-        if let CallerKind::Person { email, display_name } = &caller.kind
-            && !known.get(&caller.subject).is_some_and(|it| it.has(email.as_str(), display_name))
-        {
-            remember_caller(change, caller).await?;
+        let CallerKind::Person { email, display_name } = &caller.kind else { continue };
+        let id = caller.subject;
+        let as_of = caller.issued_at();
+        match known.get(&id) {
+            Some(copy) if copy.as_of > as_of || copy.has(email.as_str(), display_name) => {}
+            // The token may only look newer than the account's state, because another clock has dated it.
+            Some(copy) if copy.suspension_as_of.is_some() => {
+                person::mark_unread(change, id).await?;
+            }
+            copy => {
+                if store_name(change, id, email.as_str(), display_name, as_of, change.now).await?
+                    && copy.is_some()
+                {
+                    AccountEffect::Claims.apply(change, id).await?;
+                }
+            }
         }
     }
     Ok(())
@@ -84,13 +87,13 @@ pub(crate) async fn suspend(
     if !bookkeeping::copy_suspension(tx, user_id, is_suspended, now).await? {
         return Ok(AccountEffect::None);
     }
-    Ok(if is_suspended { AccountEffect::Claims } else { AccountEffect::Gain })
+    Ok(AccountEffect::of_restriction(is_suspended))
 }
 
 /// Stores the name and address of a user or service account, as the identity service knew them at a time.
 ///
 /// If they have not changed, it writes nothing, so that transactions of the same person do not wait for each
-/// other. An access token can be ten minutes old, so what is older than the copy is ignored.
+/// other. What is older than the copy is ignored.
 pub(crate) async fn remember(
     tx: &db::Connection,
     user_id: Uuid,
@@ -103,6 +106,20 @@ pub(crate) async fn remember(
     if known.as_ref().is_some_and(|it| it.as_of > as_of || it.has(email, display_name)) {
         return Ok(AccountEffect::None);
     }
+    let is_stored = store_name(tx, user_id, email, display_name, as_of, now).await?;
+    // No application knows a person who had no copy.
+    Ok(if is_stored && known.is_some() { AccountEffect::Claims } else { AccountEffect::None })
+}
+
+/// Returns false if another call has stored a later copy meanwhile.
+async fn store_name(
+    tx: &db::Connection,
+    user_id: Uuid,
+    email: &str,
+    display_name: &str,
+    as_of: Time,
+    now: Time,
+) -> Result<bool, DbErr> {
     let row = ActiveModel {
         user_id: Set(user_id),
         email: Set(email.to_owned()),
@@ -123,12 +140,9 @@ pub(crate) async fn remember(
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])
         .action_and_where(Expr::col((Entity, Column::AsOf)).lte(as_of))
         .to_owned();
-    // Another call may have stored a later copy since.
     if Entity::insert(row).on_conflict(upsert).exec_without_returning(tx).await? == 0 {
-        return Ok(AccountEffect::None);
+        return Ok(false);
     }
     WORDS.replace(tx, user_id, display_name).await?;
-    bookkeeping::copy_name(tx, user_id, display_name, now).await?;
-    // No application knows a person who had no copy.
-    Ok(if known.is_some() { AccountEffect::Claims } else { AccountEffect::None })
+    bookkeeping::copy_name(tx, user_id, display_name, now).await.map(|()| true)
 }

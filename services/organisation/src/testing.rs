@@ -81,8 +81,11 @@ impl TestService {
             proposed_names: Arc::default(),
             services: Arc::default(),
             answers_batches: Arc::default(),
+            directories: Arc::default(),
+            failing_id: Arc::default(),
         };
         let routes = Routes::new(UserServiceServer::new(accounts.clone()))
+            .add_service(copy_service_server::CopyServiceServer::new(accounts.clone()))
             .add_service(ChallengeServiceServer::new(accounts.clone()))
             .add_service(ServiceAccountServiceServer::new(accounts.clone()));
         let public = &["/usher.identity.v1.ServiceAccountService/IssueServiceToken"];

@@ -4,12 +4,12 @@ use bus::Bus;
 use service::Timer;
 
 use crate::{
-    Organisations, access_requests, audit, consequences,
+    Organisations, access_requests, audit, consequences, copies,
     entity::{
         directory_loss, feed_entry, group_mapping_change, lapsed_membership, ownerless_root,
         removal, removed_application,
     },
-    feed, groups, invitation_imports, invitations, mail_queue, memberships, people, reindex,
+    feed, groups, invitation_imports, invitations, mail_queue, memberships, reindex,
     webhooks::{self, failed_callback, webhook_endpoint},
 };
 
@@ -22,6 +22,8 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         access_requests::remind_and_expire::timer(service.clone()),
         audit::seal::timer(service.clone()),
         consequences::deferred::timer(service.clone()),
+        copies::full_sync::timer(service.clone()),
+        copies::sign_ins::timer(service.clone()),
         feed::seal::timer(service.clone()),
         groups::reconciler::timer(service.clone()),
         invitation_imports::run::timer(service.clone()),
@@ -30,7 +32,6 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         invitations::remind::timer(service.clone()),
         mail_queue::dispatch::timer(service.clone()),
         memberships::begin_and_end::timer(service.clone()),
-        people::sign_in::timer(service.clone()),
         reindex::timer(service.database.clone()),
         invitations::unsent::measurement(service.clone()),
         measure("organisation.group-metrics", |it| Box::pin(groups::metrics::measure(it))),

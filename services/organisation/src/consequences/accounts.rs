@@ -18,6 +18,11 @@ pub(crate) enum AccountEffect {
 }
 
 impl AccountEffect {
+    /// Returns the effect of a suspension or an unverified address that begins or ends.
+    pub(crate) fn of_restriction(begins: bool) -> Self {
+        if begins { Self::Claims } else { Self::Gain }
+    }
+
     /// Carries out the consequences, in the transaction that has written the copy.
     pub(crate) async fn apply(self, change: &Change<'_>, user: Uuid) -> Result<(), DbErr> {
         if self >= Self::Claims {

@@ -2,7 +2,7 @@ use api::identity::v1::{
     GetUserRequest, PlatformOwnerCreated, user_service_client::UserServiceClient,
 };
 use bus::Queue;
-use kernel::{AuditAction, Uuid, parse_id};
+use kernel::{AuditAction, Time, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
@@ -49,8 +49,10 @@ async fn make_owner(
 ) -> Result<(), Error> {
     let change = service.begin_as_usher(AuditAction::MembersCreate).await?;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
+        // A copy that exists may be newer than this name.
         let effect =
-            people::remember(&change, id, email, display_name, change.now, change.now).await?;
+            people::remember(&change, id, email, display_name, Time::UNIX_EPOCH, change.now)
+                .await?;
         effect.apply(&change, id).await?;
         match change.write(&Grant::of_founder(change.new_member(id, PLATFORM))).await {
             // Nobody has rights at the platform before its owner. So a membership there is from an earlier event.

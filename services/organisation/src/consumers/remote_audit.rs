@@ -12,8 +12,8 @@ use crate::{
     Organisations,
     audit::write::{RemoteAction, record_remote_action},
     consequences::endings,
-    entity::{audit_record::ActorKind, directory, organisation::PLATFORM},
-    groups::cleanup,
+    copies::directories,
+    entity::{audit_record::ActorKind, directory, full_sync, organisation::PLATFORM},
 };
 
 const QUEUE: Queue = Queue {
@@ -41,9 +41,14 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
 }
 
 pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
-    let event = decode(&message).ok_or_else(HandlerError::unreadable)?;
-    let recorded = service.remote_events.run(event, service).await;
-    recorded.map_err(|error| HandlerError::Retry(error.to_string()))
+    let mut event = decode(&message).ok_or_else(HandlerError::unreadable)?;
+    let retry = |error: DbErr| HandlerError::Retry(error.to_string());
+    if let Some(deleted) = event.directory.as_ref().filter(|it| it.domains.is_empty())
+        && !directories::confirm_deletion(service, deleted.id).await.map_err(retry)?
+    {
+        event.directory = None;
+    }
+    service.remote_events.run(event, service).await.map_err(retry)
 }
 
 /// An event about a change at another service. Events that wait together share a transaction.
@@ -85,6 +90,7 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
     let change = service.begin_as_usher(AuditAction::ServiceAccountsDelete).await?;
     let ids = events.iter().map(|event| event.id).collect();
     let mut new = db::inbox::claim_all(&change, QUEUE.name, ids, change.now).await?;
+    let mut is_overtaken = false;
     for RemoteEvent { action, directory, .. } in
         events.into_iter().filter(|event| new.remove(&event.id))
     {
@@ -94,13 +100,13 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
             endings::end_all(&change, account).await?;
         }
         if let Some(copy) = directory {
-            let deleted = copy.domains.is_empty().then_some(copy.id);
-            directory::remember(&change, copy).await?;
-            if let Some(id) = deleted {
-                cleanup::after_directory(&change, id).await?;
-            }
+            is_overtaken |= !directories::store(&change, copy).await?;
         }
         record_remote_action(service, &change, action).await?;
+    }
+    // Either events have changed places, or a restored identity service uses versions again. Only it can tell.
+    if is_overtaken {
+        full_sync::request(&change).await?;
     }
     change.commit_as_usher().await
 }

@@ -1,37 +1,18 @@
-use api::identity::v1::{
-    GetUserRequest, User, UserChange, UserChanged, UserStatus,
-    user_service_client::UserServiceClient,
-};
+use api::identity::v1::{UserChange, UserChanged};
 use bus::Queue;
-use db::DbErr;
-use kernel::{AuditAction, Time, Uuid, parse_id};
+use kernel::{AuditAction, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
-    audit::write::{RemoteAction, record_remote_action},
-    change::Change,
-    consequences::{AccountEffect, endings, settlement},
-    entity::{audit_record::ActorKind, former_subject, group_queue, organisation::PLATFORM},
-    groups::{cleanup, reconciler},
-    people,
+    audit::write::RemoteAction,
+    copies::users::{self, Trigger, UserEvent},
+    entity::{audit_record::ActorKind, organisation::PLATFORM},
 };
 
 const QUEUE: Queue =
     Queue { name: "organisation.users", bindings: &[api::events::USER_CHANGED], concurrency: 4 };
-
-/// The actions that can change the claims of a person. They count even if the copy stays as it is, because an
-/// earlier release may have updated it without a webhook.
-const CHANGE_CLAIMS: [AuditAction; 7] = [
-    AuditAction::UsersProvision,
-    AuditAction::UsersUpdate,
-    AuditAction::UsersChangeEmail,
-    AuditAction::UsersVerifyEmail,
-    AuditAction::UsersCorrectEmail,
-    AuditAction::UsersSuspend,
-    AuditAction::UsersResume,
-];
 
 /// Returns the consumer that follows changes of accounts.
 ///
@@ -48,11 +29,10 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
 pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let event = UserChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
-    let (id, action) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
-    let read_at = service.clock.now();
-    let user = read(service, id).await?;
+    let (id, record) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
     let replaced_by = parse_id(&event.replaced_by_id).ok();
-    let followed = follow(service, message.id, id, replaced_by, &user, read_at, action).await;
+    let event = UserEvent { queue: QUEUE.name, id: message.id, record, replaced_by };
+    let followed = users::follow(service, id, Trigger::Event(&event)).await.map(drop);
     followed.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
@@ -118,99 +98,11 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     Some((user, record))
 }
 
-async fn read(service: &Organisations, id: Uuid) -> Result<User, HandlerError> {
-    let retry =
-        |status: tonic::Status| HandlerError::Retry(format!("GetUser: {:?}", status.code()));
-    let auth = service.peers.own().await.map_err(retry)?;
-    let mut client = UserServiceClient::new(service.peers.identity(auth));
-    let answer = client.get_user(GetUserRequest { id: id.to_string() }).await.map_err(retry)?;
-    answer.into_inner().user.ok_or_else(|| HandlerError::Retry("GetUser: no user".to_owned()))
-}
-
-/// Applies the current state of the account, once for each event. A state that is older than the copy is
-/// ignored, because two events can be handled at the same time.
-async fn follow(
-    service: &Organisations,
-    event: Uuid,
-    id: Uuid,
-    replaced_by: Option<Uuid>,
-    user: &User,
-    read_at: Time,
-    mut action: RemoteAction,
-) -> Result<(), DbErr> {
-    let change = service.begin_as_usher(action.action).await?;
-    let mut directory = None;
-    if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
-        let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(action.at);
-        let of_name =
-            people::remember(&change, id, &user.email, &user.display_name, as_of, change.now)
-                .await?;
-        let is_suspended = user.status() == UserStatus::Suspended;
-        let of_suspension = people::suspend(&change, id, is_suspended, as_of, change.now).await?;
-        let of_sign_in = people::sign_in::store(&change, id, user, read_at).await?;
-        let may_release =
-            action.action == AuditAction::UsersProvision || user.status() == UserStatus::Disposed;
-        directory =
-            people::provisioning::store(&change, id, user, may_release, as_of, change.now).await?;
-        // The event counts and not the state, because the directory may have reactivated the account since.
-        let (actor, _) = action.actor;
-        if action.action == AuditAction::UsersSuspend && user.provisioned_by_id == actor.to_string()
-        {
-            group_queue::add_deactivated(&change, actor, id, change.now).await?;
-            directory = Some(actor);
-        }
-        if let Some(successor) = replaced_by {
-            settlement::reassign(&change, id, successor).await?;
-        }
-        if action.action == AuditAction::UsersCorrectEmail {
-            revoke_sent_elsewhere(&change, id, &user.email).await?;
-        }
-        if user.status() == UserStatus::Disposed {
-            // A membership may have begun while the account was being erased.
-            endings::end_all(&change, id).await?;
-            former_subject::mark_erased(&change, id, change.now).await?;
-        } else {
-            let of_event = match CHANGE_CLAIMS.contains(&action.action) {
-                true => AccountEffect::Claims,
-                false => AccountEffect::None,
-            };
-            of_event.max(of_name).max(of_suspension).max(of_sign_in).apply(&change, id).await?;
-        }
-        if action.action == AuditAction::UsersErase {
-            settlement::erase_invitee(&change, id).await?;
-        }
-        if action.action == AuditAction::UsersProvision && user.provisioned_by_id.is_empty() {
-            action.action = AuditAction::UsersUpdate;
-        }
-        record_remote_action(service, &change, action).await?;
-    }
-    change.commit_as_usher().await?;
-    if let Some(directory) = directory {
-        reconciler::run_now(service, directory, &[id]).await;
-    }
-    if user.status() == UserStatus::Disposed {
-        cleanup::after_account(service, id).await?;
-    }
-    Ok(())
-}
-
-/// Revokes the open invitations to a replaced, unverified address. They were meant for the reader of that mailbox.
-async fn revoke_sent_elsewhere(change: &Change<'_>, user: Uuid, email: &str) -> Result<(), DbErr> {
-    use crate::entity::invitation::{Column, Entity, State};
-    use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _};
-    let offered = Entity::find()
-        .filter(Column::InviteeId.eq(user))
-        .filter(Column::Email.ne(email))
-        .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .order_by_asc(Column::Id);
-    settlement::revoke_each(change, offered.all(change.connection()).await?, "address_replaced")
-        .await
-}
-
 #[cfg(test)]
 mod tests {
     mod unverified;
 
+    use api::identity::v1::UserStatus;
     use api::organisation::v1::{
         AcceptInvitationRequest, ChangesRecorded, CreateApplicationRequest, GetInvitationRequest,
         GetMembershipRequest, GrantApplicationAccessRequest, MembershipState,
@@ -223,6 +115,7 @@ mod tests {
     use super::*;
     use crate::{
         entity::invitation_word,
+        people,
         testing::{Account, Replica, TestService, reason},
     };
 

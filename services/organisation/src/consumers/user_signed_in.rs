@@ -1,11 +1,13 @@
 use api::identity::v1::UserSignedIn;
 use bus::Queue;
-use db::DbErr;
 use kernel::parse_id;
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
-use crate::{Organisations, entity::person, people::sign_in};
+use crate::{
+    Organisations,
+    copies::users::{self, Trigger},
+};
 
 const QUEUE: Queue = Queue {
     name: "organisation.sign-ins",
@@ -28,10 +30,8 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Handler
     let event = UserSignedIn::decode(message.payload.as_slice()).ok();
     let id = event.and_then(|it| parse_id(&it.user_id).ok());
     let id = id.ok_or_else(HandlerError::unreadable)?;
-    let retry = |error: DbErr| HandlerError::Retry(error.to_string());
-    // The timer reads a person who gets a copy later.
-    let known = person::of(service.database.read(), &[id]).await.map_err(retry)?;
-    sign_in::refresh(service, known.into_keys().collect()).await.map_err(retry)
+    let refreshed = users::refresh(service, &[id], Trigger::Refresh).await;
+    refreshed.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
 #[cfg(test)]

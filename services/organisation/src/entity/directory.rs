@@ -24,8 +24,8 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// Stores the domains of a directory, unless a later version is stored. Events can overtake each other.
-pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result<(), DbErr> {
+/// Stores the domains of a directory. Returns false if that version or a later one is stored.
+pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result<bool, DbErr> {
     let if_newer = OnConflict::column(Column::Id)
         .update_columns([Column::Version, Column::Domains, Column::DisplayName])
         .action_and_where(Expr::col((Entity, Column::Version)).lt(copy.version))
@@ -34,7 +34,7 @@ pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result
         .on_conflict(if_newer)
         .exec_without_returning(connection)
         .await
-        .map(drop)
+        .map(|rows| rows > 0)
 }
 
 /// Returns the domains of all directories.

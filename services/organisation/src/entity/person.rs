@@ -1,14 +1,18 @@
 use std::collections::HashMap;
 
 use db::Words;
-use kernel::{Uuid, fold, search_terms};
-use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::SelectStatement};
+use kernel::{Time, Uuid, fold, search_terms};
+use sea_orm::{
+    QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{LockType, SelectStatement},
+};
 
 /// The name and address of a user or service account.
 ///
 /// It is a copy of data that the identity service owns, so that lists of members need no calls to that
 /// service. A service account has a name but no address.
-#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "people")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
@@ -21,7 +25,7 @@ pub(crate) struct Model {
     pub as_of: DateTimeUtc,
     /// True if the account is suspended. The person's memberships have a copy of this.
     pub is_suspended: bool,
-    /// The time of the account change that `is_suspended` comes from.
+    /// The account's `updated_at` when its whole state was copied. `None` if it never was.
     pub suspension_as_of: Option<DateTimeUtc>,
     /// The start of the day (UTC) of the last sign-in.
     pub last_sign_in_on: Option<DateTimeUtc>,
@@ -29,7 +33,7 @@ pub(crate) struct Model {
     pub observed_since: Option<DateTimeUtc>,
     /// True if the person has a passkey or an authenticator app. `None` if that is not known.
     pub has_mfa: Option<bool>,
-    /// The time at which `last_sign_in_on` and `has_mfa` were read. The Unix epoch if they are still to be read.
+    /// The time at which `last_sign_in_on` and `has_mfa` were stored, or [`UNREAD`].
     pub sign_in_as_of: DateTimeUtc,
     /// True for an imported person who has not confirmed their address. Applications do not get it.
     pub is_email_unverified: bool,
@@ -47,7 +51,15 @@ impl ActiveModelBehavior for ActiveModel {}
 /// The words of the people's names.
 pub(crate) const WORDS: Words = Words { table: "person_words", owner: "user_id" };
 
+/// The `sign_in_as_of` of a copy whose account a timer is to read.
+pub(crate) const UNREAD: Time = Time::UNIX_EPOCH;
+
 impl Model {
+    /// Returns true if two copies differ at most in the time at which they were read.
+    pub(crate) fn has_state_of(&self, other: &Self) -> bool {
+        *self == Self { sign_in_as_of: self.sign_in_as_of, ..other.clone() }
+    }
+
     pub(crate) fn has(&self, email: &str, display_name: &str) -> bool {
         self.email == email && self.display_name == display_name
     }
@@ -61,6 +73,17 @@ impl Model {
     pub(crate) fn for_applications(self) -> Self {
         if self.is_email_unverified { Self { email: String::new(), ..self } } else { self }
     }
+}
+
+/// Returns a copy, and locks it.
+pub(crate) async fn lock(tx: &db::Transaction, id: Uuid) -> Result<Option<Model>, DbErr> {
+    Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(&**tx).await
+}
+
+/// Makes the timer read a person's account.
+pub(crate) async fn mark_unread(connection: &db::Connection, id: Uuid) -> Result<(), DbErr> {
+    let update = Entity::update_many().col_expr(Column::SignInAsOf, Expr::value(UNREAD));
+    update.filter(Column::UserId.eq(id)).exec(connection).await.map(drop)
 }
 
 /// Returns people by their identifiers.

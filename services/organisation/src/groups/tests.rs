@@ -2,6 +2,7 @@
 
 mod callers;
 mod leavers;
+mod lost_events;
 mod mappings;
 mod members;
 mod notices;

@@ -20,6 +20,18 @@ CREATE INDEX mail_queue_released ON mail_queue (released_at) WHERE released_at I
 CREATE INDEX mail_queue_extend ON mail_queue (extend_at) WHERE extend_at IS NOT NULL;
 CREATE INDEX mail_queue_invitation ON mail_queue (invitation_id);
 
+-- The comparison of all copies with the identity service. It has one row.
+CREATE TABLE full_sync (
+    id integer NOT NULL PRIMARY KEY,
+    due_at timestamptz NOT NULL,
+    gaps bigint NOT NULL,
+    has_older_process boolean NOT NULL,
+    run bigint NOT NULL,
+    after_id uuid,
+    repaired bigint NOT NULL,
+    failed bigint NOT NULL
+);
+
 -- The progress of single and of bulk emails.
 CREATE TABLE mail_progress (
     is_bulk boolean NOT NULL PRIMARY KEY,

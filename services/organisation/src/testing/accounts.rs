@@ -26,6 +26,10 @@ pub(super) struct Accounts {
     pub services: Arc<Mutex<HashMap<String, ServiceAccount>>>,
     /// False at first, so that the timer copies no sign-ins behind the back of a test.
     pub answers_batches: Arc<AtomicBool>,
+    /// `None` at first, so that no full sync runs behind the back of a test.
+    pub directories: Arc<Mutex<Option<Vec<DirectoryState>>>>,
+    /// The user whom `GetUser` fails to read.
+    pub failing_id: Arc<Mutex<Uuid>>,
 }
 
 impl Accounts {
@@ -60,6 +64,9 @@ impl UserService for Accounts {
         request: Request<GetUserRequest>,
     ) -> Result<Response<GetUserResponse>, Status> {
         let GetUserRequest { id } = request.into_inner();
+        if self.failing_id.lock().unwrap().to_string() == id {
+            return Err(Status::internal("in this test"));
+        }
         let users = self.users.lock().unwrap();
         let user = users.values().find(|user| user.id == id).cloned();
         let user = user.ok_or_else(|| Status::not_found("no such user"))?;
@@ -109,7 +116,49 @@ impl challenge_service_server::ChallengeService for Accounts {
     }
 }
 
+impl copy_service_server::CopyService for Accounts {
+    async fn export_user_ids(
+        &self,
+        request: Request<ExportUserIdsRequest>,
+    ) -> Result<Response<ExportUserIdsResponse>, Status> {
+        if self.directories.lock().unwrap().is_none() {
+            return Err(Status::unimplemented("not in this test"));
+        }
+        let users = self.users.lock().unwrap();
+        let users = users.values().filter(|it| it.status() != UserStatus::Disposed);
+        let mut ids = Vec::from_iter(users.map(|it| it.id.clone()));
+        ids.retain(|id| *id > request.get_ref().after_id);
+        ids.sort();
+        ids.truncate(100);
+        Ok(Response::new(ExportUserIdsResponse { ids, has_older_process: false }))
+    }
+
+    async fn export_directories(
+        &self,
+        _: Request<ExportDirectoriesRequest>,
+    ) -> Result<Response<ExportDirectoriesResponse>, Status> {
+        let directories = self.directories.lock().unwrap().clone();
+        let directories = directories.ok_or_else(|| Status::unimplemented("not in this test"))?;
+        Ok(Response::new(ExportDirectoriesResponse { directories }))
+    }
+}
+
 impl super::TestService {
+    /// Lets a full sync read the identity service, which has these directories.
+    pub(crate) fn tell_originals(&self, directories: Vec<DirectoryState>) {
+        self.tell_sign_ins();
+        *self.accounts.directories.lock().unwrap() = Some(directories);
+    }
+
+    /// Makes `GetUser` fail for this user alone.
+    pub(crate) fn fail_reading(&self, id: Uuid) {
+        *self.accounts.failing_id.lock().unwrap() = id;
+    }
+
+    pub(crate) fn remove_service_account(&self, id: Uuid) {
+        self.accounts.services.lock().unwrap().remove(&id.to_string());
+    }
+
     /// Returns the names that the identity service was asked to propose.
     pub(crate) fn proposed_names(&self) -> Vec<String> {
         self.accounts.proposed_names.lock().unwrap().clone()

@@ -95,7 +95,7 @@ fn row_of(account: &Account) -> Model {
         last_sign_in_on: None,
         observed_since: None,
         has_mfa: None,
-        sign_in_as_of: Time::UNIX_EPOCH,
+        sign_in_as_of: person::UNREAD,
         is_email_unverified: account.is_email_unverified,
         provisioned_by: None,
         is_deactivated: false,

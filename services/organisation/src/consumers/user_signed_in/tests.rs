@@ -4,7 +4,9 @@ use testkit::{TestInfra, eventually};
 
 use super::*;
 use crate::{
+    entity::person,
     invitations::tests::{accept, invite},
+    people::sign_in,
     testing::{Account, TestService, violations},
 };
 
@@ -93,12 +95,12 @@ async fn a_member_shows_the_day_of_their_sign_in_and_their_mfa(test_infra: TestI
     let first = sign_in_now(&fixture, &ada, false).await;
     assert_eq!(shown(&owner, &root, &ada).await, (first, Some(false)));
 
-    let earlier = fixture.now();
+    let database = fixture.service.database.write();
+    let earlier = person::of(database, &[ada.id]).await.unwrap().remove(&ada.id).unwrap();
     fixture.pass(Duration::days(1));
     let second = sign_in_now(&fixture, &ada, true).await;
     // An answer that was read earlier is stored late.
-    let database = fixture.service.database.write();
-    let _ = sign_in::store(database, ada.id, &User::default(), earlier).await.unwrap();
+    assert!(!sign_in::store(database, &earlier, &User::default(), fixture.now()).await.unwrap());
     assert_eq!(shown(&fixture.renew(&owner), &root, &ada).await, (second, Some(true)));
 
     let checker = fixture.account("checker", "permissions.check");
@@ -180,19 +182,16 @@ async fn copies_without_an_event_are_unknown_until_the_timer_reads_them(test_inf
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     assert_eq!(shown(&owner, &root, &ada).await, (String::new(), None));
     assert_eq!(found(&owner, &root).await, ["", ""]);
-    // The second round repairs a lost event.
-    for (wait, has_mfa) in [(Duration::zero(), false), (Duration::days(7), true)] {
-        let at = fixture.now() + wait;
-        fixture.change_account(&ada, |user| set_sign_in(user, Some(at), has_mfa));
-        fixture.tell_sign_ins();
-        fixture.restart_after(wait).await;
-        let owner = fixture.renew(&owner);
-        let expected = (at.date_naive().to_string(), Some(has_mfa));
-        eventually("the copy is read", async || {
-            (shown(&owner, &root, &ada).await == expected).then_some(())
-        })
-        .await;
-    }
+    let at = fixture.now();
+    fixture.change_account(&ada, |user| set_sign_in(user, Some(at), false));
+    fixture.tell_sign_ins();
+    fixture.restart_after(Duration::zero()).await;
+    let owner = fixture.renew(&owner);
+    let expected = (at.date_naive().to_string(), Some(false));
+    eventually("the copy is read", async || {
+        (shown(&owner, &root, &ada).await == expected).then_some(())
+    })
+    .await;
 }
 
 async fn an_identity_service_of_an_earlier_release_is_asked_again(test_infra: TestInfra) {
@@ -200,7 +199,7 @@ async fn an_identity_service_of_an_earlier_release_is_asked_again(test_infra: Te
     let (owner, root) = fixture.root("ABC").await;
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     fixture.tell_sign_ins();
-    sign_in::refresh(&fixture.service, vec![ada.id]).await.unwrap();
+    users::refresh(&fixture.service, &[ada.id], Trigger::Refresh).await.unwrap();
     assert_eq!(shown(&owner, &root, &ada).await, (String::new(), None));
     fixture.change_account(&ada, |user| set_sign_in(user, None, true));
     fixture.restart_after(Duration::seconds(1)).await;
@@ -217,7 +216,7 @@ async fn a_member_without_a_known_sign_in_is_inactive_only_after_90_days(test_in
     fixture.tell_sign_ins();
     for (days, inactive) in [(0, ""), (89, ""), (2, "ada")] {
         fixture.pass(Duration::days(days));
-        sign_in::refresh(&fixture.service, vec![ada.id]).await.unwrap();
+        users::refresh(&fixture.service, &[ada.id], Trigger::Refresh).await.unwrap();
         assert_eq!(found(&fixture.renew(&owner), &school).await, [inactive, ""]);
     }
 }

@@ -224,14 +224,17 @@ async fn a_copy_of_the_verification_is_repaired_but_never_by_an_older_one(test_i
     };
     owner.memberships().create_membership(request).await.unwrap();
     // An earlier release does not know the field.
-    let unknown = User { status: UserStatus::Active.into(), ..Default::default() };
-    let _ = people::sign_in::store(database, ada.id, &unknown, fixture.now()).await.unwrap();
+    fixture.change_account(&ada, |user| {
+        user.has_mfa = None;
+        user.email_unverified = false;
+    });
+    report(&fixture, changed(&ada, UserChange::SignedOut, &[])).await;
     assert!(person::is_unverified(database, ada.id).await.unwrap());
 
     let earlier = fixture.now() - Duration::seconds(1);
     set_unverified(&fixture, &ada, false);
     fixture.tell_sign_ins();
-    people::sign_in::refresh(&fixture.service, vec![ada.id]).await.unwrap();
+    users::refresh(&fixture.service, &[ada.id], Trigger::Refresh).await.unwrap();
     let _ = people::sign_in::store_verification(database, ada.id, true, earlier).await.unwrap();
     assert!(!person::is_unverified(database, ada.id).await.unwrap());
 }

@@ -19,11 +19,11 @@ use crate::{
     applications::tests as applications,
     consequences::deferred,
     consumers::{platform_owner_created, remote_audit},
+    copies::users::{self, Trigger},
     entity::{onboarding, organisation::PLATFORM},
     groups::tests as groups,
     invitations::{expire::expire, remind::remind, tests as invitations},
     memberships::begin_and_end::begin_and_end,
-    people::sign_in,
     testing::{Account, TestService},
 };
 
@@ -377,7 +377,7 @@ impl<'a> Scene<'a> {
                     user.has_mfa = Some(false);
                 });
                 fixture.tell_sign_ins();
-                sign_in::refresh(&fixture.service, vec![id]).await?;
+                users::refresh(&fixture.service, &[id], Trigger::Refresh).await?;
             }
             ["erase"] => {
                 fixture.delete_account(&self.member);

@@ -1,0 +1,86 @@
+//! Finds and ends what a removed user or service account still has.
+
+use api::identity::v1::{
+    GetServiceAccountRequest, User, UserStatus,
+    service_account_service_client::ServiceAccountServiceClient,
+};
+use kernel::AuditAction;
+use sea_orm::{ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+
+use super::{found, identity, repair_record, require_same_platform};
+use crate::{
+    Organisations,
+    change::Change,
+    consequences::{endings, settlement},
+    entity::{
+        former_subject, group_member,
+        invitation::{self, Column, State},
+        membership,
+    },
+};
+
+/// Returns true for a removed account that has a membership, a group, a pending invitation, or one to be erased.
+pub(super) async fn has_remains(
+    connection: &db::Connection,
+    id: Uuid,
+    user: &User,
+) -> Result<bool, DbErr> {
+    if user.status() != UserStatus::Disposed {
+        return Ok(false);
+    }
+    let is_due = Column::State.is_in([State::Pending, State::Accepted]).or(user.erased);
+    let invitations = invitations_of(id).filter(Column::Email.ne("")).filter(is_due);
+    let groups = group_member::Entity::find().filter(group_member::Column::UserId.eq(id));
+    Ok(invitations.one(connection).await?.is_some()
+        || memberships_of(id).one(connection).await?.is_some()
+        || groups.one(connection).await?.is_some())
+}
+
+/// Ends all that a removed user has, and gives the change the action of that removal.
+///
+/// An account that was only unused leaves its invitations, so that they can be reissued. Releases up to 0.3.0 do not
+/// store the difference, but an account that was used must have been erased.
+pub(super) async fn end_user(
+    change: &mut Change<'_>,
+    id: Uuid,
+    is_erased: bool,
+) -> Result<(), DbErr> {
+    let accepted = invitations_of(id).filter(Column::State.eq(State::Accepted));
+    let is_erased = is_erased || accepted.one(change.connection()).await?.is_some();
+    let action = if is_erased { AuditAction::UsersErase } else { AuditAction::UsersDispose };
+    change.act_as_usher(action);
+    // A membership may have begun while the account was being erased.
+    endings::end_all(change, id).await?;
+    former_subject::mark_erased(change, id, change.now).await?;
+    if is_erased {
+        settlement::erase_invitee(change, id).await?;
+    }
+    Ok(())
+}
+
+/// Ends the memberships of a service account, if it is deleted. Returns true if it has ended any.
+pub(super) async fn end_service_account(service: &Organisations, id: Uuid) -> Result<bool, DbErr> {
+    let mut client = ServiceAccountServiceClient::new(identity(service).await?);
+    let request = GetServiceAccountRequest { id: id.to_string() };
+    if id == kernel::PROVISIONING_ID || found(client.get_service_account(request).await)?.is_some()
+    {
+        return Ok(false);
+    }
+    require_same_platform(service).await?;
+    let change = service.begin_as_usher(AuditAction::ServiceAccountsDelete).await?;
+    if memberships_of(id).lock_exclusive().one(change.connection()).await?.is_none() {
+        return Ok(false);
+    }
+    endings::end_all(&change, id).await?;
+    change.record(repair_record("service_account", id)).await?;
+    change.commit_as_usher().await.map(|()| true)
+}
+
+fn invitations_of(id: Uuid) -> Select<invitation::Entity> {
+    invitation::Entity::find().filter(Column::InviteeId.eq(id))
+}
+
+fn memberships_of(id: Uuid) -> Select<membership::Entity> {
+    let own = membership::Entity::find().filter(membership::Column::SubjectId.eq(id));
+    own.order_by_asc(membership::Column::OrganisationId)
+}

@@ -1,0 +1,248 @@
+use api::{
+    identity::v1::{UserChange, UserStatus},
+    organisation::v1::InvitationState,
+};
+use kernel::Duration;
+use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use testkit::TestInfra;
+
+use super::{
+    full_sync::advance,
+    users::{AccountRead, Trigger},
+};
+use crate::{
+    applications::tests as applications,
+    entity::{audit_record, feed_queue, full_sync, person},
+    invitations::tests::{accept, get},
+    testing::{Account, TestService},
+};
+
+testkit::on_both_databases!(
+    a_repair_has_consequences_only_where_a_copy_differs,
+    removed_and_unknown_accounts_lose_all_that_they_had,
+    a_failing_account_is_not_taken_for_gone_and_stalls_no_other,
+    an_identity_service_with_another_database_ends_nothing,
+    a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page,
+    the_state_that_was_read_last_wins_whatever_its_time,
+    a_token_from_a_fast_clock_brings_back_no_name,
+);
+
+impl TestService {
+    /// Runs a full sync. Returns the numbers of repaired copies and of failures.
+    pub(crate) async fn sync_copies(&self) -> (i64, i64) {
+        full_sync::request(self.service.database.write()).await.unwrap();
+        let row = self.finish_due_sync().await;
+        (row.repaired, row.failed)
+    }
+
+    async fn finish_due_sync(&self) -> full_sync::Model {
+        loop {
+            Box::pin(advance(&self.service)).await.unwrap();
+            let row = full_sync::read(self.service.database.read()).await.unwrap();
+            if row.after_id.is_none() {
+                return row;
+            }
+        }
+    }
+
+    async fn copy_of(&self, who: &Account) -> person::Model {
+        person::Entity::find_by_id(who.id).one(self.service.database.read()).await.unwrap().unwrap()
+    }
+}
+
+/// Returns a service without timers, a root's owner, and the root.
+async fn start(test_infra: TestInfra) -> (TestService, Account, String) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    fixture.tell_originals(Vec::new());
+    let (owner, root) = fixture.root("ABC").await;
+    (fixture, owner, root)
+}
+
+async fn a_repair_has_consequences_only_where_a_copy_differs(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let application = applications::create(&owner, &root).await.id;
+    let request = applications::grant(&application, &root, &ada, &[]);
+    owner.applications().grant_application_access(request).await.unwrap();
+    let database = fixture.service.database.write();
+    let listen = "UPDATE applications SET access_url = 'https://timetable.example/access'";
+    database.execute_unprepared(listen).await.unwrap();
+    let consequences = async || {
+        [
+            db::outbox::Entity::find().all(database).await.unwrap().len(),
+            feed_queue::Entity::find().all(database).await.unwrap().len(),
+            audit_record::Entity::find().all(database).await.unwrap().len(),
+        ]
+    };
+
+    for (status, name, action) in [
+        (UserStatus::Suspended, "ada", "users.suspend"),
+        (UserStatus::Active, "ada", "users.resume"),
+        (UserStatus::Active, "king", "users.update"),
+    ] {
+        let before = consequences().await;
+        let has_mfa = Some(action == "users.resume");
+        fixture.change_account(&ada, |user| user.has_mfa = has_mfa);
+        assert_eq!(fixture.sync_copies().await, (0, 0));
+        assert_eq!((consequences().await, fixture.copy_of(&ada).await.has_mfa), (before, has_mfa));
+
+        let email = format!("{name}@example.com");
+        fixture.change_account(&ada, |user| {
+            user.set_status(status);
+            user.display_name = name.to_owned();
+            user.email.clone_from(&email);
+        });
+        assert_eq!(fixture.sync_copies().await, (1, 0));
+        assert!(consequences().await.into_iter().zip(before).all(|(now, then)| now > then));
+        assert!(fixture.copy_of(&ada).await.has(&email, name));
+        assert_eq!(fixture.allows(&ada, &root, "members.read").await, status == UserStatus::Active);
+        assert_eq!(fixture.history(action, &ada.id.to_string()).await, 1, "{action}");
+    }
+}
+
+async fn removed_and_unknown_accounts_lose_all_that_they_had(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    let successor = fixture.person("successor@example.com");
+    let mut invitations = Vec::new();
+    // The member was erased by a release that does not record it.
+    for name in ["erased", "member", "unused", "replaced"] {
+        let who = fixture.person(&format!("{name}@example.com"));
+        let id = fixture.invite(&owner, &root, &who.email).await;
+        if name == "member" {
+            accept(&who, &id).await.unwrap();
+        }
+        fixture.delete_account(&who);
+        fixture.change_account(&who, |user| {
+            user.set_status(UserStatus::Disposed);
+            user.erased = name == "erased";
+            user.replaced_by_id.extend((name == "replaced").then(|| successor.id.to_string()));
+        });
+        invitations.push(id);
+    }
+    let unknown = fixture.member("unknown@example.com", &root, &["admin"]).await;
+    fixture.remove_account(&unknown.email);
+    let robots = ["deleted", "kept"].map(|name| fixture.account(name, ""));
+    for robot in &robots {
+        fixture.grant(robot, root.parse().unwrap(), &["admin"]).await;
+    }
+    fixture.remove_service_account(robots[0].id);
+
+    assert_eq!(fixture.sync_copies().await, (6, 0));
+    for (who, may) in [(&unknown, false), (&robots[0], false), (&robots[1], true)] {
+        assert_eq!(fixture.allows(who, &root, "members.read").await, may);
+    }
+    assert!(fixture.copy_of(&unknown).await.has("", ""));
+    let expected = [
+        (InvitationState::Revoked, ""),
+        (InvitationState::Accepted, ""),
+        (InvitationState::Revoked, "unused@example.com"),
+        (InvitationState::Pending, "replaced@example.com"),
+    ];
+    for (id, expected) in invitations.iter().zip(expected) {
+        let left = get(&owner, id).await;
+        assert_eq!((left.state(), &*left.email), expected);
+    }
+    assert_eq!(fixture.sync_copies().await, (0, 0));
+}
+
+async fn a_failing_account_is_not_taken_for_gone_and_stalls_no_other(test_infra: TestInfra) {
+    let (fixture, _, root) = start(test_infra).await;
+    let mut people = Vec::new();
+    for email in ["ada@example.com", "bob@example.com"] {
+        people.push(fixture.member(email, &root, &["admin"]).await);
+        fixture.remove_account(email);
+    }
+    people.sort_by_key(|who| who.id);
+    fixture.fail_reading(people[0].id);
+    assert_eq!(fixture.sync_copies().await, (1, 1));
+    assert!(fixture.allows(&people[0], &root, "members.read").await);
+    assert!(advance(&fixture.service).await.is_err(), "the status shows the failure");
+
+    fixture.fail_reading(kernel::Uuid::nil());
+    fixture.pass(Duration::minutes(10));
+    assert_eq!(fixture.finish_due_sync().await.repaired, 1);
+    assert!(!advance(&fixture.service).await.unwrap());
+}
+
+async fn an_identity_service_with_another_database_ends_nothing(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    fixture.directory().await;
+    let robot = fixture.account("robot", "");
+    fixture.grant(&robot, root.parse().unwrap(), &["admin"]).await;
+    fixture.remove_service_account(robot.id);
+    fixture.remove_account("owner@example.com");
+    fixture.remove_account(&owner.email);
+    assert_eq!(fixture.sync_copies().await, (0, 4));
+    assert!(fixture.allows(&owner, &root, "members.read").await);
+}
+
+async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: TestInfra) {
+    let (mut fixture, ..) = start(test_infra).await;
+    fixture.sync_copies().await;
+    let first = fixture.finish_due_sync().await.run;
+    for (days, runs) in [(6, 0), (1, 1)] {
+        fixture.pass(Duration::days(days));
+        assert_eq!(fixture.finish_due_sync().await.run, first + runs);
+    }
+
+    let people = (0..120).map(|number| fixture.person(&format!("{number}@example.com")));
+    let last = people.max_by_key(|who| who.id).unwrap();
+    fixture.set_account_status(&last, UserStatus::Suspended);
+    let database = &fixture.service.database;
+    let cursor = db::catch_up::cursor(database, "identity").await.unwrap();
+    db::catch_up::advance(database, "identity", cursor, cursor, true, Vec::new()).await.unwrap();
+    assert!(advance(&fixture.service).await.unwrap());
+    assert_eq!(full_sync::read(database.read()).await.unwrap().repaired, 0);
+    full_sync::request(database.write()).await.unwrap();
+    fixture.halt().await;
+    // The request has come too late for the first page, so it gets a run of its own.
+    for expected in [(first + 2, 1), (first + 3, 0), (first + 3, 0)] {
+        let row = fixture.finish_due_sync().await;
+        assert_eq!((row.run, row.repaired), expected);
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_run_follows_the_last_released_process_on_postgres() {
+    let (fixture, ..) = start(TestInfra::postgres().await).await;
+    let first = fixture.finish_due_sync().await.run;
+    let released = fixture.service.database.begin().await.unwrap();
+    let rename = "SET LOCAL application_name = 'usher-identity 0.3.0'";
+    released.execute_unprepared(rename).await.unwrap();
+    assert_eq!(fixture.finish_due_sync().await.run, first);
+    released.commit().await.unwrap();
+    assert_eq!(fixture.finish_due_sync().await.run, first + 1);
+}
+
+async fn the_state_that_was_read_last_wins_whatever_its_time(test_infra: TestInfra) {
+    let (fixture, _, root) = start(test_infra).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let report = async |status, hours| {
+        fixture.change_account(&ada, |user| {
+            user.set_status(status);
+            user.updated_at = Some(api::timestamp(fixture.now() + Duration::hours(hours)));
+        });
+        fixture.report_account(&ada, ada.id, UserChange::SignedOut).await;
+    };
+    report(UserStatus::Active, 1).await;
+    let slow = AccountRead::new(&fixture.service, ada.id, Trigger::FullSync).await;
+    // The identity service was restored, or this replica's clock is behind.
+    report(UserStatus::Suspended, -1).await;
+    assert_eq!(Box::pin(slow.unwrap().unwrap().store(&fixture.service)).await.unwrap(), None);
+    assert!(!fixture.allows(&ada, &root, "members.read").await);
+}
+
+async fn a_token_from_a_fast_clock_brings_back_no_name(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    fixture.change_account(&owner, |user| {
+        user.display_name = "Renamed".to_owned();
+        user.has_mfa = Some(false);
+        user.updated_at = Some(api::timestamp(fixture.now() - Duration::minutes(1)));
+    });
+    fixture.report_account(&owner, owner.id, UserChange::Updated).await;
+    fixture.invite(&owner, &root, "ada@example.com").await;
+    let copy = fixture.copy_of(&owner).await;
+    assert_eq!((&*copy.display_name, copy.sign_in_as_of), ("Renamed", person::UNREAD));
+}

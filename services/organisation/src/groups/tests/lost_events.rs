@@ -1,0 +1,114 @@
+//! The events about a directory and its people are late or lost.
+
+use api::identity::v1::{DirectoryState, SuspensionCause, UserChange, UserStatus};
+use kernel::Duration;
+use testkit::TestInfra;
+
+use super::Trust;
+use crate::{
+    entity::{directory, full_sync},
+    testing::Account,
+};
+
+testkit::on_both_databases!(
+    a_late_deactivation_takes_nothing_that_was_granted_since,
+    a_full_sync_finds_joiners_leavers_and_released_people,
+    a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role,
+    a_directory_follows_a_restored_identity_service,
+);
+
+/// Returns a trust without timers, and the members of a group that gives the role `user`.
+async fn teachers(test_infra: TestInfra) -> (Trust, [Account; 2]) {
+    let mut trust = Trust::new(test_infra).await;
+    trust.fixture.serve_only_rpcs().await;
+    trust.owner = trust.fixture.renew(&trust.owner);
+    trust.fixture.tell_originals(vec![DirectoryState {
+        id: trust.directory.to_string(),
+        version: 1,
+        domains: vec!["example.com".to_owned()],
+        display_name: "Staff".to_owned(),
+    }]);
+    let people = [trust.person("ada").await, trust.person("bob").await];
+    trust.map("Teachers", &["user"]).await;
+    trust.group("Teachers", &people.each_ref()).await;
+    (trust, people)
+}
+
+fn set_active_silently(trust: &Trust, who: &Account, is_active: bool) {
+    trust.fixture.pass(Duration::seconds(1));
+    trust.fixture.change_account(who, |user| {
+        user.etag = "1".to_owned();
+        user.provisioned_by_id = trust.directory.to_string();
+        user.updated_at = Some(api::timestamp(trust.fixture.now()));
+        user.set_status(if is_active { UserStatus::Active } else { UserStatus::Suspended });
+        user.suspension_causes.clear();
+        if !is_active {
+            user.push_suspension_causes(SuspensionCause::Directory);
+            user.deactivated_at = user.updated_at;
+        }
+    });
+}
+
+async fn a_late_deactivation_takes_nothing_that_was_granted_since(test_infra: TestInfra) {
+    let (trust, [ada, _]) = teachers(test_infra).await;
+    let application = trust.application().await;
+    assert_eq!(trust.grant_access(&application, &ada, &["chief"]).await, "OK");
+    set_active_silently(&trust, &ada, false);
+    set_active_silently(&trust, &ada, true);
+    trust.fixture.report_account(&ada, trust.directory, UserChange::Resumed).await;
+    assert_eq!(trust.held(&ada).await, "user*", "the access from before has ended");
+
+    assert_eq!(trust.grant_access(&application, &ada, &["chief"]).await, "OK");
+    trust.fixture.report_account(&ada, trust.directory, UserChange::Suspended).await;
+    assert_eq!(trust.held(&ada).await, "user* app:chief");
+}
+
+async fn a_full_sync_finds_joiners_leavers_and_released_people(test_infra: TestInfra) {
+    let (trust, [leaver, released]) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    let joiner = fixture.person("eve@example.com");
+    set_active_silently(&trust, &joiner, true);
+    set_active_silently(&trust, &leaver, false);
+    fixture.change_account(&released, |user| user.provisioned_by_id.clear());
+    assert_eq!(fixture.sync_copies().await, (3, 0));
+    trust.map("Cooks", &["user"]).await;
+    trust.group("Cooks", &[&joiner]).await;
+    for (who, held) in [(&joiner, "user*"), (&leaver, "none"), (&released, "none")] {
+        assert_eq!(trust.held(who).await, held, "{}", who.email);
+    }
+
+    // The directory is deleted.
+    fixture.tell_originals(Vec::new());
+    fixture.change_account(&joiner, |user| user.provisioned_by_id.clear());
+    fixture.change_account(&leaver, |user| user.provisioned_by_id.clear());
+    assert_eq!(fixture.sync_copies().await, (1, 0));
+    assert_eq!(trust.held(&joiner).await, "user");
+    assert_eq!(fixture.history("directories.delete", &trust.directory.to_string()).await, 1);
+    fixture.report_directory(trust.directory, 3, &["late.example"]).await;
+    assert_eq!(directory::domains(fixture.service.database.read()).await.unwrap(), [""; 0]);
+}
+
+async fn a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role(test_infra: TestInfra) {
+    let (trust, people) = teachers(test_infra).await;
+    set_active_silently(&trust, &people[0], false);
+    trust.fixture.tell_originals(Vec::new());
+    for who in &people {
+        trust.fixture.change_account(who, |user| user.provisioned_by_id.clear());
+    }
+    trust.fixture.report_directory(trust.directory, 2, &[]).await;
+    assert_eq!([trust.held(&people[0]).await, trust.held(&people[1]).await], ["none", "user"]);
+}
+
+async fn a_directory_follows_a_restored_identity_service(test_infra: TestInfra) {
+    let (trust, [ada, _]) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    let database = fixture.service.database.read();
+    fixture.report_directory(trust.directory, 2, &["lost.example"]).await;
+    fixture.report_directory(trust.directory, 3, &[]).await;
+    assert_eq!(trust.held(&ada).await, "user*", "the restore has undone the deletion");
+
+    fixture.report_directory(trust.directory, 1, &["example.com"]).await;
+    assert!(full_sync::read(database).await.unwrap().due_at <= fixture.now());
+    assert_eq!(fixture.sync_copies().await, (1, 0));
+    assert_eq!(directory::domains(database).await.unwrap(), ["example.com"]);
+}
