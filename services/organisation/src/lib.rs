@@ -31,6 +31,7 @@
 //! - `onboarding`: a service account creates a root, and invites its first owner.
 //! - `replay`: repeats the changes that a restore has undone.
 //! - `user_transfer`: `usher users import` and `export`.
+//! - `after_restore`: the service's part of `usher after-restore`.
 //! - `consumers`, `timers`, `grpc`: the entry points for events, periodic work and RPCs.
 //!
 //! A use case takes a `Call`. It writes in a `Change`: one transaction with its events, its records in the
@@ -44,6 +45,7 @@
 #![deny(unused_must_use)]
 
 mod access_requests;
+mod after_restore;
 mod application_access;
 mod application_lookup;
 mod applications;
@@ -101,6 +103,7 @@ use crate::{
     state::{NAME, Organisations},
 };
 
+pub use after_restore::AfterRestore;
 pub use migration::TABLES;
 pub use organisations::logo_file::parse as parse_logo;
 pub use user_transfer::{exporter::Exporter, importer::Importer};

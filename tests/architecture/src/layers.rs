@@ -18,7 +18,7 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "approvals",
         "consequences", "people", "offers", "permissions", "access_requests", "applications", "roles", "groups", "copies",
         "group_mappings", "memberships", "invitations", "invitation_imports", "application_access", "organisations",
-        "onboarding", "replay", "user_transfer", "consumers", "timers", "grpc",
+        "onboarding", "replay", "user_transfer", "after_restore", "consumers", "timers", "grpc",
     ]),
 ];
 

@@ -1,0 +1,94 @@
+//! The service's part of `usher after-restore`.
+
+use kernel::AuditAction;
+use sea_orm::{QuerySelect as _, entity::prelude::*};
+use service::Infra;
+
+use crate::{
+    Organisations, TABLES,
+    access_requests::remind_and_expire::remind_and_expire,
+    audit::write::Record,
+    consequences,
+    entity::{application, full_sync, invitation, organisation::PLATFORM},
+    invitations::{expire::expire, remind::remind},
+    writers::Outdated,
+};
+
+/// The webhooks that are published in one transaction.
+const BATCH: usize = 500;
+
+/// The steps after a restore, for an operator who has access to the database.
+pub struct AfterRestore(Organisations);
+
+impl AfterRestore {
+    /// Connects to the database.
+    pub async fn open(infra: &Infra) -> anyhow::Result<Self> {
+        Ok(Self(Organisations::new(infra, infra.tables(&TABLES).await?)?))
+    }
+
+    /// Returns the number of invitations whose email is queued.
+    pub async fn unsent_invitations(&self) -> Result<i64, DbErr> {
+        Ok(invitation::unsent(self.0.database.read()).await?.0)
+    }
+
+    /// Asks for the reminders and expiry notices that fell due after the backup, so that a hold includes them.
+    pub async fn queue_due_emails(&self) -> Result<(), DbErr> {
+        while remind(&self.0).await? {}
+        while expire(&self.0).await? {}
+        while remind_and_expire(&self.0).await? {}
+        Ok(())
+    }
+
+    /// Asks each application with an access webhook to reconcile. Returns their number.
+    pub async fn notify_applications(&self, is_dry_run: bool) -> Result<usize, DbErr> {
+        let called = application::Entity::find().filter(application::Column::AccessUrl.ne(""));
+        let ids = called.select_only().column(application::Column::Id);
+        let ids: Vec<Uuid> = ids.into_tuple().all(self.0.database.read()).await?;
+        if !is_dry_run {
+            for batch in ids.chunks(BATCH) {
+                let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
+                for id in batch {
+                    consequences::notify(&change, Outdated::Application(*id)).await?;
+                }
+                change.commit_as_usher().await?;
+            }
+        }
+        Ok(ids.len())
+    }
+
+    /// Makes the service compare its copies at its next start, and records the restore in the audit log.
+    pub async fn finish(&self) -> Result<(), DbErr> {
+        let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
+        full_sync::request(&change).await?;
+        change.record(Record::of("organisation", PLATFORM, PLATFORM)).await?;
+        change.commit_as_usher().await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use kernel::Duration;
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::{
+        entity::queued_mail::{self, Kind},
+        testing::TestService,
+    };
+
+    testkit::on_both_databases!(due_notices_get_their_events_before_the_service_starts);
+
+    async fn due_notices_get_their_events_before_the_service_starts(test_infra: TestInfra) {
+        let mut fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        fixture.invite(&owner, &root, "ada@example.com").await;
+        fixture.halt().await;
+        let restore = AfterRestore(fixture.service.clone());
+        for kind in [Kind::Reminder, Kind::Expiry] {
+            fixture.pass(Duration::hours(25));
+            restore.queue_due_emails().await.unwrap();
+            let held = queued_mail::held().all(fixture.service.database.read()).await.unwrap();
+            assert!(held.iter().any(|it| it.kind == kind), "{kind:?}: {held:?}");
+        }
+    }
+}
