@@ -7,6 +7,7 @@ use service::{ProcessKind, SETTINGS};
 
 use crate::{
     accounts::AccountsCommand,
+    after_restore::{self, AfterRestoreOptions},
     client::{
         self, ApplicationsCommand, ApplyCommand, AuditCommand, DeadLettersCommand,
         DeliveriesCommand, InvitationsCommand, OutboxCommand, SendersCommand, SuppressionsCommand,
@@ -71,6 +72,11 @@ enum Command {
         #[arg(long, env = "USHER_CONFIG")]
         config: Option<PathBuf>,
     },
+    /// Make a restored backup safe, directly in the database. Run it before you start the services.
+    ///
+    /// The command ends all sessions, tokens and one-time links, and asks applications to reconcile. It holds the
+    /// queued emails, which may have been sent after the backup, until you decide with --emails. It is safe to repeat.
+    AfterRestore(AfterRestoreOptions),
     /// Check settings, dependencies, schema, queues, secrets and certificates, and suggest fixes.
     ///
     /// Name a service, and use the same settings as for `usher serve`. In a container, plain `usher doctor` detects
@@ -253,6 +259,7 @@ impl Cli {
             Command::Migrate { dry_run, data_dir, config } => {
                 migrate::migrate(dry_run, data_dir.as_deref(), config.as_deref()).await
             }
+            Command::AfterRestore(options) => after_restore::run(options).await,
             Command::Doctor(options) => doctor::doctor(options, out).await,
             Command::Status(options) => status::status(options, out).await,
             Command::Login { identity, certificates } => {

@@ -3,6 +3,7 @@
 //! Only this crate may depend on several services.
 
 mod accounts;
+mod after_restore;
 pub mod all_in_one;
 pub mod cli;
 pub mod client;

@@ -1,0 +1,93 @@
+//! `usher after-restore`: makes restored data safe before the services start on them.
+
+use anyhow::ensure;
+use clap::{Args, ValueEnum};
+use notification::{HoldDecision, RestoreHold};
+use service::Infra;
+
+use crate::{direct::Databases, migrate::TABLES};
+
+/// The options of `usher after-restore`.
+#[derive(Args)]
+pub struct AfterRestoreOptions {
+    /// Print what would happen, without changing anything.
+    #[arg(long)]
+    dry_run: bool,
+    /// Treat this as a new restore, even if the data show one in the last 24 hours.
+    #[arg(long)]
+    new: bool,
+    /// Only release or drop the emails that an earlier run has held. The services may be running.
+    #[arg(long, value_name = "DECISION", conflicts_with = "new")]
+    emails: Option<Decision>,
+    #[command(flatten)]
+    databases: Databases,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Decision {
+    /// Send them. Some people may get theirs twice.
+    Release,
+    /// Do not send them. Some people may never get theirs.
+    Drop,
+}
+
+pub(crate) async fn run(options: AfterRestoreOptions) -> anyhow::Result<()> {
+    let infra = options.databases.open(None).await?;
+    if options.dry_run {
+        println!("Dry run: nothing is changed.");
+    }
+    match options.emails {
+        Some(decision) => decide(&infra, decision, options.dry_run).await,
+        None => secure(&infra, &options).await,
+    }
+}
+
+async fn secure(infra: &Infra, options: &AfterRestoreOptions) -> anyhow::Result<()> {
+    let is_dry_run = options.dry_run;
+    if !is_dry_run {
+        for tables in TABLES {
+            let is_in_use = db::migration::is_in_use(&infra.settings.database_url, &tables).await?;
+            ensure!(!is_in_use, "Usher is running on these data: stop all services first");
+        }
+    }
+    let organisations = organisation::AfterRestore::open(infra).await?;
+    let hold = RestoreHold::open(infra).await?;
+
+    // The hold comes first, because the emails of the later steps must leave.
+    let first_run = hold.recent_start().await?.filter(|_| !options.new);
+    if let Some(at) = first_run {
+        let at = at.format("%F %T UTC");
+        println!("This repeats the run of {at}, and holds no newer emails.");
+        println!("If you have restored a backup since, add --new.");
+    } else {
+        if !is_dry_run {
+            organisations.queue_due_emails().await?;
+            hold.begin().await?;
+        }
+        let invitations = organisations.unsent_invitations().await?;
+        println!("All queued emails are held. Invitations among them: {invitations}");
+    }
+    let restored_at = first_run.unwrap_or_else(|| infra.clock.now());
+    for (name, count) in identity::after_restore(infra, restored_at, is_dry_run).await? {
+        println!("{name}: {count}");
+    }
+    let applications = organisations.notify_applications(is_dry_run).await?;
+    println!("Applications asked to reconcile: {applications}");
+    if !is_dry_run {
+        organisations.finish().await?;
+        println!("\nStart the services, which reconcile their copies and send the webhooks.");
+        println!("Then run this command with `--emails release` or `--emails drop`.");
+    }
+    Ok(())
+}
+
+async fn decide(infra: &Infra, decision: Decision, is_dry_run: bool) -> anyhow::Result<()> {
+    let (decision, verb) = match decision {
+        Decision::Release => (HoldDecision::Release, "released"),
+        Decision::Drop => (HoldDecision::Drop, "dropped"),
+    };
+    let hold = RestoreHold::open(infra).await?;
+    let count = if is_dry_run { hold.count().await? } else { hold.decide(decision).await? };
+    println!("Emails {verb}: {count}, and any from before the restore that are still in a queue");
+    Ok(())
+}
