@@ -101,12 +101,15 @@ impl Process {
         variables: &[(&str, &str)],
     ) -> Self {
         let arguments: Vec<_> = self.command.get_args().filter_map(|it| it.to_str()).collect();
-        let environment = self.command.get_envs();
-        let environment =
-            environment.filter_map(|(name, value)| Some((name.to_str()?, value?.to_str()?)));
-        let mut environment: Vec<_> = environment.collect();
+        let mut environment = self.variables();
         environment.extend(variables);
         Self::start_program(program, folder, name, &arguments, &environment)
+    }
+
+    /// Returns the environment variables that the process is started with.
+    pub fn variables(&self) -> Vec<(&str, &str)> {
+        let variables = self.command.get_envs();
+        variables.filter_map(|(name, value)| Some((name.to_str()?, value?.to_str()?))).collect()
     }
 
     /// Returns an environment variable that the process is started with.
