@@ -26,6 +26,7 @@ mod pace;
 mod page_costs;
 mod person;
 mod refusals;
+mod restore;
 mod scim;
 mod second_factors;
 mod self_help;
