@@ -16,8 +16,9 @@ use crate::entity::{
 /// The way in which a member has all that an invitation offers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Cover {
-    /// The invitation may still be of use: a group gives some of it, and can take that away.
-    ByGroup,
+    /// The invitation stays pending, but needs no reminder: a group gives some of it and can take that away, or the
+    /// membership begins later than offered.
+    Provisional,
     ForGood,
 }
 
@@ -26,8 +27,8 @@ type HeldRoles = HashMap<(Uuid, Uuid, Option<Uuid>), HashMap<String, Cover>>;
 
 /// Returns the covered invitations by identifier, with at most four queries.
 ///
-/// A membership covers nothing if it is suspended, lacks consent, begins later than the offer or ends first. Nor does
-/// that of an unverified address, because the invitation may be meant for another person.
+/// A membership covers nothing if it is suspended, lacks consent or ends before the offer. Nor does that of
+/// an unverified address, because the invitation may be meant for another person.
 pub(crate) async fn find_covered(
     connection: &db::Connection,
     invitations: &[&Model],
@@ -38,7 +39,8 @@ pub(crate) async fn find_covered(
             offer.membership_expires_at.unwrap_or(offer.expires_at).min(offer.expires_at);
         let ends_first = member.expires_at.is_some_and(|end| end < useful_until);
         let begins_later = member.valid_from > offer.membership_valid_from.max(Some(now));
-        !(member.lacks_consent || begins_later || ends_first)
+        let best = if begins_later { Cover::Provisional } else { Cover::ForGood };
+        (!member.lacks_consent && !ends_first).then_some(best)
     })
     .await
 }
@@ -49,14 +51,14 @@ pub(crate) async fn has_offered_roles(
     invitation: &Model,
     now: Time,
 ) -> Result<bool, DbErr> {
-    Ok(!find(connection, &[invitation], now, |_, _, _| true).await?.is_empty())
+    Ok(!find(connection, &[invitation], now, |_, _, _| Some(Cover::ForGood)).await?.is_empty())
 }
 
 async fn find(
     connection: &db::Connection,
     invitations: &[&Model],
     now: Time,
-    is_enough: fn(&Model, &membership::Model, Time) -> bool,
+    best_cover: fn(&Model, &membership::Model, Time) -> Option<Cover>,
 ) -> Result<HashMap<Uuid, Cover>, DbErr> {
     let members = find_members(connection, invitations, now).await?;
     if members.is_empty() {
@@ -76,7 +78,7 @@ async fn find(
         };
         let cover = cover(it, None, &it.roles)?.min(access);
         let member = members.get(&(it.invitee_id, it.organisation_id))?;
-        is_enough(it, member, now).then_some((it.id, cover))
+        Some((it.id, best_cover(it, member, now)?.min(cover)))
     });
     Ok(covered.collect())
 }
@@ -130,7 +132,7 @@ async fn held_roles(
     }
     let mut held = HeldRoles::new();
     for (subject, organisation, application, is_from_group, key) in rows {
-        let cover = if is_from_group { Cover::ByGroup } else { Cover::ForGood };
+        let cover = if is_from_group { Cover::Provisional } else { Cover::ForGood };
         held.entry((subject, organisation, application)).or_default().insert(key, cover);
     }
     Ok(held)
