@@ -56,7 +56,7 @@ use self::{
 use crate::{
     audit::write::Record,
     change::Change,
-    domain::role::Roles,
+    domain::{role::Roles, validity::Validity},
     entity::{
         access_request, ancestor, application,
         invitation::{self, Column as Invitation, State},
@@ -75,8 +75,8 @@ pub(crate) enum Cause<'a> {
     Addition(Option<MembershipMailDue>, Offered),
     /// A caller restores or resumes a member, or grants them access.
     Grant(Offered),
-    /// A caller updates these fields of a membership.
-    Update(&'a Mask, Offered),
+    /// A caller updates these fields of a membership, which then has this validity.
+    Update(&'a Mask, Validity, Offered),
     /// This invitation was accepted, and needs no further approval.
     Invitation(Uuid, Offered),
     /// This access request was approved.
@@ -146,7 +146,7 @@ async fn derive(
         Cause::Redefinition => {}
         Cause::Addition(_, offered)
         | Cause::Grant(offered)
-        | Cause::Update(_, offered)
+        | Cause::Update(_, _, offered)
         | Cause::Invitation(_, offered)
         | Cause::Approval(_, offered) => {
             report(change, difference, cause).await?;

@@ -94,8 +94,16 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
         (Effect::Ended, Cause::Erasure(roles)) => {
             member.detail(format!("roles={roles}\nreason=account_deleted"))
         }
-        (Effect::Updated { before, roles }, Cause::Update(mask, _)) => {
-            member.detail(format!("changed={mask}\nbefore={before}\nroles={roles}"))
+        (Effect::Updated { before, roles }, Cause::Update(mask, validity, _)) => {
+            let record = member.detail(format!("changed={mask}\nbefore={before}\nroles={roles}"));
+            let times = [("valid_from", validity.valid_from), ("expires_at", validity.expires_at)];
+            times.into_iter().filter(|(name, _)| mask.has(name)).fold(
+                record,
+                |record, (name, at)| {
+                    let at = at.map(|at| at.to_rfc3339()).unwrap_or_default();
+                    record.detail(format!("{name}={at}"))
+                },
+            )
         }
         (Effect::Updated { before, roles }, _) => {
             member.detail(format!("changed=roles\nbefore={before}\nroles={roles}"))

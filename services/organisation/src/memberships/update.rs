@@ -93,7 +93,7 @@ pub(crate) async fn update(
     if !ownership::lock_and_check_owner(&change, found, before, change.now).await? {
         return Err(Error::LastOwner);
     }
-    consequences::apply(&change, difference, Cause::Update(&mask, offered)).await?;
+    consequences::apply(&change, difference, Cause::Update(&mask, validity, offered)).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(UpdateMembershipResponse { membership }).await
 }

@@ -85,9 +85,20 @@ fn record(row: &audit_record::Model) -> String {
         labelled(" at ", row.organisation_id),
         labelled(" with ", row.invitation_id),
         labelled(" with ", row.access_request_id),
-        format!(" ({}) {}", row.details.replace('\n', ", "), row.refusal),
+        format!(
+            " ({}) {}",
+            Vec::from_iter(row.details.lines().map(timeless)).join(", "),
+            row.refusal
+        ),
     ]
     .concat()
+}
+
+fn timeless(detail: &str) -> String {
+    match detail.split_once('=') {
+        Some((name, value)) if value.parse::<kernel::Time>().is_ok() => format!("{name}=TIME"),
+        _ => detail.to_owned(),
+    }
 }
 
 fn entry(row: &feed_queue::Model) -> String {
