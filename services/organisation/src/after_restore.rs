@@ -57,10 +57,11 @@ impl AfterRestore {
     }
 
     /// Makes the service compare its copies at its next start, and records the restore in the audit log.
-    pub async fn finish(&self) -> Result<(), DbErr> {
+    pub async fn finish(&self, detail: Option<String>) -> Result<(), DbErr> {
         let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
         full_sync::request(&change).await?;
-        change.record(Record::of("organisation", PLATFORM, PLATFORM)).await?;
+        let record = Record::of("organisation", PLATFORM, PLATFORM);
+        change.record(detail.into_iter().fold(record, Record::detail)).await?;
         change.commit_as_usher().await
     }
 }

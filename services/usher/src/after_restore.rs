@@ -1,10 +1,15 @@
 //! `usher after-restore`: makes restored data safe before the services start on them.
 
+mod replay;
+
+use std::path::PathBuf;
+
 use anyhow::ensure;
 use clap::{Args, ValueEnum};
 use notification::{HoldDecision, RestoreHold};
 use service::Infra;
 
+use self::replay::Replay;
 use crate::{direct::Databases, migrate::TABLES};
 
 /// The options of `usher after-restore`.
@@ -13,6 +18,10 @@ pub struct AfterRestoreOptions {
     /// Print what would happen, without changing anything.
     #[arg(long)]
     dry_run: bool,
+    /// Unfiltered output of `usher audit export` from before the restore. The erasures, suspensions, removals and
+    /// revocations that the backup lacks are repeated. The command exits with 1 if changes are left to you.
+    #[arg(long, value_name = "FILE", conflicts_with = "emails")]
+    audit_export: Option<PathBuf>,
     /// Treat this as a new restore, even if the data show one in the last 24 hours.
     #[arg(long)]
     new: bool,
@@ -50,6 +59,10 @@ async fn secure(infra: &Infra, options: &AfterRestoreOptions) -> anyhow::Result<
             ensure!(!is_in_use, "Usher is running on these data: stop all services first");
         }
     }
+    let replay = match &options.audit_export {
+        Some(path) => Some(Replay::read(infra, path, is_dry_run).await?),
+        None => None,
+    };
     let organisations = organisation::AfterRestore::open(infra).await?;
     let hold = RestoreHold::open(infra).await?;
 
@@ -71,13 +84,19 @@ async fn secure(infra: &Infra, options: &AfterRestoreOptions) -> anyhow::Result<
     for (name, count) in identity::after_restore(infra, restored_at, is_dry_run).await? {
         println!("{name}: {count}");
     }
+    let mut tasks = 0;
+    match &replay {
+        Some(replay) => tasks = replay.run().await?,
+        None => println!("{}", replay::POSSIBLE_LOSSES),
+    }
     let applications = organisations.notify_applications(is_dry_run).await?;
-    println!("Applications asked to reconcile: {applications}");
+    println!("\nApplications asked to reconcile: {applications}");
     if !is_dry_run {
-        organisations.finish().await?;
+        organisations.finish(replay.as_ref().map(Replay::detail)).await?;
         println!("\nStart the services, which reconcile their copies and send the webhooks.");
         println!("Then run this command with `--emails release` or `--emails drop`.");
     }
+    ensure!(tasks == 0, "lost changes that are left to you: {tasks}; see \"To do\" above");
     Ok(())
 }
 

@@ -39,6 +39,7 @@ pub use self::{
     suppressions::SuppressionsCommand,
     templates::TemplatesCommand,
 };
+pub(crate) use self::{audit::line::read_export, refusal::describe};
 
 pub(crate) use self::{
     apply::{Applier, apply_example, default_to_example_owner, write_example},

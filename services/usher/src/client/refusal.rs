@@ -11,7 +11,7 @@ pub(super) fn to_error(status: &Status) -> anyhow::Error {
 }
 
 /// Describes a gRPC status for the operator.
-pub(super) fn describe(status: &Status) -> String {
+pub(crate) fn describe(status: &Status) -> String {
     if status.code() == Code::Unavailable
         && let Some(mut cause) = status.source()
     {

@@ -1,0 +1,98 @@
+//! Repeats the changes in an audit export that the restore has undone.
+
+use std::{collections::HashSet, path::Path};
+
+use anyhow::{Context as _, bail};
+use organisation::replay::{Entry, Loss};
+use service::Infra;
+use tonic::{Code, Status};
+
+use crate::client::{describe, read_export};
+
+/// The warning of a run without an export.
+pub(super) const POSSIBLE_LOSSES: &str = "
+Without --audit-export, these changes since the backup stay undone. Repeat them yourself:
+  erasures, and suspensions of accounts and members
+  removals of members, roles, permissions, application access and group mappings
+  deletions of applications, service accounts and directories, and archived organisations
+  revocations of invitations, scopes and SCIM tokens, and rotations of secrets
+  new passwords, MFA factors, email addresses and policies
+  SCIM deactivations and groups: have each directory send everything again";
+
+/// A verified export, and the services whose changes it shows.
+pub(super) struct Replay {
+    identity: identity::Replay,
+    organisations: organisation::replay::Replay,
+}
+
+impl Replay {
+    /// Reads and verifies an export. It writes nothing.
+    pub(super) async fn read(infra: &Infra, path: &Path, is_dry_run: bool) -> anyhow::Result<Self> {
+        let mut records = read_export(path)?;
+        let read = organisation::replay::Replay::read(infra, &mut records, is_dry_run).await;
+        let organisations = read.context("cannot use the audit export, so nothing was changed")?;
+        Ok(Self { identity: identity::Replay::open(infra, is_dry_run).await?, organisations })
+    }
+
+    /// Returns the detail that names the export in the audit log.
+    pub(super) fn detail(&self) -> String {
+        self.organisations.export.detail()
+    }
+
+    /// Repeats the changes, and prints them. Returns the number of those that are left to the operator.
+    pub(super) async fn run(&self) -> anyhow::Result<usize> {
+        let export = &self.organisations.export;
+        println!("\nAudit records that the backup lacks: {}", export.lost);
+        let end = export.ends_at.format("%F %T UTC");
+        println!("The export ends at {end}. Later changes stay undone.");
+        let mut erased = HashSet::new();
+        let mut tasks = Vec::new();
+        for (loss, entry) in self.organisations.losses() {
+            // In a dry run, the erased accounts are still there.
+            if let Loss::Suspension(id) | Loss::Password(id) | Loss::Task(_, id) = loss
+                && erased.contains(id)
+            {
+                continue;
+            }
+            let line = format!("{loss} (record {})", entry.sequence);
+            match (Box::pin(self.repeat(loss, entry)).await, loss) {
+                (Ok(false), _) => {}
+                (Ok(true), Loss::Task(..) | Loss::Validity { .. } | Loss::Unknown(_)) => {
+                    tasks.push(line)
+                }
+                (Ok(true), _) => {
+                    println!("Repeated: {line}");
+                    if let Loss::Erasure(id) = loss {
+                        erased.insert(id);
+                    }
+                }
+                (Err(status), _) if status.code() == Code::Unavailable => {
+                    bail!("cannot {line}: the database is unavailable; run this command again")
+                }
+                (Err(status), _) => tasks.push(format!("{line}: {}", describe(&status))),
+            }
+        }
+        tasks.iter().for_each(|task| println!("To do: {task}"));
+        Ok(tasks.len())
+    }
+
+    /// Returns false if the change does not concern the restored data.
+    async fn repeat(&self, loss: &Loss, entry: &Entry) -> Result<bool, Status> {
+        // An erasure ends the memberships first.
+        let is_due = self.organisations.repeat(loss, entry).await?;
+        let identity = &self.identity;
+        match *loss {
+            Loss::Erasure(id) => identity.erase(id).await,
+            Loss::Suspension(id) => identity.suspend(id).await,
+            Loss::Deactivation { user, directory } => identity.deactivate(user, directory).await,
+            Loss::Password(id) => identity.force_password_reset(id, entry.at).await,
+            Loss::ServiceAccountDeletion(id) => identity.delete_service_account(id).await,
+            Loss::Disabling(id) => identity.disable_service_account(id).await,
+            Loss::Scope(id, ref scope) => identity.remove_scope(id, scope).await,
+            Loss::DirectoryDeletion(id) => identity.delete_directory(id).await,
+            Loss::ScimTokens(id) => identity.revoke_scim_tokens(id, entry.at).await,
+            Loss::Task(_, id) => Ok(is_due || identity.has(id).await?),
+            _ => Ok(is_due),
+        }
+    }
+}
