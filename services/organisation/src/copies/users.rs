@@ -71,12 +71,16 @@ pub(crate) async fn refresh(
 pub(super) async fn compare(
     service: &Organisations,
     ids: &[Uuid],
-    may_release: bool,
+    is_full_sync: bool,
 ) -> Result<BTreeSet<Uuid>, DbErr> {
     if ids.is_empty() {
         return Ok(BTreeSet::new());
     }
     let copies = person::of(service.database.read(), ids).await?;
+    // The timer reads a person who gets a copy later.
+    if copies.is_empty() && !is_full_sync {
+        return Ok(BTreeSet::new());
+    }
     let requests = ids.iter().map(|id| GetUserRequest { id: id.to_string() }).collect();
     let mut client = UserServiceClient::new(identity(service).await?);
     let answer = client.batch_get_users(BatchGetUsersRequest { requests }).await;
@@ -92,7 +96,7 @@ pub(super) async fn compare(
             // A service account is no user, and its copy has no address.
             (Some(copy), UserStatus::Unspecified) => !copy.email.is_empty(),
             (Some(copy), _) => {
-                !Revision::new(copy.clone(), &user, may_release, now).fields().is_empty()
+                !Revision::new(copy.clone(), &user, is_full_sync, now).fields().is_empty()
             }
             // Others get their copy with their first membership.
             (None, status) => status == UserStatus::Suspended || !user.provisioned_by_id.is_empty(),
