@@ -138,6 +138,8 @@ async fn store_name(
     };
     let upsert = OnConflict::column(Column::UserId)
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])
+        // Clocks cannot order two states for certain, so the timer checks the name.
+        .value(Column::SignInAsOf, person::UNREAD)
         .action_and_where(Expr::col((Entity, Column::AsOf)).lte(as_of))
         .to_owned();
     if Entity::insert(row).on_conflict(upsert).exec_without_returning(tx).await? == 0 {

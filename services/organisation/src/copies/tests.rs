@@ -245,4 +245,9 @@ async fn a_token_from_a_fast_clock_brings_back_no_name(test_infra: TestInfra) {
     fixture.invite(&owner, &root, "ada@example.com").await;
     let copy = fixture.copy_of(&owner).await;
     assert_eq!((&*copy.display_name, copy.sign_in_as_of), ("Renamed", person::UNREAD));
+
+    // A name that another path has dated too late is read again, too.
+    fixture.sync_copies().await;
+    fixture.grant(&owner, root.parse().unwrap(), &["user"]).await;
+    assert_eq!(fixture.copy_of(&owner).await.sign_in_as_of, person::UNREAD);
 }
