@@ -8,8 +8,11 @@ use testkit::{HttpSink, Reply, eventually, servers::run_postgres_program};
 
 use crate::openid::scene::{ADA, Scene, text};
 
-const SETTINGS: [(&str, &str); 2] =
-    [("USHER_CALLBACK_PRIVATE_NETWORKS", "true"), ("USHER_RETRY_STEPS", "5s,5s,5s,5s,5s,5s,5s")];
+const SETTINGS: [(&str, &str); 3] = [
+    ("USHER_ENVIRONMENT", "development"),
+    ("USHER_CALLBACK_PRIVATE_NETWORKS", "true"),
+    ("USHER_RETRY_STEPS", "5s,5s,5s,5s,5s,5s,5s"),
+];
 const QUEUED: &str = "queued@slow.example";
 const ERASED: &str = "erased@example.com";
 const SUSPENDED: &str = "suspended@example.com";
@@ -31,7 +34,13 @@ async fn restore_and_go_on(platform: Platform) {
     let owner = scene.owner.clone();
     let (webhooks, access_url) = HttpSink::start(&[]).await;
     let (logouts, logout_url) = HttpSink::start(&[]).await;
-    let settings = json!({ "access_url": access_url, "backchannel_logout_url": logout_url, "scopes": ["offline_access"] });
+    let hosts = [&access_url, &logout_url].map(|url| url.split('/').nth(2));
+    let settings = json!({
+        "access_url": access_url,
+        "backchannel_logout_url": logout_url,
+        "callback_hosts": hosts,
+        "scopes": ["offline_access"],
+    });
     let wiki = scene.register_for_ada(settings).await;
     let tokens = scene.sign_in(&wiki, "scope=openid+offline_access").await;
     let robot = owner.post("/api/service-accounts", &json!({ "name": "robot" })).await.expect(201);
