@@ -4,6 +4,7 @@ use api::notification::v1::{
     BulkResult, ResendFailedDeliveriesRequest, ResendFailedDeliveriesResponse,
 };
 use db::PageRequest;
+use futures::future::try_join_all;
 use kernel::{Fields, Malformed, Time, Uuid};
 use service::{Caller, RequestKey, rate_limits::hashed};
 
@@ -69,9 +70,12 @@ pub(crate) async fn resend_failed_deliveries(
     let rows = delivery::list_undelivered(notification.database.read(), &period, &page).await?;
     let page = page.cut(rows, |row| row.id);
     let facts = PageFacts::load(notification, &page.rows).await?;
+    // Each check asks the cache. In turn, each answer would wait behind the emails that earlier pages have started.
+    let checks =
+        page.rows.iter().map(|row| skip_reason(notification, &facts, row, period.start, dry_run));
+    let skip_reasons = try_join_all(checks).await?;
     let mut results = Vec::new();
-    for row in &page.rows {
-        let skip_reason = skip_reason(notification, &facts, row, period.start, dry_run).await?;
+    for (row, skip_reason) in page.rows.iter().zip(skip_reasons) {
         results.push(BulkResult {
             email: row.recipient.clone(),
             delivery_id: row.id.to_string(),
