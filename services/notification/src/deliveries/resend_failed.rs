@@ -24,8 +24,8 @@ use crate::{
     rights::{PLATFORM, has_permission, require_operator},
 };
 
-/// The emails of a page share their statements, and one call to the organisation service.
-const PAGE_SIZE: i32 = 50;
+/// The emails of a page share their statements, and one call to the organisation service, which takes no more.
+const PAGE_SIZE: i32 = 100;
 
 /// Emails that a person waits for, and can request again. Hours later, they would look like an attack.
 const SHORT_LIVED: [Template; 6] = [
@@ -237,7 +237,7 @@ mod tests {
         loop {
             let page =
                 operator.resend_failed_deliveries(request.clone()).await.unwrap().into_inner();
-            assert!(page.results.len() <= 50);
+            assert!(page.results.len() <= 100);
             reasons.extend(page.results.into_iter().map(|it| it.skip_reason));
             if page.next_page_token.is_empty() {
                 return reasons;
@@ -335,13 +335,13 @@ mod tests {
     async fn parallel_runs_over_several_pages_resend_each_email_once(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let request = from_now(&fixture);
-        for number in 0..52 {
+        for number in 0..102 {
             let recipient = format!("p{number}@example.com");
             fail(&fixture, &ClaimDeliveryRequest { recipient, ..fixture.new_mail() }).await;
         }
         let (first, second) = tokio::join!(resend(&fixture, &request), resend(&fixture, &request));
-        assert_eq!(first.iter().chain(&second).filter(|it| it.is_empty()).count(), 52);
-        assert_eq!(queued(&fixture).await.len(), 52);
+        assert_eq!(first.iter().chain(&second).filter(|it| it.is_empty()).count(), 102);
+        assert_eq!(queued(&fixture).await.len(), 102);
     }
 
     async fn more_emails_need_no_more_statements_or_calls(test_infra: TestInfra) {
