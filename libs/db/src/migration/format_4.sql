@@ -56,4 +56,5 @@ CREATE TABLE missed_events (
     attempts integer NOT NULL,
     PRIMARY KEY (consumer, event_id)
 );
+CREATE INDEX missed_events_oldest ON missed_events (consumer, created_at);
 CREATE INDEX missed_events_due ON missed_events (consumer, is_urgent DESC, available_at);
