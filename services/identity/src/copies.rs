@@ -22,7 +22,7 @@ pub(crate) async fn export_user_ids(
 ) -> Result<ExportUserIdsResponse, Error> {
     let ExportUserIdsRequest { after_id } = request;
     let after = Fields::only("after_id", parse_id(&after_id))?;
-    require_own_service(caller)?;
+    require_organisation_service(caller)?;
     let ids = user::Entity::find()
         .select_only()
         .column(user::Column::Id)
@@ -42,7 +42,7 @@ pub(crate) async fn export_directories(
     caller: &Caller,
     _: ExportDirectoriesRequest,
 ) -> Result<ExportDirectoriesResponse, Error> {
-    require_own_service(caller)?;
+    require_organisation_service(caller)?;
     let database = identity.database.read();
     let mut directories = Vec::new();
     // The domains are read last, so they are never older than the version.
@@ -57,10 +57,12 @@ pub(crate) async fn export_directories(
     Ok(ExportDirectoriesResponse { directories })
 }
 
-/// Refuses all but Usher's own services, which have no session. For others, the scope does not list users.
-fn require_own_service(caller: &Caller) -> Result<(), Error> {
-    if caller.session.is_some() || !caller.has_scope("users.read") {
-        return Err(Error::ScopeMissing("users.read"));
+/// Refuses all other callers. Usher's own services have no session, and only this one of them invites users.
+fn require_organisation_service(caller: &Caller) -> Result<(), Error> {
+    for scope in ["users.read", "users.invite"] {
+        if caller.session.is_some() || !caller.has_scope(scope) {
+            return Err(Error::ScopeMissing(scope));
+        }
     }
     Ok(())
 }
@@ -71,14 +73,18 @@ mod tests {
     use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{TestService, reason};
+    use crate::{
+        domain::scope,
+        testing::{TestService, reason},
+    };
 
     testkit::on_both_databases!(users_and_directories_are_exported_to_a_service);
 
     async fn users_and_directories_are_exported_to_a_service(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let (_issuer, directory) = fixture.with_directory(false).await;
-        let mut client = fixture.account("users.read").copies();
+        let client_of = |name| fixture.account(&scope::built_in(name).unwrap().join(" ")).copies();
+        let mut client = client_of("organisation");
         let after = |id: &str| ExportUserIdsRequest { after_id: id.to_owned() };
         let all = client.export_user_ids(after(&Uuid::nil().to_string())).await;
         let all = all.unwrap().into_inner();
@@ -94,16 +100,19 @@ mod tests {
             display_name: directory.display_name,
         };
         assert_eq!(exported.into_inner().directories, [expected]);
-        let mut other = fixture.account("users.invite").copies();
-        assert_eq!(reason(other.export_user_ids(after(&all.ids[0])).await), "SCOPE_MISSING");
+        for mut other in ["gateway", "mailer", "notification"].map(client_of) {
+            assert_eq!(reason(other.export_user_ids(after(&all.ids[0])).await), "SCOPE_MISSING");
+        }
     }
 
     #[test]
     fn a_customers_service_account_cannot_list_users() {
-        let kind = CallerKind::Service { scopes: vec!["users.read".to_owned()] };
+        let kind = CallerKind::Service {
+            scopes: vec!["users.read".to_owned(), "users.invite".to_owned()],
+        };
         let mut caller = Caller::background(Uuid::max(), kind, kernel::Time::UNIX_EPOCH);
-        assert!(require_own_service(&caller).is_ok());
+        assert!(require_organisation_service(&caller).is_ok());
         caller.session = Some(Uuid::max());
-        assert!(require_own_service(&caller).is_err());
+        assert!(require_organisation_service(&caller).is_err());
     }
 }
