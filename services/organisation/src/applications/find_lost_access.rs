@@ -1,8 +1,8 @@
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1::{FindLostAccessRequest, FindLostAccessResponse};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
-use sea_orm::{JoinType, QuerySelect as _, RelationTrait as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, JoinType, QuerySelect as _, RelationTrait as _, entity::prelude::*};
 
 use super::SCOPE;
 use crate::{
@@ -29,6 +29,8 @@ struct SignIn {
 
 /// Returns the sign-ins that [`super::get_client`] would no longer allow, with two queries.
 ///
+/// An unknown application is left out: on an empty or a foreign database, all would be. Its tokens are refused anyway.
+///
 /// Needs the scope `clients.read`.
 pub(crate) async fn find_lost_access(
     service: &Organisations,
@@ -43,12 +45,13 @@ pub(crate) async fn find_lost_access(
     let access = find_access(database, &sign_ins, service.clock.now()).await?;
     let anywhere: HashSet<_> =
         access.iter().map(|&(user, _, application)| (user, application)).collect();
-    let open = find_open(database, &sign_ins).await?;
+    let is_open = find_known(database, &sign_ins).await?;
     let has_access = |it: &SignIn| match it.organisation {
         Some(organisation) => access.contains(&(it.user, organisation, it.application)),
-        None => open.contains(&it.application) || anywhere.contains(&(it.user, it.application)),
+        None => is_open[&it.application] || anywhere.contains(&(it.user, it.application)),
     };
-    let lost = sign_ins.into_iter().filter(|it| !has_access(it));
+    let lost =
+        sign_ins.into_iter().filter(|it| is_open.contains_key(&it.application) && !has_access(it));
     Ok(FindLostAccessResponse { ids: lost.map(|it| it.id).collect() })
 }
 
@@ -88,19 +91,19 @@ async fn find_access(
     Ok(rows.into_tuple().all(connection).await?.into_iter().collect())
 }
 
-/// Returns those of the applications to which everybody can sign in.
-async fn find_open(
+/// Returns for each application that exists whether everybody can sign in to it.
+async fn find_known(
     connection: &db::Connection,
     sign_ins: &[SignIn],
-) -> Result<HashSet<Uuid>, DbErr> {
-    let open = application::Entity::find()
+) -> Result<HashMap<Uuid, bool>, DbErr> {
+    let is_open = application::Column::IsOpen.eq(true).and(Organisation::ArchivedBy.is_null());
+    let known = application::Entity::find()
         .select_only()
         .column(application::Column::Id)
+        .column_as(is_open, "is_open")
         .join(JoinType::InnerJoin, application::Relation::Organisation.def())
-        .filter(application::Column::Id.is_in(sign_ins.iter().map(|it| it.application)))
-        .filter(application::Column::IsOpen.eq(true))
-        .filter(Organisation::ArchivedBy.is_null());
-    Ok(open.into_tuple().all(connection).await?.into_iter().collect())
+        .filter(application::Column::Id.is_in(sign_ins.iter().map(|it| it.application)));
+    Ok(known.into_tuple().all(connection).await?.into_iter().collect())
 }
 
 #[cfg(test)]
@@ -141,5 +144,10 @@ mod tests {
         let archive = ArchiveOrganisationRequest { id: school, ..Default::default() };
         owner.organisations().archive_organisation(archive).await.unwrap();
         assert_eq!(find(&identity, 1).await.unwrap(), ["first"]);
+
+        let unknown = ClientSignIn { application_id: Uuid::max().to_string(), ..sign_in.clone() };
+        let request = FindLostAccessRequest { sign_ins: vec![unknown] };
+        let lost = identity.applications().find_lost_access(request).await.unwrap();
+        assert_eq!(lost.into_inner().ids, [""; 0], "this may be the wrong database");
     }
 }
