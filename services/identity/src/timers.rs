@@ -43,8 +43,10 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         hourly("identity.unused-accounts-prune", |it| {
             Box::pin(users::disposal::run(it, false).map_ok(drop).map_err(Error::into_db_error))
         }),
-        hourly("identity.access-check", |it| Box::pin(lost_access::check_all_if_due(it)))
-            .every(Duration::from_secs(30)),
+        Timer::polling("identity.access-check", identity.clone(), |it| {
+            Box::pin(lost_access::advance(it))
+        })
+        .every(Duration::from_secs(2)),
         hourly("identity.key-rotation", |it| {
             Box::pin(openid::keys::rotate(it).map_err(Error::into_db_error))
         }),

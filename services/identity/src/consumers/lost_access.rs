@@ -5,7 +5,7 @@ use api::organisation::v1::{
     MembershipChanged, application_service_client::ApplicationServiceClient,
 };
 use bus::Queue;
-use kernel::{Uuid, parse_id};
+use kernel::{Duration, Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Consumer, HandlerError, Message};
@@ -15,6 +15,7 @@ use crate::{
     Identity,
     domain::client_scope::OFFLINE,
     entity::{
+        access_check,
         client_session::{self, Column},
         session,
     },
@@ -38,6 +39,8 @@ const QUEUE: Queue = Queue {
 
 /// The most sign-ins about which one call asks the organisation service.
 const PAGE: u64 = 500;
+/// The time between two checks of all sign-ins.
+const CHECK_INTERVAL: Duration = Duration::days(7);
 
 /// Returns the consumer that signs people out of the applications to which they have lost their access.
 ///
@@ -53,23 +56,41 @@ pub(crate) fn consumer(identity: Identity) -> Consumer {
 }
 
 pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerError> {
-    let affected = affected(&message).ok_or_else(HandlerError::unreadable)?;
-    let checked = check(identity, affected).await;
-    checked.map_err(|error| HandlerError::Retry(format!("access is not checked: {error:?}")))?;
+    if message.routing_key == api::events::ORGANISATION_ARCHIVED {
+        // This service does not know who is a member of an organisation, or of those below it.
+        access_check::request(identity.database.write()).await.map_err(retry)?;
+    } else {
+        let affected = affected(&message).ok_or_else(HandlerError::unreadable)?;
+        let mut after = Some(Uuid::nil());
+        while let Some(id) = after {
+            after = check_page(identity, affected.clone(), id).await.map_err(retry)?;
+        }
+    }
     mark_handled(identity, &QUEUE, message.id).await.map_err(retry)
 }
 
-/// Checks all sign-ins after a gap in the organisation service's event log, and weekly.
+/// Checks the next page of all sign-ins, if a run is due or under way. Returns true if this instance should go on.
 ///
-/// The inbox notes a finished check under the number of gaps, and forgets it after a week.
-pub(crate) async fn check_all_if_due(identity: &Identity) -> Result<(), DbErr> {
-    let gaps = db::catch_up::gaps(identity.database.read(), "organisation").await?;
-    let id = Uuid::from_u64_pair(0, gaps.unsigned_abs());
-    if db::inbox::is_handled(&identity.database, QUEUE.name, id).await? {
-        return Ok(());
+/// A run is due weekly, on request, after a gap in the event log, and when the last process without that log has gone.
+pub(crate) async fn advance(identity: &Identity) -> Result<bool, DbErr> {
+    let database = &identity.database;
+    let before = access_check::Entity::find().one(database.read()).await?;
+    let before = before.ok_or_else(|| DbErr::RecordNotFound("access_check".to_owned()))?;
+    let mut row = before.clone();
+    row.gaps = db::catch_up::gaps(database.read(), "organisation").await?;
+    row.has_older_process = db::migration::has_process_without_log(database).await?;
+    if row.gaps != before.gaps || before.has_older_process && !row.has_older_process {
+        row.due_at = None;
     }
-    check(identity, Condition::all()).await.map_err(Error::into_db_error)?;
-    mark_handled(identity, &QUEUE, id).await
+    let now = identity.clock.now();
+    if row.after_id.is_none() && row.due_at.is_none_or(|it| it <= now) {
+        row.due_at = Some(now + CHECK_INTERVAL);
+        row.after_id = Some(Uuid::nil());
+    }
+    if let Some(id) = row.after_id {
+        row.after_id = check_page(identity, Condition::all(), id).await?;
+    }
+    Ok(row != before && access_check::store(database.write(), row).await?)
 }
 
 /// Returns the condition for the sign-ins that an event can affect. `None` if it cannot be read.
@@ -84,34 +105,35 @@ fn affected(message: &Message) -> Option<Condition> {
         "application" => {
             with(Column::ApplicationId, &ApplicationChanged::decode(payload).ok()?.application_id)
         }
-        // This service does not know who is a member of an organisation, or of those below it.
-        _ => Some(Condition::all()),
+        _ => None,
     }
 }
 
-/// Checks these sign-ins page by page. Those of sessions that have ended are over, unless they have `offline_access`.
-async fn check(identity: &Identity, affected: Condition) -> Result<(), Error> {
+/// Checks a page of these sign-ins, and returns its last one.
+///
+/// Those of sessions that have ended are over, unless they have `offline_access`.
+async fn check_page(
+    identity: &Identity,
+    affected: Condition,
+    after: Uuid,
+) -> Result<Option<Uuid>, DbErr> {
     let has_session = session::Column::Id.is_not_null().and(session::Column::RevokedAt.is_null());
     let is_offline = Column::Scope.contains(OFFLINE).and(Column::RevokedAt.is_null());
-    let is_live = has_session.or(is_offline);
-    let mut after = Uuid::nil();
-    loop {
-        let page = client_session::Entity::find()
-            .left_join(session::Entity)
-            .filter(is_live.clone())
-            .filter(client_session::is_reached(identity.clock.now()))
-            .filter(affected.clone())
-            .filter(Column::Id.gt(after))
-            .order_by_asc(Column::Id)
-            .limit(PAGE);
-        let page = page.all(identity.database.read()).await?;
-        let Some(last) = page.last() else { return Ok(()) };
-        after = last.id;
-        let lost = find_lost(identity, &page).await?;
-        if !lost.is_empty() {
-            sign_out(identity, &lost).await?;
-        }
+    let page = client_session::Entity::find()
+        .left_join(session::Entity)
+        .filter(has_session.or(is_offline))
+        .filter(client_session::is_reached(identity.clock.now()))
+        .filter(affected)
+        .filter(Column::Id.gt(after))
+        .order_by_asc(Column::Id)
+        .limit(PAGE);
+    let page = page.all(identity.database.read()).await?;
+    let Some(last) = page.last() else { return Ok(None) };
+    let lost = find_lost(identity, &page).await.map_err(Error::into_db_error)?;
+    if !lost.is_empty() {
+        sign_out(identity, &lost).await?;
     }
+    Ok(Some(last.id))
 }
 
 async fn find_lost(

@@ -4,7 +4,8 @@ use db::outbox;
 use kernel::Duration;
 use prost::Message as _;
 use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
+    ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, IntoActiveModel as _,
+    QueryFilter as _, sea_query::Expr,
 };
 use serde_json::json;
 use service::{HttpClient, Message};
@@ -16,7 +17,7 @@ use crate::{
         application_logout::{QUEUE, handle},
         lost_access,
     },
-    entity::{client_session, id_token_key, user},
+    entity::{access_check, client_session, id_token_key, user},
     testing::violations,
 };
 
@@ -28,6 +29,7 @@ testkit::on_both_databases!(
     a_repeated_event_causes_one_logout_token,
     a_loss_of_access_is_found_on_a_later_page_and_told_once,
     a_gap_in_the_event_log_causes_a_check_of_all_sign_ins,
+    a_check_resumes_at_its_page_and_a_start_causes_another,
 );
 
 /// Signs a person in to Usher. The portal has a server, which gives these answers first.
@@ -322,11 +324,13 @@ async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: Tes
         .exec_without_returning(database.write())
         .await
         .unwrap();
+    finish_check(&scene).await;
     scene.change(|it| it.access.clear());
     let event = message(&scene, "organisation.organisation.archived.v1", Vec::new());
     let handle = || lost_access::handle(&scene.identity, event.clone());
     tokio::try_join!(handle(), handle()).unwrap();
     assert!(db::inbox::is_handled(database, "identity.access", event.id).await.unwrap());
+    finish_check(&scene).await;
     assert_eq!(reason(scene.user_info(&tokens.access_token).await), "TOKEN_INVALID");
     claims(&scene, &portal, 1).await;
 
@@ -336,22 +340,64 @@ async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: Tes
     assert_eq!(portal.got().len(), 1);
 }
 
+/// Finishes any due check of all sign-ins, beside the service's own timer.
+async fn finish_check(scene: &Scene) -> access_check::Model {
+    loop {
+        lost_access::advance(&scene.identity).await.unwrap();
+        let row = access_check::Entity::find().one(scene.fixture.database.read()).await;
+        let row = row.unwrap().unwrap();
+        if row.after_id.is_none() && row.due_at.is_some() {
+            return row;
+        }
+    }
+}
+
+async fn is_signed_out_by_check(scene: &Scene) -> bool {
+    finish_check(scene).await;
+    let row = client_session::Entity::find().one(scene.fixture.database.read()).await;
+    row.unwrap().unwrap().access_lost_at.is_some()
+}
+
+async fn a_check_resumes_at_its_page_and_a_start_causes_another(test_infra: TestInfra) {
+    let (scene, _portal) = set(test_infra, &[]).await;
+    scene.sign_in("openid").await;
+    let row = access_check::Model { after_id: Some(Uuid::max()), ..finish_check(&scene).await };
+    scene.change(|it| it.access.clear());
+    for is_first in [true, false] {
+        let stored = access_check::store(scene.fixture.database.write(), row.clone()).await;
+        assert_eq!(stored.unwrap(), is_first);
+    }
+    assert!(!is_signed_out_by_check(&scene).await);
+    crate::build(&scene.fixture.test_infra.infra).await.unwrap();
+    assert!(is_signed_out_by_check(&scene).await);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_check_follows_the_last_released_process_on_postgres() {
+    let (scene, _portal) = set(TestInfra::postgres().await, &[]).await;
+    scene.sign_in("openid").await;
+    let released = scene.fixture.database.begin().await.unwrap();
+    let rename = "SET LOCAL application_name = 'usher-organisation 0.3.0'";
+    released.execute_unprepared(rename).await.unwrap();
+    finish_check(&scene).await;
+    scene.change(|it| it.access.clear());
+    assert!(!is_signed_out_by_check(&scene).await);
+    released.commit().await.unwrap();
+    assert!(is_signed_out_by_check(&scene).await);
+}
+
 async fn a_gap_in_the_event_log_causes_a_check_of_all_sign_ins(test_infra: TestInfra) {
     let (scene, portal) = set(test_infra, &[]).await;
     let database = &scene.fixture.database;
-    let is_signed_out_by_check = async || {
-        lost_access::check_all_if_due(&scene.identity).await.unwrap();
-        let row = client_session::Entity::find().one(database.read()).await.unwrap().unwrap();
-        row.access_lost_at.is_some()
-    };
     scene.sign_in("openid").await;
-    assert!(!is_signed_out_by_check().await);
+    assert!(!is_signed_out_by_check(&scene).await);
     scene.change(|it| it.access.clear());
-    assert!(!is_signed_out_by_check().await, "no check is due");
+    assert!(!is_signed_out_by_check(&scene).await, "no check is due");
 
     let from = db::catch_up::cursor(database, "organisation").await.unwrap();
     let to = db::event_log::Cursor { epoch: 1, ..from };
     db::catch_up::advance(database, "organisation", from, to, true, Vec::new()).await.unwrap();
-    assert!(is_signed_out_by_check().await);
+    assert!(is_signed_out_by_check(&scene).await);
     claims(&scene, &portal, 1).await;
 }
