@@ -29,18 +29,22 @@ use crate::{
 
 /// The time after which a run that may have left a difference is repeated.
 const BACKOFF: kernel::Duration = kernel::Duration::minutes(10);
-/// The time after which a page begins no further account.
-const PAGE_TIME: Duration = Duration::from_secs(5);
+/// The time after which a page begins no further repair.
+pub(super) const PAGE_TIME: Duration = Duration::from_secs(5);
 /// The time limit for one repair.
 const REPAIR_TIME: Duration = Duration::from_secs(30);
+/// The position after the first page, which has the directories.
+const BEFORE_ACCOUNTS: Uuid = Uuid::from_u128(1);
 
 pub(crate) fn timer(service: Organisations) -> Timer {
-    let timer = Timer::polling("organisation.full-sync", service, |it| Box::pin(advance(it)));
+    let timer =
+        Timer::polling("organisation.full-sync", service, |it| Box::pin(advance(it, PAGE_TIME)));
     timer.every(Duration::from_secs(5))
 }
 
 /// Compares the next page, if a run is due or under way. Returns true if this instance should go on.
-pub(super) async fn advance(service: &Organisations) -> Result<bool, DbErr> {
+pub(super) async fn advance(service: &Organisations, page_time: Duration) -> Result<bool, DbErr> {
+    let end = Instant::now() + page_time;
     let before = begin_if_due(service).await?;
     let Some(after_id) = before.after_id else {
         // The failing timer shows in the status until the run is repeated.
@@ -57,13 +61,13 @@ pub(super) async fn advance(service: &Organisations) -> Result<bool, DbErr> {
         answer => answer.map_err(peer_error)?.into_inner(),
     };
     let mut repairs = Repairs::default();
-    if after_id.is_nil() {
-        for stale in directories::compare(service).await? {
-            repairs.run(stale.state.id, Box::pin(stale.repair(service))).await;
-        }
-    }
-    let ids = next_ids(service, after_id, &originals.ids).await?;
-    let last_id = repair_accounts(service, &ids, &mut repairs).await?;
+    let last_id = if after_id.is_nil() {
+        repair_directories(service, before.run, end, &mut repairs).await?;
+        Some(BEFORE_ACCOUNTS)
+    } else {
+        let ids = next_ids(service, after_id, &originals.ids).await?;
+        repair_accounts(service, &ids, end, &mut repairs).await?
+    };
 
     let mut is_first = false;
     let stored = full_sync::edit(&service.database, |row| {
@@ -111,6 +115,27 @@ async fn begin_if_due(service: &Organisations) -> Result<Model, DbErr> {
     if scheduled == stored { Ok(stored) } else { full_sync::edit(database, schedule).await }
 }
 
+/// Repairs the copies of directories. Those for which no time is left count as failed.
+async fn repair_directories(
+    service: &Organisations,
+    run: i64,
+    end: Instant,
+    repairs: &mut Repairs,
+) -> Result<(), DbErr> {
+    let mut stale = directories::compare(service).await?;
+    // Each run begins with another one, so that a slow one cannot keep the others waiting.
+    let first = usize::try_from(run).unwrap_or_default() % stale.len().max(1);
+    stale.rotate_left(first);
+    for (index, directory) in stale.into_iter().enumerate() {
+        if index > 0 && Instant::now() > end {
+            repairs.failed += 1;
+        } else {
+            repairs.run(directory.state.id, Box::pin(directory.repair(service))).await;
+        }
+    }
+    Ok(())
+}
+
 /// Returns the next accounts that either service knows. Each source gives a whole page, so none is skipped.
 async fn next_ids(
     service: &Organisations,
@@ -144,6 +169,7 @@ async fn next_ids(
 async fn repair_accounts(
     service: &Organisations,
     ids: &[Uuid],
+    end: Instant,
     repairs: &mut Repairs,
 ) -> Result<Option<Uuid>, DbErr> {
     let suspects = users::compare(service, ids, true).await?;
@@ -155,7 +181,6 @@ async fn repair_accounts(
         .filter(membership::Column::IsServiceAccount.eq(true));
     let service_accounts: Vec<Uuid> =
         service_accounts.into_tuple().all(service.database.read()).await?;
-    let end = Instant::now() + PAGE_TIME;
     for &id in ids {
         if service_accounts.contains(&id) {
             repairs.run(id, Box::pin(removed::end_service_account(service, id))).await;

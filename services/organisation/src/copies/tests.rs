@@ -1,5 +1,5 @@
 use api::{
-    identity::v1::{UserChange, UserStatus},
+    identity::v1::{DirectoryState, UserChange, UserStatus},
     organisation::v1::InvitationState,
 };
 use kernel::Duration;
@@ -7,7 +7,7 @@ use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 
 use super::{
-    full_sync::advance,
+    full_sync::{PAGE_TIME, advance},
     users::{AccountRead, Trigger},
 };
 use crate::{
@@ -22,6 +22,7 @@ testkit::on_both_databases!(
     removed_and_unknown_accounts_lose_all_that_they_had,
     a_failing_account_is_not_taken_for_gone_and_stalls_no_other,
     an_identity_service_with_another_database_ends_nothing,
+    slow_directories_do_not_hold_up_the_accounts,
     a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page,
     the_state_that_was_read_last_wins_whatever_its_time,
     a_token_from_a_fast_clock_brings_back_no_name,
@@ -37,7 +38,7 @@ impl TestService {
 
     async fn finish_due_sync(&self) -> full_sync::Model {
         loop {
-            Box::pin(advance(&self.service)).await.unwrap();
+            Box::pin(advance(&self.service, PAGE_TIME)).await.unwrap();
             let row = full_sync::read(self.service.database.read()).await.unwrap();
             if row.after_id.is_none() {
                 return row;
@@ -157,12 +158,12 @@ async fn a_failing_account_is_not_taken_for_gone_and_stalls_no_other(test_infra:
     fixture.fail_reading(people[0].id);
     assert_eq!(fixture.sync_copies().await, (1, 1));
     assert!(fixture.allows(&people[0], &root, "members.read").await);
-    assert!(advance(&fixture.service).await.is_err(), "the status shows the failure");
+    assert!(advance(&fixture.service, PAGE_TIME).await.is_err(), "the status shows the failure");
 
     fixture.fail_reading(kernel::Uuid::nil());
     fixture.pass(Duration::minutes(10));
     assert_eq!(fixture.finish_due_sync().await.repaired, 1);
-    assert!(!advance(&fixture.service).await.unwrap());
+    assert!(!advance(&fixture.service, PAGE_TIME).await.unwrap());
 }
 
 async fn an_identity_service_with_another_database_ends_nothing(test_infra: TestInfra) {
@@ -175,6 +176,22 @@ async fn an_identity_service_with_another_database_ends_nothing(test_infra: Test
     fixture.remove_account(&owner.email);
     assert_eq!(fixture.sync_copies().await, (0, 4));
     assert!(fixture.allows(&owner, &root, "members.read").await);
+}
+
+async fn slow_directories_do_not_hold_up_the_accounts(test_infra: TestInfra) {
+    let (fixture, ..) = start(test_infra).await;
+    let state = |domain: &str| DirectoryState {
+        id: fixture.service.clock.new_id().to_string(),
+        version: 1,
+        domains: vec![domain.to_owned()],
+        display_name: "Staff".to_owned(),
+    };
+    fixture.tell_originals(vec![state("a.example"), state("b.example")]);
+    full_sync::request(fixture.service.database.write()).await.unwrap();
+    advance(&fixture.service, std::time::Duration::ZERO).await.unwrap();
+    let row = fixture.finish_due_sync().await;
+    assert_eq!((row.repaired, row.failed), (1, 1));
+    assert_eq!(fixture.sync_copies().await, (1, 0));
 }
 
 async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: TestInfra) {
@@ -192,7 +209,9 @@ async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: Test
     let database = &fixture.service.database;
     let cursor = db::catch_up::cursor(database, "identity").await.unwrap();
     db::catch_up::advance(database, "identity", cursor, cursor, true, Vec::new()).await.unwrap();
-    assert!(advance(&fixture.service).await.unwrap());
+    for _ in 0..2 {
+        assert!(advance(&fixture.service, PAGE_TIME).await.unwrap());
+    }
     assert_eq!(full_sync::read(database.read()).await.unwrap().repaired, 0);
     full_sync::request(database.write()).await.unwrap();
     fixture.halt().await;
