@@ -121,6 +121,7 @@ pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
 /// Builds the service.
 pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     let organisations = Organisations::new(infra, infra.tables(&TABLES).await?)?;
+    copies::full_sync::schedule_after_start(&organisations).await?;
     Ok(module(infra, organisations))
 }
 

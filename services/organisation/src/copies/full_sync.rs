@@ -42,6 +42,14 @@ pub(crate) fn timer(service: Organisations) -> Timer {
     timer.every(Duration::from_secs(5))
 }
 
+/// Schedules a run at the start of a process: a release without the event log may have run since the last one.
+///
+/// The delay lets waiting events go first, and the instances of a rolling restart share one run.
+pub(crate) async fn schedule_after_start(service: &Organisations) -> Result<(), DbErr> {
+    let due_at = service.clock.now() + BACKOFF;
+    full_sync::edit(&service.database, |row| row.due_at = row.due_at.min(due_at)).await.map(drop)
+}
+
 /// Compares the next page, if a run is due or under way. Returns true if this instance should go on.
 pub(super) async fn advance(service: &Organisations, page_time: Duration) -> Result<bool, DbErr> {
     let end = Instant::now() + page_time;

@@ -220,6 +220,10 @@ async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: Test
         let row = fixture.finish_due_sync().await;
         assert_eq!((row.run, row.repaired), expected);
     }
+
+    crate::build(&fixture.test_infra.infra).await.unwrap();
+    fixture.pass(Duration::minutes(10));
+    assert_eq!(fixture.finish_due_sync().await.run, first + 4, "0.3.0 may have run before a start");
 }
 
 #[tokio::test]
