@@ -59,7 +59,7 @@ impl AfterRestore {
     /// Makes the service compare its copies at its next start, and records the restore in the audit log.
     pub async fn finish(&self, detail: Option<String>) -> Result<(), DbErr> {
         let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
-        full_sync::request(&change).await?;
+        full_sync::request_after_restore(&change).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);
         change.record(detail.into_iter().fold(record, Record::detail)).await?;
         change.commit_as_usher().await

@@ -1,7 +1,10 @@
 //! Keeps the copies of users, service accounts and directories in sync with the identity service.
 //!
 //! An older state never replaces a newer one. The copy is read first, then its original, and the copy is written only
-//! if it is still as it was read. This needs no clock, so it also holds if the identity service was restored.
+//! if it is still as it was read.
+//!
+//! An original that is missing or older than its copy is a [conflict](crate::entity::sync_conflict): the identity
+//! service may be on an outdated database by mistake. Until it is confirmed, it can only suspend an account.
 
 pub(crate) mod directories;
 pub(crate) mod full_sync;
@@ -57,6 +60,13 @@ async fn require_same_platform(service: &Organisations) -> Result<(), DbErr> {
     }
     let text = "the identity service does not know the platform's first member: check its database";
     Err(DbErr::Custom(text.to_owned()))
+}
+
+/// Returns the failure of a repair whose conflict is not confirmed yet.
+fn conflict_error() -> DbErr {
+    let text = "the original is missing or older: check the identity service's database. If that is the \
+        right one, wait a day or run `usher after-restore`";
+    DbErr::Custom(text.to_owned())
 }
 
 /// Returns the audit record that stands in for that of a lost event.

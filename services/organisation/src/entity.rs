@@ -41,3 +41,4 @@ pub(crate) mod removed_application;
 pub(crate) mod role;
 pub(crate) mod settlement_queue;
 pub(crate) mod sign_in_policy;
+pub(crate) mod sync_conflict;

@@ -13,7 +13,7 @@ use tokio::time::Instant;
 use tonic::{Code, Status};
 
 use super::{
-    peer_error, repair_record, require_same_platform,
+    conflict_error, peer_error, repair_record, require_same_platform,
     users::{self, Trigger},
 };
 use crate::{
@@ -21,7 +21,7 @@ use crate::{
     change::Change,
     entity::{
         directory::{self, Column, Entity, Model},
-        person,
+        person, sync_conflict,
     },
     groups::cleanup,
 };
@@ -135,6 +135,10 @@ impl StaleDirectory {
             None => AuditAction::DirectoriesCreate,
             Some(_) if state.domains.is_empty() => {
                 require_same_platform(service).await?;
+                if !sync_conflict::confirm(&service.database, state.id, service.clock.now()).await?
+                {
+                    return Err(conflict_error());
+                }
                 follow_people(service, state.id, Trigger::FullSync).await?;
                 AuditAction::DirectoriesDelete
             }

@@ -23,7 +23,7 @@ use crate::{
     Organisations,
     entity::{
         full_sync::{self, MAX_SYNC_INTERVAL, Model},
-        group_member, invitation, membership, person,
+        group_member, invitation, membership, person, sync_conflict,
     },
 };
 
@@ -70,6 +70,7 @@ pub(super) async fn advance(service: &Organisations, page_time: Duration) -> Res
     };
     let mut repairs = Repairs::default();
     let last_id = if after_id.is_nil() {
+        sync_conflict::prune(&service.database, before.run).await?;
         repair_directories(service, before.run, end, &mut repairs).await?;
         Some(BEFORE_ACCOUNTS)
     } else {
@@ -191,7 +192,7 @@ async fn repair_accounts(
         service_accounts.into_tuple().all(service.database.read()).await?;
     for &id in ids {
         if service_accounts.contains(&id) {
-            repairs.run(id, Box::pin(removed::end_service_account(service, id))).await;
+            repairs.run(id, Box::pin(removed::follow_service_account(service, id))).await;
         } else if suspects.contains(&id) {
             repairs.run(id, Box::pin(users::follow(service, id, Trigger::FullSync))).await;
         }

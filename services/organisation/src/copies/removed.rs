@@ -7,16 +7,17 @@ use api::identity::v1::{
 use kernel::AuditAction;
 use sea_orm::{ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{found, identity, repair_record, require_same_platform};
+use super::{conflict_error, found, identity, repair_record, require_same_platform};
 use crate::{
     Organisations,
     change::Change,
-    consequences::{endings, settlement},
+    consequences::{AccountEffect, endings, settlement},
     entity::{
         former_subject, group_member,
         invitation::{self, Column, State},
-        membership,
+        membership, sync_conflict,
     },
+    grants::bookkeeping,
 };
 
 /// Returns true for a removed account that has a membership, a group, a pending invitation, or one to be erased.
@@ -58,20 +59,38 @@ pub(super) async fn end_user(
     Ok(())
 }
 
-/// Ends the memberships of a service account, if it is deleted. Returns true if it has ended any.
-pub(super) async fn end_service_account(service: &Organisations, id: Uuid) -> Result<bool, DbErr> {
+/// Suspends the memberships of a missing service account, and later ends them. Returns true if any has changed.
+pub(super) async fn follow_service_account(
+    service: &Organisations,
+    id: Uuid,
+) -> Result<bool, DbErr> {
     let mut client = ServiceAccountServiceClient::new(identity(service).await?);
     let request = GetServiceAccountRequest { id: id.to_string() };
     if id == kernel::PROVISIONING_ID || found(client.get_service_account(request).await)?.is_some()
     {
-        return Ok(false);
+        return set_suspended(service, id, false).await;
     }
     require_same_platform(service).await?;
+    if !sync_conflict::confirm(&service.database, id, service.clock.now()).await? {
+        return set_suspended(service, id, true).await.and(Err(conflict_error()));
+    }
     let change = service.begin_as_usher(AuditAction::ServiceAccountsDelete).await?;
     if memberships_of(id).lock_exclusive().one(change.connection()).await?.is_none() {
         return Ok(false);
     }
     endings::end_all(&change, id).await?;
+    change.record(repair_record("service_account", id)).await?;
+    change.commit_as_usher().await.map(|()| true)
+}
+
+async fn set_suspended(service: &Organisations, id: Uuid, is_missing: bool) -> Result<bool, DbErr> {
+    use AuditAction::{ServiceAccountsDisable, ServiceAccountsEnable};
+    let action = if is_missing { ServiceAccountsDisable } else { ServiceAccountsEnable };
+    let change = service.begin_as_usher(action).await?;
+    if !bookkeeping::copy_suspension(&change, id, is_missing, change.now).await? {
+        return Ok(false);
+    }
+    AccountEffect::of_restriction(is_missing).apply(&change, id).await?;
     change.record(repair_record("service_account", id)).await?;
     change.commit_as_usher().await.map(|()| true)
 }

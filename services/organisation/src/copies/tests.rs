@@ -22,6 +22,8 @@ testkit::on_both_databases!(
     removed_and_unknown_accounts_lose_all_that_they_had,
     a_failing_account_is_not_taken_for_gone_and_stalls_no_other,
     an_identity_service_with_another_database_ends_nothing,
+    missing_accounts_have_no_rights_until_they_are_back,
+    an_older_state_waits_a_day_and_never_lifts_a_suspension,
     slow_directories_do_not_hold_up_the_accounts,
     a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page,
     the_state_that_was_read_last_wins_whatever_its_time,
@@ -34,6 +36,13 @@ impl TestService {
         full_sync::request(self.service.database.write()).await.unwrap();
         let row = self.finish_due_sync().await;
         (row.repaired, row.failed)
+    }
+
+    /// Runs the full sync that `usher after-restore` requests.
+    pub(crate) async fn sync_restored_copies(&self) -> (i64, i64) {
+        let restore = crate::AfterRestore::open(&self.test_infra.infra).await.unwrap();
+        restore.finish(None).await.unwrap();
+        self.sync_copies().await
     }
 
     async fn finish_due_sync(&self) -> full_sync::Model {
@@ -129,7 +138,7 @@ async fn removed_and_unknown_accounts_lose_all_that_they_had(test_infra: TestInf
     }
     fixture.remove_service_account(robots[0].id);
 
-    assert_eq!(fixture.sync_copies().await, (6, 0));
+    assert_eq!(fixture.sync_restored_copies().await, (6, 0));
     for (who, may) in [(&unknown, false), (&robots[0], false), (&robots[1], true)] {
         assert_eq!(fixture.allows(who, &root, "members.read").await, may);
     }
@@ -156,12 +165,15 @@ async fn a_failing_account_is_not_taken_for_gone_and_stalls_no_other(test_infra:
     }
     people.sort_by_key(|who| who.id);
     fixture.fail_reading(people[0].id);
-    assert_eq!(fixture.sync_copies().await, (1, 1));
+    assert_eq!(fixture.sync_restored_copies().await, (1, 1));
     assert!(fixture.allows(&people[0], &root, "members.read").await);
     assert!(advance(&fixture.service, PAGE_TIME).await.is_err(), "the status shows the failure");
 
     fixture.fail_reading(kernel::Uuid::nil());
     fixture.pass(Duration::minutes(10));
+    assert_eq!(fixture.finish_due_sync().await.failed, 1);
+    assert!(fixture.copy_of(&people[0]).await.is_suspended);
+    fixture.pass(Duration::days(1));
     assert_eq!(fixture.finish_due_sync().await.repaired, 1);
     assert!(!advance(&fixture.service, PAGE_TIME).await.unwrap());
 }
@@ -174,8 +186,59 @@ async fn an_identity_service_with_another_database_ends_nothing(test_infra: Test
     fixture.remove_service_account(robot.id);
     fixture.remove_account("owner@example.com");
     fixture.remove_account(&owner.email);
-    assert_eq!(fixture.sync_copies().await, (0, 4));
+    assert_eq!(fixture.sync_restored_copies().await, (0, 4));
     assert!(fixture.allows(&owner, &root, "members.read").await);
+}
+
+async fn missing_accounts_have_no_rights_until_they_are_back(test_infra: TestInfra) {
+    let (fixture, _, root) = start(test_infra).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let robot = fixture.account("robot", "");
+    fixture.grant(&robot, root.parse().unwrap(), &["admin"]).await;
+    // The second absence has a grace period of its own.
+    for _ in 0..2 {
+        let both = [&ada, &robot].map(|who| fixture.renew(who));
+        let bring_back = fixture.back_up_accounts();
+        fixture.remove_account(&ada.email);
+        fixture.remove_service_account(robot.id);
+        fixture.report_account(&ada, ada.id, UserChange::SignedOut).await;
+        assert_eq!(fixture.sync_copies().await, (0, 2));
+        for who in &both {
+            assert!(!fixture.allows(who, &root, "members.read").await);
+        }
+        bring_back();
+        assert_eq!(fixture.sync_copies().await, (2, 0));
+        for who in &both {
+            assert!(fixture.allows(who, &root, "members.read").await);
+        }
+        fixture.pass(Duration::days(1));
+    }
+}
+
+async fn an_older_state_waits_a_day_and_never_lifts_a_suspension(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let set = |who: &Account, status, name: &str, hours| {
+        fixture.change_account(who, |user| {
+            user.set_status(status);
+            user.display_name = name.to_owned();
+            user.updated_at = Some(api::timestamp(fixture.now() + Duration::hours(hours)));
+        });
+    };
+    set(&ada, UserStatus::Suspended, "New", 0);
+    set(&owner, UserStatus::Active, "New", 0);
+    fixture.sync_copies().await;
+    set(&ada, UserStatus::Active, "Old", -1);
+    set(&owner, UserStatus::Active, "Old", -1);
+    for (outcome, name) in [((0, 2), "New"), ((1, 0), "Old")] {
+        assert_eq!(fixture.sync_copies().await, outcome);
+        assert_eq!(fixture.copy_of(&owner).await.display_name, name);
+        assert!(fixture.copy_of(&ada).await.is_suspended);
+        fixture.pass(Duration::days(1));
+    }
+    set(&ada, UserStatus::Active, "Old", 0);
+    fixture.report_account(&ada, owner.id, UserChange::Resumed).await;
+    assert!(!fixture.copy_of(&ada).await.is_suspended);
 }
 
 async fn slow_directories_do_not_hold_up_the_accounts(test_infra: TestInfra) {

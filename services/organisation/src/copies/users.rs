@@ -9,14 +9,15 @@ use kernel::AuditAction;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{
-    directories, find_user, identity, peer_error, removed, repair_record, require_same_platform,
+    conflict_error, directories, find_user, identity, peer_error, removed, repair_record,
+    require_same_platform,
 };
 use crate::{
     Organisations,
     audit::write::{Record, RemoteAction, record_remote_action},
     change::Change,
     consequences::{AccountEffect, settlement},
-    entity::{invitation, person},
+    entity::{invitation, person, sync_conflict},
     groups::{cleanup, reconciler},
     people::{revision::Revision, sign_in},
 };
@@ -35,6 +36,9 @@ const CHANGE_CLAIMS: [AuditAction; 7] = [
     AuditAction::UsersSuspend,
     AuditAction::UsersResume,
 ];
+
+/// The actions whose event proves that a missing account was removed.
+const REMOVALS: [AuditAction; 2] = [AuditAction::UsersErase, AuditAction::UsersDispose];
 
 /// The reason why an account is read.
 #[derive(Clone, Copy)]
@@ -141,7 +145,7 @@ pub(crate) async fn follow(
             if read.is_removed() {
                 cleanup::after_account(service, id).await?;
             }
-            return Ok(has_differed);
+            return if read.is_unconfirmed { Err(conflict_error()) } else { Ok(has_differed) };
         }
     }
     Err(DbErr::Custom("the copy of an account keeps changing".to_owned()))
@@ -155,6 +159,10 @@ pub(super) struct AccountRead<'a> {
     user: User,
     /// See [`Revision::new`].
     may_release: bool,
+    /// True if the account is missing or older, and must not replace the copy.
+    is_conflict: bool,
+    /// True if a full sync has found the conflict in its grace period.
+    is_unconfirmed: bool,
 }
 
 impl<'a> AccountRead<'a> {
@@ -166,16 +174,32 @@ impl<'a> AccountRead<'a> {
     ) -> Result<Option<Self>, DbErr> {
         let copy = person::Entity::find_by_id(id).one(service.database.read()).await?;
         let is_person = copy.as_ref().is_some_and(|it| !it.email.is_empty());
-        let user = match (find_user(service, id).await?, trigger) {
+        let mut user = match (find_user(service, id).await?, trigger) {
             (Some(user), _) => user,
             (None, Trigger::Refresh) => return Ok(None),
             (None, Trigger::FullSync) if !is_person => return Ok(None),
-            // An account exists before its copy and its events. So a restore or a failover has lost it.
-            (None, _) => {
-                require_same_platform(service).await?;
-                User { status: UserStatus::Disposed.into(), ..User::default() }
+            // An account exists before its copy and its events. So the identity service's database has gone back.
+            (None, _) => require_same_platform(service).await.map(|()| User::default())?,
+        };
+        let is_missing = user.status() == UserStatus::Unspecified;
+        let copied_at = copy.as_ref().and_then(|it| it.suspension_as_of);
+        let is_older = user.status() != UserStatus::Disposed
+            && user.updated_at.as_ref().and_then(api::time).is_some_and(|it| Some(it) < copied_at);
+        let is_trusted = match trigger {
+            _ if !is_missing && !is_older => true,
+            Trigger::Event(event) => is_missing && REMOVALS.contains(&event.record.action),
+            Trigger::Refresh => false,
+            Trigger::FullSync => {
+                sync_conflict::confirm(&service.database, id, service.clock.now()).await?
             }
         };
+        if is_missing && is_trusted {
+            user.set_status(UserStatus::Disposed);
+        }
+        let is_resumed = user.status() != UserStatus::Suspended
+            && copy.as_ref().is_some_and(|it| it.is_suspended);
+        let is_conflict = !is_trusted || is_older && is_resumed;
+        let is_unconfirmed = !is_trusted && matches!(trigger, Trigger::FullSync);
         let may_release = match (trigger, copy.as_ref().and_then(|it| it.provisioned_by)) {
             (Trigger::Event(event), _) => event.record.action == AuditAction::UsersProvision,
             (Trigger::FullSync, Some(former)) if user.provisioned_by_id.is_empty() => {
@@ -186,7 +210,7 @@ impl<'a> AccountRead<'a> {
             }
             _ => false,
         };
-        Ok(Some(Self { id, trigger, copy, user, may_release }))
+        Ok(Some(Self { id, trigger, copy, user, may_release, is_conflict, is_unconfirmed }))
     }
 
     /// Stores the state. Returns what [`follow`] does, or `None` if the account must be read again.
@@ -217,7 +241,9 @@ impl<'a> AccountRead<'a> {
             removed::end_user(&mut change, id, is_erased || self.was_enrolled()).await?;
         } else {
             let is_corrected = before.is_email_unverified && before.email != after.email;
-            if reported.map_or(is_corrected, |it| it == AuditAction::UsersCorrectEmail) {
+            if !self.is_conflict
+                && reported.map_or(is_corrected, |it| it == AuditAction::UsersCorrectEmail)
+            {
                 revoke_sent_elsewhere(&change, id, &user.email).await?;
             }
             if reported.is_some_and(|it| CHANGE_CLAIMS.contains(&it)) {
@@ -252,7 +278,11 @@ impl<'a> AccountRead<'a> {
         }
         let Some(copy) = person::lock(change, self.id).await? else { return Ok(None) };
         let is_unchanged = copy == *self.copy.as_ref().unwrap_or(&blank);
-        let mut revision = Revision::new(copy, &self.user, self.may_release, change.now);
+        let mut revision = if self.is_conflict {
+            Revision::of_conflict(copy, &self.user)
+        } else {
+            Revision::new(copy, &self.user, self.may_release, change.now)
+        };
         // Beside 0.3.0, only the event tells that a deactivation's consequences are due.
         if let Trigger::Event(UserEvent { record, .. }) = self.trigger
             && record.action == AuditAction::UsersSuspend

@@ -1,7 +1,7 @@
 //! The schedule and the progress of the comparison with the identity service.
 
 use kernel::{Duration, Time};
-use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, IntoActiveModel as _, QuerySelect as _, entity::prelude::*};
 
 /// Time between two full syncs of the copies of users, service accounts and directories.
 pub(crate) const MAX_SYNC_INTERVAL: Duration = Duration::days(7);
@@ -20,6 +20,8 @@ pub(crate) struct Model {
     pub has_older_process: bool,
     /// The number of the current or last run.
     pub run: i64,
+    /// The number of the run that `usher after-restore` has requested.
+    pub restore_run: i64,
     /// The last account that the current run has compared. `None` between runs.
     pub after_id: Option<Uuid>,
     /// The copies that this run has repaired, and those that it could not.
@@ -36,6 +38,13 @@ impl ActiveModelBehavior for ActiveModel {}
 pub(crate) async fn request(connection: &db::Connection) -> Result<(), DbErr> {
     let update = Entity::update_many().col_expr(Column::DueAt, Expr::value(Time::UNIX_EPOCH));
     update.exec(connection).await.map(drop)
+}
+
+/// Requests a run in which conflicts have no grace period.
+pub(crate) async fn request_after_restore(tx: &db::Transaction) -> Result<(), DbErr> {
+    let next = Expr::col(Column::Run).add(1);
+    Entity::update_many().col_expr(Column::RestoreRun, next).exec(&**tx).await?;
+    request(tx).await
 }
 
 pub(crate) async fn read(connection: &db::Connection) -> Result<Model, DbErr> {

@@ -27,9 +27,17 @@ CREATE TABLE full_sync (
     gaps bigint NOT NULL,
     has_older_process boolean NOT NULL,
     run bigint NOT NULL,
+    restore_run bigint NOT NULL,
     after_id uuid,
     repaired bigint NOT NULL,
     failed bigint NOT NULL
+);
+
+-- The accounts and directories whose original is missing, or older than its copy.
+CREATE TABLE sync_conflicts (
+    id uuid NOT NULL PRIMARY KEY,
+    created_at timestamptz NOT NULL,
+    run bigint NOT NULL
 );
 
 -- The progress of single and of bulk emails.

@@ -58,6 +58,13 @@ impl Revision {
         Self { before, after, is_deactivation }
     }
 
+    /// Leaves a copy as it is, except that a missing or suspended account suspends it.
+    pub(crate) fn of_conflict(before: Model, user: &User) -> Self {
+        let is_out = matches!(user.status(), UserStatus::Unspecified | UserStatus::Suspended);
+        let after = Model { is_suspended: before.is_suspended || is_out, ..before.clone() };
+        Self { before, after, is_deactivation: false }
+    }
+
     /// Returns the fields of the account in which the copy differs, except those of the sign-in.
     pub(crate) fn fields(&self) -> Vec<&'static str> {
         let Self { before, after, is_deactivation } = self;

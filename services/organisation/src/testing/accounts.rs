@@ -144,6 +144,16 @@ impl copy_service_server::CopyService for Accounts {
 }
 
 impl super::TestService {
+    /// Returns a function that brings back the users and service accounts as they are now.
+    pub(crate) fn back_up_accounts(&self) -> impl FnOnce() {
+        let users = self.accounts.users.lock().unwrap().clone();
+        let services = self.accounts.services.lock().unwrap().clone();
+        move || {
+            *self.accounts.users.lock().unwrap() = users;
+            *self.accounts.services.lock().unwrap() = services;
+        }
+    }
+
     /// Lets a full sync read the identity service, which has these directories.
     pub(crate) fn tell_originals(&self, directories: Vec<DirectoryState>) {
         self.tell_sign_ins();

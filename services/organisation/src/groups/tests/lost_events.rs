@@ -81,7 +81,9 @@ async fn a_full_sync_finds_joiners_leavers_and_released_people(test_infra: TestI
     fixture.tell_originals(Vec::new());
     fixture.change_account(&joiner, |user| user.provisioned_by_id.clear());
     fixture.change_account(&leaver, |user| user.provisioned_by_id.clear());
-    assert_eq!(fixture.sync_copies().await, (1, 0));
+    assert_eq!(fixture.sync_copies().await, (0, 1));
+    assert_eq!(trust.held(&joiner).await, "user*", "the directory may come back");
+    assert_eq!(fixture.sync_restored_copies().await, (1, 0));
     assert_eq!(trust.held(&joiner).await, "user");
     assert_eq!(fixture.history("directories.delete", &trust.directory.to_string()).await, 1);
     fixture.report_directory(trust.directory, 3, &["late.example"]).await;
