@@ -7,7 +7,7 @@ use std::collections::HashMap;
 
 use anyhow::{Context as _, ensure};
 use api::organisation::v1::AuditRecord;
-use kernel::{AuditAction, Duration, Time, first_id, parse_id};
+use kernel::{Duration, Time, first_id, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::plan::{Plan, time_of};
@@ -65,11 +65,6 @@ impl Export {
         Ok(export)
     }
 
-    /// Returns the detail by which the audit record of a restore names this export.
-    pub fn detail(&self) -> String {
-        format!("export={}", self.head)
-    }
-
     async fn add(
         &mut self,
         database: &db::Connection,
@@ -97,7 +92,7 @@ impl Export {
         Ok(())
     }
 
-    /// Requires that the export has all records of the backup.
+    /// Requires that the export has all records of the backup, and more.
     async fn require_to_continue(&self, database: &db::Connection) -> anyhow::Result<()> {
         ensure!(self.head.sequence > 0, "the export is empty");
         let last = self.plan.last_id;
@@ -106,13 +101,10 @@ impl Export {
             until_then + self.lost == self.head.sequence.unsigned_abs(),
             "the export does not continue the backup's audit log: it lacks some of its records"
         );
-        let later = Entity::find().filter(Column::Id.gt(last));
-        if self.lost == 0 && later.clone().one(database).await?.is_some() {
-            // An earlier run has accepted an export that ends exactly at the backup.
-            let runs = later.filter(Column::Action.eq(AuditAction::PlatformRestore.as_str()));
-            let run = runs.filter(Column::Details.contains(self.detail())).one(database).await?;
-            run.context("the export is older than the backup, or newer than the restore")?;
-        }
+        ensure!(
+            self.lost > 0,
+            "the database has all its records: it may be older than the backup, or newer than the restore"
+        );
         Ok(())
     }
 }

@@ -36,7 +36,7 @@ impl Replay {
 
     /// Returns the detail that names the export in the audit log.
     pub(super) fn detail(&self) -> String {
-        self.organisations.export.detail()
+        format!("export={}", self.organisations.export.head)
     }
 
     /// Repeats the changes, and prints them. Returns the number of those that are left to the operator.

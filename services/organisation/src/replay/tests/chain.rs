@@ -60,10 +60,8 @@ async fn only_an_export_that_continues_the_backup_is_read(test_infra: TestInfra)
     expect(chain(&[first, &rewritten, lost]), "record 2 of the export differs").await;
 
     // The restored chain forks.
-    let exact = chain(&[first, unsealed]);
-    let detail = read(&fixture, &exact, false).await.unwrap().export.detail();
-    store(&row(AuditAction::PlatformRestore, Record::default().detail(detail))).await;
+    store(&row(AuditAction::PlatformRestore, Record::default())).await;
     assert_ne!(export(&fixture).await[1].hash, good[1].hash);
     expect(good, "2 lost").await;
-    expect(exact, "0 lost").await;
+    expect(export(&fixture).await, "newer than the restore").await;
 }
