@@ -1,5 +1,7 @@
 //! An operator restores a backup, and runs `usher after-restore` before the services start.
 
+mod replay;
+
 use std::{fs, process::Command};
 
 use serde_json::json;
