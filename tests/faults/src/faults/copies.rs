@@ -15,14 +15,14 @@ use tokio::time::Instant;
 
 pub use self::random::disturb_events;
 use self::tenant::{Step, Tenant};
-use crate::scene::Scene;
+use crate::scene::{Layout, Scene};
 
 /// Changes accounts while the organisation service cannot reach RabbitMQ, which then loses its data.
 ///
 /// The rights become right without the broker; the function returns how long that took. Webhooks follow when the
 /// broker is back, and each change has one audit record.
 pub async fn lose_account_events() -> Duration {
-    let mut scene = Scene::start().await;
+    let mut scene = start_scene().await;
     let (proxy, url) = scene.proxy("organisation", "USHER_BUS_URL").await;
     scene.restart("organisation", &[("USHER_BUS_URL", &url)]).await;
     let staff = Provisioning::at(&scene.platform).await;
@@ -62,7 +62,7 @@ pub async fn lose_account_events() -> Duration {
 ///
 /// Returns the time from the services' readiness until the leaver has no rights.
 pub async fn restore_dump_in_flight() -> Duration {
-    let mut scene = Scene::start().await;
+    let mut scene = start_scene().await;
     let staff = Provisioning::at(&scene.platform).await;
     let mut tenant = Tenant::new(&scene.platform, &staff, "dump", 2).await;
     scene.platform.process("organisation").kill();
@@ -82,6 +82,15 @@ pub async fn restore_dump_in_flight() -> Duration {
     let start = Instant::now();
     tenant.until_allowed(&[1]).await;
     start.elapsed()
+}
+
+/// Starts the services so that they accept the mocks of an identity provider and an application.
+async fn start_scene() -> Scene {
+    let settings =
+        [("USHER_ENVIRONMENT", "development"), ("USHER_CALLBACK_PRIVATE_NETWORKS", "true")];
+    let scene = Scene::start_as(Layout::Services, &settings).await;
+    scene.until_bound("organisation.users").await;
+    scene
 }
 
 /// Waits until the outbox of the identity service is empty.

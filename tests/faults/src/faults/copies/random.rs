@@ -11,13 +11,11 @@ use stories::Provisioning;
 use tokio::time::{Instant, interval};
 
 use super::{
+    start_scene,
     tenant::{Step, Tenant},
     until_published,
 };
-use crate::{
-    faults::unbound::{EXCHANGE, channel_to},
-    scene::Scene,
-};
+use crate::faults::unbound::{EXCHANGE, channel_to};
 
 /// The events that are disturbed, each with its consumer's queue.
 const ROUTES: [(&str, &str); 2] = [
@@ -31,7 +29,7 @@ const PEOPLE: usize = 4;
 ///
 /// Both end with the same rights, copies and audit records.
 pub async fn disturb_events(seeds: Range<u64>, steps: usize) {
-    let scene = Scene::start().await;
+    let scene = start_scene().await;
     let staff = Provisioning::at(&scene.platform).await;
     let channel = channel_to(&scene.platform.bus).await;
     let options = QueueDeclareOptions { exclusive: true, ..Default::default() };
