@@ -3,11 +3,12 @@ use std::sync::Arc;
 use api::{operations::v1::*, organisation::v1::*};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use prost_types::FieldMask;
+use sea_orm::EntityTrait as _;
 use testkit::{HttpRequest, HttpSink, TestInfra, eventually};
 use tonic::Status;
 
 use crate::{
-    entity::organisation::PLATFORM,
+    entity::{application, organisation::PLATFORM},
     testing::{Account, TestService, reason, violations},
     webhooks::callback::sign,
 };
@@ -346,7 +347,8 @@ async fn a_chosen_webhook_secret_signs_until_it_is_rotated(mut test_infra: TestI
     let rotated =
         tenant.applications().rotate_callback_secret(rotation).await.unwrap().into_inner();
     // Usher 0.2.0 knows no chosen secrets. If it rotates one, it shows the derived secret.
-    let seed = kernel::Sealed { id: id.parse().unwrap(), generation: 2 };
+    let stored = application::Entity::find_by_id(kernel::parse_id(&id).unwrap());
+    let seed = stored.one(fixture.service.database.read()).await.unwrap().unwrap().callback_seed();
     let derived = fixture.service.callback_key.secret(seed);
     assert_eq!(rotated.callback_secret, format!("whsec_{}", STANDARD.encode(derived)));
     remove(id).await;

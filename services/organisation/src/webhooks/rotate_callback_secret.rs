@@ -12,6 +12,9 @@ use crate::{
     writers::Update,
 };
 
+/// The start of 2020 in Unix time. The seconds since then fit a generation until 2088.
+const GENERATION_EPOCH: i64 = 1_577_836_800;
+
 /// Replaces the callback secret. The earlier one no longer signs callbacks.
 ///
 /// Only the first answer contains the new secret: it is not stored, and a repeated request returns none.
@@ -27,8 +30,12 @@ pub(crate) async fn rotate_callback_secret(
 
     let change = service.begin(call).await?;
     let found = find_managed(&change, call, id).await?;
+    // A restore turns a counter back, which would then repeat earlier secrets. So the generation follows the clock.
+    let seconds = i32::try_from(change.now.timestamp() - GENERATION_EPOCH).unwrap_or_default();
+    let generation = Expr::case(Column::SecretGeneration.lt(seconds), Expr::value(seconds))
+        .finally(Expr::col(Column::SecretGeneration).add(1));
     let update = Update::new(application::Entity, Column::Id.eq(id), change.now)
-        .set(Column::SecretGeneration, Expr::col(Column::SecretGeneration).add(1));
+        .set(Column::SecretGeneration, generation);
     let rotated =
         update.exec_without_webhook(&change).await?.pop().ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, found.organisation_id)).await?;

@@ -270,3 +270,19 @@ async fn the_roles_of_groups_go_again_or_are_reported() {
         assert_eq!(scene.held(who).await, "", "{}", who.email);
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_rotation_after_a_restore_repeats_no_webhook_secret() {
+    let mut scene = Scene::new().await;
+    let id = applications::create(&scene.owner, &scene.root).await.id;
+    let rotate = async |by: &Account| {
+        let request = RotateCallbackSecretRequest { id: id.clone(), ..Default::default() };
+        by.applications().rotate_callback_secret(request).await.unwrap().into_inner()
+    };
+    scene.back_up().await;
+    let lost = [rotate(&scene.operator).await, rotate(&scene.operator).await];
+    assert_ne!(lost[0], lost[1]);
+    scene.fixture.pass(Duration::seconds(1));
+    scene.restore().await;
+    assert!(!lost.contains(&rotate(&scene.operator).await));
+}
