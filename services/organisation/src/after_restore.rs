@@ -77,7 +77,18 @@ mod tests {
         testing::TestService,
     };
 
-    testkit::on_both_databases!(due_notices_get_their_events_before_the_service_starts);
+    testkit::on_both_databases!(
+        due_notices_get_their_events_before_the_service_starts,
+        a_full_sync_is_requested
+    );
+
+    async fn a_full_sync_is_requested(test_infra: TestInfra) {
+        let mut fixture = TestService::set(test_infra).await;
+        fixture.halt().await;
+        AfterRestore(fixture.service.clone()).finish(None).await.unwrap();
+        let row = full_sync::read(fixture.service.database.read()).await.unwrap();
+        assert_eq!((row.due_at, row.restore_run), (kernel::Time::UNIX_EPOCH, row.run + 1));
+    }
 
     async fn due_notices_get_their_events_before_the_service_starts(test_infra: TestInfra) {
         let mut fixture = TestService::set(test_infra).await;

@@ -77,6 +77,11 @@ pub(super) fn effects(
         }
 
         ServiceAccountsDelete => make(Loss::ServiceAccountDeletion(id)),
+        // A full sync has missed the account, or found it again. That does not tell whether it was disabled.
+        ServiceAccountsDisable | ServiceAccountsEnable if has("reason", &["full_sync"]) => {
+            let effect = if action == ServiceAccountsDisable { Make } else { Undo };
+            vec![(task(Task::Settings("service account")), effect)]
+        }
         ServiceAccountsDisable => make(Loss::Disabling(id)),
         ServiceAccountsEnable => vec![(Loss::Disabling(id), Undo)],
         ServiceAccountsRotateSecret => make(task(Task::Secret("secret of service account"))),
@@ -105,7 +110,9 @@ pub(super) fn effects(
         }
 
         InvitationsRevoke => make(Loss::Revocation(id)),
-        InvitationsReissue => make(task(Task::Secret("link of invitation"))),
+        InvitationsReissue | InvitationsRenew | InvitationsResend => {
+            make(task(Task::Secret("link of invitation")))
+        }
         InvitationsUpdate => make(task(Task::Settings("invitation"))),
         ApplicationsGrantAccess if is_invitation => make(task(Task::Settings("invitation"))),
         InvitationImportsDelete => make(Loss::ImportDeletion(id)),
@@ -176,9 +183,7 @@ pub(super) fn effects(
         | InvitationsCreate
         | InvitationsDecline
         | InvitationsImport
-        | InvitationsRenew
         | InvitationsReplaceOwner
-        | InvitationsResend
         | InvitationsTakeOver
         | MembersProposeName
         | OrganisationsCreate

@@ -160,6 +160,10 @@ fn each_history_leaves_the_changes_in_the_table() {
         groups.update group;added=0;removed=1;scim => Provisioning
         groups.update group;removed_ids=ADA => GroupMember
         groups.update group;removed_ids=ADA | groups.update group;added=99 =>
+        invitations.resend invitation => Secret
+        invitations.renew invitation => Secret
+        service_accounts.disable service_account;reason=full_sync => Settings
+        service_accounts.disable service_account, service_accounts.enable service_account;reason=full_sync => Disabling
         members.transfer membership => Unknown";
     for row in table.replace("ADA", &ADA.to_string()).lines() {
         let (history, expected) = row.split_once(" =>").unwrap();
