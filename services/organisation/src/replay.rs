@@ -6,6 +6,7 @@ mod export;
 mod loss;
 mod meaning;
 mod plan;
+mod revocation;
 #[cfg(test)]
 mod tests;
 
@@ -29,12 +30,11 @@ use crate::{
         role::{BuiltIn, Roles},
     },
     entity::{
-        application, group, group_mapping, group_member, invitation, invitation_import,
-        organisation, role,
+        application, group, group_mapping, group_member, invitation_import, organisation, role,
     },
     error::Error,
     grants::Member,
-    group_mappings, groups, invitation_imports, invitations, memberships, organisations, roles,
+    group_mappings, groups, invitation_imports, memberships, organisations, roles,
 };
 
 /// A verified audit export, and the restored database.
@@ -68,6 +68,9 @@ impl Replay {
             Loss::Rights { member, organisation } => {
                 self.remove_rights(member, organisation, entry).await
             }
+            Loss::Revocation(id) | Loss::Acceptance(id) => {
+                self.close_invitation(id, loss, entry).await
+            }
             Loss::RoleDeletion(id) => self.delete_role(id).await,
             _ => Ok(self.dispatch(loss, entry).await?),
         }
@@ -79,15 +82,6 @@ impl Replay {
             Loss::Erasure(id) => {
                 let request = RemoveAllMembershipsRequest { user_id: id.to_string() };
                 self.run(MembersRemove, memberships::remove_all::remove_all, request).await?;
-            }
-            Loss::Revocation(id) | Loss::Acceptance(id) => {
-                let is_revoked = matches!(loss, Loss::Revocation(_));
-                let open = self.open_invitation(id).await?;
-                if !open.is_some_and(|it| is_revoked || self.export.plan.returns_rights(&it)) {
-                    return Ok(false);
-                }
-                let request = RevokeInvitationRequest { id: id.to_string(), ..Default::default() };
-                self.run(InvitationsRevoke, invitations::revoke::revoke, request).await?;
             }
             Loss::ImportDeletion(id) if self.has::<invitation_import::Entity>(id).await? => {
                 let request =
@@ -178,7 +172,7 @@ impl Replay {
                     || self.has::<application::Entity>(id).await?
                     || self.has::<role::Entity>(id).await?
                     || self.has::<group_mapping::Entity>(id).await?
-                    || self.open_invitation(id).await?.is_some());
+                    || self.has_open_invitation(id).await?);
             }
             Loss::Unknown(_) => {}
             _ => return Ok(false),
@@ -310,14 +304,6 @@ impl Replay {
         let request = DeleteRoleRequest { id: id.to_string(), ..Default::default() };
         self.run(RolesDelete, roles::delete::delete, request).await?;
         Ok(true)
-    }
-
-    /// Returns an invitation that can be accepted or renewed.
-    async fn open_invitation(&self, id: Uuid) -> Result<Option<invitation::Model>, DbErr> {
-        let found = invitation::Entity::find_by_id(id).one(self.service.database.read()).await?;
-        Ok(found.filter(|it| {
-            matches!(it.state, invitation::State::Pending | invitation::State::Expired)
-        }))
     }
 
     /// Returns a membership, unless it has begun after the restore, or its time is over.

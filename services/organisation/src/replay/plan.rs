@@ -113,6 +113,14 @@ impl Plan {
             kept.filter(|keys| keys.contains(old)).for_each(|keys| keys.extend([new.to_owned()]));
         }
         let mut effects = effects(record, directory).unwrap_or_default();
+        if let Some(&(Loss::Acceptance(id), _)) = effects.first()
+            && [Loss::Acceptance(id), Loss::Revocation(id)]
+                .iter()
+                .any(|it| self.standing(it).is_some())
+        {
+            // Only the restore has opened this invitation again, so nobody has decided on a new grant.
+            return;
+        }
         if let [(Loss::MemberSuspension { member, organisation }, Effect::Undo)] = effects[..] {
             // This also answers the suspension of a member whose roles were all replaced.
             effects.push((Loss::Rights { member, organisation }, Effect::Undo));
@@ -167,6 +175,11 @@ impl Plan {
             .any(|it| self.standing(it.0).is_some())
     }
 
+    /// Returns true if a suspension or a deactivation of this user stands.
+    pub(super) fn is_suspended(&self, user: Uuid) -> bool {
+        self.standing(&Loss::Suspension(user)).is_some() || self.is_deactivated(user)
+    }
+
     /// Returns true if accepting an invitation again would give what its invitee has lost since.
     pub(super) fn returns_rights(&self, offer: &invitation::Model) -> bool {
         let member = offer.invitee_id;
@@ -177,11 +190,11 @@ impl Plan {
             };
             !keeps(None, &offer.roles) || !keeps(offer.application_id, &offer.application_roles)
         });
-        let suspensions =
-            [Loss::Suspension(member), Loss::MemberSuspension { member, organisation }];
-        has_lost
-            || self.is_deactivated(member)
-            || suspensions.iter().any(|it| self.standing(it).is_some())
+        let limits = [
+            Loss::MemberSuspension { member, organisation },
+            Loss::Validity { member, organisation },
+        ];
+        has_lost || self.is_suspended(member) || limits.iter().any(|it| self.standing(it).is_some())
     }
 
     /// Notes the directory that a record is about, and returns the one that is its actor.

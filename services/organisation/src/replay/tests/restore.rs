@@ -286,3 +286,41 @@ async fn a_rotation_after_a_restore_repeats_no_webhook_secret() {
     scene.restore().await;
     assert!(!lost.contains(&rotate(&scene.operator).await));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn invitations_accepted_before_a_late_replay_are_reported() {
+    let mut scene = Scene::new().await;
+    let mut offers = Vec::new();
+    for name in ["revoked", "left", "limited", "stayed"] {
+        let who = scene.fixture.person(&format!("{name}@example.com"));
+        let id = scene.fixture.invite(&scene.owner, &scene.root, &who.email).await;
+        offers.push((who, AcceptInvitationRequest { id, ..Default::default() }));
+    }
+    scene.back_up().await;
+
+    let request = RevokeInvitationRequest { id: offers[0].1.id.clone(), ..Default::default() };
+    scene.owner.invitations().revoke_invitation(request).await.unwrap();
+    for (who, request) in &offers[1..] {
+        who.invitations().accept_invitation(request.clone()).await.unwrap();
+    }
+    scene.remove(&offers[1].0).await;
+    let membership = Some(Membership {
+        organisation_id: scene.root.clone(),
+        user_id: offers[2].0.id.to_string(),
+        expires_at: Some(api::timestamp(scene.fixture.now() + Duration::days(1))),
+        ..Default::default()
+    });
+    let request = UpdateMembershipRequest {
+        membership,
+        update_mask: mask("expires_at"),
+        ..Default::default()
+    };
+    scene.owner.memberships().update_membership(request).await.unwrap();
+    scene.restore().await;
+
+    assert_eq!(scene.replay(true).await, "Revocation Acceptance Acceptance");
+    for (who, request) in offers {
+        scene.fixture.renew(&who).invitations().accept_invitation(request).await.unwrap();
+    }
+    assert_eq!(scene.replay(false).await, ["FailedPrecondition"; 3].join(" "));
+}

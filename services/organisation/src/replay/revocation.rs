@@ -1,0 +1,53 @@
+//! Revokes the invitations that a restore has opened again.
+
+use api::organisation::v1::RevokeInvitationRequest;
+use kernel::AuditAction;
+use sea_orm::entity::prelude::*;
+use tonic::Status;
+
+use super::{Entry, Loss, Replay};
+use crate::{
+    entity::invitation::{self, State},
+    error::Error,
+    invitations,
+};
+
+/// The states in which an invitation can be accepted or renewed.
+const OPEN: [State; 2] = [State::Pending, State::Expired];
+
+impl Replay {
+    /// Revokes an invitation that was revoked, or that would return lost rights. Fails if it is too late for that.
+    pub(super) async fn close_invitation(
+        &self,
+        id: Uuid,
+        loss: &Loss,
+        entry: &Entry,
+    ) -> Result<bool, Status> {
+        let found = invitation::Entity::find_by_id(id).one(self.service.database.read()).await;
+        let Some(found) = found.map_err(Error::from)? else { return Ok(false) };
+        if matches!(loss, Loss::Acceptance(_)) && !self.export.plan.returns_rights(&found) {
+            return Ok(false);
+        }
+        if found.state == State::Accepted && found.updated_at > entry.at {
+            return Err(Status::failed_precondition(format!(
+                "it was accepted after the restore: check the rights of member {} of {}",
+                found.invitee_id, found.organisation_id
+            )));
+        }
+        let is_open = OPEN.contains(&found.state);
+        if is_open {
+            self.revoke(id).await?;
+        }
+        Ok(is_open)
+    }
+
+    pub(super) async fn has_open_invitation(&self, id: Uuid) -> Result<bool, DbErr> {
+        let found = invitation::Entity::find_by_id(id).one(self.service.database.read()).await?;
+        Ok(found.is_some_and(|it| OPEN.contains(&it.state)))
+    }
+
+    async fn revoke(&self, id: Uuid) -> Result<(), Error> {
+        let request = RevokeInvitationRequest { id: id.to_string(), ..Default::default() };
+        self.run(AuditAction::InvitationsRevoke, invitations::revoke::revoke, request).await
+    }
+}
