@@ -16,6 +16,19 @@ use crate::{
 const OPEN: [State; 2] = [State::Pending, State::Expired];
 
 impl Replay {
+    /// Revokes a user's open invitations from before the restore. Returns their number.
+    pub async fn revoke_invitations(&self, user: Uuid) -> Result<usize, Status> {
+        let open = invitation::Entity::find()
+            .filter(invitation::Column::InviteeId.eq(user))
+            .filter(invitation::Column::Id.lte(self.export.plan.last_id))
+            .filter(invitation::Column::State.is_in(OPEN));
+        let open = open.all(self.service.database.read()).await.map_err(Error::from)?;
+        for offer in &open {
+            self.revoke(offer.id).await?;
+        }
+        Ok(open.len())
+    }
+
     /// Revokes an invitation that was revoked, or that would return lost rights. Fails if it is too late for that.
     pub(super) async fn close_invitation(
         &self,

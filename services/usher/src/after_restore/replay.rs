@@ -83,6 +83,18 @@ impl Replay {
         let identity = &self.identity;
         match *loss {
             Loss::Erasure(id) => identity.erase(id).await,
+            // An account that is only invited cannot be suspended, so it must not enrol.
+            Loss::Suspension(user) | Loss::Deactivation { user, .. }
+                if !identity.has(user).await? =>
+            {
+                let count = self.organisations.revoke_invitations(user).await?;
+                if count > 0 {
+                    println!(
+                        "User {user} is not enrolled. Invitations revoked instead of a suspension: {count}"
+                    );
+                }
+                Ok(false)
+            }
             Loss::Suspension(id) => identity.suspend(id).await,
             Loss::Deactivation { user, directory } => identity.deactivate(user, directory).await,
             Loss::Password(id) => identity.force_password_reset(id, entry.at).await,

@@ -324,3 +324,22 @@ async fn invitations_accepted_before_a_late_replay_are_reported() {
     }
     assert_eq!(scene.replay(false).await, ["FailedPrecondition"; 3].join(" "));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leaver_loses_all_invitations_from_before_the_restore() {
+    let mut scene = Scene::new().await;
+    let Scene { fixture, owner, root, .. } = &scene;
+    let school = fixture.organisation(owner, "School", root).await;
+    let ada = fixture.person("ada@example.com");
+    fixture.invite(owner, root, &ada.email).await;
+    fixture.invite(owner, &school, &ada.email).await;
+    fixture.invite(owner, root, "bob@example.com").await;
+    scene.back_up().await;
+    fixture.organisation(owner, "Lost", root).await;
+    scene.restore().await;
+
+    let replay = read(&scene.fixture, &scene.records, false).await.unwrap();
+    assert_eq!(replay.revoke_invitations(ada.id).await.unwrap(), 2);
+    scene.fixture.invite(&scene.operator, &school, &ada.email).await;
+    assert_eq!(replay.revoke_invitations(ada.id).await.unwrap(), 0);
+}
