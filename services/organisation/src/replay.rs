@@ -13,7 +13,7 @@ mod tests;
 use api::organisation::v1::*;
 use kernel::{AuditAction, AuditAction::*, Uuid};
 use prost_types::FieldMask;
-use sea_orm::{DbErr, EntityTrait, PrimaryKeyTrait};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait, PrimaryKeyTrait, QueryFilter as _};
 use service::{Caller, Infra};
 use tonic::Status;
 
@@ -30,7 +30,8 @@ use crate::{
         role::{BuiltIn, Roles},
     },
     entity::{
-        application, group, group_mapping, group_member, invitation_import, organisation, role,
+        application, group, group_mapping, group_member, invitation_import, membership,
+        organisation, role,
     },
     error::Error,
     grants::Member,
@@ -80,6 +81,10 @@ impl Replay {
         let database = self.service.database.read();
         match *loss {
             Loss::Erasure(id) => {
+                let held = membership::Entity::find().filter(membership::Column::SubjectId.eq(id));
+                for row in held.all(database).await? {
+                    self.require_other_owner(id, row.organisation_id).await?;
+                }
                 let request = RemoveAllMembershipsRequest { user_id: id.to_string() };
                 self.run(MembersRemove, memberships::remove_all::remove_all, request).await?;
             }
@@ -240,6 +245,9 @@ impl Replay {
         application: Option<Uuid>,
         roles: Vec<String>,
     ) -> Result<(), Error> {
+        if application.is_none() && !roles.iter().any(|key| key == BuiltIn::Owner.key()) {
+            self.require_other_owner(member, organisation).await?;
+        }
         let user_id = member.to_string();
         let organisation_id = organisation.to_string();
         match application.map(|id| id.to_string()) {
@@ -286,12 +294,30 @@ impl Replay {
     }
 
     async fn suspend(&self, member: Uuid, organisation: Uuid) -> Result<(), Error> {
+        self.require_other_owner(member, organisation).await?;
         let request = SuspendMembershipRequest {
             organisation_id: organisation.to_string(),
             user_id: member.to_string(),
             ..Default::default()
         };
         self.run(MembersSuspend, memberships::suspend::suspend, request).await
+    }
+
+    /// Fails for an owner of a root if the replay suspends the accounts of all its other owners.
+    ///
+    /// The use cases still count those, because the copies of accounts follow only when the services start.
+    async fn require_other_owner(&self, member: Uuid, organisation: Uuid) -> Result<(), Error> {
+        let database = self.service.database.read();
+        let owners = membership::permanent_owners(database, organisation, self.service.clock.now());
+        let owners = Vec::from_iter(owners.all(database).await?.iter().map(|it| it.subject_id));
+        let is_last = owners.len() > 1
+            && owners.contains(&member)
+            && owners.iter().all(|id| *id == member || self.export.plan.is_suspended(*id));
+        let node = organisation::Entity::find_by_id(organisation);
+        if is_last && node.one(database).await?.is_some_and(|it| it.depth <= 1) {
+            return Err(Error::LastOwner);
+        }
+        Ok(())
     }
 
     /// Deletes a role that nobody holds. A replacement would grant rights.

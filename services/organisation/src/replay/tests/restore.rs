@@ -7,7 +7,10 @@ use kernel::{Duration, Uuid};
 use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 
-use super::{super::mask, export, read};
+use super::{
+    super::{Entry, Loss, mask},
+    export, read,
+};
 use crate::{
     applications::tests as applications,
     grants::Member,
@@ -342,4 +345,26 @@ async fn a_leaver_loses_all_invitations_from_before_the_restore() {
     assert_eq!(replay.revoke_invitations(ada.id).await.unwrap(), 2);
     scene.fixture.invite(&scene.operator, &school, &ada.email).await;
     assert_eq!(replay.revoke_invitations(ada.id).await.unwrap(), 0);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_owner_whose_account_is_suspended_again_does_not_count() {
+    let mut scene = Scene::new().await;
+    let directory = scene.fixture.directory().await;
+    let leaver = scene.member("leaver", &["owner"]).await;
+    scene.fixture.provision(&leaver, directory, true).await;
+    scene.remove(&scene.operator).await;
+    scene.back_up().await;
+
+    scene.member("successor", &["owner"]).await;
+    scene.fixture.provision(&leaver, directory, false).await;
+    scene.suspend(&scene.owner).await;
+    scene.remove(&scene.owner).await;
+    scene.restore().await;
+
+    assert_eq!(scene.replay(false).await, "LAST_OWNER LAST_OWNER");
+    let replay = read(&scene.fixture, &scene.records, false).await.unwrap();
+    let erased = Box::pin(replay.repeat(&Loss::Erasure(scene.owner.id), &Entry::default())).await;
+    assert_eq!(reason(erased), "LAST_OWNER");
+    assert_eq!(scene.held(&scene.owner).await, "owner");
 }
