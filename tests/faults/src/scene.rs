@@ -75,7 +75,14 @@ impl Scene {
 
     /// Starts a platform on these servers.
     pub async fn start_on(servers: Servers) -> Self {
-        Self::new(Platform::on(&servers, &SETTINGS).await, Some(servers)).await
+        Self::start_services(servers, &SETTINGS).await
+    }
+
+    async fn start_services(servers: Servers, settings: &[(&str, &str)]) -> Self {
+        let scene = Self::new(Platform::on(&servers, settings).await, Some(servers)).await;
+        // Until then, a delivery report may reach only the identity service, and is reconciled minutes later.
+        scene.until_bound("organisation.deliveries").await;
+        scene
     }
 
     /// Starts a platform of another version on the servers of the test run.
@@ -91,10 +98,7 @@ impl Scene {
         let settings = [&SETTINGS, settings].concat();
         match layout {
             Layout::OneProcess => Self::new(Platform::up(&settings).await, None).await,
-            Layout::Services => {
-                let servers = Servers::of_this_run();
-                Self::new(Platform::on(&servers, &settings).await, Some(servers)).await
-            }
+            Layout::Services => Self::start_services(Servers::of_this_run(), &settings).await,
         }
     }
 
