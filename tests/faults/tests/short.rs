@@ -31,9 +31,7 @@ trials! {
     }
     "needs PostgreSQL, RabbitMQ, Redis: cargo xtask test" {
         killing_mailer_does_no_harm: kill_service("mailer", 5, 5),
-        killing_rabbitmq_does_no_harm: kill_server(Kind::RabbitMq, size(1, 2), 5),
         killing_postgres_does_no_harm: kill_server(Kind::Postgres, 2, 5),
-        killing_redis_does_no_harm: kill_server(Kind::Redis, 2, 5),
         a_crash_after_commit_does_no_harm: crash_at_point(CRASH_POINTS[0], 2, 5),
         cutting_off_the_mail_server_does_no_harm: cut_off(NETWORKS[4], 1..=3, 5),
         an_unbound_queue_does_no_harm: unbind_the_queue(20, ""),
@@ -51,6 +49,8 @@ trials! {
     }
     "long, needs PostgreSQL, RabbitMQ, Redis: cargo xtask test --all" {
         an_smtp_outage_ends_for_held_mails_too: end_smtp_outage(Services, 300),
+        killing_rabbitmq_does_no_harm: kill_server(Kind::RabbitMq, 2, 5),
+        killing_redis_does_no_harm: kill_server(Kind::Redis, 2, 5),
         killing_identity_does_no_harm: kill_service("identity", 5, 5),
         killing_organisation_does_no_harm: kill_service("organisation", 5, 5),
         killing_notification_does_no_harm: kill_service("notification", 5, 5),
