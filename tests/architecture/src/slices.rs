@@ -7,7 +7,7 @@ use crate::source::{Source, Token, paths};
 
 /// The folders whose files are not use cases.
 const OTHER_FOLDERS: [&str; 9] =
-    ["bin", "consumers", "replay", "domain", "engine", "entity", "grants", "migration", "testing"];
+    ["bin", "consumers", "domain", "engine", "entity", "grants", "migration", "replay", "testing"];
 
 /// The packages without use cases: the command line and the REST gateway.
 const OTHER_PACKAGES: [&str; 2] = ["gateway", "usher"];
