@@ -152,6 +152,15 @@ impl Caller {
         self.subject == kernel::PROVISIONING_ID
     }
 
+    /// Returns true for one of Usher's own services. People and all other service accounts have sessions.
+    ///
+    /// A scope would not do: the identity service of an earlier release resets the scopes when it starts.
+    pub fn is_own_service(&self) -> bool {
+        matches!(self.kind, CallerKind::Service { .. })
+            && self.session.is_none()
+            && !self.is_provisioning()
+    }
+
     /// Returns true if the caller is a person, and not an application that acts for them.
     pub fn is_person(&self) -> bool {
         self.acts_only_in.is_none() && matches!(self.kind, CallerKind::Person { .. })

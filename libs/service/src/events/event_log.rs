@@ -26,9 +26,7 @@ impl EventLogService for EventLog {
         request: Request<ReadEventLogRequest>,
     ) -> Result<Response<ReadEventLogResponse>, Status> {
         let caller = Caller::of(&request)?;
-        // People and all other service accounts have sessions. A new scope would not do: the identity service of an
-        // earlier release resets the scopes when it starts.
-        if caller.session.is_some() || caller.is_provisioning() {
+        if !caller.is_own_service() {
             let text = "only Usher's own services can read the event log";
             let code = Code::PermissionDenied;
             return Err(status::refusal(
