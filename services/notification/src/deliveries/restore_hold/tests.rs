@@ -87,3 +87,24 @@ async fn a_later_restore_holds_emails_again(test_infra: TestInfra) {
     restore(&mut fixture).await;
     assert_eq!(claim(&fixture, &mail).await, "restore_held");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_release_finds_the_email_of_a_simultaneous_claim_on_postgres() {
+    let mut fixture = TestService::set(TestInfra::postgres().await).await;
+    let mail = fixture.new_mail();
+    let hold = restore(&mut fixture).await;
+    // The claim reads the hold, and then waits before it stores its delivery.
+    let tx = hold.database.begin().await.unwrap();
+    tx.execute_unprepared("LOCK TABLE deliveries IN SHARE MODE").await.unwrap();
+    let release = async {
+        testkit::until_waiting(&hold.database, 1).await;
+        hold.decide(HoldDecision::Release).await.unwrap()
+    };
+    let unlock = async {
+        testkit::until_waiting(&hold.database, 2).await;
+        tx.commit().await.unwrap();
+    };
+    let (reason, released, ()) = tokio::join!(claim(&fixture, &mail), release, unlock);
+    assert_eq!((&*reason, released), ("restore_held", 1));
+}
