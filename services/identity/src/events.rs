@@ -103,6 +103,21 @@ pub(crate) async fn publish_as(
         .await
 }
 
+/// Publishes that a person has used up one of their recovery codes.
+pub(crate) async fn publish_used_code(
+    identity: &Identity,
+    tx: &Transaction,
+    user: Uuid,
+    code: Uuid,
+) -> Result<(), DbErr> {
+    let event = UserChanged {
+        fields: vec!["factors".to_owned()],
+        recovery_code_id: code.to_string(),
+        ..change_event(user, UserChange::Updated, None)
+    };
+    publish_event(identity, tx, user, event).await
+}
+
 fn change_event(user: Uuid, change: UserChange, by: Option<Actor<'_>>) -> UserChanged {
     let (actor_id, by_service_account) = match by {
         Some(Actor::Caller(caller)) => (caller.subject.to_string(), !caller.is_person()),

@@ -13,11 +13,11 @@ use crate::{
     device::network::ClientNetwork,
     directories,
     entity::{
-        directory, scim_token, scim_user, service_account,
+        directory, factor, scim_token, scim_user, service_account,
         user::{self, Cause},
     },
     error::Error,
-    events::{Actor, publish_change},
+    events::{Actor, publish_change, publish_used_code},
     passwords::hashing::random_hash,
     scim_provisioning, service_accounts, users,
 };
@@ -105,6 +105,19 @@ impl Replay {
             user::set_password(&tx, &user, random_hash()?, identity.clock.now()).await?;
             publish_change(identity, &tx, id, UserChange::Password, Some(&self.caller), None)
                 .await?;
+            Ok(tx.commit().await?)
+        };
+        self.run(is_due, change).await
+    }
+
+    /// Deletes a recovery code. The person's other codes stay, because they may have lost their authenticator.
+    pub async fn remove_recovery_code(&self, user: Uuid, id: Uuid) -> Result<bool, Status> {
+        let found = self.find::<factor::Entity>(id).await?;
+        let is_due = found.is_some_and(|it| it.kind == factor::Kind::RecoveryCode);
+        let change = async {
+            let tx = self.identity.database.begin().await?;
+            factor::Entity::delete_by_id(id).exec(&*tx).await?;
+            publish_used_code(&self.identity, &tx, user, id).await?;
             Ok(tx.commit().await?)
         };
         self.run(is_due, change).await

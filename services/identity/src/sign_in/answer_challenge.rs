@@ -29,7 +29,8 @@ use crate::{
 /// The user's row is locked meanwhile. So of many simultaneous calls with one code, one succeeds. A new number or
 /// factor stays in the challenge until that is completed.
 ///
-/// Events: `identity.account.mail.v1` if a recovery code is used, and `identity.user.changed.v1` for a new account.
+/// Events: `identity.user.changed.v1` for a new account or a used recovery code, and `identity.account.mail.v1` for
+/// the latter.
 pub(crate) async fn answer_challenge(
     identity: &Identity,
     device: Device,

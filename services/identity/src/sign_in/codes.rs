@@ -19,6 +19,7 @@ use crate::{
         user,
     },
     error::Error,
+    events::publish_used_code,
     links::{self, codes::is_code_of},
     sessions::methods::Method,
 };
@@ -168,9 +169,8 @@ async fn use_recovery_code(
         .filter(factor::Column::UserId.eq(user.id))
         .filter(factor::Column::Kind.eq(Kind::RecoveryCode))
         .filter(factor::Column::Data.eq(recovery_codes::hash(user.id, code)));
-    let is_used = used.exec(&**tx).await?.rows_affected > 0;
-    if is_used {
-        changes::notify(identity, tx, user, Change::CodeUsed).await?;
-    }
-    Ok(is_used)
+    let Some(used) = used.exec_with_returning(&**tx).await?.pop() else { return Ok(false) };
+    publish_used_code(identity, tx, user.id, used.id).await?;
+    changes::notify(identity, tx, user, Change::CodeUsed).await?;
+    Ok(true)
 }

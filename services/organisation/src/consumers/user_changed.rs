@@ -87,13 +87,14 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     };
     let fields = event.fields.iter().take(10).map(|field| format!("field={field}"));
     let successor = parse_id(&event.replaced_by_id).ok().map(|id| format!("replaced_by={id}"));
+    let code = parse_id(&event.recovery_code_id).ok().map(|id| format!("recovery_code={id}"));
     let record = RemoteAction {
         actor: (actor, kind),
         action,
         at: message.time,
         organisation: PLATFORM,
         target: ("user", Some(user)),
-        details: fields.chain(successor).collect(),
+        details: fields.chain(successor).chain(code).collect(),
     };
     Some((user, record))
 }

@@ -14,6 +14,11 @@ pub enum Loss {
         directory: Uuid,
     },
     Password(Uuid),
+    /// A recovery code that was used.
+    RecoveryCode {
+        user: Uuid,
+        id: Uuid,
+    },
     ServiceAccountDeletion(Uuid),
     Disabling(Uuid),
     Scope(Uuid, String),
@@ -74,6 +79,9 @@ impl fmt::Display for Loss {
             Self::Suspension(id) => write!(f, "suspend user {id}"),
             Self::Deactivation { user, .. } => write!(f, "deactivate user {user}"),
             Self::Password(id) => write!(f, "force a password reset for user {id}"),
+            Self::RecoveryCode { user, .. } => {
+                write!(f, "remove a used recovery code of user {user}")
+            }
             Self::ServiceAccountDeletion(id) => write!(f, "delete service account {id}"),
             Self::Disabling(id) => write!(f, "disable service account {id}"),
             Self::Scope(id, scope) => write!(f, "remove scope {scope:?} of service account {id}"),

@@ -62,6 +62,10 @@ pub(super) fn effects(
         UsersSuspend => make(suspension),
         UsersResume => vec![(suspension, Undo)],
         UsersChangePassword => make(Loss::Password(id)),
+        UsersUpdate if detail(record, "recovery_code").is_some() => {
+            let code = parse_id(detail(record, "recovery_code")?).ok()?;
+            make(Loss::RecoveryCode { user: id, id: code })
+        }
         UsersUpdate | UsersChangeEmail | UsersCorrectEmail | UsersReleaseEmail => {
             let is_address =
                 has("field", &["recovery_email", "email_dispute", "email_replacement"]);

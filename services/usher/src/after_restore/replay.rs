@@ -16,13 +16,14 @@ Without --audit-export, these changes since the backup stay undone. Repeat them 
   removals of members, roles, permissions, application access and group mappings
   deletions of applications, service accounts and directories, and archived organisations
   revocations of invitations, scopes and SCIM tokens, and rotations of secrets
-  new passwords, MFA factors, email addresses and policies
+  new passwords, MFA factors, email addresses and policies, and used recovery codes
   SCIM deactivations and groups: have each directory send everything again";
 
 /// A verified export, and the services whose changes it shows.
 pub(super) struct Replay {
     identity: identity::Replay,
     organisations: organisation::replay::Replay,
+    is_dry_run: bool,
 }
 
 impl Replay {
@@ -31,7 +32,11 @@ impl Replay {
         let mut records = read_export(path)?;
         let read = organisation::replay::Replay::read(infra, &mut records, is_dry_run).await;
         let organisations = read.context("cannot use the audit export, so nothing was changed")?;
-        Ok(Self { identity: identity::Replay::open(infra, is_dry_run).await?, organisations })
+        Ok(Self {
+            identity: identity::Replay::open(infra, is_dry_run).await?,
+            organisations,
+            is_dry_run,
+        })
     }
 
     /// Returns the detail that names the export in the audit log.
@@ -49,7 +54,14 @@ impl Replay {
         let mut tasks = Vec::new();
         for (loss, entry) in self.organisations.losses() {
             // In a dry run, the erased accounts are still there.
-            if let Loss::Suspension(id) | Loss::Password(id) | Loss::Task(_, id) = loss
+            if let Loss::Suspension(id)
+            | Loss::Deactivation { user: id, .. }
+            | Loss::Password(id)
+            | Loss::RecoveryCode { user: id, .. }
+            | Loss::MemberSuspension { member: id, .. }
+            | Loss::Rights { member: id, .. }
+            | Loss::Validity { member: id, .. }
+            | Loss::Task(_, id) = loss
                 && erased.contains(id)
             {
                 continue;
@@ -61,7 +73,10 @@ impl Replay {
                     tasks.push(line)
                 }
                 (Ok(true), _) => {
-                    println!("Repeated: {line}");
+                    println!(
+                        "{}: {line}",
+                        if self.is_dry_run { "Would repeat" } else { "Repeated" }
+                    );
                     if let Loss::Erasure(id) = loss {
                         erased.insert(id);
                     }
@@ -98,6 +113,7 @@ impl Replay {
             Loss::Suspension(id) => identity.suspend(id).await,
             Loss::Deactivation { user, directory } => identity.deactivate(user, directory).await,
             Loss::Password(id) => identity.force_password_reset(id, entry.at).await,
+            Loss::RecoveryCode { user, id } => identity.remove_recovery_code(user, id).await,
             Loss::ServiceAccountDeletion(id) => identity.delete_service_account(id).await,
             Loss::Disabling(id) => identity.disable_service_account(id).await,
             Loss::Scope(id, ref scope) => identity.remove_scope(id, scope).await,

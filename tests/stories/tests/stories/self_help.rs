@@ -38,7 +38,7 @@ fn text(value: &Value) -> &str {
 }
 
 /// Sets up an authenticator app for Ada. Returns its secret, and her recovery codes.
-async fn add_app(platform: &Platform, ada: &Client) -> (String, Vec<String>) {
+pub async fn add_app(platform: &Platform, ada: &Client) -> (String, Vec<String>) {
     let begun = ada.post("/api/factor-challenges", &json!({ "goal": "add_factor" })).await;
     let token = begun.expect(200)["token"].clone();
     let step = async |path: &str, code: Option<String>| {
@@ -51,7 +51,7 @@ async fn add_app(platform: &Platform, ada: &Client) -> (String, Vec<String>) {
     step("send-code", None).await;
     let asked = step("answer", Some(platform.nth_code_to(ADA, 1).await)).await;
     let app = Totp::from_url(text(&asked["app_url"])).expect("an app");
-    let now = Clock::Manual(platform.clock.clone().expect("a clock")).now();
+    let now = platform.clock.clone().map_or(Clock::System, Clock::Manual).now();
     let done = step("answer", Some(app.generate(now.timestamp().unsigned_abs()).to_string())).await;
     step("complete", None).await;
     let secret = text(&asked["app_url"]).split("secret=").nth(1).expect("a secret");

@@ -144,6 +144,7 @@ fn each_history_leaves_the_changes_in_the_table() {
         users.erase user => Erasure Suspension
         users.change_password user | users.change_password user => Password
         users.update user;field=must_change_password;field=factors => Password Factors
+        users.update user;field=factors;recovery_code=ADA => RecoveryCode
         users.change_email user;field=email => Address
         users.update user;field=locale =>
         users.suspend user | users.resume user;reason=full_sync => Suspension

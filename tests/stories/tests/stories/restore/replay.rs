@@ -1,6 +1,7 @@
 //! An audit export has changes that only the operator can complete.
 
 use super::*;
+use crate::self_help::add_app;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
@@ -57,4 +58,43 @@ async fn a_second_run_completes_the_first_and_keeps_new_grants() {
     let second = after_restore(&scene.platform, &flags).await.expect("a run");
     assert!(second.contains(&format!("Repeated: erase user {head}")), "{second}");
     assert_eq!(second.matches("Repeated").count(), 1, "{second}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_used_recovery_code_and_the_invitation_of_a_leaver_stay_dead() {
+    let mut scene = Scene::on(Platform::up(&[]).await).await;
+    let owner = scene.owner.clone();
+    let (_, codes) = add_app(&scene.platform, &owner.sign_in(ADA, PASSWORD).await).await;
+    let invitation = owner.invite(&scene.school, LEAVER, "user").await;
+    let link = scene.platform.link_mailed_to(LEAVER).await;
+    scene.platform.wait_for_deliveries().await;
+    back_up(&mut scene.platform).await;
+
+    let browser = scene.platform.anonymous();
+    let is_accepted = async |code: &str| {
+        let form = [("email", ADA), ("password", PASSWORD)];
+        let challenge = browser.submit_with_cookie(&browser.url("/sign-in"), &form, "").await;
+        let cookie = challenge.cookie.expect("a challenge");
+        let form = [("answer", "code"), ("code", code)];
+        let answer =
+            browser.submit_with_cookie(&browser.url("/second-factor"), &form, &cookie).await;
+        answer.page.contains("recovery codes left")
+    };
+    assert!(is_accepted(&codes[0]).await);
+    browser.enrol(&link, "Lee", PASSWORD).await;
+    let leaver = owner.sign_in(LEAVER, PASSWORD).await.get("/api/me").await.expect(200);
+    let leaver = format!("/api/users/{}", text(&leaver["id"]));
+    owner.patch(&leaver, &json!({ "status": "suspended" })).await.expect(200);
+    let export = export_with(&scene, &["recovery_code=", "users.suspend"]).await;
+    restore(&mut scene.platform).await;
+
+    let dry_run = after_restore(&scene.platform, &["--dry-run", "--audit-export", &export]).await;
+    assert!(dry_run.expect("a dry run").contains("Would repeat: remove a used recovery code"));
+    let output = after_restore(&scene.platform, &["--audit-export", &export]).await.expect("a run");
+    assert!(output.contains("Invitations revoked instead of a suspension: 1"), "{output}");
+    start(&mut scene.platform).await;
+    assert!(!is_accepted(&codes[0]).await);
+    assert!(is_accepted(&codes[1]).await);
+    assert_eq!(scene.platform.owner().await.state_of(&invitation).await, "revoked");
 }
