@@ -12,6 +12,7 @@ mod connect;
 mod connection;
 mod count;
 pub mod event_log;
+pub mod full_sync;
 mod hosts;
 pub mod idempotency;
 pub mod inbox;

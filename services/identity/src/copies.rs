@@ -2,16 +2,18 @@
 
 use api::identity::v1::{
     DirectoryState, ExportDirectoriesRequest, ExportDirectoriesResponse, ExportUserIdsRequest,
-    ExportUserIdsResponse,
+    ExportUserIdsResponse, RepeatSuspensionRequest, RepeatSuspensionResponse,
 };
 use kernel::{Fields, parse_id};
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Caller, batch};
 
 use crate::{
     Identity,
     entity::{directory, directory_domain, user},
     error::Error,
+    events::Actor,
+    users::suspension,
 };
 
 /// Returns the identifiers of the next users: as many as `BatchGetUsers` takes.
@@ -36,31 +38,71 @@ pub(crate) async fn export_user_ids(
     })
 }
 
-/// Returns all directories.
+/// Returns the next directories, or one.
 pub(crate) async fn export_directories(
     identity: &Identity,
     caller: &Caller,
-    _: ExportDirectoriesRequest,
+    request: ExportDirectoriesRequest,
 ) -> Result<ExportDirectoriesResponse, Error> {
+    let ExportDirectoriesRequest { after_id, id } = request;
+    let optional = |text: &str| (!text.is_empty()).then(|| parse_id(text)).transpose();
+    let after = Fields::only("after_id", optional(&after_id))?;
+    let id = Fields::only("id", optional(&id))?;
     require_organisation_service(caller)?;
     let database = identity.database.read();
-    let mut directories = Vec::new();
+    let wanted = Condition::all()
+        .add_option(after.map(|it| directory::Column::Id.gt(it)))
+        .add_option(id.map(|it| directory::Column::Id.eq(it)));
+    let page = directory::Entity::find().filter(wanted).order_by_asc(directory::Column::Id);
+    let rows = page.limit(batch::MAX_REQUESTS as u64).all(database).await?;
     // The domains are read last, so they are never older than the version.
-    for row in directory::Entity::find().all(database).await? {
-        directories.push(DirectoryState {
-            id: row.id.to_string(),
-            version: row.version,
-            domains: directory_domain::of(database, row.id).await?,
-            display_name: row.display_name,
-        });
-    }
-    Ok(ExportDirectoriesResponse { directories })
+    let domains = directory_domain::Entity::find()
+        .filter(directory_domain::Column::DirectoryId.is_in(rows.iter().map(|it| it.id)))
+        .order_by_asc(directory_domain::Column::Domain);
+    let domains = domains.all(database).await?;
+    let convert = |row: directory::Model| DirectoryState {
+        id: row.id.to_string(),
+        version: row.version,
+        domains: Vec::from_iter(
+            domains.iter().filter(|it| it.directory_id == row.id).map(|it| it.domain.clone()),
+        ),
+        display_name: row.display_name,
+    };
+    Ok(ExportDirectoriesResponse { directories: rows.into_iter().map(convert).collect() })
 }
 
-/// Refuses all other callers. Usher's own services have no session, and only this one of them invites users.
+/// Suspends an active user who has never had the suspension that their copy has.
+///
+/// Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
+pub(crate) async fn repeat_suspension(
+    identity: &Identity,
+    caller: &Caller,
+    request: RepeatSuspensionRequest,
+) -> Result<RepeatSuspensionResponse, Error> {
+    let RepeatSuspensionRequest { user_id, suspended_at } = request;
+    let id = Fields::only("user_id", parse_id(&user_id))?;
+    let lost_at = suspended_at.as_ref().and_then(api::time);
+    require_organisation_service(caller)?;
+
+    let tx = identity.database.begin().await?;
+    let mut user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
+    let mut ended = Vec::new();
+    if user.status == user::Status::Active && user.suspended_at < lost_at && !user.is_platform_owner
+    {
+        // The new suspension must count as the later one, even if this machine's clock is behind.
+        user.updated_at = lost_at.unwrap_or_default().max(user.updated_at);
+        let usher = Caller::usher(identity.clock.now());
+        ended = suspension::add_cause(identity, &tx, &mut user, Actor::Caller(&usher)).await?;
+    }
+    tx.commit().await?;
+    identity.mark_ended(&ended).await;
+    Ok(RepeatSuspensionResponse { user: Some(user.into()) })
+}
+
+/// Refuses all other callers. Of Usher's own services, only this one invites users.
 fn require_organisation_service(caller: &Caller) -> Result<(), Error> {
     for scope in ["users.read", "users.invite"] {
-        if caller.session.is_some() || !caller.has_scope(scope) {
+        if !caller.is_own_service() || !caller.has_scope(scope) {
             return Err(Error::ScopeMissing(scope));
         }
     }
@@ -92,7 +134,16 @@ mod tests {
         let rest = client.export_user_ids(after(&all.ids[0])).await.unwrap().into_inner();
         assert_eq!(rest.ids, all.ids[1..]);
 
-        let exported = client.export_directories(ExportDirectoriesRequest {}).await.unwrap();
+        let other = Uuid::max().to_string();
+        for (after_id, id, count) in
+            [("", &*directory.id, 1), ("", &other, 0), (&directory.id, "", 0)]
+        {
+            let request = ExportDirectoriesRequest { after_id: after_id.into(), id: id.into() };
+            let exported = client.export_directories(request).await.unwrap().into_inner();
+            assert_eq!(exported.directories.len(), count);
+        }
+        let exported =
+            client.export_directories(ExportDirectoriesRequest::default()).await.unwrap();
         let expected = DirectoryState {
             id: directory.id,
             version: 1,

@@ -1,6 +1,5 @@
 //! The tables of the service: users, sessions, tickets, directories, service accounts, and the keys of ID tokens.
 
-pub(crate) mod access_check;
 pub(crate) mod client_session;
 pub(crate) mod device_login;
 pub(crate) mod directory;

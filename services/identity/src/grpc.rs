@@ -41,6 +41,7 @@ service::rpcs! {
     CopyService {
         export_user_ids => copies::export_user_ids;
         export_directories => copies::export_directories;
+        repeat_suspension => copies::repeat_suspension;
     }
 
     DeviceLoginService {

@@ -118,7 +118,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     user_transfer::key::prepare(infra, &database).await?;
     identity.scim_requests.begin_all(database.read()).await?;
     // A release without the event log may have run since the last start.
-    entity::access_check::request(database.write()).await?;
+    db::full_sync::request(database.write()).await?;
     let hashing = identity.hashing.clone();
     Gauge::read(
         "usher_passwords_waiting",

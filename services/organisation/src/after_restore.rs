@@ -9,7 +9,7 @@ use crate::{
     access_requests::remind_and_expire::remind_and_expire,
     audit::write::Record,
     consequences,
-    entity::{application, full_sync, invitation, organisation::PLATFORM},
+    entity::{application, invitation, organisation::PLATFORM},
     invitations::{expire::expire, remind::remind},
     writers::Outdated,
 };
@@ -59,7 +59,7 @@ impl AfterRestore {
     /// Makes the service compare its copies at its next start, and records the restore in the audit log.
     pub async fn finish(&self, detail: Option<String>) -> Result<(), DbErr> {
         let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
-        full_sync::request_after_restore(&change).await?;
+        db::full_sync::request_after_restore(&change).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);
         change.record(detail.into_iter().fold(record, Record::detail)).await?;
         change.commit_as_usher().await
@@ -86,8 +86,8 @@ mod tests {
         let mut fixture = TestService::set(test_infra).await;
         fixture.halt().await;
         AfterRestore(fixture.service.clone()).finish(None).await.unwrap();
-        let row = full_sync::read(fixture.service.database.read()).await.unwrap();
-        assert_eq!((row.due_at, row.restore_run), (kernel::Time::UNIX_EPOCH, row.run + 1));
+        let row = db::full_sync::read(fixture.service.database.read()).await.unwrap();
+        assert_eq!((row.due_at, row.restore_run), (Some(kernel::Time::UNIX_EPOCH), row.run + 1));
     }
 
     async fn due_notices_get_their_events_before_the_service_starts(test_infra: TestInfra) {

@@ -3,12 +3,15 @@
 //! An older state never replaces a newer one. The copy is read first, then its original, and the copy is written only
 //! if it is still as it was read.
 //!
-//! An original that is missing or older than its copy is a [conflict](crate::entity::sync_conflict): the identity
+//! An original that is missing or older than its copy is a [conflict](crate::entity::repair::confirm_conflict): the identity
 //! service may be on an outdated database by mistake. Until it is confirmed, it can only suspend an account.
 
+pub(crate) mod deleted_directories;
 pub(crate) mod directories;
 pub(crate) mod full_sync;
+mod lost_suspensions;
 mod removed;
+mod repairs;
 pub(crate) mod sign_ins;
 pub(crate) mod users;
 
@@ -65,7 +68,7 @@ async fn require_same_platform(service: &Organisations) -> Result<(), DbErr> {
 /// Returns the failure of a repair whose conflict is not confirmed yet.
 fn conflict_error() -> DbErr {
     let text = "the original is missing or older: check the identity service's database. If that is the \
-        right one, wait a day or run `usher after-restore`";
+        right one, wait a day or run `usher after-restore`. Repeat a lost suspension yourself";
     DbErr::Custom(text.to_owned())
 }
 

@@ -12,9 +12,9 @@ use sea_orm::{EntityTrait, IntoActiveModel, sea_query::OnConflict};
 use crate::{
     domain::role::BuiltIn,
     entity::{
-        ancestor, audit_chain, full_sync,
+        ancestor, audit_chain,
         organisation::{self, PLATFORM},
-        person, role,
+        role,
     },
 };
 
@@ -50,8 +50,7 @@ pub const TABLES: Tables = Tables {
 /// The name of the platform until somebody changes it.
 const NAME: &str = "Usher";
 
-/// Inserts the platform, the built-in roles, the head of the audit log's chain and the full sync's schedule, unless
-/// they exist.
+/// Inserts the platform, the built-in roles and the head of the audit log's chain, unless they exist.
 pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Result<(), DbErr> {
     let platform = organisation::Model {
         id: PLATFORM,
@@ -88,11 +87,6 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
     insert::<ancestor::Entity, _>(&tx, [itself]).await?;
     insert::<role::Entity, _>(&tx, roles).await?;
     insert::<audit_chain::Entity, _>(&tx, [beginning]).await?;
-    // An earlier release may have lost events. A new platform has nothing to compare.
-    let is_new = person::Entity::find().one(&*tx).await?.is_none();
-    let due_at = if is_new { now + full_sync::MAX_SYNC_INTERVAL } else { now };
-    insert::<full_sync::Entity, _>(&tx, [full_sync::Model { due_at, ..Default::default() }])
-        .await?;
     tx.commit().await
 }
 

@@ -128,6 +128,7 @@ async fn store_name(
         as_of: Set(as_of),
         is_suspended: NotSet,
         suspension_as_of: NotSet,
+        suspended_at: NotSet,
         last_sign_in_on: NotSet,
         observed_since: NotSet,
         has_mfa: NotSet,

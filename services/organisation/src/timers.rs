@@ -22,6 +22,7 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         access_requests::remind_and_expire::timer(service.clone()),
         audit::seal::timer(service.clone()),
         consequences::deferred::timer(service.clone()),
+        copies::deleted_directories::timer(service.clone()),
         copies::full_sync::timer(service.clone()),
         copies::sign_ins::timer(service.clone()),
         feed::seal::timer(service.clone()),

@@ -58,3 +58,15 @@ CREATE TABLE missed_events (
 );
 CREATE INDEX missed_events_oldest ON missed_events (consumer, created_at);
 CREATE INDEX missed_events_due ON missed_events (consumer, is_urgent DESC, available_at);
+
+-- One row: the schedule of the comparison with another service's originals.
+CREATE TABLE full_sync (
+    id integer NOT NULL PRIMARY KEY,
+    due_at timestamptz,
+    gaps bigint NOT NULL,
+    has_older_process boolean NOT NULL,
+    run bigint NOT NULL,
+    restore_run bigint NOT NULL,
+    after_id uuid
+);
+INSERT INTO full_sync VALUES (1, NULL, 0, false, 0, -1, NULL);

@@ -5,7 +5,7 @@ use api::organisation::v1::{
     MembershipChanged, application_service_client::ApplicationServiceClient,
 };
 use bus::Queue;
-use kernel::{Duration, Uuid, parse_id};
+use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Consumer, HandlerError, Message};
@@ -15,7 +15,6 @@ use crate::{
     Identity,
     domain::client_scope::OFFLINE,
     entity::{
-        access_check,
         client_session::{self, Column},
         session,
     },
@@ -39,8 +38,6 @@ const QUEUE: Queue = Queue {
 
 /// The most sign-ins about which one call asks the organisation service.
 const PAGE: u64 = 500;
-/// The time between two checks of all sign-ins.
-const CHECK_INTERVAL: Duration = Duration::days(7);
 
 /// Returns the consumer that signs people out of the applications to which they have lost their access.
 ///
@@ -58,7 +55,7 @@ pub(crate) fn consumer(identity: Identity) -> Consumer {
 pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerError> {
     if message.routing_key == api::events::ORGANISATION_ARCHIVED {
         // This service does not know who is a member of an organisation, or of those below it.
-        access_check::request(identity.database.write()).await.map_err(retry)?;
+        db::full_sync::request(identity.database.write()).await.map_err(retry)?;
     } else {
         let affected = affected(&message).ok_or_else(HandlerError::unreadable)?;
         let mut after = Some(Uuid::nil());
@@ -69,28 +66,14 @@ pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), 
     mark_handled(identity, &QUEUE, message.id).await.map_err(retry)
 }
 
-/// Checks the next page of all sign-ins, if a run is due or under way. Returns true if this instance should go on.
-///
-/// A run is due weekly, on request, after a gap in the event log, and when the last process without that log has gone.
+/// Checks the next page of all sign-ins, if a [full sync](db::full_sync) is due or under way. Returns true if this
+/// instance should go on.
 pub(crate) async fn advance(identity: &Identity) -> Result<bool, DbErr> {
     let database = &identity.database;
-    let before = access_check::Entity::find().one(database.read()).await?;
-    let before = before.ok_or_else(|| DbErr::RecordNotFound("access_check".to_owned()))?;
-    let mut row = before.clone();
-    row.gaps = db::catch_up::gaps(database.read(), "organisation").await?;
-    row.has_older_process = db::migration::has_process_without_log(database).await?;
-    if row.gaps != before.gaps || before.has_older_process && !row.has_older_process {
-        row.due_at = None;
-    }
-    let now = identity.clock.now();
-    if row.after_id.is_none() && row.due_at.is_none_or(|it| it <= now) {
-        row.due_at = Some(now + CHECK_INTERVAL);
-        row.after_id = Some(Uuid::nil());
-    }
-    if let Some(id) = row.after_id {
-        row.after_id = check_page(identity, Condition::all(), id).await?;
-    }
-    Ok(row != before && access_check::store(database.write(), row).await?)
+    let sync = db::full_sync::begin_if_due(database, "organisation", identity.clock.now()).await?;
+    let Some(after_id) = sync.after_id else { return Ok(false) };
+    let last_id = check_page(identity, Condition::all(), after_id).await?;
+    db::full_sync::advance(database.write(), &sync, last_id).await
 }
 
 /// Returns the condition for the sign-ins that an event can affect. `None` if it cannot be read.

@@ -83,6 +83,8 @@ pub(crate) struct Model {
     pub leaver_external_id_hash: Option<Vec<u8>>,
     /// The `updated_at` of the last deactivation by a directory.
     pub deactivated_at: Option<DateTimeUtc>,
+    /// The `updated_at` at which a cause of suspension was last added.
+    pub suspended_at: Option<DateTimeUtc>,
 }
 
 /// A reason why an account is suspended. Its value is its bit.
@@ -287,6 +289,9 @@ pub(crate) async fn set_causes(
     if causes & Cause::Directory as i32 != 0 && !user.has_cause(Cause::Directory) {
         user.deactivated_at = Some(user.updated_at);
     }
+    if causes & !user.causes() != 0 {
+        user.suspended_at = Some(user.updated_at);
+    }
     user.status = if causes == 0 { Status::Active } else { Status::Suspended };
     user.suspension_causes = causes;
     user.dispute_ends_at = None;
@@ -294,6 +299,7 @@ pub(crate) async fn set_causes(
         .col_expr(Column::Status, Expr::value(user.status))
         .col_expr(Column::SuspensionCauses, Expr::value(causes))
         .col_expr(Column::DeactivatedAt, Expr::value(user.deactivated_at))
+        .col_expr(Column::SuspendedAt, Expr::value(user.suspended_at))
         .col_expr(Column::DisputeEndsAt, Expr::value(None::<Time>))
         .col_expr(Column::UpdatedAt, Expr::value(user.updated_at))
         .filter(Column::Id.eq(user.id))
@@ -389,6 +395,7 @@ impl From<Model> for proto::User {
             is_platform_owner: user.is_platform_owner,
             email_unverified: user.is_email_unverified,
             deactivated_at: user.deactivated_at.map(api::timestamp),
+            suspended_at: user.suspended_at.map(api::timestamp),
             erased: false,
             replaced_by_id: String::new(),
         }

@@ -74,6 +74,7 @@ pub(super) fn blank_user(id: Uuid, row: &Row, now: Time) -> Result<user::Model, 
         suspension_causes: 0,
         leaver_external_id_hash: None,
         deactivated_at: None,
+        suspended_at: None,
     })
 }
 

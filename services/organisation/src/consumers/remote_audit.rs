@@ -13,7 +13,8 @@ use crate::{
     audit::write::{RemoteAction, record_remote_action},
     consequences::endings,
     copies::directories,
-    entity::{audit_record::ActorKind, directory, full_sync, organisation::PLATFORM},
+    entity::{audit_record::ActorKind, directory, organisation::PLATFORM},
+    groups::cleanup,
 };
 
 const QUEUE: Queue = Queue {
@@ -43,10 +44,14 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
 pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let mut event = decode(&message).ok_or_else(HandlerError::unreadable)?;
     let retry = |error: DbErr| HandlerError::Retry(error.to_string());
-    if let Some(deleted) = event.directory.as_ref().filter(|it| it.domains.is_empty())
-        && !directories::confirm_deletion(service, deleted.id).await.map_err(retry)?
-    {
-        event.directory = None;
+    if let Some(deleted) = event.directory.take_if(|it| it.domains.is_empty()) {
+        event.directory = match directories::exists(service, deleted.id).await.map_err(retry)? {
+            // A restore has brought it back.
+            Some(true) => None,
+            Some(false) => Some(deleted.with_unchecked_people()),
+            // An identity service that old does not tell which of the people were deactivated either.
+            None => Some(deleted),
+        };
     }
     service.remote_events.run(event, service).await.map_err(retry)
 }
@@ -100,13 +105,17 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
             endings::end_all(&change, account).await?;
         }
         if let Some(copy) = directory {
-            is_overtaken |= !directories::store(&change, copy).await?;
+            let deleted = copy.domains.is_empty().then_some(copy.id);
+            is_overtaken |= !directory::remember(&change, copy).await?;
+            if let Some(id) = deleted {
+                cleanup::after_directory(&change, id).await?;
+            }
         }
         record_remote_action(service, &change, action).await?;
     }
     // Either events have changed places, or a restored identity service uses versions again. Only it can tell.
     if is_overtaken {
-        full_sync::request(&change).await?;
+        db::full_sync::request(&change).await?;
     }
     change.commit_as_usher().await
 }

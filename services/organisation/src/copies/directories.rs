@@ -1,125 +1,70 @@
 //! Makes the copy of a directory follow its original.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use api::identity::v1::{ExportDirectoriesRequest, copy_service_client::CopyServiceClient};
 use kernel::AuditAction;
-use sea_orm::{QuerySelect as _, entity::prelude::*};
-use service::batch;
-use tokio::time::Instant;
+use sea_orm::entity::prelude::*;
 use tonic::{Code, Status};
 
-use super::{
-    conflict_error, peer_error, repair_record, require_same_platform,
-    users::{self, Trigger},
-};
+use super::{conflict_error, peer_error, repair_record, require_same_platform};
 use crate::{
     Organisations,
     change::Change,
     entity::{
-        directory::{self, Column, Entity, Model},
-        person, sync_conflict,
+        directory::{self, Column, Entity, FOUND_MISSING, Model},
+        repair::{self, Kind},
     },
-    groups::cleanup,
 };
 
-/// The time for reading the people of a deleted directory.
-const PEOPLE_TIME: Duration = Duration::from_secs(10);
-
-/// Stores the state of a directory. Returns false if the copy has that version or a later one.
-pub(crate) async fn store(change: &Change<'_>, state: Model) -> Result<bool, DbErr> {
-    let deleted = state.domains.is_empty().then_some(state.id);
-    let is_stored = directory::remember(change, state).await?;
-    if let Some(id) = deleted {
-        cleanup::after_directory(change, id).await?;
-    }
-    Ok(is_stored)
-}
-
-/// Prepares for the event of a directory's deletion. Returns false if a restore has brought the directory back.
-pub(crate) async fn confirm_deletion(service: &Organisations, id: Uuid) -> Result<bool, DbErr> {
-    match read_originals(service).await {
-        Ok(originals) if originals.contains_key(&id) => Ok(false),
-        Ok(_) => follow_people(service, id, Trigger::Refresh).await.map(|()| true),
-        // Releases up to 0.3.0 cannot tell.
-        Err(status) if status.code() == Code::Unimplemented => Ok(true),
+/// Returns true if a directory exists. `None` if the identity service is of 0.3.0 or earlier, and cannot tell.
+pub(crate) async fn exists(service: &Organisations, id: Uuid) -> Result<Option<bool>, DbErr> {
+    match read_original(service, id).await {
+        Ok(original) => Ok(Some(original.is_some())),
+        Err(status) if status.code() == Code::Unimplemented => Ok(None),
         Err(status) => Err(peer_error(status)),
     }
 }
 
-/// Applies the deactivations that a directory's deletion has overtaken, before the roles of its groups become direct.
-///
-/// The deletion must get through at any size. A leaver for whom no time is left keeps roles, but stays suspended.
-async fn follow_people(
-    service: &Organisations,
-    id: Uuid,
-    trigger: Trigger<'_>,
-) -> Result<(), DbErr> {
-    let active = person::Entity::find()
-        .select_only()
-        .column(person::Column::UserId)
-        .filter(person::Column::ProvisionedBy.eq(id))
-        .filter(person::Column::IsDeactivated.eq(false));
-    let ids: Vec<Uuid> = active.into_tuple().all(service.database.read()).await?;
-    let end = Instant::now() + PEOPLE_TIME;
-    for part in ids.chunks(batch::MAX_REQUESTS) {
-        if Instant::now() > end {
-            break;
-        }
-        Box::pin(users::refresh(service, part, trigger)).await?;
-    }
-    Ok(())
+async fn read_original(service: &Organisations, id: Uuid) -> Result<Option<Model>, Status> {
+    let request = ExportDirectoriesRequest { id: id.to_string(), ..Default::default() };
+    Ok(export(service, request).await?.pop().filter(|it| !it.domains.is_empty()))
 }
 
-/// Returns the directories that exist, by their identifiers.
-pub(super) async fn read_originals(
+async fn export(
     service: &Organisations,
-) -> Result<BTreeMap<Uuid, Model>, Status> {
+    request: ExportDirectoriesRequest,
+) -> Result<Vec<Model>, Status> {
     let mut client = CopyServiceClient::new(service.peers.identity(service.peers.own().await?));
-    let answer = client.export_directories(ExportDirectoriesRequest {}).await;
-    let states = answer?.into_inner().directories;
-    let mut originals = BTreeMap::new();
-    for state in states.into_iter().filter(|it| !it.domains.is_empty()) {
-        let original = Model {
+    let states = client.export_directories(request).await?.into_inner().directories;
+    let originals = states.into_iter().map(|state| {
+        Ok(Model {
             id: kernel::parse_id(&state.id).map_err(|_| Status::internal("a malformed ID"))?,
             version: state.version,
             domains: state.domains.join(" "),
             display_name: state.display_name,
             ..Model::default()
-        };
-        originals.insert(original.id, original);
-    }
-    Ok(originals)
-}
-
-/// A directory whose copy differs.
-pub(super) struct StaleDirectory {
-    /// The version of the copy, if there is one.
-    copy_version: Option<i32>,
-    pub state: Model,
+        })
+    });
+    originals.collect()
 }
 
 /// Returns the directories whose copies differ.
-pub(super) async fn compare(service: &Organisations) -> Result<Vec<StaleDirectory>, DbErr> {
-    let copies = Entity::find().all(service.database.read()).await?;
-    let mut originals = read_originals(service).await.map_err(peer_error)?;
+pub(super) async fn compare(service: &Organisations) -> Result<Vec<Uuid>, DbErr> {
+    let copies = Entity::find().filter(Column::Domains.ne("")).all(service.database.read()).await?;
+    let mut copies = BTreeMap::from_iter(copies.into_iter().map(|it| (it.id, it)));
     let mut stale = Vec::new();
-    for copy in copies {
-        let copy_version = Some(copy.version);
-        let state = match originals.remove(&copy.id) {
-            Some(original) if content(&original) != content(&copy) => original,
-            // No late event can bring back a directory with the highest version.
-            None if !copy.domains.is_empty() => {
-                Model { version: i32::MAX, domains: String::new(), ..copy }
-            }
-            _ => continue,
+    let mut request = ExportDirectoriesRequest::default();
+    loop {
+        let page = export(service, request.clone()).await.map_err(peer_error)?;
+        let Some(last) = page.last() else { break };
+        request.after_id = last.id.to_string();
+        let differs = |original: &&Model| {
+            copies.remove(&original.id).is_none_or(|copy| content(&copy) != content(original))
         };
-        stale.push(StaleDirectory { copy_version, state });
+        stale.extend(page.iter().filter(differs).map(|it| it.id));
     }
-    stale.extend(originals.into_values().map(|state| StaleDirectory { copy_version: None, state }));
+    stale.extend(copies.into_keys());
     Ok(stale)
 }
 
@@ -127,35 +72,40 @@ fn content(it: &Model) -> (i32, &str, BTreeSet<&str>) {
     (it.version, &it.display_name, it.domains.split(' ').collect())
 }
 
-impl StaleDirectory {
-    /// Repairs the copy. Returns false if an event has done so meanwhile.
-    pub(super) async fn repair(self, service: &Organisations) -> Result<bool, DbErr> {
-        let Self { copy_version, state } = self;
-        let action = match copy_version {
-            None => AuditAction::DirectoriesCreate,
-            Some(_) if state.domains.is_empty() => {
-                require_same_platform(service).await?;
-                if !sync_conflict::confirm(&service.database, state.id, service.clock.now()).await?
-                {
-                    return Err(conflict_error());
-                }
-                follow_people(service, state.id, Trigger::FullSync).await?;
-                AuditAction::DirectoriesDelete
-            }
-            Some(_) => AuditAction::DirectoriesUpdate,
-        };
-        let change = service.begin_as_usher(action).await?;
-        // After a restore of the identity service, the copy may have the higher version.
-        let rewind = Entity::update_many()
-            .col_expr(Column::Version, Expr::value(0))
-            .filter(Column::Id.eq(state.id))
-            .filter(Column::Version.eq(copy_version.unwrap_or_default()));
-        rewind.exec(change.connection()).await?;
-        let record = repair_record("directory", state.id);
-        if !store(&change, state).await? {
-            return Ok(false);
+/// Repairs a copy. Returns false if it does not differ, or an event has changed it meanwhile.
+pub(super) async fn repair(service: &Organisations, id: Uuid) -> Result<bool, DbErr> {
+    let copy = Entity::find_by_id(id).one(service.database.read()).await?;
+    let copy_version = copy.as_ref().map_or(0, |it| it.version);
+    let (state, action) = match (read_original(service, id).await.map_err(peer_error)?, copy) {
+        (Some(original), None) => (original, AuditAction::DirectoriesCreate),
+        (Some(original), Some(copy)) if content(&original) != content(&copy) => {
+            (original, AuditAction::DirectoriesUpdate)
         }
-        change.record(record).await?;
-        change.commit_as_usher().await.map(|()| true)
+        (None, Some(copy)) if !copy.domains.is_empty() => {
+            require_same_platform(service).await?;
+            let now = service.clock.now();
+            if !repair::confirm_conflict(&service.database, Kind::Directory, id, now).await? {
+                return Err(conflict_error());
+            }
+            let deleted = Model { version: FOUND_MISSING, domains: String::new(), ..copy };
+            (deleted.with_unchecked_people(), AuditAction::DirectoriesDelete)
+        }
+        _ => return Ok(false),
+    };
+    let change = service.begin_as_usher(action).await?;
+    rewind(&change, id, copy_version).await?;
+    if !directory::remember(&change, state).await? {
+        return Ok(false);
     }
+    change.record(repair_record("directory", id)).await?;
+    change.commit_as_usher().await.map(|()| true)
+}
+
+/// Lets any state replace this version. After a restore of the identity service, the copy may have the higher one.
+async fn rewind(change: &Change<'_>, id: Uuid, version: i32) -> Result<(), DbErr> {
+    let update = Entity::update_many()
+        .col_expr(Column::Version, Expr::value(0))
+        .filter(Column::Id.eq(id))
+        .filter(Column::Version.eq(version));
+    update.exec(change.connection()).await.map(drop)
 }

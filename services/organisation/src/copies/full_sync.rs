@@ -1,44 +1,40 @@
-//! Compares all copies with the identity service, and repairs them: first the directories, then the accounts by ID.
+//! Compares all copies with the identity service: first the directories, then the accounts by ID.
 //!
-//! A run is due weekly, on [request](full_sync::request), after a gap in the event log, and when the last process
-//! without that log has gone. Instances may compare the same page, because a second repair finds nothing to do.
+//! [`db::full_sync`] says when. The copies that differ are queued for [`repairs`].
 
-use std::{collections::BTreeSet, pin::Pin, time::Duration};
+use std::{collections::BTreeSet, time::Duration};
 
 use api::identity::v1::{ExportUserIdsRequest, copy_service_client::CopyServiceClient};
+use db::full_sync;
 use sea_orm::{
     QuerySelect as _,
     entity::prelude::*,
     sea_query::{Order, Query},
 };
-use service::{Timer, batch::MAX_REQUESTS, deadline};
-use tokio::time::Instant;
+use service::{Timer, batch::MAX_REQUESTS};
 use tonic::Code;
 
 use super::{
-    directories, identity, peer_error, removed,
-    users::{self, Trigger},
+    directories, identity, peer_error,
+    repairs::{self, BACKOFF},
+    users,
 };
 use crate::{
     Organisations,
     entity::{
-        full_sync::{self, MAX_SYNC_INTERVAL, Model},
-        group_member, invitation, membership, person, sync_conflict,
+        group_member, invitation, membership, person,
+        repair::{self, Kind},
     },
 };
 
-/// The time after which a run that may have left a difference is repeated.
-const BACKOFF: kernel::Duration = kernel::Duration::minutes(10);
-/// The time after which a page begins no further repair.
-pub(super) const PAGE_TIME: Duration = Duration::from_secs(5);
-/// The time limit for one repair.
-const REPAIR_TIME: Duration = Duration::from_secs(30);
+/// The time after which a run of the timer begins no further repair.
+pub(super) const RUN_TIME: Duration = Duration::from_secs(5);
 /// The position after the first page, which has the directories.
 const BEFORE_ACCOUNTS: Uuid = Uuid::from_u128(1);
 
 pub(crate) fn timer(service: Organisations) -> Timer {
     let timer =
-        Timer::polling("organisation.full-sync", service, |it| Box::pin(advance(it, PAGE_TIME)));
+        Timer::polling("organisation.full-sync", service, |it| Box::pin(advance(it, RUN_TIME)));
     timer.every(Duration::from_secs(5))
 }
 
@@ -46,21 +42,32 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 ///
 /// The delay lets waiting events go first, and the instances of a rolling restart share one run.
 pub(crate) async fn schedule_after_start(service: &Organisations) -> Result<(), DbErr> {
-    let due_at = service.clock.now() + BACKOFF;
-    full_sync::edit(&service.database, |row| row.due_at = row.due_at.min(due_at)).await.map(drop)
+    full_sync::request_by(service.database.write(), service.clock.now() + BACKOFF).await
 }
 
-/// Compares the next page, if a run is due or under way. Returns true if this instance should go on.
-pub(super) async fn advance(service: &Organisations, page_time: Duration) -> Result<bool, DbErr> {
-    let end = Instant::now() + page_time;
-    let before = begin_if_due(service).await?;
-    let Some(after_id) = before.after_id else {
-        // The failing timer shows in the status until the run is repeated.
-        return match before.failed {
-            0 => Ok(false),
-            failed => Err(DbErr::Custom(format!("copies that were not repaired: {failed}"))),
-        };
-    };
+/// Runs due repairs, and then compares the next page. Returns true if this instance should go on.
+pub(super) async fn advance(service: &Organisations, run_time: Duration) -> Result<bool, DbErr> {
+    repairs::run_due(service, run_time).await?;
+    let next = repair::due(service.clock.now()).one(service.database.read()).await?;
+    // A run waits for the first attempt of each repair, but not for retries.
+    let is_waiting = next.as_ref().is_some_and(|it| !it.has_failed);
+    if is_waiting || compare_page(service).await? {
+        return Ok(true);
+    }
+    // The failing timer shows in the status until the last retry has succeeded.
+    match repairs::count_failed(service).await? {
+        0 => Ok(false),
+        _ if next.is_some() => Ok(true),
+        failed => Err(DbErr::Custom(format!("copies that were not repaired: {failed}"))),
+    }
+}
+
+/// Queues the repairs of the next page, if a run is due or under way. Returns false if none has advanced.
+pub(super) async fn compare_page(service: &Organisations) -> Result<bool, DbErr> {
+    let database = &service.database;
+    let now = service.clock.now();
+    let sync = full_sync::begin_if_due(database, "identity", now).await?;
+    let Some(after_id) = sync.after_id else { return Ok(false) };
     let mut client = CopyServiceClient::new(identity(service).await?);
     let request = ExportUserIdsRequest { after_id: after_id.to_string() };
     let originals = match client.export_user_ids(request).await {
@@ -68,81 +75,24 @@ pub(super) async fn advance(service: &Organisations, page_time: Duration) -> Res
         Err(status) if status.code() == Code::Unimplemented => return Ok(false),
         answer => answer.map_err(peer_error)?.into_inner(),
     };
-    let mut repairs = Repairs::default();
-    let last_id = if after_id.is_nil() {
-        sync_conflict::prune(&service.database, before.run).await?;
-        repair_directories(service, before.run, end, &mut repairs).await?;
-        Some(BEFORE_ACCOUNTS)
+    // If the identity service has a database of its own, only it sees its older processes.
+    if originals.has_older_process && !sync.has_older_process {
+        full_sync::request_by(database.write(), now + BACKOFF).await?;
+    }
+    let (stale, last_id) = if after_id.is_nil() {
+        let stale = directories::compare(service).await?;
+        (Vec::from_iter(stale.into_iter().map(|id| (Kind::Directory, id))), Some(BEFORE_ACCOUNTS))
     } else {
         let ids = next_ids(service, after_id, &originals.ids).await?;
-        repair_accounts(service, &ids, end, &mut repairs).await?
+        (compare_accounts(service, &ids).await?, ids.last().copied())
     };
-
-    let mut is_first = false;
-    let stored = full_sync::edit(&service.database, |row| {
-        row.repaired += repairs.done;
-        is_first = (row.run, row.after_id) == (before.run, before.after_id);
-        if is_first {
-            row.after_id = last_id;
-            row.failed += repairs.failed;
-        }
-        // If the identity service has a database of its own, only it sees its older processes.
-        let is_incomplete = originals.has_older_process && !row.has_older_process;
-        if is_incomplete || row.after_id.is_none() && row.failed > 0 {
-            row.due_at = row.due_at.min(service.clock.now() + BACKOFF);
-        }
-    });
-    let Model { repaired, failed, .. } = stored.await?;
+    let rows = stale.into_iter().map(|(kind, id)| repair::Model::new(kind, id, now));
+    repair::queue(database, &Vec::from_iter(rows)).await?;
+    let is_first = full_sync::advance(database.write(), &sync, last_id).await?;
     if is_first && last_id.is_none() {
-        tracing::info!(repaired, failed, "the copies were compared with the identity service");
+        tracing::info!("the copies were compared with the identity service");
     }
     Ok(is_first)
-}
-
-async fn begin_if_due(service: &Organisations) -> Result<Model, DbErr> {
-    let database = &service.database;
-    let gaps = db::catch_up::gaps(database.read(), "identity").await?;
-    let has_older_process = db::migration::has_process_without_log(database).await?;
-    let now = service.clock.now();
-    let schedule = |row: &mut Model| {
-        if row.gaps != gaps || row.has_older_process && !has_older_process {
-            row.due_at = now;
-        }
-        row.gaps = gaps;
-        row.has_older_process = has_older_process;
-        if row.after_id.is_none() && row.due_at <= now {
-            row.due_at = now + MAX_SYNC_INTERVAL;
-            row.run += 1;
-            row.after_id = Some(Uuid::nil());
-            row.repaired = 0;
-            row.failed = 0;
-        }
-    };
-    let stored = full_sync::read(database.read()).await?;
-    let mut scheduled = stored.clone();
-    schedule(&mut scheduled);
-    if scheduled == stored { Ok(stored) } else { full_sync::edit(database, schedule).await }
-}
-
-/// Repairs the copies of directories. Those for which no time is left count as failed.
-async fn repair_directories(
-    service: &Organisations,
-    run: i64,
-    end: Instant,
-    repairs: &mut Repairs,
-) -> Result<(), DbErr> {
-    let mut stale = directories::compare(service).await?;
-    // Each run begins with another one, so that a slow one cannot keep the others waiting.
-    let first = usize::try_from(run).unwrap_or_default() % stale.len().max(1);
-    stale.rotate_left(first);
-    for (index, directory) in stale.into_iter().enumerate() {
-        if index > 0 && Instant::now() > end {
-            repairs.failed += 1;
-        } else {
-            repairs.run(directory.state.id, Box::pin(directory.repair(service))).await;
-        }
-    }
-    Ok(())
 }
 
 /// Returns the next accounts that either service knows. Each source gives a whole page, so none is skipped.
@@ -174,13 +124,11 @@ async fn next_ids(
     Ok(ids.into_iter().take(MAX_REQUESTS).collect())
 }
 
-/// Repairs the copies of these accounts. Returns the last one that there was time for.
-async fn repair_accounts(
+/// Returns the users whose copies may differ, and all service accounts, which are read one by one.
+async fn compare_accounts(
     service: &Organisations,
     ids: &[Uuid],
-    end: Instant,
-    repairs: &mut Repairs,
-) -> Result<Option<Uuid>, DbErr> {
+) -> Result<Vec<(Kind, Uuid)>, DbErr> {
     let suspects = users::compare(service, ids, true).await?;
     let service_accounts = membership::Entity::find()
         .select_only()
@@ -190,38 +138,9 @@ async fn repair_accounts(
         .filter(membership::Column::IsServiceAccount.eq(true));
     let service_accounts: Vec<Uuid> =
         service_accounts.into_tuple().all(service.database.read()).await?;
-    for &id in ids {
-        if service_accounts.contains(&id) {
-            repairs.run(id, Box::pin(removed::follow_service_account(service, id))).await;
-        } else if suspects.contains(&id) {
-            repairs.run(id, Box::pin(users::follow(service, id, Trigger::FullSync))).await;
-        }
-        if Instant::now() > end {
-            return Ok(Some(id));
-        }
-    }
-    Ok(ids.last().copied())
-}
-
-/// A repair that returns true if anything has differed.
-type Repair<'a> = Pin<Box<dyn Future<Output = Result<bool, DbErr>> + Send + 'a>>;
-
-/// The numbers of a page's repairs.
-#[derive(Default)]
-struct Repairs {
-    done: i64,
-    failed: i64,
-}
-
-impl Repairs {
-    async fn run(&mut self, id: Uuid, repair: Repair<'_>) {
-        let outcome = deadline::within(REPAIR_TIME, repair).await;
-        match outcome.unwrap_or_else(|| Err(DbErr::Custom("timed out".to_owned()))) {
-            Ok(has_differed) => self.done += i64::from(has_differed),
-            Err(error) => {
-                tracing::warn!(%id, %error, "a copy could not be repaired");
-                self.failed += 1;
-            }
-        }
-    }
+    let kind_of = |id| match service_accounts.contains(id) {
+        true => Some(Kind::ServiceAccount),
+        false => suspects.contains(id).then_some(Kind::User),
+    };
+    Ok(ids.iter().filter_map(|id| Some((kind_of(id)?, *id))).collect())
 }

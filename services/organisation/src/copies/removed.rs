@@ -15,7 +15,8 @@ use crate::{
     entity::{
         former_subject, group_member,
         invitation::{self, Column, State},
-        membership, sync_conflict,
+        membership,
+        repair::{self, Kind},
     },
     grants::bookkeeping,
 };
@@ -71,7 +72,8 @@ pub(super) async fn follow_service_account(
         return set_suspended(service, id, false).await;
     }
     require_same_platform(service).await?;
-    if !sync_conflict::confirm(&service.database, id, service.clock.now()).await? {
+    let now = service.clock.now();
+    if !repair::confirm_conflict(&service.database, Kind::ServiceAccount, id, now).await? {
         return set_suspended(service, id, true).await.and(Err(conflict_error()));
     }
     let change = service.begin_as_usher(AuditAction::ServiceAccountsDelete).await?;

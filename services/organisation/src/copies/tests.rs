@@ -2,17 +2,19 @@ use api::{
     identity::v1::{DirectoryState, UserChange, UserStatus},
     organisation::v1::InvitationState,
 };
+use db::full_sync;
 use kernel::Duration;
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 
 use super::{
-    full_sync::{PAGE_TIME, advance},
+    full_sync::{RUN_TIME, advance, compare_page},
+    repairs,
     users::{AccountRead, Trigger},
 };
 use crate::{
     applications::tests as applications,
-    entity::{audit_record, feed_queue, full_sync, person},
+    entity::{audit_record, feed_queue, person},
     invitations::tests::{accept, get},
     testing::{Account, TestService},
 };
@@ -24,33 +26,45 @@ testkit::on_both_databases!(
     an_identity_service_with_another_database_ends_nothing,
     missing_accounts_have_no_rights_until_they_are_back,
     an_older_state_waits_a_day_and_never_lifts_a_suspension,
-    slow_directories_do_not_hold_up_the_accounts,
+    a_run_waits_for_first_attempts_but_not_for_retries,
     a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page,
     the_state_that_was_read_last_wins_whatever_its_time,
     a_token_from_a_fast_clock_brings_back_no_name,
 );
 
+/// The number of the last full sync, and those of the repairs.
+struct Outcome {
+    run: i64,
+    repaired: usize,
+    failed: u64,
+}
+
 impl TestService {
     /// Runs a full sync. Returns the numbers of repaired copies and of failures.
-    pub(crate) async fn sync_copies(&self) -> (i64, i64) {
+    pub(crate) async fn sync_copies(&self) -> (usize, u64) {
         full_sync::request(self.service.database.write()).await.unwrap();
         let row = self.finish_due_sync().await;
         (row.repaired, row.failed)
     }
 
     /// Runs the full sync that `usher after-restore` requests.
-    pub(crate) async fn sync_restored_copies(&self) -> (i64, i64) {
+    pub(crate) async fn sync_restored_copies(&self) -> (usize, u64) {
         let restore = crate::AfterRestore::open(&self.test_infra.infra).await.unwrap();
         restore.finish(None).await.unwrap();
         self.sync_copies().await
     }
 
-    async fn finish_due_sync(&self) -> full_sync::Model {
+    async fn finish_due_sync(&self) -> Outcome {
+        let service = &self.service;
+        let mut repaired = 0;
         loop {
-            Box::pin(advance(&self.service, PAGE_TIME)).await.unwrap();
-            let row = full_sync::read(self.service.database.read()).await.unwrap();
+            repaired +=
+                repairs::run_due(service, std::time::Duration::from_secs(600)).await.unwrap();
+            Box::pin(compare_page(service)).await.unwrap();
+            let row = full_sync::read(service.database.read()).await.unwrap();
             if row.after_id.is_none() {
-                return row;
+                let failed = repairs::count_failed(service).await.unwrap();
+                return Outcome { run: row.run, repaired, failed };
             }
         }
     }
@@ -167,15 +181,14 @@ async fn a_failing_account_is_not_taken_for_gone_and_stalls_no_other(test_infra:
     fixture.fail_reading(people[0].id);
     assert_eq!(fixture.sync_restored_copies().await, (1, 1));
     assert!(fixture.allows(&people[0], &root, "members.read").await);
-    assert!(advance(&fixture.service, PAGE_TIME).await.is_err(), "the status shows the failure");
+    assert!(advance(&fixture.service, RUN_TIME).await.is_err(), "the status shows the failure");
 
     fixture.fail_reading(kernel::Uuid::nil());
+    let run = fixture.finish_due_sync().await.run;
     fixture.pass(Duration::minutes(10));
-    assert_eq!(fixture.finish_due_sync().await.failed, 1);
-    assert!(fixture.copy_of(&people[0]).await.is_suspended);
-    fixture.pass(Duration::days(1));
-    assert_eq!(fixture.finish_due_sync().await.repaired, 1);
-    assert!(!advance(&fixture.service, PAGE_TIME).await.unwrap());
+    let retried = fixture.finish_due_sync().await;
+    assert_eq!((retried.run, retried.repaired), (run, 1), "a retry needs no further run");
+    assert!(!advance(&fixture.service, RUN_TIME).await.unwrap());
 }
 
 async fn an_identity_service_with_another_database_ends_nothing(test_infra: TestInfra) {
@@ -230,7 +243,7 @@ async fn an_older_state_waits_a_day_and_never_lifts_a_suspension(test_infra: Tes
     fixture.sync_copies().await;
     set(&ada, UserStatus::Active, "Old", -1);
     set(&owner, UserStatus::Active, "Old", -1);
-    for (outcome, name) in [((0, 2), "New"), ((1, 0), "Old")] {
+    for (outcome, name) in [((0, 2), "New"), ((1, 1), "Old")] {
         assert_eq!(fixture.sync_copies().await, outcome);
         assert_eq!(fixture.copy_of(&owner).await.display_name, name);
         assert!(fixture.copy_of(&ada).await.is_suspended);
@@ -241,7 +254,7 @@ async fn an_older_state_waits_a_day_and_never_lifts_a_suspension(test_infra: Tes
     assert!(!fixture.copy_of(&ada).await.is_suspended);
 }
 
-async fn slow_directories_do_not_hold_up_the_accounts(test_infra: TestInfra) {
+async fn a_run_waits_for_first_attempts_but_not_for_retries(test_infra: TestInfra) {
     let (fixture, ..) = start(test_infra).await;
     let state = |domain: &str| DirectoryState {
         id: fixture.service.clock.new_id().to_string(),
@@ -249,12 +262,20 @@ async fn slow_directories_do_not_hold_up_the_accounts(test_infra: TestInfra) {
         domains: vec![domain.to_owned()],
         display_name: "Staff".to_owned(),
     };
-    fixture.tell_originals(vec![state("a.example"), state("b.example")]);
-    full_sync::request(fixture.service.database.write()).await.unwrap();
-    advance(&fixture.service, std::time::Duration::ZERO).await.unwrap();
-    let row = fixture.finish_due_sync().await;
-    assert_eq!((row.repaired, row.failed), (1, 1));
-    assert_eq!(fixture.sync_copies().await, (1, 0));
+    fixture.tell_originals(["a.example", "b.example", "c.example"].map(state).into());
+    let database = &fixture.service.database;
+    let position = async || {
+        Box::pin(advance(&fixture.service, std::time::Duration::ZERO)).await.unwrap();
+        full_sync::read(database.read()).await.unwrap().after_id
+    };
+    full_sync::request(database.write()).await.unwrap();
+    let after_directories = position().await;
+    assert_eq!(position().await, after_directories);
+    let fail = "UPDATE repairs SET has_failed = true";
+    database.write().execute_unprepared(fail).await.unwrap();
+    assert_ne!(position().await, after_directories);
+    assert_eq!(fixture.finish_due_sync().await.repaired, 1);
+    assert_eq!(fixture.sync_copies().await, (0, 0));
 }
 
 async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: TestInfra) {
@@ -273,9 +294,8 @@ async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: Test
     let cursor = db::catch_up::cursor(database, "identity").await.unwrap();
     db::catch_up::advance(database, "identity", cursor, cursor, true, Vec::new()).await.unwrap();
     for _ in 0..2 {
-        assert!(advance(&fixture.service, PAGE_TIME).await.unwrap());
+        assert!(advance(&fixture.service, RUN_TIME).await.unwrap());
     }
-    assert_eq!(full_sync::read(database.read()).await.unwrap().repaired, 0);
     full_sync::request(database.write()).await.unwrap();
     fixture.halt().await;
     // The request has come too late for the first page, so it gets a run of its own.

@@ -9,15 +9,18 @@ use kernel::AuditAction;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{
-    conflict_error, directories, find_user, identity, peer_error, removed, repair_record,
-    require_same_platform,
+    conflict_error, directories, find_user, identity, lost_suspensions, peer_error, removed,
+    repair_record, require_same_platform,
 };
 use crate::{
     Organisations,
     audit::write::{Record, RemoteAction, record_remote_action},
     change::Change,
     consequences::{AccountEffect, settlement},
-    entity::{invitation, person, sync_conflict},
+    entity::{
+        invitation, person,
+        repair::{self, Kind},
+    },
     groups::{cleanup, reconciler},
     people::{revision::Revision, sign_in},
 };
@@ -161,7 +164,7 @@ pub(super) struct AccountRead<'a> {
     may_release: bool,
     /// True if the account is missing or older, and must not replace the copy.
     is_conflict: bool,
-    /// True if a full sync has found the conflict in its grace period.
+    /// True if a full sync has found the conflict, and must report it.
     is_unconfirmed: bool,
 }
 
@@ -175,7 +178,7 @@ impl<'a> AccountRead<'a> {
         let copy = person::Entity::find_by_id(id).one(service.database.read()).await?;
         let is_person = copy.as_ref().is_some_and(|it| !it.email.is_empty());
         let mut user = match (find_user(service, id).await?, trigger) {
-            (Some(user), _) => user,
+            (Some(user), _) => lost_suspensions::repeat(service, copy.as_ref(), user).await?,
             (None, Trigger::Refresh) => return Ok(None),
             (None, Trigger::FullSync) if !is_person => return Ok(None),
             // An account exists before its copy and its events. So the identity service's database has gone back.
@@ -190,7 +193,8 @@ impl<'a> AccountRead<'a> {
             Trigger::Event(event) => is_missing && REMOVALS.contains(&event.record.action),
             Trigger::Refresh => false,
             Trigger::FullSync => {
-                sync_conflict::confirm(&service.database, id, service.clock.now()).await?
+                let now = service.clock.now();
+                repair::confirm_conflict(&service.database, Kind::User, id, now).await?
             }
         };
         if is_missing && is_trusted {
@@ -199,14 +203,11 @@ impl<'a> AccountRead<'a> {
         let is_resumed = user.status() != UserStatus::Suspended
             && copy.as_ref().is_some_and(|it| it.is_suspended);
         let is_conflict = !is_trusted || is_older && is_resumed;
-        let is_unconfirmed = !is_trusted && matches!(trigger, Trigger::FullSync);
+        let is_unconfirmed = is_conflict && matches!(trigger, Trigger::FullSync);
         let may_release = match (trigger, copy.as_ref().and_then(|it| it.provisioned_by)) {
             (Trigger::Event(event), _) => event.record.action == AuditAction::UsersProvision,
             (Trigger::FullSync, Some(former)) if user.provisioned_by_id.is_empty() => {
-                directories::read_originals(service)
-                    .await
-                    .map_err(peer_error)?
-                    .contains_key(&former)
+                directories::exists(service, former).await? == Some(true)
             }
             _ => false,
         };

@@ -17,17 +17,34 @@ pub(crate) struct Model {
     pub mass_removal_at: Option<DateTimeUtc>,
     /// The number of people who had lost access in the hour before `mass_removal_at`.
     pub mass_removal_people: i32,
+    /// The last person of a deleted directory whose account has been read since. `None` once all have been.
+    pub unchecked_after: Option<Uuid>,
 }
+
+/// The version of a directory whose deletion a full sync has found. No late event can bring it back.
+pub(crate) const FOUND_MISSING: i32 = i32::MAX;
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
+impl Model {
+    /// Makes a timer read the people of a deleted directory, and then delete its groups.
+    pub(crate) fn with_unchecked_people(self) -> Self {
+        Self { unchecked_after: Some(Uuid::nil()), ..self }
+    }
+}
+
 /// Stores the domains of a directory. Returns false if that version or a later one is stored.
 pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result<bool, DbErr> {
     let if_newer = OnConflict::column(Column::Id)
-        .update_columns([Column::Version, Column::Domains, Column::DisplayName])
+        .update_columns([
+            Column::Version,
+            Column::Domains,
+            Column::DisplayName,
+            Column::UncheckedAfter,
+        ])
         .action_and_where(Expr::col((Entity, Column::Version)).lt(copy.version))
         .to_owned();
     Entity::insert(copy.into_active_model())

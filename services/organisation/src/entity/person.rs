@@ -27,6 +27,8 @@ pub(crate) struct Model {
     pub is_suspended: bool,
     /// The account's `updated_at` when its whole state was copied. `None` if it never was.
     pub suspension_as_of: Option<DateTimeUtc>,
+    /// The `suspended_at` of a suspended account. An active account with an earlier one has lost this suspension.
+    pub suspended_at: Option<DateTimeUtc>,
     /// The start of the day (UTC) of the last sign-in.
     pub last_sign_in_on: Option<DateTimeUtc>,
     /// The start of the day of the first copy. Without `last_sign_in_on`, the person has not signed in since.

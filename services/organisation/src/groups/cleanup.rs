@@ -19,10 +19,13 @@ use crate::{
 
 /// Deletes the groups and mappings of a locked directory, if it is deleted. Their roles stay, as directly granted ones.
 ///
-/// It does nothing while changes are queued, because a role that is to go would stay. The reconciler calls it again.
+/// It does nothing while people are unchecked or changes are queued, because a role that is to go would stay. The timer
+/// that finishes last calls it again.
 pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
     let connection = change.connection();
-    let deleted = directory::Entity::find_by_id(id).filter(directory::Column::Domains.eq(""));
+    let deleted = directory::Entity::find_by_id(id)
+        .filter(directory::Column::Domains.eq(""))
+        .filter(directory::Column::UncheckedAfter.is_null());
     let queued = group_queue::Entity::find().filter(group_queue::Column::DirectoryId.eq(id));
     if deleted.one(connection).await?.is_none() || queued.one(connection).await?.is_some() {
         return Ok(());

@@ -50,6 +50,12 @@ impl TestService {
         };
         let message = self.identity_event("identity.directory.changed.v1", id, &event);
         remote_audit::handle(&self.service, message).await.unwrap();
+        self.finish_deletions().await;
+    }
+
+    /// Does what the timers do after the deletion of a directory.
+    pub(crate) async fn finish_deletions(&self) {
+        while crate::copies::deleted_directories::advance(&self.service).await.unwrap() {}
         self.follow_groups().await;
     }
 

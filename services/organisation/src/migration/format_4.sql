@@ -1,5 +1,4 @@
 -- The emails about invitations that wait for their turn, or for their delivery's outcome. `id` is that of the event.
--- All tables are new, so nothing is locked.
 CREATE TABLE mail_queue (
     id uuid NOT NULL PRIMARY KEY,
     kind varchar(16) NOT NULL,
@@ -20,25 +19,15 @@ CREATE INDEX mail_queue_released ON mail_queue (released_at) WHERE released_at I
 CREATE INDEX mail_queue_extend ON mail_queue (extend_at) WHERE extend_at IS NOT NULL;
 CREATE INDEX mail_queue_invitation ON mail_queue (invitation_id);
 
--- The comparison of all copies with the identity service. It has one row.
-CREATE TABLE full_sync (
-    id integer NOT NULL PRIMARY KEY,
-    due_at timestamptz NOT NULL,
-    gaps bigint NOT NULL,
-    has_older_process boolean NOT NULL,
-    run bigint NOT NULL,
-    restore_run bigint NOT NULL,
-    after_id uuid,
-    repaired bigint NOT NULL,
-    failed bigint NOT NULL
-);
-
--- The accounts and directories whose original is missing, or older than its copy.
-CREATE TABLE sync_conflicts (
+-- The copies that a full sync has found to differ from their originals.
+CREATE TABLE repairs (
     id uuid NOT NULL PRIMARY KEY,
-    created_at timestamptz NOT NULL,
-    run bigint NOT NULL
+    kind varchar(16) NOT NULL,
+    due_at timestamptz NOT NULL,
+    has_failed boolean NOT NULL,
+    conflict_since timestamptz
 );
+CREATE INDEX repairs_due ON repairs (has_failed, due_at);
 
 -- The progress of single and of bulk emails.
 CREATE TABLE mail_progress (
@@ -61,3 +50,7 @@ CREATE TABLE settlement_queue (
     PRIMARY KEY (change_id, subject_id, organisation_id)
 );
 CREATE INDEX settlement_queue_due ON settlement_queue (due_at);
+
+-- These columns have no default, so no row is rewritten, and their tables are locked only for a moment.
+ALTER TABLE people ADD COLUMN suspended_at timestamptz;
+ALTER TABLE directories ADD COLUMN unchecked_after uuid;

@@ -30,12 +30,15 @@ impl Revision {
     /// roles.
     pub(crate) fn new(before: Model, user: &User, may_release: bool, now: Time) -> Self {
         let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(now);
+        let is_suspended = user.status() == UserStatus::Suspended;
+        let suspended_at = user.suspended_at.as_ref().and_then(api::time).max(before.suspended_at);
         let mut after = Model {
             email: user.email.clone(),
             display_name: user.display_name.clone(),
             search_email: fold(&user.email).into_bytes(),
             as_of,
-            is_suspended: user.status() == UserStatus::Suspended,
+            is_suspended,
+            suspended_at: suspended_at.filter(|_| is_suspended),
             suspension_as_of: Some(as_of),
             is_email_unverified: sign_in::is_unverified(user).unwrap_or(before.is_email_unverified),
             ..sign_in::apply(before.clone(), user, now)

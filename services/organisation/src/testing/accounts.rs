@@ -135,10 +135,15 @@ impl copy_service_server::CopyService for Accounts {
 
     async fn export_directories(
         &self,
-        _: Request<ExportDirectoriesRequest>,
+        request: Request<ExportDirectoriesRequest>,
     ) -> Result<Response<ExportDirectoriesResponse>, Status> {
-        let directories = self.directories.lock().unwrap().clone();
-        let directories = directories.ok_or_else(|| Status::unimplemented("not in this test"))?;
+        let ExportDirectoriesRequest { after_id, id } = request.into_inner();
+        let all = self.directories.lock().unwrap().clone();
+        let mut directories = all.ok_or_else(|| Status::unimplemented("not in this test"))?;
+        directories.retain(|it| it.id > after_id && (id.is_empty() || it.id == id));
+        directories.sort_by(|a, b| a.id.cmp(&b.id));
+        // Small pages show that the caller reads all of them.
+        directories.truncate(1);
         Ok(Response::new(ExportDirectoriesResponse { directories }))
     }
 }

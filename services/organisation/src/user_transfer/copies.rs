@@ -92,6 +92,7 @@ fn row_of(account: &Account) -> Model {
         as_of: account.updated_at,
         is_suspended: account.is_suspended,
         suspension_as_of: Some(account.updated_at),
+        suspended_at: None,
         last_sign_in_on: None,
         observed_since: None,
         has_mfa: None,

@@ -35,3 +35,32 @@ async fn lost_events_of_all_three_services_have_their_effects() {
         .await;
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_suspension_that_the_identity_service_has_lost_is_repeated() {
+    let scene = Scene::set().await;
+    let owner = &scene.owner;
+    let ada = format!("/api/users/{}", scene.ada);
+    let set_status = async |status: &str, action: &str| {
+        owner.patch(&ada, &json!({ "status": status })).await.expect(200);
+        eventually(action, async || {
+            let records = owner.get(&format!("/api/audit-records?action={action}")).await;
+            records.expect(200).to_string().contains(action).then_some(())
+        })
+        .await;
+    };
+    let status = async || owner.get(&ada).await.expect(200)["status"].clone();
+    set_status("suspended", "users.suspend").await;
+    let folder = db::DatabaseUrl::Sqlite(scene.platform.folder());
+    let identity = db::Database::connect(&folder, "identity", 1).await.unwrap();
+    let fail_over =
+        "UPDATE users SET status = 'active', suspension_causes = 0, suspended_at = NULL";
+    identity.write().execute_unprepared(fail_over).await.unwrap();
+
+    // The account is now newer than its copy.
+    owner.patch(&ada, &json!({ "display_name": "Ada King" })).await.expect(200);
+    eventually("Ada is suspended again", async || (status().await == "suspended").then_some(()))
+        .await;
+    set_status("active", "users.resume").await;
+    assert_eq!(status().await, "active");
+}

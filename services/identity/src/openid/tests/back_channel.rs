@@ -17,7 +17,7 @@ use crate::{
         application_logout::{QUEUE, handle},
         lost_access,
     },
-    entity::{access_check, client_session, id_token_key, user},
+    entity::{client_session, id_token_key, user},
     testing::violations,
 };
 
@@ -341,12 +341,11 @@ async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: Tes
 }
 
 /// Finishes any due check of all sign-ins, beside the service's own timer.
-async fn finish_check(scene: &Scene) -> access_check::Model {
+async fn finish_check(scene: &Scene) -> db::full_sync::Model {
     loop {
         lost_access::advance(&scene.identity).await.unwrap();
-        let row = access_check::Entity::find().one(scene.fixture.database.read()).await;
-        let row = row.unwrap().unwrap();
-        if row.after_id.is_none() && row.due_at.is_some() {
+        let row = db::full_sync::read(scene.fixture.database.read()).await.unwrap();
+        if row.after_id.is_none() && row.due_at > Some(scene.identity.clock.now()) {
             return row;
         }
     }
@@ -361,12 +360,11 @@ async fn is_signed_out_by_check(scene: &Scene) -> bool {
 async fn a_check_resumes_at_its_page_and_a_start_causes_another(test_infra: TestInfra) {
     let (scene, _portal) = set(test_infra, &[]).await;
     scene.sign_in("openid").await;
-    let row = access_check::Model { after_id: Some(Uuid::max()), ..finish_check(&scene).await };
+    finish_check(&scene).await;
     scene.change(|it| it.access.clear());
-    for is_first in [true, false] {
-        let stored = access_check::store(scene.fixture.database.write(), row.clone()).await;
-        assert_eq!(stored.unwrap(), is_first);
-    }
+    let at_the_end = db::full_sync::Entity::update_many()
+        .col_expr(db::full_sync::Column::AfterId, Uuid::max().into());
+    at_the_end.exec(scene.fixture.database.write()).await.unwrap();
     assert!(!is_signed_out_by_check(&scene).await);
     crate::build(&scene.fixture.test_infra.infra).await.unwrap();
     assert!(is_signed_out_by_check(&scene).await);

@@ -2,11 +2,12 @@
 
 use api::identity::v1::{DirectoryState, SuspensionCause, UserChange, UserStatus};
 use kernel::Duration;
+use sea_orm::{EntityTrait as _, IntoActiveModel};
 use testkit::TestInfra;
 
 use super::Trust;
 use crate::{
-    entity::{directory, full_sync},
+    entity::{directory, person},
     testing::Account,
 };
 
@@ -84,6 +85,7 @@ async fn a_full_sync_finds_joiners_leavers_and_released_people(test_infra: TestI
     assert_eq!(fixture.sync_copies().await, (0, 1));
     assert_eq!(trust.held(&joiner).await, "user*", "the directory may come back");
     assert_eq!(fixture.sync_restored_copies().await, (1, 0));
+    fixture.finish_deletions().await;
     assert_eq!(trust.held(&joiner).await, "user");
     assert_eq!(fixture.history("directories.delete", &trust.directory.to_string()).await, 1);
     fixture.report_directory(trust.directory, 3, &["late.example"]).await;
@@ -91,13 +93,23 @@ async fn a_full_sync_finds_joiners_leavers_and_released_people(test_infra: TestI
 }
 
 async fn a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role(test_infra: TestInfra) {
-    let (trust, people) = teachers(test_infra).await;
+    let (trust, mut people) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    people.sort_by_key(|who| who.id);
+    // The leaver is on the second page.
+    let others = (1..=100).map(|number| person::Model {
+        user_id: kernel::Uuid::from_u128(number),
+        provisioned_by: Some(trust.directory),
+        ..Default::default()
+    });
+    let others = person::Entity::insert_many(others.map(IntoActiveModel::into_active_model));
+    others.exec_without_returning(fixture.service.database.write()).await.unwrap();
     set_active_silently(&trust, &people[0], false);
-    trust.fixture.tell_originals(Vec::new());
+    fixture.tell_originals(Vec::new());
     for who in &people {
-        trust.fixture.change_account(who, |user| user.provisioned_by_id.clear());
+        fixture.change_account(who, |user| user.provisioned_by_id.clear());
     }
-    trust.fixture.report_directory(trust.directory, 2, &[]).await;
+    fixture.report_directory(trust.directory, 2, &[]).await;
     assert_eq!([trust.held(&people[0]).await, trust.held(&people[1]).await], ["none", "user"]);
 }
 
@@ -110,7 +122,7 @@ async fn a_directory_follows_a_restored_identity_service(test_infra: TestInfra) 
     assert_eq!(trust.held(&ada).await, "user*", "the restore has undone the deletion");
 
     fixture.report_directory(trust.directory, 1, &["example.com"]).await;
-    assert!(full_sync::read(database).await.unwrap().due_at <= fixture.now());
+    assert_eq!(db::full_sync::read(database).await.unwrap().due_at, Some(kernel::Time::UNIX_EPOCH));
     assert_eq!(fixture.sync_copies().await, (1, 0));
     assert_eq!(directory::domains(database).await.unwrap(), ["example.com"]);
 }
