@@ -112,6 +112,14 @@ impl Bus {
         }
     }
 
+    /// Returns a hash of the broker's addresses, user and CAs, but not of the password. `None` for the memory bus.
+    pub fn fingerprint(&self) -> Option<[u8; 32]> {
+        match self {
+            Self::Memory(_) => None,
+            Self::RabbitMq(bus) => Some(bus.fingerprint()),
+        }
+    }
+
     /// Publishes a batch of messages. The results are in the order of the messages.
     ///
     /// A message whose result is an error may have arrived all the same: publish it again.

@@ -132,6 +132,13 @@ impl RabbitMq {
         Ok(())
     }
 
+    pub(crate) fn fingerprint(&self) -> [u8; 32] {
+        let nodes = self.nodes.iter().map(|AMQPUri { scheme, authority, vhost, .. }| {
+            (scheme, &authority.userinfo.username, &authority.host, authority.port, vhost)
+        });
+        kernel::sha256(format!("{:?}", (Vec::from_iter(nodes), &self.authorities)).as_bytes())
+    }
+
     /// Connects to the first node that answers.
     async fn connect(&self, purpose: &str) -> lapin::Result<Link> {
         let (first, count) = (self.last_node.load(Ordering::Relaxed), self.nodes.len());

@@ -17,6 +17,7 @@ mod hosts;
 pub mod idempotency;
 pub mod inbox;
 mod insert;
+pub mod known_broker;
 mod lateral_join;
 pub mod migration;
 pub mod outbox;

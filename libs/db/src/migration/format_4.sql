@@ -70,3 +70,9 @@ CREATE TABLE full_sync (
     after_id uuid
 );
 INSERT INTO full_sync VALUES (1, NULL, 0, false, 0, -1, NULL);
+
+-- At most one row: the broker that has last accepted a login.
+CREATE TABLE known_broker (
+    id integer NOT NULL PRIMARY KEY,
+    fingerprint bytea NOT NULL
+);

@@ -102,7 +102,8 @@ pub async fn run(
     let drains: Vec<_> = modules.iter().filter_map(|module| module.drain.clone()).collect();
     let (mut edges, mut services) = (JoinSet::new(), JoinSet::new());
     let stop_services = CancellationToken::new();
-    services.spawn(startup_checks.complete(infra.clone(), stop_services.clone()));
+    let database = databases.first().cloned();
+    services.spawn(startup_checks.complete(infra.clone(), database, stop_services.clone()));
     edges.spawn(watch_readiness(readiness.clone(), stop.clone()));
     let mut relays = Vec::new();
 

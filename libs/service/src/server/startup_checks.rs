@@ -1,7 +1,8 @@
 //! Startup checks: the first login at the broker, the cache and the identity service.
 //!
 //! Until then, the process is not ready. So a new version with a wrong password replaces no process that works. Usher
-//! works without the cache, so an unavailable one delays nothing.
+//! works without the cache, so an unavailable one delays nothing. Neither does an unavailable broker at the address
+//! that has worked last, if the service has an outbox: a restart during that outage must not end all calls.
 
 use std::{
     collections::BTreeMap,
@@ -10,6 +11,7 @@ use std::{
 };
 
 use anyhow::bail;
+use db::{Database, known_broker};
 use futures::future::try_join_all;
 use tokio_util::sync::CancellationToken;
 use tonic::Code;
@@ -52,11 +54,14 @@ impl StartupChecks {
     pub(crate) async fn complete(
         self,
         infra: Infra,
+        database: Option<Database>,
         stop: CancellationToken,
     ) -> anyhow::Result<()> {
         let servers: Vec<_> = self.lock().keys().copied().collect();
         let peers = infra.peers(infra.settings.process_kind.name())?;
-        let logins = servers.into_iter().map(|server| self.log_in(&infra, &peers, server));
+        let logins = servers
+            .into_iter()
+            .map(|server| self.log_in(&infra, &peers, database.as_ref(), server));
         let all = try_join_all(logins);
         if let Some(outcome) = stop.run_until_cancelled(all).await {
             outcome?;
@@ -69,18 +74,33 @@ impl StartupChecks {
         &self,
         infra: &Infra,
         peers: &Peers,
+        database: Option<&Database>,
         server: &'static str,
     ) -> anyhow::Result<()> {
+        let broker = database.zip(infra.bus.fingerprint()).filter(|_| server == BROKER);
         while let Err((is_refused, error)) = attempt(infra, peers, server).await {
             if is_refused {
                 bail!("{server} refuses the login: {error}");
             }
-            if server != CACHE {
-                self.lock().insert(server, error);
-            } else if self.lock().remove(server).is_some() {
-                tracing::warn!(%error, "the cache is unavailable: each process counts rate limits locally");
+            let consequence = match broker {
+                Some((database, it)) if known_broker::is_known(database, &it).await == Ok(true) => {
+                    Some("events wait in the outbox")
+                }
+                _ => (server == CACHE).then_some("each process counts rate limits locally"),
+            };
+            if let Some(consequence) = consequence {
+                if self.lock().remove(server).is_some() {
+                    tracing::warn!(%error, "{server} is unavailable: {consequence}");
+                }
+            } else if let Some(last_error) = self.lock().get_mut(server) {
+                *last_error = error;
             }
             tokio::time::sleep(Duration::from_secs(1)).await;
+        }
+        if let Some((database, fingerprint)) = broker
+            && let Err(error) = known_broker::remember(database, &fingerprint).await
+        {
+            tracing::warn!(%error, "the next start may wait for the broker");
         }
         self.lock().remove(server);
         Ok(())

@@ -33,6 +33,8 @@ pub async fn lose_account_events() -> Duration {
     let webhooks = tenant.webhooks.got().len();
 
     proxy.set(Mode::Close);
+    // A process becomes ready without the broker, if that address has worked before.
+    scene.restart("organisation", &[("USHER_BUS_URL", &url)]).await;
     let steps = [Step::Suspend, Step::Resume, Step::Deactivate, Step::Erase, Step::Rename];
     for (person, step) in steps.into_iter().enumerate() {
         assert!(tenant.apply(step, person).await, "{step:?}");
