@@ -146,7 +146,8 @@ pub(crate) fn terms(text: &str, schema: &str) -> Result<Vec<Term>, Error> {
         return Err(UNSUPPORTED);
     }
     let mut terms = Vec::new();
-    let mut open = vec![standardise(text).parse::<Filter>().map_err(|_| UNSUPPORTED)?];
+    let parse = |text: &str| standardise(text).parse::<Filter>().ok();
+    let mut open = vec![parse(text).or_else(|| parse(&quote(text)?)).ok_or(UNSUPPORTED)?];
     while let Some(filter) = open.pop() {
         match filter {
             Filter::Attr(comparison) => terms.push(term("", comparison, schema)?),
@@ -183,6 +184,14 @@ fn term(parent: &str, comparison: AttrExp, schema: &str) -> Result<Term, Error> 
 
 fn name(path: &AttrPath, schema: &str) -> String {
     crate::edit::without_schema(&path.to_string(), schema).to_ascii_lowercase()
+}
+
+/// Rewrites authentik's `userName eq ada@example.com`, a single comparison whose value lacks its quotation marks.
+fn quote(text: &str) -> Option<String> {
+    let (attribute, value) = text.trim().split_once(" eq ")?;
+    let is_one = |word: &str| !["and", "or", "eq"].contains(&word.to_ascii_lowercase().as_str());
+    let is_bare = !text.contains(['"', '[', ']', '(', ')']) && value.split(' ').all(is_one);
+    is_bare.then(|| format!("{attribute} eq {}", Value::from(value)))
 }
 
 /// Rewrites Entra ID's `emails[type eq "work"].value eq "x"`, which the RFC's grammar lacks, as

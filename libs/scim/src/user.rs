@@ -16,8 +16,18 @@ pub const MAX_VALUES: usize = 20;
 /// Changes of stored attributes in one SCIM request for a user.
 const MAX_EDITS: usize = 200;
 
-const ATTRIBUTES: &[&str] =
-    &["userName", "externalId", "active", "displayName", "name", "emails", "phoneNumbers"];
+const ATTRIBUTES: &[&str] = &[
+    "userName",
+    "externalId",
+    "active",
+    "displayName",
+    "name",
+    "emails",
+    "phoneNumbers",
+    "preferredLanguage",
+    "locale",
+    "timezone",
+];
 
 /// The sub-attributes of `name`.
 pub(crate) const NAME_PARTS: &[&str] =
@@ -44,6 +54,9 @@ pub struct User {
     pub name: Map<String, Value>,
     pub emails: Vec<Map<String, Value>>,
     pub phone_numbers: Vec<Map<String, Value>>,
+    pub preferred_language: Option<String>,
+    pub locale: Option<String>,
+    pub timezone: Option<String>,
 }
 
 /// A PUT or PATCH of a user.
@@ -89,10 +102,19 @@ impl User {
         whole.or(given).or(family).map(|name| name.trim().to_owned())
     }
 
+    /// Returns the candidates for the account's language: the first of `preferredLanguage`, and `locale`.
+    pub fn languages(&self) -> impl Iterator<Item = &str> {
+        let lists = self.preferred_language.iter().chain(&self.locale);
+        lists
+            .filter_map(|it| it.split([',', ';']).next())
+            .map(str::trim)
+            .filter(|it| !it.is_empty())
+    }
+
     /// Builds the representation of the user.
     pub fn to_json(&self, meta: &Meta, projection: &Projection) -> Value {
         let entries = |entries: &[Object]| (!entries.is_empty()).then(|| entries.to_vec().into());
-        let attributes: [(&str, Option<Value>); 7] = [
+        let attributes: [(&str, Option<Value>); 10] = [
             ("userName", Some(self.user_name.as_str().into())),
             ("externalId", self.external_id.as_deref().map(Value::from)),
             ("active", (!self.is_active_unassigned).then_some(Value::Bool(self.active))),
@@ -100,6 +122,9 @@ impl User {
             ("name", (!self.name.is_empty()).then(|| self.name.clone().into())),
             ("emails", entries(&self.emails)),
             ("phoneNumbers", entries(&self.phone_numbers)),
+            ("preferredLanguage", self.preferred_language.as_deref().map(Value::from)),
+            ("locale", self.locale.as_deref().map(Value::from)),
+            ("timezone", self.timezone.as_deref().map(Value::from)),
         ];
         let assigned = attributes.into_iter().filter_map(|(key, it)| Some((key.to_owned(), it?)));
         projection.resource(USER_SCHEMA, "User", meta, assigned.collect())
@@ -110,6 +135,9 @@ impl User {
             "userName" => self.user_name = edit.required_text(NAME_MISSING)?,
             "externalId" => self.external_id = json::text(edit.simple_value()?)?,
             "displayName" => self.display_name = json::text(edit.simple_value()?)?,
+            "preferredLanguage" => self.preferred_language = preference(edit),
+            "locale" => self.locale = preference(edit),
+            "timezone" => self.timezone = preference(edit),
             "active" => {
                 let active = json::boolean(edit.simple_value()?)?;
                 self.is_active_unassigned = active.is_none();
@@ -173,6 +201,11 @@ impl UserChange {
         user.phone_numbers.retain(|it| it.contains_key("value"));
         Ok(user)
     }
+}
+
+/// Reads a language or a time zone. An unusable one is dropped, because releases up to 0.3.0 accept any value.
+fn preference(edit: &Edit) -> Option<String> {
+    edit.simple_value().and_then(json::text).ok().flatten()
 }
 
 fn part<'a>(complex: &'a Object, name: &str) -> Option<&'a str> {

@@ -80,11 +80,21 @@ fn a_filter_that_cannot_hold_matches_nothing() {
 }
 
 #[test]
+fn a_single_value_may_lack_its_quotation_marks() {
+    assert_eq!(
+        users("userName eq quinn@staff.example"),
+        users(r#"userName eq "quinn@staff.example""#)
+    );
+    assert_eq!(groups("displayName eq Head Teachers"), groups(r#"displayName eq "Head Teachers""#));
+}
+
+#[test]
 fn every_other_filter_is_refused() {
     let long = format!("userName eq \"{}\"", "a".repeat(MAX_FILTER_BYTES));
     for filter in [
         "",
         "userName pr",
+        "userName eq a or userName eq b",
         "userName eq null",
         "userName eq true",
         r#"userName sw "a""#,
