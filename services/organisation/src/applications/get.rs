@@ -1,10 +1,13 @@
 use api::organisation::v1::{GetApplicationRequest, GetApplicationResponse};
 use kernel::{Fields, parse_id};
 
-use crate::{Organisations, application_lookup, call::Call, entity::role, error::Error};
+use crate::{
+    Organisations, application_lookup, call::Call, domain::permission::Permission, entity::role,
+    error::Error,
+};
 
 /// Returns one application. Needs `organisations.read` at its organisation, or at one below where it can be
-/// used.
+/// used. The queries of the URLs that Usher calls need `applications.manage`.
 pub(crate) async fn get(
     service: &Organisations,
     call: &Call,
@@ -14,7 +17,8 @@ pub(crate) async fn get(
     let id = Fields::only("id", parse_id(&id))?;
     let (database, now) = (service.database.read(), service.clock.now());
     let visible = application_lookup::find_visible_to(database, id, call, now).await?;
-    let (found, _) = visible.ok_or(Error::ApplicationNotFound)?;
+    let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
+    let found = found.for_reader(rights.allow_from(0, Permission::ApplicationsManage));
     let default = role::by_id(database, [found.default_role_id]).await?.to_string();
     Ok(GetApplicationResponse { application: Some(found.into_proto(default, now)) })
 }

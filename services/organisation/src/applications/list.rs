@@ -52,7 +52,8 @@ pub(crate) async fn list(
             needs_role: !application::admits_invitee(Some(&row.application), false),
         });
         let key = default.map(|it| it.key.clone()).unwrap_or_default();
-        response.applications.push(row.application.into_proto(key, now));
+        let is_manager = rights.allow_from(row.distance, Permission::ApplicationsManage);
+        response.applications.push(row.application.for_reader(is_manager).into_proto(key, now));
     }
     Ok(response)
 }

@@ -4,6 +4,7 @@ mod access;
 mod below;
 mod former_subjects;
 mod gifts;
+mod secret_urls;
 mod settings;
 
 use api::organisation::v1::*;

@@ -205,6 +205,16 @@ impl Model {
         format!("whsec_{}", STANDARD.encode(self.callback_key(key)))
     }
 
+    /// Returns the application as a reader sees it. The URLs that only Usher calls may have a secret in their query.
+    pub(crate) fn for_reader(mut self, is_manager: bool) -> Self {
+        if !is_manager {
+            for url in [&mut self.access_url, &mut self.backchannel_logout_url] {
+                url.truncate(url.find('?').unwrap_or(url.len()));
+            }
+        }
+        self
+    }
+
     /// Converts the application to its protobuf form.
     pub(crate) fn into_proto(self, default_role: String, now: Time) -> proto::Application {
         let earlier_ends_at = self.earlier_client_secret_expires_at.filter(|end| *end > now);
