@@ -262,7 +262,7 @@ impl Error {
             Self::GroupLimitReached(limit) => plain(FailedPrecondition, "GROUP_LIMIT_REACHED", limit),
             Self::GroupMappingNotFound => plain(NotFound, "GROUP_MAPPING_NOT_FOUND", "there is no such group mapping, or its change can no longer be undone"),
             Self::GroupMappingExists => plain(AlreadyExists, "GROUP_MAPPING_EXISTS", "this group already has a mapping to this organisation"),
-            Self::RootHasOwner => plain(FailedPrecondition, "ROOT_HAS_OWNER", "this root has had an owner; only its members can invite now"),
+            Self::RootHasOwner => plain(FailedPrecondition, "ROOT_HAS_OWNER", "the onboarding is over: this root has had an owner, or staff have revoked its invitation"),
             Self::RecentSignInRequired => plain(FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", "sign in again, and repeat this within five minutes"),
             Self::OrganisationNotFound => plain(NotFound, "ORGANISATION_NOT_FOUND", "there is no such organisation"),
             Self::DepthExceeded { max_depth } => with(FailedPrecondition, "DEPTH_EXCEEDED", "the tree of organisations would become deeper than the limit", "max_depth", max_depth),

@@ -1,3 +1,5 @@
+use std::collections::{BTreeMap, BTreeSet};
+
 use api::organisation::v1 as proto;
 use kernel::AuditAction;
 use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
@@ -91,6 +93,32 @@ pub(crate) async fn last_time(
         .filter(Column::Action.eq(action.as_str()))
         .filter(Column::Refusal.eq(""));
     Ok(records.order_by_desc(Column::Id).one(connection).await?.map(|record| record.at))
+}
+
+/// Returns those of the service accounts that are disabled or deleted.
+///
+/// Only the audit log has this fact here, and every release writes it. The time of the event decides, because events
+/// can change places.
+pub(crate) async fn stopped_accounts(
+    connection: &db::Connection,
+    accounts: BTreeSet<Uuid>,
+) -> Result<Vec<Uuid>, DbErr> {
+    use AuditAction::{ServiceAccountsDelete, ServiceAccountsDisable, ServiceAccountsEnable};
+    if accounts.is_empty() {
+        return Ok(Vec::new());
+    }
+    let actions = [ServiceAccountsDelete, ServiceAccountsDisable, ServiceAccountsEnable];
+    let records = Entity::find()
+        .filter(Column::TargetId.is_in(accounts))
+        .filter(Column::Action.is_in(actions.map(|it| it.as_str())))
+        // The records of a full sync and of ended memberships have details, and do not tell the state.
+        .filter(Column::Details.eq(""))
+        .order_by_asc(Column::At)
+        .order_by_asc(Column::Id);
+    let records = records.all(connection).await?.into_iter();
+    let mut latest = BTreeMap::from_iter(records.map(|it| (it.target_id, it.action)));
+    latest.retain(|_, action| action.as_str() != ServiceAccountsEnable.as_str());
+    Ok(latest.into_keys().flatten().collect())
 }
 
 /// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,

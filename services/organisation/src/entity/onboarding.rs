@@ -16,7 +16,7 @@ pub(crate) struct Model {
     pub organisation_id: Uuid,
     pub account_id: Uuid,
     pub invitation_id: Uuid,
-    /// True once somebody was made owner. It stays true if they leave.
+    /// True once somebody was made owner, even if they leave. Also true once staff have revoked the invitation.
     pub has_had_owner: bool,
 }
 
@@ -72,6 +72,22 @@ pub(crate) async fn note_owner(tx: &db::Connection, organisation: Uuid) -> Resul
         .col_expr(Column::HasHadOwner, Expr::value(true))
         .filter(Column::OrganisationId.eq(organisation))
         .filter(Column::HasHadOwner.eq(false));
+    ended.exec(tx).await.map(drop)
+}
+
+/// Ends the onboarding that an invitation belongs to, if another caller than its account revokes it.
+///
+/// Call it before locking the invitation: a replacement locks the onboarding first.
+pub(crate) async fn note_revocation(
+    tx: &db::Connection,
+    offer: &invitation::Model,
+    caller: Uuid,
+) -> Result<(), DbErr> {
+    let ended = Entity::update_many()
+        .col_expr(Column::HasHadOwner, Expr::value(true))
+        .filter(Column::OrganisationId.eq(offer.organisation_id))
+        .filter(Column::InvitationId.eq(offer.id))
+        .filter(Column::AccountId.ne(caller));
     ended.exec(tx).await.map(drop)
 }
 

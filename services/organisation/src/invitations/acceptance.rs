@@ -18,7 +18,8 @@ use crate::{
     },
     entity::{
         application::{self, UsableApplication},
-        invitation::{self, Model, State, find_roles},
+        audit_record,
+        invitation::{self, InviterKind, Model, State, find_roles},
         membership, onboarding,
         organisation::{self, PLATFORM},
         role,
@@ -59,6 +60,8 @@ struct AcceptanceContext {
     application_roles: role::ByPlace,
     /// The invitations of first owners.
     first_owners: Vec<Uuid>,
+    /// The inviters that are disabled or deleted service accounts.
+    stopped_inviters: Vec<Uuid>,
 }
 
 /// Returns for each offer the rights that accepting it would give now, or the error that prevents it.
@@ -69,7 +72,8 @@ struct AcceptanceContext {
 /// - The organisation is not archived, and still allows the invited address.
 /// - The invitee is not a suspended member.
 /// - The roles exist.
-/// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no inviter.
+/// - The inviter is no disabled or deleted service account.
+/// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no such right.
 pub(crate) async fn evaluate(
     connection: &db::Connection,
     offers: &[Model],
@@ -199,7 +203,10 @@ impl AcceptanceContext {
             .all(connection)
             .await?;
         let members = members.into_iter().map(|it| ((it.subject_id, it.organisation_id), it));
+        let by_accounts = offers.iter().filter(|it| it.inviter_kind == InviterKind::ServiceAccount);
+        let accounts = by_accounts.map(|it| it.inviter_id).collect();
         let mut context = Self {
+            stopped_inviters: audit_record::stopped_accounts(connection, accounts).await?,
             chains,
             members: members.collect(),
             roles,
@@ -253,7 +260,9 @@ impl AcceptanceContext {
         let is_first_owner = self.first_owners.contains(&offer.id);
         let grantor =
             if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
-        if !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission)) {
+        if self.stopped_inviters.contains(&offer.inviter_id)
+            || !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission))
+        {
             return Err(Error::InviterLostRight);
         }
         let offer = resolved.authorise(&grantor, until);

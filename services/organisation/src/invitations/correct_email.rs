@@ -13,7 +13,10 @@ use crate::{
     call::Call,
     consequences::settlement::{self, publish_settled},
     domain::{permission::Permission, rights::Rights},
-    entity::invitation::{Model, State},
+    entity::{
+        invitation::{Model, State},
+        onboarding,
+    },
     error::Error,
     invitations,
 };
@@ -57,6 +60,7 @@ pub(crate) async fn correct_email(
     let account = draft.create_account(service).await?;
 
     let change = service.begin(call).await?;
+    onboarding::note_revocation(&change, &wrong, call.subject).await?;
     let locked = invitations::lock_visible_to(&change, id, call, change.now).await?;
     if require_revocable(locked, change.now)?.version != wrong.version {
         return Err(Error::EtagMismatch);

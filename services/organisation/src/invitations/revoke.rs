@@ -8,7 +8,10 @@ use crate::{
     call::Call,
     consequences::settlement::{self, publish_settled},
     domain::permission::Permission,
-    entity::invitation::{self, State},
+    entity::{
+        invitation::{self, State},
+        onboarding,
+    },
     error::Error,
     invitations,
 };
@@ -16,7 +19,7 @@ use crate::{
 /// Revokes a pending or expired invitation, and its link stops working. Revoking twice has the same effect as
 /// revoking once.
 ///
-/// Needs `invitations.revoke` at its organisation.
+/// Needs `invitations.revoke` at its organisation. If staff revoke that of a root's first owner, the onboarding ends.
 pub(crate) async fn revoke(
     service: &Organisations,
     call: &Call,
@@ -28,8 +31,9 @@ pub(crate) async fn revoke(
     let change = service.begin(call).await?;
     let now = change.now;
     let visible = invitations::find_visible_to(&change, id, call, now).await?;
-    let (_, rights) = visible.ok_or(Error::InvitationNotFound)?;
+    let (offer, rights) = visible.ok_or(Error::InvitationNotFound)?;
     rights.require(Permission::InvitationsRevoke)?;
+    onboarding::note_revocation(&change, &offer, call.subject).await?;
     let revoked = settlement::revoke(&change, id).await?;
     let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;

@@ -19,7 +19,8 @@ use crate::{
 /// Revokes the invitation of a root's first owner, and invites another address.
 ///
 /// Needs the scope `organisations.onboard`, and is only for the account that has created the root, until that has had
-/// an owner. Events: `organisation.invitation.settled.v1` and `organisation.invitation.created.v1`.
+/// an owner or staff have revoked the invitation. Events: `organisation.invitation.settled.v1` and
+/// `organisation.invitation.created.v1`.
 pub(crate) async fn replace(
     service: &Organisations,
     call: &Call,

@@ -1,8 +1,13 @@
-use api::organisation::v1::*;
+use api::{
+    identity::v1::{ServiceAccountChange, ServiceAccountChanged},
+    organisation::v1::*,
+};
+use kernel::{Duration, Uuid};
 use testkit::TestInfra;
 use tonic::Status;
 
 use crate::{
+    consumers::remote_audit,
     entity::{onboarding::SCOPE, organisation::PLATFORM},
     testing::{Account, TestService, metadata, reason, violations},
 };
@@ -14,6 +19,8 @@ testkit::on_both_databases!(
     a_replacement_also_revokes_what_staff_have_reissued,
     the_scope_gives_no_other_role_anywhere,
     a_refused_call_creates_nothing,
+    the_invitations_of_a_disabled_or_deleted_account_stop,
+    the_account_names_no_other_owner_once_staff_have_revoked_its_invitation,
 );
 
 fn owner(email: &str) -> Option<FirstOwner> {
@@ -176,4 +183,60 @@ async fn a_refused_call_creates_nothing(test_infra: TestInfra) {
 
     let roots = staff.organisations().list_organisations(ListOrganisationsRequest::default()).await;
     assert_eq!(roots.unwrap().into_inner().organisations, []);
+}
+
+async fn the_invitations_of_a_disabled_or_deleted_account_stop(test_infra: TestInfra) {
+    use ServiceAccountChange::{Deleted, Disabled, Enabled};
+    let fixture = TestService::set(test_infra).await;
+    let (_, trust) = fixture.root("Trust").await;
+    let billing = fixture.account("billing", SCOPE);
+    fixture.grant(&billing, trust.parse().unwrap(), &["admin"]).await;
+    let (_, first) = onboard(&billing, customer()).await.unwrap();
+    let ordinary = fixture.invite(&billing, &trust, "ada@example.com").await;
+    let ada = fixture.person("ada@example.com");
+    let report = async |change: ServiceAccountChange, minute: i64| {
+        let event = ServiceAccountChanged {
+            service_account_id: billing.id.to_string(),
+            change: change.into(),
+            actor_id: Uuid::max().to_string(),
+            ..Default::default()
+        };
+        let key = api::events::SERVICE_ACCOUNT_CHANGED;
+        let mut message = fixture.identity_event(key, billing.id, &event);
+        message.time += Duration::minutes(minute);
+        remote_audit::handle(&fixture.service, message).await.unwrap();
+    };
+
+    // The events have changed places.
+    report(Disabled, 2).await;
+    report(Enabled, 1).await;
+    assert_eq!(accept(&ada, &first).await, "INVITER_LOST_RIGHT");
+    assert_eq!(accept(&ada, &ordinary).await, "INVITER_LOST_RIGHT");
+    report(Enabled, 3).await;
+    assert_eq!(accept(&ada, &ordinary).await, "OK");
+    report(Deleted, 4).await;
+    assert_eq!(accept(&ada, &first).await, "INVITER_LOST_RIGHT");
+
+    assert_eq!(reissue(&fixture.operator(), &first).await, "OK");
+    assert_eq!(accept(&ada, &first).await, "OK");
+}
+
+async fn the_account_names_no_other_owner_once_staff_have_revoked_its_invitation(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let staff = fixture.platform_owner().await;
+    let billing = fixture.account("billing", SCOPE);
+    for (by, expected) in [(&billing, "OK"), (&staff, "ROOT_HAS_OWNER")] {
+        let (root, id) = onboard(&billing, customer()).await.unwrap();
+        let request = RevokeInvitationRequest { id, ..Default::default() };
+        by.invitations().revoke_invitation(request).await.unwrap();
+        assert_eq!(reason(replace(&billing, &root, "eve@example.com").await), expected);
+    }
+
+    let (root, id) = onboard(&billing, customer()).await.unwrap();
+    let email = "bob@example.com".to_owned();
+    let request = CorrectInvitationEmailRequest { id, email, ..Default::default() };
+    staff.invitations().correct_invitation_email(request).await.unwrap();
+    assert_eq!(reason(replace(&billing, &root, "eve@example.com").await), "ROOT_HAS_OWNER");
 }
