@@ -12,12 +12,13 @@ use crate::{
     Organisations, TABLES, audit,
     domain::role::BuiltIn,
     entity::{
-        application, application_access, former_subject,
+        application, application_access, former_subject, lapsed_membership,
         membership::{self, State},
         membership_role,
         organisation::{self, PLATFORM},
         role,
     },
+    grants::MemberKey,
 };
 
 const PAGE: u64 = 500;
@@ -86,10 +87,13 @@ impl Exporter {
     }
 
     /// Adds the former subjects and the memberships of people.
-    pub async fn add_rights(&self, people: &mut [(Uuid, Person)]) -> anyhow::Result<()> {
+    ///
+    /// Returns a line for each suspension and direct access that is left out, because its membership rests on groups.
+    pub async fn add_rights(&self, people: &mut [(Uuid, Person)]) -> anyhow::Result<Vec<String>> {
         let connection = self.service.database.read();
         let ids = Vec::from_iter(people.iter().map(|(id, _)| *id));
         let mut memberships = self.memberships(ids.clone()).await?;
+        let omitted = self.omit_those_of_groups(&mut memberships, ids.clone()).await?;
         let user = [former_subject::Column::UserId];
         let subjects = by_keys::<former_subject::Entity, _>(connection, &user, ids).all(connection);
         let mut people: HashMap<_, _> = people.iter_mut().map(|(id, it)| (*id, it)).collect();
@@ -105,10 +109,40 @@ impl Exporter {
                 person.memberships.push(membership);
             }
         }
+        let describe = |((subject, _), membership): (MemberKey, Membership)| {
+            let Membership { organisation, suspended, applications, .. } = membership;
+            let access = applications.keys().map(|it| format!("the direct access to {it}"));
+            let suspension = suspended.then(|| "the suspension".to_owned());
+            let lost = Vec::from_iter(suspension.into_iter().chain(access)).join(", ");
+            Some(format!("{} at {organisation}: {lost}", people.get(&subject)?.email))
+        };
+        let lines = Vec::from_iter(omitted.into_iter().filter_map(describe));
         for person in people.into_values() {
             person.memberships.sort_by(|a, b| a.organisation.cmp(&b.organisation));
         }
-        Ok(())
+        Ok(lines)
+    }
+
+    /// Removes the memberships without a direct role, for which an import would grant the default role.
+    ///
+    /// Returns those that are suspended or have direct access, and the suspensions that wait for a group's return.
+    async fn omit_those_of_groups(
+        &self,
+        memberships: &mut BTreeMap<MemberKey, Membership>,
+        ids: Vec<Uuid>,
+    ) -> Result<BTreeMap<MemberKey, Membership>, DbErr> {
+        let connection = self.service.database.read();
+        let subject = [lapsed_membership::Column::SubjectId];
+        let lapsed = by_keys::<lapsed_membership::Entity, _>(connection, &subject, ids)
+            .filter(lapsed_membership::Column::IsSuspended.eq(true));
+        for row in lapsed.all(connection).await? {
+            let Some(organisation) = self.references.get(&row.organisation_id) else { continue };
+            let organisation = organisation.clone();
+            let suspension = Membership { organisation, suspended: true, ..Membership::default() };
+            memberships.entry((row.subject_id, row.organisation_id)).or_insert(suspension);
+        }
+        let omitted = memberships.extract_if(.., |_, it| it.roles.is_empty());
+        Ok(omitted.filter(|(_, it)| it.suspended || !it.applications.is_empty()).collect())
     }
 
     async fn memberships(
@@ -144,8 +178,6 @@ impl Exporter {
                 membership.roles.extend(role.map(|it| it.key));
             }
         }
-        // No roles would mean the default role. This membership is a group's, or was removed between the two queries.
-        memberships.retain(|_, membership| !membership.roles.is_empty());
 
         let subject = [application_access::Column::SubjectId];
         let access = by_keys::<application_access::Entity, _>(connection, &subject, ids);

@@ -48,7 +48,9 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
             break;
         }
         count += people.len();
-        rights.add_rights(&mut people).await?;
+        for omission in rights.add_rights(&mut people).await? {
+            println!("Left out with a membership that rests on groups: {omission}");
+        }
         let mut lines = people.into_iter().flat_map(|(_, person)| lines_of(person));
         lines.try_for_each(|line| write(Record::Person(Box::new(line))))?;
     }
