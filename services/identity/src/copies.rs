@@ -10,9 +10,10 @@ use service::{Caller, batch};
 
 use crate::{
     Identity,
-    entity::{directory, directory_domain, user},
+    entity::{directory, directory_domain, scim_user, user},
     error::Error,
     events::Actor,
+    scim_provisioning::people,
     users::suspension,
 };
 
@@ -53,7 +54,7 @@ pub(crate) async fn export_directories(
     let wanted = Condition::all()
         .add_option(after.map(|it| directory::Column::Id.gt(it)))
         .add_option(id.map(|it| directory::Column::Id.eq(it)));
-    let page = directory::Entity::find().filter(wanted).order_by_asc(directory::Column::Id);
+    let page = directory::active().filter(wanted);
     let rows = page.limit(batch::MAX_REQUESTS as u64).all(database).await?;
     // The domains are read last, so they are never older than the version.
     let domains = directory_domain::Entity::find()
@@ -79,16 +80,30 @@ pub(crate) async fn repeat_suspension(
     caller: &Caller,
     request: RepeatSuspensionRequest,
 ) -> Result<RepeatSuspensionResponse, Error> {
-    let RepeatSuspensionRequest { user_id, suspended_at } = request;
+    let RepeatSuspensionRequest { user_id, suspended_at, directory_id } = request;
     let id = Fields::only("user_id", parse_id(&user_id))?;
     let lost_at = suspended_at.as_ref().and_then(api::time);
     require_organisation_service(caller)?;
 
+    let is_lost = |user: &user::Model| {
+        user.status == user::Status::Active
+            && user.suspended_at < lost_at
+            && !user.is_platform_owner
+    };
+    let database = identity.database.read();
+    if let Ok(directory) = parse_id(&directory_id)
+        && let Some(user) = user::Entity::find_by_id(id).one(database).await?
+        && is_lost(&user)
+        && scim_user::Entity::find_by_id((id, directory)).one(database).await?.is_some()
+    {
+        let deactivated = people::deactivate(identity, directory, id).await;
+        deactivated.map_err(|error| Error::Internal(error.detail.to_owned()))?;
+    }
+
     let tx = identity.database.begin().await?;
     let mut user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
     let mut ended = Vec::new();
-    if user.status == user::Status::Active && user.suspended_at < lost_at && !user.is_platform_owner
-    {
+    if is_lost(&user) {
         // The new suspension must count as the later one, even if this machine's clock is behind.
         user.updated_at = lost_at.unwrap_or_default().max(user.updated_at);
         let usher = Caller::usher(identity.clock.now());

@@ -11,6 +11,7 @@
 //! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
 
 mod account_match;
+pub(crate) mod activate;
 pub(crate) mod begin_sign_in;
 pub(crate) mod check;
 pub(crate) mod check_all;
@@ -113,6 +114,8 @@ fn redirect_url(identity: &Identity, directory: Uuid) -> String {
 /// Converts a directory for the API, without its secrets.
 fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) -> Directory {
     Directory {
+        is_draft: row.is_draft(),
+        has_passed_trial: row.is_draft() && row.has_passed_trial,
         id: row.id.to_string(),
         display_name: row.display_name,
         issuer: row.issuer,
@@ -139,7 +142,7 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
     }
 }
 
-/// Tells other services the name and the domains of a directory after a change.
+/// Tells other services the name and the domains of a directory after a change. They know no draft.
 ///
 /// Event: `identity.directory.changed.v1`.
 pub(crate) async fn publish_change(
@@ -150,6 +153,9 @@ pub(crate) async fn publish_change(
     domains: &[String],
     fields: Vec<String>,
 ) -> Result<(), DbErr> {
+    if row.is_draft() {
+        return Ok(());
+    }
     let event = DirectoryChanged {
         directory_id: row.id.to_string(),
         version: row.version,

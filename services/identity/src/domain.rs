@@ -1,8 +1,9 @@
-//! Rules for MFA steps, passwords, scopes, etags and redirect URLs, without I/O.
+//! Rules for account matching, MFA steps, passwords, scopes, etags and redirect URLs, without I/O.
 
 pub(crate) mod client_scope;
 pub(crate) mod etag;
 pub(crate) mod issuer;
+pub(crate) mod matching;
 pub(crate) mod next_step;
 pub(crate) mod password;
 pub(crate) mod redirect;

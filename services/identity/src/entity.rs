@@ -3,6 +3,7 @@
 pub(crate) mod client_session;
 pub(crate) mod device_login;
 pub(crate) mod directory;
+pub(crate) mod directory_conflict;
 pub(crate) mod directory_domain;
 pub(crate) mod factor;
 pub(crate) mod former_user;

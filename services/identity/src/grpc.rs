@@ -8,7 +8,7 @@ use tonic::Request;
 use crate::{
     Identity, copies,
     device::{Device, network::ClientNetwork},
-    device_logins, directories, email_changes,
+    device_logins, directories, directory_conflicts, email_changes,
     error::Error,
     factors, keys, links, openid, password_resets, resource_keys, scim_provisioning,
     service_accounts, sessions, sign_in, sign_in_history, sign_up, users, verifications,
@@ -57,6 +57,9 @@ service::rpcs! {
         get_directory => directories::get::get;
         list_directories => directories::list::list;
         update_directory => directories::update::update;
+        activate_directory => directories::activate::activate;
+        list_directory_conflicts => directory_conflicts::list::list;
+        resolve_directory_conflict => directory_conflicts::resolve::resolve;
         delete_directory => directories::delete::delete;
         check_directory => directories::check::check;
         remove_directory_identity => directories::remove_identity::remove_identity;

@@ -29,8 +29,10 @@
 //! - `device_logins`: `usher login`, approved in a browser.
 //! - `openid`: the OpenID Connect provider.
 //! - `sign_up`: self-registration.
+//! - `matching`: the accounts that may be those of a directory's person.
 //! - `directories`: SSO and the LDAP search.
 //! - `scim_provisioning`: the users and groups that directories send with SCIM.
+//! - `directory_conflicts`: people whose account is in doubt, and the decisions about them.
 //! - `resource_keys`: the keys of `usher apply`.
 //! - `copies`: the originals of the organisation service's copies.
 //! - `replay`: repeats the changes that a restore has undone.
@@ -49,6 +51,7 @@ mod copies;
 mod device;
 mod device_logins;
 mod directories;
+mod directory_conflicts;
 mod domain;
 mod email_addresses;
 mod email_changes;
@@ -60,6 +63,7 @@ mod grpc;
 mod idempotency;
 mod keys;
 mod links;
+mod matching;
 mod migration;
 mod openid;
 mod owner;

@@ -5,12 +5,14 @@
 //! | `tokens` | the bearer tokens of directories |
 //! | `people` | `/Users`: the records, as they were sent |
 //! | `accounts` | the effect of a record on its account |
+//! | `conflicts` | the accounts that may or may not be a record's |
 //! | `groups` | `/Groups`, which the organisation service stores |
 //! | `outcome`, `metrics` | replies and refusals, and their count |
 
 mod accounts;
 pub(crate) mod answer_request;
 pub(crate) mod check_token;
+mod conflicts;
 pub(crate) mod get_status;
 mod groups;
 pub(crate) mod metrics;
@@ -33,10 +35,20 @@ struct Call<'a> {
     projection: scim::Projection,
 }
 
-impl Call<'_> {
+impl<'a> Call<'a> {
+    /// Returns a call that Usher makes in the name of a directory.
+    fn internal(identity: &'a Identity, directory: Uuid) -> Self {
+        Self { identity, directory, base_url: String::new(), projection: Default::default() }
+    }
+
     fn meta(&self, id: Uuid, created: Time, modified: Time) -> scim::Meta<'_> {
         scim::Meta { base_url: &self.base_url, id, created, modified }
     }
+}
+
+/// Removes a user from all groups of a directory. Returns false if the organisation service has failed.
+pub(crate) async fn leave_groups(identity: &Identity, directory: Uuid, user: Uuid) -> bool {
+    groups::remove_member(&Call::internal(identity, directory), user).await.is_ok()
 }
 
 /// Returns the URL that is entered at the identity provider.

@@ -33,6 +33,12 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
             Box::pin(passwords::metrics::measure(&it.database))
         }),
         prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
+        prune("identity.conflicts-prune", |it, now| {
+            Box::pin(entity::directory_conflict::prune(it, now))
+        }),
+        prune("identity.scim-names-prune", |it, now| {
+            Box::pin(entity::scim_request::prune_names(it, now))
+        }),
         prune("identity.device-logins-prune", |it, now| Box::pin(device_login::prune(it, now))),
         prune("identity.browsers-prune", |it, now| Box::pin(remembered_browser::prune(it, now))),
         hourly("identity.sign-ins-prune", |it| {

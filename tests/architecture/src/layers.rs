@@ -10,8 +10,9 @@ const LAYERS: [(&str, &[&str]); 3] = [
         "domain", "error", "entity", "migration", "state", "keys", "device", "rate_limits", "permissions", "appearance",
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors", "users", "email_changes", "password_resets", "verifications",
-        "service_accounts", "device_logins", "openid", "sign_up", "directories", "scim_provisioning", "resource_keys",
-        "copies", "replay", "user_transfer", "after_restore", "owner", "consumers", "timers", "grpc",
+        "service_accounts", "device_logins", "openid", "sign_up", "matching", "directories", "scim_provisioning",
+        "directory_conflicts", "resource_keys", "copies", "replay", "user_transfer", "after_restore", "owner",
+        "consumers", "timers", "grpc",
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "reindex", "call",

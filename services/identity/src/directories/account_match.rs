@@ -4,16 +4,16 @@
 //! |---|---|
 //! | on the page of an account | that one, if the token has its subject or claims its address |
 //! | with the link of an invitation | the invitee's, if the token has its subject or claims the invited address, also as a user name |
-//! | with an address | the one with the token's subject, or else the one with the address that the token vouches for |
+//! | with an address | the one with the token's subject, or else the one that [`crate::domain::matching`] finds |
 //!
-//! A provisioned account that has the token's subject as its SCIM `externalId` counts as the one with that subject,
-//! unless the token vouches for the address of an account in use. If the account was in use itself, an emailed code
-//! must prove its mailbox, because a directory can give any `externalId` to any address.
+//! An account in use that only its SCIM `externalId` finds needs an emailed code, because a directory can give any
+//! `externalId` to any address.
 //!
 //! An unverified address alone finds no account: in many directories, people can type any address.
 
-use api::identity::v1::DirectoryFailure::{
-    AccountUnusable, AddressReused, AddressUnverified, NoAccount, OtherPerson,
+use api::identity::v1::{
+    DirectoryConflictKind::Renamed,
+    DirectoryFailure::{AccountUnusable, AddressReused, AddressUnverified, NoAccount, OtherPerson},
 };
 use kernel::{EmailAddress, Uuid};
 
@@ -24,9 +24,17 @@ use super::{
 };
 use crate::{
     Identity,
-    domain::issuer::IssuerKind,
-    entity::{directory, directory_domain, scim_user, user},
+    domain::{
+        issuer::IssuerKind,
+        matching::{Address, Doubt, Identifier},
+    },
+    entity::{
+        directory,
+        directory_conflict::{self, Claimant},
+        scim_user, user,
+    },
     error::Error,
+    matching::Candidates,
     openid::client,
     sign_in::{Policy, invitee},
     users::disposal,
@@ -50,6 +58,17 @@ pub(super) struct AccountMatch {
     pub signed_up_with: Option<Uuid>,
 }
 
+/// The account that the token alone leads to.
+#[derive(Default)]
+struct Found {
+    /// The account with the token's subject, as its link or as its `externalId`.
+    known: Option<user::Model>,
+    /// Otherwise the account with the address that the token vouches for.
+    holder: Option<user::Model>,
+    needs_code: bool,
+    conflict: Option<Box<directory_conflict::Model>>,
+}
+
 /// Chooses the account. This calls the organisation service, so no transaction may be open.
 pub(super) async fn find_account(
     identity: &Identity,
@@ -58,17 +77,19 @@ pub(super) async fn find_account(
     claims: &Claims,
 ) -> Result<Result<AccountMatch, Failure>, Error> {
     let database = identity.database.read();
-    let mut known = user::of_subject(row.id, &claims.subject).one(database).await?;
-    let domains = directory_domain::of(database, row.id).await?;
+    let domains = row.domains(database).await?;
     let is_own = |email: &&EmailAddress| domains.iter().any(|it| it == email.domain());
     let vouched_email =
         claims.email.as_ref().filter(is_own).filter(|_| claims.is_verified == Some(true)).cloned();
-    let mut needs_code = false;
-    if known.is_none() && !is_in_use(identity, vouched_email.as_ref()).await? {
-        let found = scim_user::account_of_external_id(database, row.id, &claims.subject).await?;
-        known = found.filter(|it| it.is_at(&domains));
-        // The token does not vouch for this account's address: that would be one in use.
-        needs_code = pending.session.is_none() && known.as_ref().is_some_and(|it| !it.is_new());
+    let Found { known, holder: vouched_holder, needs_code, conflict } =
+        match user::of_subject(row.id, &claims.subject).one(database).await? {
+            None => find_unlinked(identity, row, &domains, claims, vouched_email.as_ref()).await?,
+            known => Found { known, ..Found::default() },
+        };
+    // A person who is signed in has proved their account.
+    let needs_code = needs_code && pending.session.is_none();
+    if let Some(conflict) = conflict.clone().filter(|_| pending.session.is_none()) {
+        return Ok(Err(Failure::of_conflict(conflict)));
     }
     let actual_email = match (&vouched_email, &known) {
         (None, Some(known)) => known.email.clone(),
@@ -84,7 +105,13 @@ pub(super) async fn find_account(
         let (_, user) = identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
         let is_same_person = match known {
             Some(known) => known.id == user.id,
-            None => claims.email.as_ref().is_some_and(|it| it.as_str() == user.email),
+            None if conflict.is_some_and(|it| it.account_id == user.id && it.kind() == Renamed) => {
+                true
+            }
+            None => {
+                claims.email.as_ref().is_some_and(|it| it.as_str() == user.email)
+                    && !scim_user::is_address_given_up(database, &user).await?
+            }
         };
         if !is_same_person {
             return Ok(Err(other_person(
@@ -106,6 +133,12 @@ pub(super) async fn find_account(
             }
             None => None,
         };
+        if known.is_none() && holder.is_some() && matched.vouched_email.as_ref() != invited {
+            let by_invitation = find_unlinked(identity, row, &domains, claims, invited).await?;
+            if let Some(conflict) = by_invitation.conflict {
+                return Ok(Err(Failure::of_conflict(conflict)));
+            }
+        }
         let is_unused = holder.as_ref().is_some_and(|it| it.status == user::Status::Invited);
         // A verified `email` says nothing about a user name.
         let is_vouched = invited.is_some() && matched.vouched_email.as_ref() == invited;
@@ -114,7 +147,11 @@ pub(super) async fn find_account(
             // The person has a new address, and was invited at that. Their account takes the invitation over.
             Some(known) => Some(known).filter(|_| is_unused && is_vouched),
             // Linking the account of a user name would leave the person with two, and their real one without SSO.
-            None if is_unused && is_in_use(identity, matched.vouched_email.as_ref()).await? => None,
+            None if is_unused
+                && vouched_holder.is_some_and(|it| it.status != user::Status::Invited) =>
+            {
+                None
+            }
             None => {
                 matched.has_link = is_unused;
                 matched.needs_code = !is_unused && !is_vouched;
@@ -137,8 +174,10 @@ pub(super) async fn find_account(
     } else if known.is_some() {
         matched.account = known;
     } else {
-        let Some(email) = &matched.vouched_email else { return Ok(Err(unverified(row, claims))) };
-        matched.account = user::of_email(email).one(database).await?;
+        if matched.vouched_email.is_none() {
+            return Ok(Err(unverified(row, claims)));
+        }
+        matched.account = vouched_holder;
         if !is_expected(identity, matched.account.as_ref()).await? {
             match pending.application {
                 Some(id) if client::registers_directory_people(identity, id).await? => {
@@ -159,11 +198,44 @@ pub(super) async fn find_account(
     Ok(Ok(matched))
 }
 
-/// Returns true if an address is that of an account whose owner has enrolled.
-async fn is_in_use(identity: &Identity, email: Option<&EmailAddress>) -> Result<bool, Error> {
-    let Some(email) = email else { return Ok(false) };
-    let account = user::of_email(email).one(identity.database.read()).await?;
-    Ok(account.is_some_and(|it| it.status != user::Status::Invited))
+/// Finds the account of a person whose subject is not linked. `email` is the address that they have proved.
+async fn find_unlinked(
+    identity: &Identity,
+    row: &directory::Model,
+    domains: &[String],
+    claims: &Claims,
+    email: Option<&EmailAddress>,
+) -> Result<Found, Error> {
+    let database = identity.database.read();
+    let claimant = Claimant {
+        directory: row.id,
+        id: claims.subject.clone(),
+        user_name: None,
+        name: claims.name.clone().map(String::from).unwrap_or_default(),
+        email: email.cloned().map(String::from).unwrap_or_default(),
+    };
+    let candidates = Candidates::of_sign_in(database, claimant, domains, email).await?;
+    let account = match candidates.decide(&identity.clock) {
+        Ok(Some(account)) => account,
+        other => return Ok(Found { conflict: other.err(), ..Found::default() }),
+    };
+    let user = account.user.clone();
+    let is_vouched = matches!(account.candidate.address, Address::Main | Address::Recorded);
+    if account.candidate.identifier == Identifier::Unknown {
+        return Ok(Found { holder: Some(user), ..Found::default() });
+    }
+    let needs_code = !is_vouched && !user.is_new() && !candidates.is_confirmed(user.id);
+    let mut conflict = None;
+    // The code would go to a mailbox that may be somebody else's.
+    if needs_code && scim_user::is_address_given_up(database, &user).await? {
+        conflict = Some(Box::new(candidates.claimant.conflict(
+            &identity.clock,
+            Doubt::Renamed,
+            &user,
+            None,
+        )));
+    }
+    Ok(Found { known: Some(user), holder: None, needs_code, conflict })
 }
 
 /// Refuses an account that is another person's, or to which nobody can sign in.

@@ -28,13 +28,13 @@ pub(crate) async fn create(
 ) -> Result<CreateDirectoryResponse, Error> {
     let mut fields = Fields::default();
     let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
-    let CreateDirectoryRequest { directory, request_id: _, resource_key } = request;
+    let CreateDirectoryRequest { directory, request_id: _, resource_key, as_draft } = request;
     let resource_key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
     let wanted = directory.unwrap_or_default();
     require_operator(identity, caller).await?;
     let row = directory::Model {
         id: identity.clock.new_id(),
-        version: 1,
+        version: if as_draft { -1 } else { 1 },
         issuer: fields
             .read("directory.issuer", parse_issuer(identity, wanted.issuer.trim()))
             .unwrap_or_default(),
@@ -45,6 +45,9 @@ pub(crate) async fn create(
     settings.apply(identity, &wanted, &Mask::of(&CHANGEABLE), &mut fields)?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
+    }
+    if as_draft {
+        settings.row.draft_domains = settings.domains.join(" ");
     }
 
     let tx = identity.database.begin().await?;

@@ -3,7 +3,10 @@ use std::{error::Error as StdError, iter};
 use api::identity::v1::DirectoryFailure;
 use kernel::Uuid;
 
-use crate::{Identity, entity::directory};
+use crate::{
+    Identity,
+    entity::{directory, directory_conflict},
+};
 
 /// A failed sign-in at a directory.
 #[derive(Clone, Debug)]
@@ -14,6 +17,8 @@ pub(super) struct Failure {
     pub reason: String,
     /// For the person only, never for the log.
     pub mismatch: Mismatch,
+    /// For the directory's page.
+    pub conflict: Option<Box<directory_conflict::Model>>,
 }
 
 /// The addresses of a sign-in by another person than the expected one.
@@ -30,7 +35,17 @@ impl Failure {
             cause,
             reason: reason.as_ref().chars().filter(|it| !it.is_control()).take(400).collect(),
             mismatch: Mismatch::default(),
+            conflict: None,
         }
+    }
+
+    /// Creates the failure of a person whose account is in doubt.
+    pub(super) fn of_conflict(conflict: Box<directory_conflict::Model>) -> Self {
+        let reason = format!(
+            "the account {} may be another person's: see the directory's conflicts",
+            conflict.account_id
+        );
+        Self { conflict: Some(conflict), ..Self::new(DirectoryFailure::AddressReused, reason) }
     }
 
     /// Creates the failure of a step, with the error and all its causes.

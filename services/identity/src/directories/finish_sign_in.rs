@@ -18,7 +18,7 @@ use crate::{
     Identity,
     device::Device,
     domain::next_step::Goal,
-    entity::{directory, user},
+    entity::{directory, directory_conflict, user},
     error::Error,
     sessions::methods::Method,
     sign_in::{
@@ -90,6 +90,11 @@ pub(crate) async fn finish_sign_in(
         }
         Ok(Err(failure)) => {
             failure.report(identity, row.id).await;
+            if let Some(conflict) = failure.conflict {
+                let tx = identity.database.begin().await?;
+                directory_conflict::store(&tx, *conflict).await?;
+                tx.commit().await?;
+            }
             let Mismatch { expected_email, actual_email } = failure.mismatch;
             let failure = failure.cause.into();
             Ok(FinishDirectorySignInResponse { failure, expected_email, actual_email, ..answer })

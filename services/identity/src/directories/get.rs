@@ -3,7 +3,7 @@ use kernel::{Fields, parse_id};
 use service::Caller;
 
 use super::{describe, find_by_id};
-use crate::{Identity, entity::directory_domain, error::Error, permissions::require_operator};
+use crate::{Identity, error::Error, permissions::require_operator};
 
 /// Returns a directory to the operator, without its secrets.
 pub(crate) async fn get(
@@ -15,6 +15,6 @@ pub(crate) async fn get(
     let id = Fields::only("id", parse_id(&id))?;
     require_operator(identity, caller).await?;
     let row = find_by_id(identity, id).await?;
-    let domains = directory_domain::of(identity.database.read(), row.id).await?;
+    let domains = row.domains(identity.database.read()).await?;
     Ok(GetDirectoryResponse { directory: Some(describe(identity, row, domains)) })
 }

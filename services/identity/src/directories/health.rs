@@ -49,7 +49,7 @@ pub(crate) fn timer(identity: Identity) -> Timer {
 }
 
 async fn measure(identity: &Identity, gauge: &Gauge, state: &mut State) -> Result<(), DbErr> {
-    let rows = directory::all(identity.database.read()).await?;
+    let rows = directory::active().all(identity.database.read()).await?;
     let search = |row| ldap::find_people(identity, row, None);
     let (sso, ldap) = tokio::join!(
         probe_providers(identity, &rows, &mut state.cleared),

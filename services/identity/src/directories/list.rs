@@ -39,6 +39,7 @@ pub(crate) async fn list(
             .iter()
             .filter(|it| it.directory_id == row.id)
             .map(|it| it.domain.clone())
+            .chain(row.draft_domains.split_whitespace().map(str::to_owned))
             .collect();
         describe(identity, row, own)
     };

@@ -25,8 +25,7 @@ pub(crate) async fn search(
     let SearchDirectoriesRequest { organisation_id, query } = request;
     let organisation = Fields::only("organisation_id", parse_id(&organisation_id))?;
     let searchable = directory::Column::SearchOrganisations.contains(organisation.to_string());
-    let directories =
-        directory::Entity::find().filter(searchable).all(identity.database.read()).await?;
+    let directories = directory::active().filter(searchable).all(identity.database.read()).await?;
     let enabled = !directories.is_empty()
         && identity
             .peers

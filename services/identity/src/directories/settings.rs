@@ -115,11 +115,19 @@ impl Settings {
         Ok(())
     }
 
-    /// Stores the domains in place of the earlier ones.
+    /// Stores the domains in place of the earlier ones. A draft only checks them.
     ///
     /// Errors: another directory has one of them.
     pub(super) async fn save_domains(&self, tx: &Transaction) -> Result<(), Error> {
         let id = self.row.id;
+        if self.row.is_draft() {
+            let taken =
+                directory_domain::Entity::find().filter(Column::Domain.is_in(&self.domains));
+            let taken = taken.filter(Column::DirectoryId.ne(id)).one(&**tx).await?;
+            return taken.map_or(Ok(()), |it| {
+                Err(Error::DirectoryDomainTaken(it.domain, Some(it.directory_id)))
+            });
+        }
         directory_domain::Entity::delete_many()
             .filter(Column::DirectoryId.eq(id))
             .exec(&**tx)

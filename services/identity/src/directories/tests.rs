@@ -14,6 +14,7 @@ use crate::{
     testing::{OWNER, STAFF, TestService, metadata, reason, staff, violations},
 };
 
+mod drafts;
 mod providers;
 
 testkit::on_both_databases!(

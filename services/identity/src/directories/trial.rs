@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     Identity,
-    entity::{directory, directory_domain, user},
+    entity::{directory, user},
     error::Error,
     sign_in::linking::name_after_sso,
 };
@@ -41,7 +41,7 @@ pub(super) async fn finish(
             });
         }
     };
-    let domains = directory_domain::of(identity.database.read(), row.id).await?;
+    let domains = row.domains(identity.database.read()).await?;
     let matched = find_account(identity, row, &PendingAuthorisation::default(), &claims).await?;
     let user = matched.and_then(|it| {
         let user =
@@ -53,6 +53,9 @@ pub(super) async fn finish(
         directory::set_trial_failure(&identity.database, row.id, &reason).await?;
     }
     let address = address(row, &claims, &domains);
+    if address.ok && row.is_draft() {
+        directory::pass_trial(&identity.database, row).await?;
+    }
     // Without a usable address, only a linked account can be found.
     let account = (address.ok || user.is_ok()).then(|| account(row, user.as_ref()));
     let mut findings = vec![good("claims", "the ID token is valid"), address];

@@ -1,22 +1,26 @@
 use api::identity::v1::{UpdateDirectoryRequest, UpdateDirectoryResponse};
-use kernel::{Fields, Mask, parse_id};
+use kernel::{Fields, Malformed, Mask, parse_id};
 use sea_orm::{ActiveModelTrait, IntoActiveModel};
 use service::Caller;
 
 use super::{
     describe, publish_change,
-    settings::{CHANGEABLE, Settings},
+    settings::{CHANGEABLE, Settings, parse_issuer},
 };
-use crate::{
-    Identity,
-    entity::{directory, directory_domain},
-    error::Error,
-    permissions::require_operator,
+use crate::{Identity, entity::directory, error::Error, permissions::require_operator};
+
+/// The fields that a draft can change.
+const OF_DRAFT: [&str; 13] = {
+    let mut all = ["issuer"; 13];
+    all.split_at_mut(CHANGEABLE.len()).0.copy_from_slice(&CHANGEABLE);
+    all
 };
 
 /// Changes the fields of a directory that the mask names. Only the operator may do this.
 ///
-/// The issuer stays, because the subjects of the linked accounts belong to it. Event: `identity.directory.changed.v1`.
+/// Only a draft can change its issuer, because the subjects of linked accounts belong to it.
+///
+/// Event: `identity.directory.changed.v1`.
 pub(crate) async fn update(
     identity: &Identity,
     caller: &Caller,
@@ -26,7 +30,7 @@ pub(crate) async fn update(
     let wanted = directory.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("directory.id", parse_id(&wanted.id));
-    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &CHANGEABLE);
+    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &OF_DRAFT);
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     require_operator(identity, caller).await?;
 
@@ -35,13 +39,36 @@ pub(crate) async fn update(
     if !db::etag_matches(&wanted.etag, row.version) {
         return Err(Error::EtagMismatch);
     }
-    let mut settings = Settings { row, domains: directory_domain::of(&tx, id).await? };
+    let before = row.clone();
+    let mut settings = Settings { domains: row.domains(&tx).await?, row };
     settings.apply(identity, &wanted, &mask, &mut fields)?;
+    let row = &mut settings.row;
+    if mask.has("issuer") {
+        let issuer = match row.is_draft() {
+            true => parse_issuer(identity, wanted.issuer.trim()),
+            false => Err(Malformed("fields other than issuer, which only a draft can change")),
+        };
+        let field = if row.is_draft() { "directory.issuer" } else { "update_mask" };
+        row.issuer = fields.read(field, issuer).unwrap_or_default();
+    }
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    settings.row.version += 1;
-    settings.row.clone().into_active_model().reset_all().update(&*tx).await?;
+    if row.is_draft() {
+        row.draft_domains = settings.domains.join(" ");
+        row.has_passed_trial &= tried_settings(row) == tried_settings(&before);
+    }
+    // Otherwise a thief of the owner's session could send the stored secret to a server of their own.
+    if origin(&row.issuer) != origin(&before.issuer) && !mask.has("client_secret") {
+        let again = Malformed("the secret again, because the issuer's host has changed");
+        return Err(Fields::rejected("directory.client_secret", again).into());
+    }
+    row.version += if row.is_draft() { -1 } else { 1 };
+    let saved = row.clone().into_active_model().reset_all().update(&*tx).await;
+    if saved.as_ref().is_err_and(db::is_unique_violation) {
+        return Err(Error::DirectoryExists(None));
+    }
+    saved?;
     settings.save_domains(&tx).await?;
     let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;
@@ -51,4 +78,13 @@ pub(crate) async fn update(
     Ok(UpdateDirectoryResponse {
         directory: Some(describe(identity, settings.row, settings.domains)),
     })
+}
+
+/// Returns the settings on which the outcome of a trial sign-in depends.
+fn tried_settings(row: &directory::Model) -> ([&str; 4], &[u8]) {
+    ([&row.issuer, &row.client_id, &row.authorities, &row.draft_domains], &row.client_secret)
+}
+
+fn origin(issuer: &str) -> Option<&str> {
+    issuer.split('/').nth(2)
 }

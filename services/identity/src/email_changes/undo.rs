@@ -7,6 +7,7 @@ use crate::{
     Identity,
     email_addresses::set_addresses,
     entity::{
+        scim_user,
         ticket::{self, Purpose},
         user,
     },
@@ -23,6 +24,7 @@ use crate::{
 /// | an earlier address | begins a dispute with the present one ([`disputes`]) |
 /// | the present address, before the platform owner replaces it | stops that, and does nothing else |
 /// | the present address, during a dispute | objects, so that an administrator must decide |
+/// | the present address, which SSO has linked or SCIM has given up since | does nothing |
 /// | the present address | removes the recovery address that was added |
 ///
 /// The change of an address needed the password, so a stranger may know it. Therefore all sessions end, and the
@@ -43,7 +45,11 @@ pub(crate) async fn undo(
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
-    if !found.replacement.is_empty() {
+    // The link to SSO has removed the password and the recovery address, and rests on the address that stays.
+    let is_over = found.address == user.email
+        && !user.is_disputed()
+        && (user.needs_directory() || scim_user::is_address_given_up(&tx, &user).await?);
+    if is_over || !found.replacement.is_empty() {
         tx.commit().await?;
         return Ok(UndoEmailChangeResponse {});
     }

@@ -10,6 +10,7 @@ use super::directory_domain;
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
+    /// A draft counts down from -1, so that the first version in an event is 1.
     pub version: i32,
     pub display_name: String,
     pub issuer: String,
@@ -35,12 +36,41 @@ pub(crate) struct Model {
     pub last_failure: String,
     pub last_failure_at: Option<DateTimeUtc>,
     pub created_at: DateTimeUtc,
+    /// The domains of a draft, separated by spaces. Empty for an active directory.
+    pub draft_domains: String,
+    pub has_passed_trial: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
+
+impl Model {
+    pub(crate) fn is_draft(&self) -> bool {
+        !self.draft_domains.is_empty()
+    }
+
+    /// Returns the domains, also of a draft.
+    pub(crate) async fn domains(&self, connection: &db::Connection) -> Result<Vec<String>, DbErr> {
+        match self.is_draft() {
+            true => Ok(self.draft_domains.split(' ').map(str::to_owned).collect()),
+            false => directory_domain::of(connection, self.id).await,
+        }
+    }
+}
+
+/// Selects the directories that are no drafts.
+pub(crate) fn active() -> Select<Entity> {
+    Entity::find().filter(Column::DraftDomains.eq("")).order_by_asc(Column::Id)
+}
+
+/// Notes that a trial sign-in has passed, unless the draft has changed since it was read.
+pub(crate) async fn pass_trial(database: &Database, draft: &Model) -> Result<(), DbErr> {
+    let update = Entity::update_many().col_expr(Column::HasPassedTrial, Expr::value(true));
+    let update = update.filter(Column::Id.eq(draft.id)).filter(Column::Version.eq(draft.version));
+    update.exec(database.write()).await.map(drop)
+}
 
 /// Returns all directories, in the order of their creation.
 pub(crate) async fn all(connection: &db::Connection) -> Result<Vec<Model>, DbErr> {

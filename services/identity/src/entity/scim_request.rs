@@ -1,12 +1,15 @@
-use db::Transaction;
+use db::{Database, Transaction};
+use kernel::Time;
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
 };
 
+use super::directory_conflict::CONFLICT_RETENTION;
+
 /// Successful SCIM requests that a directory's log keeps, and as many failed ones.
 pub(crate) const MAX_LOGGED_SCIM_REQUESTS: u64 = 50;
 
-/// A SCIM request and its outcome. It has no text from the request. `ScimRequest` in the proto describes the fields.
+/// A SCIM request and its outcome. Its only text from the request is a name. `ScimRequest` in the proto describes the fields.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "scim_requests")]
 pub(crate) struct Model {
@@ -22,6 +25,8 @@ pub(crate) struct Model {
     pub status: i32,
     pub detail: String,
     pub conflict_id: Option<Uuid>,
+    /// The name of a resource that was not created.
+    pub resource_name: String,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -46,6 +51,17 @@ pub(crate) async fn append(tx: &Transaction, request: Model) -> Result<(), DbErr
         .filter(of_outcome)
         .filter(Column::Id.not_in_subquery(newest.into_query()))
         .exec(&**tx)
+        .await
+        .map(drop)
+}
+
+/// Clears the names in old requests. They may be those of people who have no account that could be erased.
+pub(crate) async fn prune_names(database: &Database, now: Time) -> Result<(), DbErr> {
+    Entity::update_many()
+        .col_expr(Column::ResourceName, Expr::value(""))
+        .filter(Column::ResourceName.ne(""))
+        .filter(Column::RequestedAt.lt(now - CONFLICT_RETENTION))
+        .exec(database.write())
         .await
         .map(drop)
 }

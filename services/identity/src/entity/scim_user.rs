@@ -1,8 +1,8 @@
 use api::identity::v1::{ScimContact, ScimName, ScimRecord};
 use kernel::{Clock, EmailAddress};
-use sea_orm::{QuerySelect as _, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
-use super::user;
+use super::{directory_domain, user};
 
 /// A user as a directory has sent them with SCIM. Their SCIM `id` is that of their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -62,6 +62,23 @@ impl Model {
         serde_json::from_str(&self.record).map_err(|_| unreadable())
     }
 
+    /// Returns true if the account has an address that this record has given up, or keeps only as an alias.
+    ///
+    /// The mailbox may be somebody else's by now. So that address links nobody, and gets no password reset link.
+    pub(crate) fn has_given_up(
+        &self,
+        account: &user::Model,
+        domains: &[String],
+    ) -> Result<bool, DbErr> {
+        let record = self.parse_record()?;
+        // A user whom Entra ID has renamed for deletion may have no address at all.
+        Ok(self.is_active
+            && account.provisioned_by == Some(self.directory_id)
+            && account.is_at(domains)
+            && record.addresses().iter().any(|it| it.contains('@'))
+            && !main_addresses(&record, domains).contains(&account.email))
+    }
+
     fn to_proto(&self) -> Result<ScimRecord, DbErr> {
         let record = self.parse_record()?;
         let contact = |entry: &Parts| ScimContact {
@@ -106,8 +123,66 @@ fn unreadable() -> DbErr {
 
 /// Returns the address for the account of a record: the first of its addresses that is at one of the domains.
 pub(crate) fn address_of(record: &scim::User, domains: &[String]) -> Option<EmailAddress> {
-    let mut valid = record.addresses().into_iter().filter_map(|it| EmailAddress::parse(it).ok());
-    valid.find(|it| user::has_domain(it.as_str(), domains))
+    addresses_at(record, domains).next()
+}
+
+/// Returns the addresses of a record that are at one of the domains, the primary one first.
+pub(crate) fn addresses_at(
+    record: &scim::User,
+    domains: &[String],
+) -> impl Iterator<Item = EmailAddress> {
+    let valid = record.addresses().into_iter().filter_map(|it| EmailAddress::parse(it).ok());
+    valid.filter(|it| user::has_domain(it.as_str(), domains))
+}
+
+/// Returns the addresses by which a record adopts an account: the primary one, and `userName`.
+pub(crate) fn main_addresses(record: &scim::User, domains: &[String]) -> Vec<String> {
+    let user_name = EmailAddress::parse(&record.user_name).ok();
+    let all = addresses_at(record, domains).enumerate();
+    let main = all.filter(|(index, it)| *index == 0 || Some(it) == user_name.as_ref());
+    main.map(|(_, it)| it.into()).collect()
+}
+
+/// Returns true if the directory that provisions an account has [given up](Model::has_given_up) its address.
+pub(crate) async fn is_address_given_up(
+    connection: &db::Connection,
+    account: &user::Model,
+) -> Result<bool, DbErr> {
+    let Some((record, domains)) = with_domains(connection, account).await? else {
+        return Ok(false);
+    };
+    record.has_given_up(account, &domains)
+}
+
+/// Returns the address in the record of a provisioned account, if the account has another one.
+pub(crate) async fn new_address(
+    connection: &db::Connection,
+    account: &user::Model,
+) -> Result<Option<EmailAddress>, DbErr> {
+    let Some((record, domains)) = with_domains(connection, account).await? else { return Ok(None) };
+    Ok(address_of(&record.parse_record()?, &domains).filter(|it| it.as_str() != account.email))
+}
+
+async fn with_domains(
+    connection: &db::Connection,
+    account: &user::Model,
+) -> Result<Option<(Model, Vec<String>)>, DbErr> {
+    let Some(directory) = account.provisioned_by else { return Ok(None) };
+    let record = Entity::find_by_id((account.id, directory)).one(connection).await?;
+    Ok(record.zip(Some(directory_domain::of(connection, directory).await?)))
+}
+
+/// Returns records by the identifiers of their account and their directory.
+pub(crate) async fn by_keys(
+    connection: &db::Connection,
+    keys: Vec<(Uuid, Uuid)>,
+) -> Result<Vec<Model>, DbErr> {
+    if keys.is_empty() {
+        return Ok(Vec::new());
+    }
+    db::by_keys::<Entity, _>(connection, &[Column::UserId, Column::DirectoryId], keys)
+        .all(connection)
+        .await
 }
 
 /// Returns the hash by which `externalId` is found.
@@ -137,17 +212,4 @@ pub(crate) async fn records_of(
 ) -> Result<Vec<ScimRecord>, DbErr> {
     let rows = Entity::find().filter(Column::UserId.eq(user_id)).all(connection).await?;
     rows.iter().map(Model::to_proto).collect()
-}
-
-/// Returns the account that a directory provisions with this `externalId`, if exactly one of its users has it.
-pub(crate) async fn account_of_external_id(
-    connection: &db::Connection,
-    directory: Uuid,
-    external_id: &str,
-) -> Result<Option<user::Model>, DbErr> {
-    let rows = of(directory).filter(Column::ExternalIdHash.eq(exact_hash(external_id)));
-    let rows = rows.limit(2).all(connection).await?;
-    let [row] = rows.as_slice() else { return Ok(None) };
-    let account = user::Entity::find_by_id(row.user_id).one(connection).await?;
-    Ok(account.filter(|it| it.provisioned_by == Some(directory)))
 }

@@ -257,6 +257,16 @@ pub(crate) async fn end_elsewhere(
     use_where(tx, elsewhere, now).await.map(|_| ())
 }
 
+/// Ends all links and codes that were sent to an address which has left the account, and may pass to somebody else.
+pub(crate) async fn end_sent_to(
+    tx: &Transaction,
+    user: Uuid,
+    address: &str,
+    now: Time,
+) -> Result<(), DbErr> {
+    use_where(tx, Column::UserId.eq(user).and(Column::Address.eq(address)), now).await.map(drop)
+}
+
 /// Marks one ticket as used. Returns false if another call has done it before.
 pub(crate) async fn use_one(tx: &Transaction, id: Uuid, now: Time) -> Result<bool, DbErr> {
     Ok(use_where(tx, Column::Id.eq(id), now).await? == 1)

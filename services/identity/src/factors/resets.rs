@@ -98,7 +98,7 @@ pub(crate) async fn end(
 /// Removes all factors of a user, and ends their sessions. The phone number stays, but is no longer confirmed.
 ///
 /// Returns the sessions. Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
-pub(super) async fn remove_all(
+pub(crate) async fn remove_all(
     identity: &Identity,
     tx: &Transaction,
     user: user::Model,

@@ -9,3 +9,32 @@ ALTER TABLE users ADD COLUMN deactivated_at timestamptz;
 ALTER TABLE users ADD COLUMN suspended_at timestamptz;
 ALTER TABLE former_users ADD COLUMN is_erased boolean NOT NULL DEFAULT false;
 ALTER TABLE former_users ADD COLUMN replaced_by uuid;
+
+-- A draft has no rows in `directory_domains`, so no release sends anybody to it.
+ALTER TABLE directories ADD COLUMN draft_domains text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN has_passed_trial boolean NOT NULL DEFAULT false;
+ALTER TABLE scim_requests ADD COLUMN resource_name text NOT NULL DEFAULT '';
+
+-- Finds a leaver who returns. Building it reads the table of users once.
+CREATE INDEX users_leavers ON users (leaver_external_id_hash) WHERE leaver_external_id_hash IS NOT NULL;
+
+-- The people of directories who may or may not own an account.
+CREATE TABLE directory_conflicts (
+    id uuid NOT NULL PRIMARY KEY,
+    directory_id uuid NOT NULL REFERENCES directories (id) ON DELETE CASCADE,
+    account_id uuid NOT NULL REFERENCES users (id) ON DELETE CASCADE,
+    claimant_hash bytea NOT NULL,
+    kind integer NOT NULL,
+    is_sso boolean NOT NULL,
+    claimant_name text NOT NULL,
+    claimant_email text NOT NULL,
+    claimant_id text NOT NULL,
+    account_email text NOT NULL,
+    own_account_id uuid REFERENCES users (id) ON DELETE CASCADE,
+    is_same_person boolean,
+    attempted_at timestamptz NOT NULL
+);
+CREATE UNIQUE INDEX directory_conflicts_claimant ON directory_conflicts (directory_id, claimant_hash, account_id);
+CREATE INDEX directory_conflicts_of_directory ON directory_conflicts (directory_id, id);
+CREATE INDEX directory_conflicts_account ON directory_conflicts (account_id);
+CREATE INDEX directory_conflicts_own_account ON directory_conflicts (own_account_id);

@@ -6,6 +6,7 @@ use service::Caller;
 use crate::{
     Identity,
     entity::{
+        scim_user,
         ticket::Purpose,
         user::{self, Status},
     },
@@ -50,6 +51,9 @@ pub(crate) async fn send(
         return Ok(first);
     }
     let user = resettable(user::lock(&tx, id).await?)?;
+    if scim_user::is_address_given_up(&tx, &user).await? {
+        return Err(Error::ProvisionedByDirectory);
+    }
     links::send_password_link(identity, &tx, &user).await?;
     let fields = vec!["password_reset".to_owned()];
     publish_names(identity, &tx, UserChange::Updated, id, fields, Some(caller)).await?;

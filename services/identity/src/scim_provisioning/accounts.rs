@@ -9,12 +9,12 @@
 
 use api::identity::v1::UserChange;
 use db::Transaction;
-use kernel::{DisplayName, EmailAddress, Uuid};
+use kernel::{DisplayName, EmailAddress, Locale, TimeZone, Uuid};
 use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 
 use super::{Call, outcome::Refusal};
 use crate::{
-    email_addresses::free_address,
+    email_addresses::{free_address, is_placeholder},
     entity::{
         scim_user::{self, external_id_hash},
         ticket,
@@ -55,32 +55,6 @@ pub(super) fn address_of(record: &scim::User, domains: &[String]) -> Result<Emai
     Ok(found.ok_or(scim::Error::invalid_value(detail))?)
 }
 
-/// Refuses an account that may be another person's than the one with its address.
-pub(super) fn require_adoptable(account: &user::Model) -> Result<(), Refusal> {
-    refuse_owner(account)?;
-    if account.is_email_unverified || account.is_disputed() {
-        let detail = "An account has this email address, but it is unverified or disputed.";
-        return Err(Refusal::because_of(account.id, scim::Error::uniqueness(detail)));
-    }
-    Ok(())
-}
-
-/// Refuses the account of a deleted user for a new record of another person, who has been given the same address.
-pub(super) fn require_same_person(
-    account: &user::Model,
-    directory: Uuid,
-    record: &scim::User,
-) -> Result<(), Refusal> {
-    if account.provisioned_by == Some(directory)
-        && account.leaver_external_id_hash != external_id_hash(record)
-    {
-        let detail = "The account of a deleted user with another externalId has this address. \
-            Have staff erase that account in Usher, then provision this user again.";
-        return Err(Refusal::because_of(account.id, scim::Error::uniqueness(detail)));
-    }
-    Ok(())
-}
-
 fn refuse_owner(account: &user::Model) -> Result<(), Refusal> {
     if account.is_platform_owner {
         let error = scim::Error::new(403, "SCIM cannot provision the platform owner.");
@@ -95,7 +69,9 @@ impl Update<'_> {
         let Call { identity, directory, .. } = *self.call;
         let account = &mut account;
         refuse_owner(account)?;
-        if !account.is_at(self.domains) {
+        // The subject has found a new record's account, whose domain may be an earlier one.
+        let is_linked = self.before.is_none() && account.directory_id == Some(directory);
+        if !account.is_at(self.domains) && !is_linked && !is_placeholder(&account.email) {
             return self.release(account).await;
         }
         let is_adopted = self.before.is_none() && account.status != Status::Invited;
@@ -106,6 +82,7 @@ impl Update<'_> {
             self.rename(account, name).await?;
             self.save(account, UserChange::Updated, "display_name").await?;
         }
+        self.fill_preferences(account).await?;
         let detail = match (self.after.active, account.has_cause(Cause::Directory)) {
             _ if self.deletes => "The account is deactivated, and has no password.",
             (true, _) if is_adopted => "An existing account was adopted.",
@@ -127,10 +104,8 @@ impl Update<'_> {
             }
             return Ok(Applied { ended, detail });
         }
-        // Okta deletes nobody. It reactivates a leaver's user for a successor with the same `userName`. Only the
-        // subject of a linked account tells the two apart.
+        // Without a subject or a stable `externalId`, nothing tells a successor from the leaver.
         if account.has_cause(Cause::Directory) && account.directory_id != Some(directory) {
-            self.require_same_external_id(account)?;
             self.close(account).await?;
         }
         let kept = self.follow_address(account).await?;
@@ -146,12 +121,20 @@ impl Update<'_> {
         Ok(())
     }
 
-    fn require_same_external_id(&self, account: &user::Model) -> Result<(), Refusal> {
-        let left = &account.leaver_external_id_hash;
-        if left.is_some() && *left != external_id_hash(self.after) {
-            let detail = "This user was deactivated with another externalId. Send that one, \
-                or have staff erase the account in Usher and provision the user again.";
-            return Err(Refusal::because_of(account.id, scim::Error::uniqueness(detail)));
+    /// Gives the account the record's language and time zone, unless it has its own.
+    async fn fill_preferences(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        let parse = |it: &str| Locale::parse(&it.replace('_', "-")).ok();
+        if account.locale.is_empty()
+            && let Some(locale) = self.after.languages().find_map(parse)
+        {
+            account.locale = locale.into();
+            self.save(account, UserChange::Updated, "locale").await?;
+        }
+        if account.time_zone.is_empty()
+            && let Some(Ok(zone)) = self.after.timezone.as_deref().map(TimeZone::parse)
+        {
+            zone.name().clone_into(&mut account.time_zone);
+            self.save(account, UserChange::Updated, "time_zone").await?;
         }
         Ok(())
     }
@@ -240,7 +223,9 @@ impl Update<'_> {
         if account.has_password {
             return Ok("The account keeps its email address, because it has a password.");
         }
-        if !account.is_new() && account.directory_id != Some(self.call.directory) {
+        // A new record has just been matched to the account with all its addresses.
+        let is_matched = self.before.is_none() || account.directory_id == Some(self.call.directory);
+        if !account.is_new() && !is_matched {
             return Ok("The account keeps its email address until it is linked by an SSO sign-in.");
         }
         if account.is_disputed() {
@@ -253,6 +238,8 @@ impl Update<'_> {
             return Err(Refusal { conflict, ..Refusal::from(Error::EmailTaken) });
         }
         freed?;
+        ticket::end_sent_to(self.tx, account.id, &account.email, self.call.identity.clock.now())
+            .await?;
         account.email = email.into();
         self.save(account, UserChange::Email, "email").await?;
         Ok("")

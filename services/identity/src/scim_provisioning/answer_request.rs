@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     Identity,
-    entity::{scim_request, scim_token},
+    entity::{directory_conflict, scim_request, scim_token},
     error::Error,
     rate_limits::SCIM_REQUESTS,
 };
@@ -67,12 +67,27 @@ async fn answer_with_token(
     } else if request.is_body_too_large {
         Reply::refused(scim::Error::new(413, "The body is too large."))
     } else {
-        run(identity, directory, request).await.unwrap_or_else(Reply::from)
+        match run(identity, directory, request).await {
+            Ok(reply) => reply,
+            Err(refusal) => {
+                list_conflict(identity, refusal).await.unwrap_or_else(Refusal::from).into()
+            }
+        }
     };
     if let Err(error) = log(identity, token, request, &reply).await {
         tracing::warn!(%error, %directory, "a SCIM request is missing from its directory's log");
     }
     reply
+}
+
+/// Stores the conflict of a refusal, whose own transaction has been rolled back.
+async fn list_conflict(identity: &Identity, mut refusal: Refusal) -> Result<Refusal, DbErr> {
+    if let Some(conflict) = refusal.listed.take() {
+        let tx = identity.database.begin().await?;
+        directory_conflict::store(&tx, *conflict).await?;
+        tx.commit().await?;
+    }
+    Ok(refusal)
 }
 
 async fn run(
@@ -89,12 +104,17 @@ async fn run(
         Operation::Discovery(body) => Ok(Reply::ok(body)),
         Operation::ListUsers(filter, page) => people::list(call, filter, page).await,
         Operation::GetUser(id) => people::get(call, id).await,
-        Operation::CreateUser(record) => people::create(call, &record).await,
+        Operation::CreateUser(record) => {
+            people::create(call, &record).await.map_err(|it| it.about(&record.user_name))
+        }
         Operation::ChangeUser(id, change) => people::change(call, id, &change).await,
         Operation::DeleteUser(id) => people::delete(call, id).await,
         Operation::ListGroups(filter, page) => groups::list(call, filter, page).await,
         Operation::GetGroup(id) => groups::get(call, id).await,
-        Operation::CreateGroup(change) => groups::create(call, change).await,
+        Operation::CreateGroup(change) => {
+            let name = change.display_name.clone().unwrap_or_default();
+            groups::create(call, change).await.map_err(|it| it.about(&name))
+        }
         Operation::ReplaceGroup(id, change) => {
             let changed = groups::change(call, id, change).await?;
             Ok(groups::get(call, id).await?.with_detail(changed.detail))
@@ -125,6 +145,7 @@ async fn log(
         status: reply.status.into(),
         detail: reply.detail.to_owned(),
         conflict_id: reply.conflict,
+        resource_name: reply.name.clone(),
     };
     let tx = identity.database.begin().await?;
     scim_request::append(&tx, entry).await?;

@@ -13,7 +13,7 @@ use crate::{
     entity::{
         directory,
         scim_request::{self, MAX_LOGGED_SCIM_REQUESTS},
-        scim_token, scim_user,
+        scim_token, scim_user, user,
     },
     error::Error,
     permissions::require_owner,
@@ -43,12 +43,17 @@ pub(crate) async fn get_status(
         .limit(2 * MAX_LOGGED_SCIM_REQUESTS)
         .all(database)
         .await?;
+    // Any identifier can be in a path, so only this directory's users are named.
+    let named = user::Entity::find()
+        .filter(user::Column::Id.is_in(requests.iter().filter_map(|it| it.resource_id)))
+        .filter(user::Column::ProvisionedBy.eq(id));
+    let named = named.all(database).await?;
     Ok(GetScimStatusResponse {
         url: base_url(identity),
         tokens: tokens.into_iter().map(describe_token).collect(),
         active_users: count_users(database, id, true).await?,
         inactive_users: count_users(database, id, false).await?,
-        requests: requests.into_iter().map(describe_request).collect(),
+        requests: requests.into_iter().map(|it| describe_request(it, &named)).collect(),
     })
 }
 
@@ -69,8 +74,10 @@ fn describe_token(token: scim_token::Model) -> ScimToken {
     }
 }
 
-fn describe_request(request: scim_request::Model) -> ScimRequest {
+fn describe_request(request: scim_request::Model, users: &[user::Model]) -> ScimRequest {
+    let user = users.iter().find(|it| Some(it.id) == request.resource_id);
     ScimRequest {
+        resource_name: user.map_or(request.resource_name, |it| it.email.clone()),
         at: Some(api::timestamp(request.requested_at)),
         method: request.method,
         endpoint: request.endpoint,

@@ -5,7 +5,7 @@ use kernel::Uuid;
 use serde_json::Value;
 use tonic::{Code, Status};
 
-use crate::error::Error;
+use crate::{entity::directory_conflict, error::Error};
 
 pub(super) const UNAUTHENTICATED: scim::Error =
     scim::Error::new(401, "The bearer token is missing or not valid.");
@@ -21,6 +21,8 @@ pub(super) struct Reply {
     pub detail: &'static str,
     /// For the request log: see [`Refusal::conflict`].
     pub conflict: Option<Uuid>,
+    /// For the request log: see [`Refusal::name`].
+    pub name: String,
     pub retry_after_seconds: i32,
 }
 
@@ -48,7 +50,7 @@ impl Reply {
 
 impl From<Refusal> for Reply {
     fn from(refusal: Refusal) -> Self {
-        Self { conflict: refusal.conflict, ..Self::refused(refusal.error) }
+        Self { conflict: refusal.conflict, name: refusal.name, ..Self::refused(refusal.error) }
     }
 }
 
@@ -57,17 +59,25 @@ pub(super) struct Refusal {
     pub error: scim::Error,
     /// The existing account or group that is the reason. It may be outside the directory, so the client is not told.
     pub conflict: Option<Uuid>,
+    /// The conflict to list on the directory's page.
+    pub listed: Option<Box<directory_conflict::Model>>,
+    /// The name of the user or group that was not created.
+    pub name: String,
 }
 
 impl Refusal {
     pub(super) fn because_of(conflict: Uuid, error: scim::Error) -> Self {
-        Self { error, conflict: Some(conflict) }
+        Self { conflict: Some(conflict), ..error.into() }
+    }
+
+    pub(super) fn about(self, name: &str) -> Self {
+        Self { name: name.to_owned(), ..self }
     }
 }
 
 impl From<scim::Error> for Refusal {
     fn from(error: scim::Error) -> Self {
-        Self { error, conflict: None }
+        Self { error, conflict: None, listed: None, name: String::new() }
     }
 }
 

@@ -15,17 +15,19 @@ use serde_json::Value;
 use super::{
     Call,
     accounts::{self, Applied, Update},
-    groups,
+    conflicts, groups,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
 };
 use crate::{
     Identity,
+    domain::matching::{Identifier, State},
     entity::{
-        directory, directory_domain,
+        directory, directory_conflict, directory_domain,
         scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
         user,
     },
-    users::activation,
+    matching::Candidates,
+    users::{activation, disposal},
 };
 
 const USER_NAME_TAKEN: scim::Error = scim::Error::uniqueness("Another user has this userName.");
@@ -64,27 +66,83 @@ pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
     Ok(Reply::ok(describe(call, &row.ok_or(scim::Error::not_found())?)?))
 }
 
-/// Creates a user. An account that has their address is adopted.
+/// Creates a user. [`crate::domain::matching`] decides whether that adopts an account, or brings a leaver back.
 pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply, Refusal> {
-    let identity = call.identity;
-    let tx = identity.database.begin().await?;
-    let domains = lock_domains(&tx, call.directory).await?;
-    let email = accounts::address_of(record, &domains)?;
-    let account = activation::lock_or_create(&tx, email.as_str(), identity.clock.now()).await?;
-    accounts::require_adoptable(&account)?;
-    let row = Model::new(&identity.clock, call.directory, account.id);
-    if let Some(holder) = user_name_holder(&tx, &row, record).await? {
-        return Err(Refusal::because_of(holder, USER_NAME_TAKEN));
+    let mut unused = None;
+    // Each round but the last learns something that it cannot act on inside its transaction.
+    for _ in 0..3 {
+        let tx = call.identity.database.begin().await?;
+        let domains = lock_domains(&tx, call.directory).await?;
+        let email = accounts::address_of(record, &domains)?;
+        let mut candidates =
+            Candidates::of_record(&tx, call.directory, &domains, record, true).await?;
+        let hash = caseless_hash(&record.user_name);
+        for found in &mut candidates.accounts {
+            let has_name = found.record.as_ref().is_some_and(|it| it.user_name_hash == hash);
+            if has_name && found.candidate.state == State::Provisioned {
+                return Err(Refusal::because_of(found.user.id, USER_NAME_TAKEN));
+            }
+            if found.candidate.state == State::Leaver
+                && found.user.is_new()
+                && unused == Some(Some(found.user.id))
+            {
+                found.candidate.state = State::UnusedLeaver;
+            }
+        }
+        let may_return = candidates.accounts.iter().find(|it| {
+            (it.candidate.identifier, it.candidate.state) == (Identifier::Alike, State::Leaver)
+                && it.user.is_new()
+        });
+        if let (Some(leaver), None) = (may_return, unused) {
+            tx.commit().await?;
+            let without_rights = disposal::find_unused(call.identity, [leaver.user.id]).await?;
+            unused = Some(without_rights.into_keys().next());
+            continue;
+        }
+        let account = match candidates.decide(&call.identity.clock) {
+            Ok(Some(found)) => found.user.clone(),
+            Ok(None) => {
+                let new =
+                    activation::lock_or_create(&tx, email.as_str(), call.identity.clock.now())
+                        .await?;
+                if new.status != user::Status::Invited {
+                    // Another request has created it just now.
+                    continue;
+                }
+                new
+            }
+            Err(conflict) => {
+                if !record.active {
+                    let ended =
+                        conflicts::suspend_candidates(call, &tx, &candidates, &domains, None)
+                            .await?;
+                    commit(call, tx, Applied { ended, detail: "" }).await?;
+                }
+                return Err(conflicts::refusal(conflict));
+            }
+        };
+        if candidates.has_history() {
+            directory_conflict::settle(&tx, call.directory, candidates.claimant.hash(), None)
+                .await?;
+        }
+        if candidates.accounts.iter().any(|it| it.user.id == account.id && it.record.is_some()) {
+            Entity::delete_by_id((account.id, call.directory)).exec(&*tx).await?;
+        }
+        return insert(call, tx, &domains, record, account).await;
     }
-    if Entity::find_by_id((account.id, call.directory)).one(&*tx).await?.is_some() {
-        let error = scim::Error::uniqueness("Another user has this email address.");
-        return Err(Refusal::because_of(account.id, error));
-    }
-    accounts::require_same_person(&account, call.directory, record)?;
-    let row = row.with_record(record)?;
+    Err(scim::Error::new(503, "The account keeps changing. Try again later.").into())
+}
+
+async fn insert(
+    call: &Call<'_>,
+    tx: Transaction,
+    domains: &[String],
+    record: &scim::User,
+    account: user::Model,
+) -> Result<Reply, Refusal> {
+    let row = Model::new(&call.identity.clock, call.directory, account.id).with_record(record)?;
     Entity::insert(row.clone().into_active_model()).exec_without_returning(&*tx).await?;
-    let update =
-        Update { call, tx: &tx, domains: &domains, before: None, after: record, deletes: false };
+    let update = Update { call, tx: &tx, domains, before: None, after: record, deletes: false };
     let applied = update.apply(account).await?;
     let detail = commit(call, tx, applied).await?;
     Ok(Reply::created(row.user_id, describe(call, &row)?).with_detail(detail))
@@ -125,8 +183,7 @@ pub(crate) async fn deactivate(
     directory: Uuid,
     id: Uuid,
 ) -> Result<(), scim::Error> {
-    let call =
-        &Call { identity, directory, base_url: String::new(), projection: Default::default() };
+    let call = &Call::internal(identity, directory);
     let deactivation = async {
         let tx = identity.database.begin().await?;
         let (_, applied) = write(call, &tx, id, None, false).await?;
@@ -154,16 +211,38 @@ async fn write(
     }
 
     let holder = user_name_holder(tx, &stored, &after).await?;
-    if let Some(holder) = holder {
-        if after.active {
-            return Err(Refusal::because_of(holder, USER_NAME_TAKEN));
-        }
+    if holder.is_some() && !after.active {
         // A refusal would discard the deactivation.
         after.user_name.clone_from(&before.user_name);
     }
+    let mut candidates = Candidates::of_record(tx, call.directory, &domains, &after, false).await?;
+    let conflict = conflicts::of_existing(call, &mut candidates, &account, after.active);
+    if let Some(holder) = holder.filter(|_| after.active) {
+        return Err(Refusal { listed: conflict, ..Refusal::because_of(holder, USER_NAME_TAKEN) });
+    }
+    if let Some(conflict) = conflict.clone().filter(|it| it.account_id == id) {
+        return Err(conflicts::refusal(conflict));
+    }
     let update =
         Update { call, tx, domains: &domains, before: Some(&before), after: &after, deletes };
-    let mut applied = update.apply(account).await?;
+    let applied = update.apply(account).await;
+    let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
+    if before.active && !after.active {
+        applied.ended.extend(
+            conflicts::suspend_candidates(call, tx, &candidates, &domains, Some(id)).await?,
+        );
+    }
+    // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.
+    if before.active || after.active {
+        if candidates.has_history() {
+            let open = conflict.as_ref().map(|it| it.account_id);
+            directory_conflict::settle(tx, call.directory, candidates.claimant.hash(), open)
+                .await?;
+        }
+        if let Some(conflict) = conflict {
+            directory_conflict::store(tx, *conflict).await?;
+        }
+    }
     if holder.is_some() {
         applied.detail = "The user is inactive, and keeps their userName: the new one is taken.";
     }

@@ -44,6 +44,9 @@ pub(crate) async fn rotate_token(
     let secret = format!("{}{}", tokens::PREFIX, new_secret()?);
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
+    if row.is_draft() {
+        return Err(Error::DirectoryIsDraft);
+    }
     let now = identity.clock.now();
     let is_earlier =
         Condition::all().add(Column::DirectoryId.eq(id)).add(Column::ExpiresAt.is_not_null());

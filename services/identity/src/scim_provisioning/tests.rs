@@ -13,6 +13,7 @@ use crate::{
 };
 
 mod accounts;
+mod conflicts;
 mod groups;
 mod replay;
 mod sign_in;

@@ -10,7 +10,7 @@ use super::UpstreamSession;
 use crate::{
     Identity,
     email_addresses::{free_address, set_addresses},
-    entity::{directory, directory_domain, scim_user, ticket, user},
+    entity::{directory, directory_conflict, directory_domain, scim_user, ticket, user},
     error::Error,
     events::{publish_fields, publish_names},
     passwords::hashing::random_hash,
@@ -68,14 +68,21 @@ impl FederatedLogin {
         if is_linked || self.was_linked || !has_directory || user.email != self.account_email {
             return Err(Error::ChallengeInvalid);
         }
-        self.link(identity, tx, user).await
+        let claimant = directory_conflict::hash(&self.subject, None);
+        directory_conflict::settle(tx, self.directory, claimant, None).await?;
+        let ended = self.link(identity, tx, user).await?;
+        // The directory may have renamed the person while their password held the address back.
+        if user.follows_scim() {
+            self.follow_address(identity, tx, user).await?;
+        }
+        Ok(ended)
     }
 
     /// Gives the account its identity. Every earlier way into it ends, so that the directory can lock a leaver out.
     ///
     /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` if the account was in use.
     async fn link(
-        self,
+        &self,
         identity: &Identity,
         tx: &Transaction,
         user: &mut user::Model,
@@ -85,7 +92,10 @@ impl FederatedLogin {
             user.display_name = name_after_sso(user, self.name.as_deref()).to_owned();
             user.directory_name.clone_from(&user.display_name);
             user.status = user::Status::Active;
-            user.locale = self.locale;
+            // The language from SCIM counts for more than that of a browser.
+            if user.locale.is_empty() {
+                user.locale.clone_from(&self.locale);
+            }
             user.signed_up_with = self.signed_up_with;
             user.signed_up_at = self.signed_up_with.map(|_| now);
             user::WORDS.replace(tx, user.id, &user.display_name).await?;
@@ -93,7 +103,7 @@ impl FederatedLogin {
             identity.publish_email(tx, AccountMail::DirectoryJoined, user.id).await?;
         }
         user.directory_id = Some(self.directory);
-        user.directory_subject = self.subject;
+        user.directory_subject.clone_from(&self.subject);
         user.updated_at = user.updated_at.max(now);
         if user.needs_directory() {
             user.remove_password(random_hash()?, now);
@@ -165,6 +175,7 @@ impl FederatedLogin {
             Err(Error::EmailTaken) => return Ok(()),
             freed => freed?,
         }
+        ticket::end_sent_to(tx, user.id, &user.email, identity.clock.now()).await?;
         let before = user.clone();
         user.email = email.into();
         user.updated_at = user.updated_at.max(identity.clock.now());

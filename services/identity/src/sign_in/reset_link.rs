@@ -4,7 +4,7 @@ use sea_orm::EntityTrait;
 use super::{Challenge, ChallengeProgress, Policy};
 use crate::{
     Identity,
-    entity::{ticket, user},
+    entity::{scim_user, ticket, user},
     error::Error,
     links::require_pending,
     sessions::methods::Method,
@@ -31,10 +31,14 @@ pub(crate) async fn lock(
     if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&link.address) {
         return Err(Error::LinkInvalid);
     }
+    let is_emailed = link.state != PRINTED && link.address == user.email;
+    if is_emailed && scim_user::is_address_given_up(tx, &user).await? {
+        return Err(Error::LinkInvalid);
+    }
     let mut progress = ChallengeProgress::of_link(policy, &user, &link.address, now);
     if user.is_email_unverified {
         progress.link_id = Some(link.id);
-        progress.is_link_emailed = link.state != PRINTED && link.address == user.email;
+        progress.is_link_emailed = is_emailed;
         if !progress.is_link_emailed {
             progress.methods.remove(Method::Email);
         }

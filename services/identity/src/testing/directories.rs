@@ -68,14 +68,19 @@ impl TestService {
         issuer: &Issuer,
         person: Person,
     ) -> FinishDirectorySignInRequest {
+        self.sso_callback_as(&self.person(), issuer, person).await
+    }
+
+    /// Sends the browser of a caller to a directory, as [`Self::sso_callback_of`] does.
+    pub(crate) async fn sso_callback_as(
+        &self,
+        caller: &super::Caller,
+        issuer: &Issuer,
+        person: Person,
+    ) -> FinishDirectorySignInRequest {
         let request = BeginDirectorySignInRequest { person: Some(person), ..Default::default() };
-        let begun = self
-            .person()
-            .directories()
-            .begin_directory_sign_in(request)
-            .await
-            .unwrap()
-            .into_inner();
+        let begun =
+            caller.directories().begin_directory_sign_in(request).await.unwrap().into_inner();
         let (code, state) = issuer.visit(&begun.url);
         FinishDirectorySignInRequest {
             directory_id: issuer

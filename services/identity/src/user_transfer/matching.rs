@@ -3,7 +3,7 @@
 //! | Usher has | The line |
 //! |---|---|
 //! | its subject from an earlier run | updates the account, if that run created it and nobody has used it |
-//! | an account with its address | joins that account, if both addresses are verified |
+//! | an account with its address | joins that account, if its own address is verified and [`matching`] sees no conflict |
 //! | only an invitation to its address | creates an account, which takes the invitation over, if it is verified |
 //! | neither | creates an account |
 
@@ -13,9 +13,13 @@ use kernel::{Uuid, is_reserved_id, random_id};
 use transfer::{Entry, subject_as_id};
 
 use super::{known::Known, row::Row};
-use crate::entity::{
-    imported_person,
-    user::{self, Status},
+use crate::{
+    domain::matching::{self, Address, Candidate, Doubt, Identifier, Match, Source, State},
+    entity::{
+        imported_person,
+        user::{self, Status},
+    },
+    matching::state_of,
 };
 
 /// What happens to the account of a line.
@@ -68,6 +72,7 @@ pub(super) struct Matcher<'a> {
 const SAME_ADDRESS: &str = "another person of this source has the same address";
 const OTHER_ADDRESS: &str = "this subject was imported with another address: if it is the same person, change the address in Usher first";
 const NOT_SUSPENDED: &str = "the person is suspended in the source, but not in Usher: if it is the same person, suspend them there first";
+const UNVERIFIED_AT_DIRECTORY: &str = "the address is unverified, so SCIM will list a conflict instead of adopting the account: set email_verified if the source vouches for it";
 const TAKEN_SUBJECT: &str = "a subject belongs to another user, a former user or a service account";
 
 impl<'a> Matcher<'a> {
@@ -152,14 +157,11 @@ impl<'a> Matcher<'a> {
         let holder = self.known.user_of_email.get(row.email.as_str());
         let replaces = match holder.and_then(|id| self.known.users.get(id)) {
             None => None,
-            Some(user) if self.known.of_source.contains(&user.id) => {
-                return Err(SAME_ADDRESS.to_owned());
-            }
-            Some(_) if !row.is_email_verified => {
+            Some(user) if !row.is_email_verified && !self.known.of_source.contains(&user.id) => {
                 return Err("the address is unverified, and has an account or an invitation".into());
             }
-            Some(user) if user.is_email_unverified || user.is_disputed() => {
-                return Err("the account with this address has not confirmed it".to_owned());
+            Some(user) if let Some(reason) = self.conflict(user, row) => {
+                return Err(reason.to_owned());
             }
             // The address of a leaver may be somebody else's now.
             Some(user) if row.is_suspended && user.status != Status::Suspended => {
@@ -174,6 +176,38 @@ impl<'a> Matcher<'a> {
             return Err(TAKEN_SUBJECT.to_owned());
         }
         Ok(Action::Create { id, replaces })
+    }
+
+    /// Returns the reason why the account with a line's address may be somebody else's.
+    fn conflict(&self, user: &user::Model, row: &Row) -> Option<&'static str> {
+        let is_other = self.known.of_source.contains(&user.id);
+        let candidate = Candidate {
+            id: user.id,
+            identifier: if is_other { Identifier::Other } else { Identifier::Unknown },
+            address: if self.known.given_up.contains(&user.id) {
+                Address::GivenUp
+            } else {
+                Address::Main
+            },
+            state: match state_of(user) {
+                // Both sources say that the person has left.
+                State::Leaver if row.is_suspended => State::Ordinary,
+                state => state,
+            },
+        };
+        let Match::Conflict { doubt, .. } = matching::decide(Source::Import, &[candidate]) else {
+            return None;
+        };
+        Some(match doubt {
+            _ if is_other => SAME_ADDRESS,
+            Doubt::FormerAddress => {
+                "a directory has renamed the person whose account has this address: if it is the same person, use their new address once they have signed in with SSO"
+            }
+            Doubt::Successor => {
+                "a directory has deactivated the account with this address: reactivate it if it is the same person, or else erase it"
+            }
+            _ => "the account with this address has not confirmed it",
+        })
     }
 
     /// Refuses a subject by which an application could know somebody else than this user.
@@ -196,6 +230,9 @@ impl<'a> Matcher<'a> {
         match action {
             Action::Create { .. } | Action::Update(_) | Action::UpdatePlanned(_) => {
                 entry.losses.extend_from_slice(&row.losses);
+                if !row.is_email_verified && self.known.domains.contains(row.email.domain()) {
+                    entry.losses.push(UNVERIFIED_AT_DIRECTORY.to_owned());
+                }
             }
             Action::Join(user) | Action::Keep(user) => {
                 let has_credentials = row.password_hash.is_some() || !row.apps.is_empty();

@@ -11,7 +11,7 @@ use crate::{
     appearance::appearance,
     email_addresses::is_placeholder,
     entity::{
-        session,
+        scim_user, session,
         ticket::{self, Purpose},
         user::{self, Status},
     },
@@ -77,6 +77,11 @@ async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
         return super::unenrolled::invitation_mail(identity, link).await;
     };
     if user.needs_directory() || ![&user.email, &user.recovery_email].contains(&&link.address) {
+        return Ok(None);
+    }
+    if link.address == user.email
+        && scim_user::is_address_given_up(identity.database.read(), &user).await?
+    {
         return Ok(None);
     }
     let variables = link_variables(identity, &link, "new-password");

@@ -32,6 +32,13 @@ pub(super) const RUN_TIME: Duration = Duration::from_secs(5);
 /// The position after the first page, which has the directories.
 const BEFORE_ACCOUNTS: Uuid = Uuid::from_u128(1);
 
+/// Returns the timer that fails, and so shows in the status, while any repair waits for its retry.
+pub(crate) fn health(service: Organisations) -> Timer {
+    Timer::measurement("organisation.repairs", service, |it| {
+        Box::pin(repairs::require_none_failed(it))
+    })
+}
+
 pub(crate) fn timer(service: Organisations) -> Timer {
     let timer =
         Timer::polling("organisation.full-sync", service, |it| Box::pin(advance(it, RUN_TIME)));
@@ -51,15 +58,7 @@ pub(super) async fn advance(service: &Organisations, run_time: Duration) -> Resu
     let next = repair::due(service.clock.now()).one(service.database.read()).await?;
     // A run waits for the first attempt of each repair, but not for retries.
     let is_waiting = next.as_ref().is_some_and(|it| !it.has_failed);
-    if is_waiting || compare_page(service).await? {
-        return Ok(true);
-    }
-    // The failing timer shows in the status until the last retry has succeeded.
-    match repairs::count_failed(service).await? {
-        0 => Ok(false),
-        _ if next.is_some() => Ok(true),
-        failed => Err(DbErr::Custom(format!("copies that were not repaired: {failed}"))),
-    }
+    Ok(is_waiting || compare_page(service).await? || next.is_some())
 }
 
 /// Queues the repairs of the next page, if a run is due or under way. Returns false if none has advanced.

@@ -21,7 +21,9 @@ pub(super) async fn repeat(
     {
         return Ok(user);
     }
+    let directory = copy.filter(|it| it.is_deactivated).and_then(|it| it.provisioned_by);
     let request = RepeatSuspensionRequest {
+        directory_id: directory.map(|id| id.to_string()).unwrap_or_default(),
         user_id: user.id.clone(),
         suspended_at: copied.map(api::timestamp),
     };

@@ -70,3 +70,10 @@ async fn run(service: &Organisations, &Model { id, kind, .. }: &Model) -> Result
 pub(super) async fn count_failed(service: &Organisations) -> Result<u64, DbErr> {
     Entity::find().filter(Column::HasFailed.eq(true)).count(service.database.read()).await
 }
+
+pub(super) async fn require_none_failed(service: &Organisations) -> Result<(), DbErr> {
+    match count_failed(service).await? {
+        0 => Ok(()),
+        failed => Err(DbErr::Custom(format!("copies that were not repaired: {failed}"))),
+    }
+}

@@ -181,7 +181,7 @@ async fn a_failing_account_is_not_taken_for_gone_and_stalls_no_other(test_infra:
     fixture.fail_reading(people[0].id);
     assert_eq!(fixture.sync_restored_copies().await, (1, 1));
     assert!(fixture.allows(&people[0], &root, "members.read").await);
-    assert!(advance(&fixture.service, RUN_TIME).await.is_err(), "the status shows the failure");
+    assert!(repairs::require_none_failed(&fixture.service).await.is_err(), "the status shows it");
 
     fixture.fail_reading(kernel::Uuid::nil());
     let run = fixture.finish_due_sync().await.run;
@@ -189,6 +189,7 @@ async fn a_failing_account_is_not_taken_for_gone_and_stalls_no_other(test_infra:
     let retried = fixture.finish_due_sync().await;
     assert_eq!((retried.run, retried.repaired), (run, 1), "a retry needs no further run");
     assert!(!advance(&fixture.service, RUN_TIME).await.unwrap());
+    repairs::require_none_failed(&fixture.service).await.unwrap();
 }
 
 async fn an_identity_service_with_another_database_ends_nothing(test_infra: TestInfra) {
@@ -249,6 +250,9 @@ async fn an_older_state_waits_a_day_and_never_lifts_a_suspension(test_infra: Tes
         assert!(fixture.copy_of(&ada).await.is_suspended);
         fixture.pass(Duration::days(1));
     }
+    set(&ada, UserStatus::Invited, "Old", -49);
+    assert_eq!(fixture.sync_copies().await, (0, 0), "nobody could suspend this account again");
+    assert!(fixture.copy_of(&ada).await.is_suspended);
     set(&ada, UserStatus::Active, "Old", 0);
     fixture.report_account(&ada, owner.id, UserChange::Resumed).await;
     assert!(!fixture.copy_of(&ada).await.is_suspended);

@@ -69,7 +69,12 @@ pub(crate) async fn refresh(
 ) -> Result<(), DbErr> {
     let mut outcome = Ok(());
     for id in compare(service, ids, false).await? {
-        outcome = follow(service, id, trigger).await.and(outcome);
+        // A conflict has queued its own repair.
+        if let Err(error) = follow(service, id, trigger).await
+            && error != conflict_error()
+        {
+            outcome = Err(error);
+        }
     }
     outcome
 }
@@ -203,7 +208,9 @@ impl<'a> AccountRead<'a> {
         let is_resumed = user.status() != UserStatus::Suspended
             && copy.as_ref().is_some_and(|it| it.is_suspended);
         let is_conflict = !is_trusted || is_older && is_resumed;
-        let is_unconfirmed = is_conflict && matches!(trigger, Trigger::FullSync);
+        // An account that is only invited again cannot be suspended. That follows with its enrolment.
+        let is_unconfirmed = matches!(trigger, Trigger::FullSync)
+            && (!is_trusted || is_conflict && user.status() == UserStatus::Active);
         let may_release = match (trigger, copy.as_ref().and_then(|it| it.provisioned_by)) {
             (Trigger::Event(event), _) => event.record.action == AuditAction::UsersProvision,
             (Trigger::FullSync, Some(former)) if user.provisioned_by_id.is_empty() => {

@@ -22,6 +22,7 @@ testkit::on_both_databases!(
     delete_keeps_the_account_and_erasure_removes_the_record,
     a_deleted_directory_leaves_its_deactivations_to_staff,
     the_time_of_a_deactivation_outlasts_it,
+    only_a_lost_suspension_is_repeated_and_with_its_cause,
     a_reused_address_does_not_revive_a_deleted_user,
     a_reactivation_revives_no_password_and_serves_no_successor,
 );
@@ -265,6 +266,8 @@ async fn the_time_of_a_deactivation_outlasts_it(test_infra: TestInfra) {
 async fn delete_keeps_the_account_and_erasure_removes_the_record(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let id = scene.create(named(BOB)).await;
+    let unused = UnusedUser { user_id: id.clone(), ..Default::default() };
+    scene.fixture.organisations().unused.insert(id.clone(), unused);
     assert_eq!([scene.delete(&id).await, scene.delete(&id).await], [204, 404]);
     let bob = scene.user(&id).await;
     assert_eq!((&*bob.email, bob.status()), (BOB, UserStatus::Suspended));
@@ -294,17 +297,18 @@ async fn a_deleted_directory_leaves_its_deactivations_to_staff(test_infra: TestI
 async fn a_reused_address_does_not_revive_a_deleted_user(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ada = |external_id: &str| json!({"userName": STAFF.0, "externalId": external_id});
-    let id = scene.create(ada("1")).await;
+    let stable = "00ub0oNGTSWTBKOLGLNR";
+    let id = scene.create(ada(stable)).await;
     scene.store(&id, Column::RecoveryEmail, Expr::value("ada@home.example")).await;
     assert_eq!(scene.delete(&id).await, 204);
     let left = scene.user(&id).await;
     assert_eq!((left.has_password, &*left.recovery_email), (Some(false), ""));
     for another in [ada("2"), named(STAFF.0)] {
         assert_eq!(scene.send("POST /Users", another).await.0, 409);
-        assert!(scene.detail().await.contains("erase"));
+        assert!(scene.detail().await.contains("resolve the conflict"));
         assert_eq!(scene.conflict().await, id);
     }
-    assert_eq!(scene.create(ada("1")).await, id);
+    assert_eq!(scene.create(ada(stable)).await, id);
     assert_eq!(scene.patch(&id, named(BOB)).await, 200);
     assert!(scene.detail().await.contains("until it is linked"));
     assert_eq!(scene.user(&id).await.email, STAFF.0, "another mailbox could take the account");
@@ -326,4 +330,33 @@ async fn a_reactivation_revives_no_password_and_serves_no_successor(test_infra: 
     assert_eq!(back.status(), UserStatus::Active);
     assert_eq!((back.has_password, &*back.recovery_email), (Some(false), ""));
     assert!(scene.fixture.sign_in(STAFF).await.is_err());
+}
+
+async fn only_a_lost_suspension_is_repeated_and_with_its_cause(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let scopes = crate::domain::scope::built_in("organisation").unwrap().join(" ");
+    let repeat = async |user_id: &str, suspended_at, directory_id: &str| {
+        let request = RepeatSuspensionRequest {
+            user_id: user_id.to_owned(),
+            suspended_at,
+            directory_id: directory_id.to_owned(),
+        };
+        let answer = scene.fixture.account(&scopes).copies().repeat_suspension(request).await;
+        Vec::from_iter(answer.unwrap().into_inner().user.unwrap().suspension_causes())
+    };
+    let bob = scene.create(named(BOB)).await;
+    let ada = scene.fixture.id_of(STAFF.0).await;
+    let directory = &scene.directory.id;
+    suspend(&scene, &bob).await;
+    resume(&scene, &bob).await;
+    assert_eq!(repeat(&bob, scene.user(&bob).await.suspended_at, directory).await, []);
+
+    // The clock of the lost primary was ahead.
+    let later =
+        Some(api::timestamp(scene.fixture.test_infra.infra.clock.now() + Duration::hours(1)));
+    assert_eq!(repeat(&scene.fixture.id_of(OWNER.0).await, later, "").await, []);
+    assert_eq!(repeat(&bob, later, directory).await, [SuspensionCause::Directory]);
+    assert_eq!(repeat(&ada, later, directory).await, [SuspensionCause::Administrator]);
+    resume(&scene, &ada).await;
+    assert_eq!(repeat(&ada, later, directory).await, []);
 }

@@ -30,12 +30,12 @@ testkit::on_both_databases!(
 const PROVISIONED: &str = "PROVISIONED_BY_DIRECTORY";
 
 /// Returns the claims of a token that vouches for an address.
-fn vouched(subject: &str, email: &str) -> Value {
+pub(super) fn vouched(subject: &str, email: &str) -> Value {
     json!({"sub": subject, "email": email, "email_verified": true, "name": "From Token"})
 }
 
 /// Returns the identifier of the account that these claims sign in to.
-async fn account_of(scene: &Scene, claims: Value) -> Option<String> {
+pub(super) async fn account_of(scene: &Scene, claims: Value) -> Option<String> {
     scene.fixture.sign_in_at(&scene.issuer, claims).await.user.map(|it| it.id)
 }
 

@@ -1,0 +1,4 @@
+//! The conflicts of [account matching](crate::domain::matching), which the platform owner resolves.
+
+pub(crate) mod list;
+pub(crate) mod resolve;

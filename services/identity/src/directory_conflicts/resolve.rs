@@ -1,0 +1,176 @@
+use api::identity::v1::{
+    ConflictDecision, DirectoryConflictKind as Kind, ResolveDirectoryConflictRequest,
+    ResolveDirectoryConflictResponse, UserChange,
+};
+use db::Transaction;
+use kernel::{EmailAddress, Fields, Malformed, Uuid, parse_id};
+use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _, QuerySelect as _};
+use service::Caller;
+
+use crate::{
+    Identity,
+    email_addresses::{free_address, placeholder},
+    entity::{
+        directory_conflict::{Entity, Model},
+        scim_user, ticket,
+        user::{self, Cause, Status},
+    },
+    error::Error,
+    events::{Actor, publish_names},
+    factors::resets,
+    passwords::hashing::random_hash,
+    permissions::require_owner,
+    scim_provisioning,
+    users::suspension::add_cause,
+};
+
+/// Decides a conflict, so that the next attempt of the directory or the person succeeds.
+///
+/// The refused request is not repeated: the person may have left since, and the directory could not have said so.
+///
+/// Only the platform owner may do this. Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
+pub(crate) async fn resolve(
+    identity: &Identity,
+    caller: &Caller,
+    request: ResolveDirectoryConflictRequest,
+) -> Result<ResolveDirectoryConflictResponse, Error> {
+    let decision = request.decision();
+    let ResolveDirectoryConflictRequest { id, decision: _ } = request;
+    let id = Fields::only("id", parse_id(&id))?;
+    let is_same = match decision {
+        ConflictDecision::SamePerson => true,
+        ConflictDecision::DifferentPerson => false,
+        ConflictDecision::Unspecified => {
+            return Err(
+                Fields::rejected("decision", Malformed("same_person or different_person")).into()
+            );
+        }
+    };
+    require_owner(identity, caller).await?;
+    let found = Entity::find_by_id(id).one(identity.database.read()).await?;
+    let account_id = found.ok_or(Error::ConflictNotFound)?.account_id;
+
+    let tx = identity.database.begin().await?;
+    let account = user::lock(&tx, account_id).await?.ok_or(Error::ConflictNotFound)?;
+    let conflict = Entity::find_by_id(id).lock_exclusive().one(&*tx).await?;
+    let conflict = conflict.filter(|it| it.is_open(&account)).ok_or(Error::ConflictNotFound)?;
+    if !if is_same { conflict.can_be_same(&account) } else { conflict.can_be_different(&account) } {
+        return Err(Error::ConflictNotResolved);
+    }
+    let directory = conflict.directory_id;
+    let mut change = Change { identity, tx: &tx, caller, account, ended: Vec::new() };
+    let has_lost_record = match is_same {
+        true => change.same_person(&conflict).await.map(|()| false)?,
+        false => change.different_person(&conflict).await?,
+    };
+    change.save(UserChange::Updated, "directory_conflict").await?;
+    let ended = change.ended;
+    let decided = Model {
+        is_same_person: Some(is_same),
+        claimant_name: String::new(),
+        claimant_email: String::new(),
+        claimant_id: String::new(),
+        account_email: String::new(),
+        attempted_at: identity.clock.now(),
+        ..conflict
+    };
+    decided.into_active_model().reset_all().update(&*tx).await?;
+    tx.commit().await?;
+    identity.mark_ended(&ended).await;
+    // The account is suspended, so its groups give nothing even if this fails.
+    if has_lost_record && !scim_provisioning::leave_groups(identity, directory, account_id).await {
+        tracing::warn!(user = %account_id, "a suspended account stays in its directory's groups");
+    }
+    Ok(ResolveDirectoryConflictResponse {})
+}
+
+/// The changes of a locked account.
+struct Change<'a> {
+    identity: &'a Identity,
+    tx: &'a Transaction,
+    caller: &'a Caller,
+    account: user::Model,
+    /// The sessions that have ended.
+    ended: Vec<Uuid>,
+}
+
+impl Change<'_> {
+    async fn same_person(&mut self, conflict: &Model) -> Result<(), Error> {
+        let Self { identity, tx, .. } = *self;
+        let id = self.account.id;
+        // The import's credentials may be those of somebody who has typed this address.
+        if self.account.is_email_unverified {
+            self.account.remove_password(random_hash()?, identity.clock.now());
+            self.account.phone.clear();
+            self.save(UserChange::Updated, "has_password").await?;
+            self.account.is_email_unverified = false;
+            self.save(UserChange::Updated, "email_verified").await?;
+            ticket::end_all(tx, id, identity.clock.now()).await?;
+            self.ended.extend(resets::remove_all(identity, tx, self.account.clone()).await?);
+            self.account = user::lock(tx, id).await?.ok_or(Error::UserNotFound)?;
+        }
+        // The person may have a new subject. Their next sign-in links them again.
+        let has_old_link = conflict.is_sso || conflict.kind() == Kind::Successor;
+        if has_old_link && self.account.directory_id == Some(conflict.directory_id) {
+            self.account.directory_id = None;
+            self.account.directory_subject.clear();
+            self.save(UserChange::Updated, "directory_id").await?;
+            self.ended.extend(identity.end_directory_sessions(tx, &[id]).await?);
+        }
+        if conflict.kind() == Kind::Renamed
+            && let Some(email) = scim_user::new_address(tx, &self.account).await?
+        {
+            self.take_address(email).await?;
+        }
+        Ok(())
+    }
+
+    /// Frees the account's address. Returns true if that has deleted its SCIM record.
+    async fn different_person(&mut self, conflict: &Model) -> Result<bool, Error> {
+        let Self { identity, tx, caller, .. } = *self;
+        let id = self.account.id;
+        if conflict.kind() == Kind::Alias {
+            return Ok(false);
+        }
+        // A colleague who was only renamed stays in.
+        if conflict.kind() == Kind::FormerAddress {
+            if let Some(email) = scim_user::new_address(tx, &self.account).await? {
+                return self.take_address(email).await.map(|()| false);
+            }
+            if !scim_user::is_address_given_up(tx, &self.account).await? {
+                return Err(Error::ConflictNotFound);
+            }
+        }
+        // A leaver keeps their identifier, by which the directory can bring them back.
+        if !self.account.has_cause(Cause::Directory) {
+            self.account.leaver_external_id_hash = None;
+        }
+        if self.account.status != Status::Suspended {
+            self.ended
+                .extend(add_cause(identity, tx, &mut self.account, Actor::Caller(caller)).await?);
+        }
+        self.set_address(placeholder(id)).await?;
+        let record = scim_user::Entity::delete_by_id((id, conflict.directory_id));
+        Ok(record.exec(&**tx).await?.rows_affected > 0)
+    }
+
+    async fn take_address(&mut self, email: EmailAddress) -> Result<(), Error> {
+        free_address(self.identity, self.tx, &email, self.account.id).await?;
+        self.set_address(email.into()).await
+    }
+
+    async fn set_address(&mut self, email: String) -> Result<(), Error> {
+        let now = self.identity.clock.now();
+        ticket::end_sent_to(self.tx, self.account.id, &self.account.email, now).await?;
+        self.account.email = email;
+        self.save(UserChange::Email, "email").await
+    }
+
+    async fn save(&mut self, change: UserChange, field: &str) -> Result<(), Error> {
+        let Self { identity, tx, caller, .. } = *self;
+        self.account.updated_at = self.account.next_update(identity.clock.now());
+        self.account.clone().into_active_model().reset_all().update(&**tx).await?;
+        let fields = vec![field.to_owned()];
+        Ok(publish_names(identity, tx, change, self.account.id, fields, Some(caller)).await?)
+    }
+}

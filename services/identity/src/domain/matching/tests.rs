@@ -1,0 +1,105 @@
+use super::{Address::*, Identifier::*, Source::*, State::*, *};
+
+const FIRST: Uuid = Uuid::from_u128(1);
+const SECOND: Uuid = Uuid::from_u128(2);
+const STATES: [State; 7] =
+    [Invited, Ordinary, Unverified, Disputed, Provisioned, Leaver, UnusedLeaver];
+
+/// Each row has sources, identifiers and addresses, and then the outcome for each of [`STATES`].
+const TABLE: &str = "
+    Scim         Same           Main                              own own own own Duplicate own own
+    Scim         Same           GivenUp,Alias,Recorded,Unrelated  new own own own Duplicate own own
+    Sso,Import   Same           Main                              own own own own own own own
+    Sso,Import   Same           GivenUp,Alias,Recorded,Unrelated  new own own own own own own
+    Scim         Alike          Main       own own Unverified Disputed Duplicate Successor own
+    Scim         Unknown        Main       own own Unverified Disputed Duplicate Successor Successor
+    Scim         Other          Main       own Successor Successor Successor Duplicate Successor Successor
+    Import       Alike          Main       own own Unverified Disputed own Successor own
+    Import       Unknown        Main       own own Unverified Disputed own Successor Successor
+    Sso          Alike,Unknown  Main       own own own own own own own
+    Sso,Import   Other          Main       own Successor Successor Successor Successor Successor Successor
+    Scim,Sso,Import  Alike,Unknown,Other  GivenUp  new Former Former Former Former Former Former
+    Scim,Sso,Import  Alike,Unknown  Alias  new Alias Alias Alias new Alias Alias
+    Scim,Sso,Import  Other      Alias,Unrelated  new new new new new new new
+    Scim,Import  Alike,Unknown  Unrelated  new new new new new new new
+    Sso          Unknown        Unrelated  new new new new new new new
+    Sso          Alike          Recorded,Unrelated  new own own own own own own
+    Sso          Unknown        Recorded   new Renamed Renamed Renamed Renamed Renamed Renamed
+    Import       Alike,Unknown  Recorded   new Renamed Renamed Renamed Renamed Renamed Renamed
+    Scim         Alike,Unknown  Recorded   new Renamed Renamed Renamed Duplicate Renamed Renamed
+    Scim         Other          Recorded   new Successor Successor Successor Duplicate Successor Successor
+    Sso,Import   Other          Recorded   new Successor Successor Successor Successor Successor Successor";
+
+#[test]
+fn every_combination_has_the_outcome_in_the_table() {
+    let rows =
+        Vec::from_iter(TABLE.lines().skip(1).map(|it| Vec::from_iter(it.split_whitespace())));
+    for source in [Scim, Sso, Import] {
+        for identifier in [Same, Alike, Unknown, Other] {
+            for address in [Main, GivenUp, Alias, Recorded, Unrelated] {
+                let case =
+                    [format!("{source:?}"), format!("{identifier:?}"), format!("{address:?}")];
+                let fits = |row: &&Vec<&str>| {
+                    case.iter().zip(*row).all(|(name, cell)| cell.split(',').any(|it| it == name))
+                };
+                let expected =
+                    Vec::from_iter(rows.iter().filter(fits).map(|row| row[3..].join(" ")));
+                let outcomes = STATES.map(|state| {
+                    match decide(source, &[Candidate { id: FIRST, identifier, address, state }]) {
+                        Match::Account(_) => "own".to_owned(),
+                        Match::New => "new".to_owned(),
+                        Match::Conflict { doubt, .. } => {
+                            format!("{doubt:?}").replace("Address", "")
+                        }
+                    }
+                });
+                assert_eq!(expected, [outcomes.join(" ")], "{case:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn of_two_accounts_the_identifier_wins_or_there_is_a_conflict() {
+    let conflict = |doubt, own| Match::Conflict { doubt, account: SECOND, own };
+    let first = Match::Account(FIRST);
+    let identified = (Same, Unrelated, Ordinary);
+    let addressed = (Unknown, Main, Ordinary);
+    let invited = (Unknown, Main, Invited);
+    let nicknamed = (Alike, Unrelated, Provisioned);
+    for (source, one, two, expected) in [
+        (Sso, identified, addressed, first),
+        (Sso, identified, (Other, Main, Ordinary), first),
+        (Sso, addressed, nicknamed, first),
+        (Sso, nicknamed, invited, first),
+        (Sso, invited, (Unknown, Recorded, Provisioned), conflict(Doubt::Renamed, None)),
+        (Scim, identified, invited, first),
+        (Scim, addressed, invited, first),
+        (Scim, identified, addressed, conflict(Doubt::Twins, Some(FIRST))),
+        (Scim, identified, (Other, Main, Leaver), conflict(Doubt::Successor, Some(FIRST))),
+        (Scim, addressed, (Unknown, Alias, Ordinary), conflict(Doubt::Alias, Some(FIRST))),
+        (
+            Scim,
+            (Unknown, Alias, Ordinary),
+            (Unknown, Main, Leaver),
+            conflict(Doubt::Successor, None),
+        ),
+    ] {
+        let candidate =
+            |id, (identifier, address, state)| Candidate { id, identifier, address, state };
+        let mut both = [candidate(FIRST, one), candidate(SECOND, two)];
+        assert_eq!(decide(source, &both), expected, "{both:?}");
+        both.reverse();
+        assert_eq!(decide(source, &both), expected, "{both:?}");
+    }
+}
+
+#[test]
+fn only_a_uuid_or_an_okta_identifier_is_stable() {
+    for stable in ["0A21F0F2-8D2A-4F8E-BF98-7363C4AED4EF", "00ub0oNGTSWTBKOLGLNR"] {
+        assert!(is_stable(stable), "{stable}");
+    }
+    for reusable in ["", "jsmith", "10442", "00u1", "00ub0oNGTSWTBKOLGLN.", "ada@staff.example"] {
+        assert!(!is_stable(reusable), "{reusable}");
+    }
+}

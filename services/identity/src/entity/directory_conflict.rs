@@ -1,0 +1,210 @@
+use api::identity::v1::DirectoryConflictKind as Kind;
+use db::{Database, Transaction};
+use kernel::{Clock, Duration, Time};
+use sea_orm::{
+    ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::OnConflict,
+};
+
+use super::{
+    scim_user::exact_hash,
+    user::{self, Status},
+};
+use crate::domain::matching::Doubt;
+
+/// Retention of a conflict about an account, after the directory's or the person's last attempt.
+pub(crate) const CONFLICT_RETENTION: Duration = Duration::days(90);
+/// Open conflicts about one account. Older ones give way.
+const MAX_CONFLICTS: u64 = 10;
+
+/// A person of a directory who may or may not own an account. `DirectoryConflict` in the proto describes the fields.
+#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "directory_conflicts")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: Uuid,
+    pub directory_id: Uuid,
+    pub account_id: Uuid,
+    /// See [`Claimant::hash`].
+    pub claimant_hash: Vec<u8>,
+    /// The number of a `DirectoryConflictKind`.
+    pub kind: i32,
+    pub is_sso: bool,
+    pub claimant_name: String,
+    pub claimant_email: String,
+    pub claimant_id: String,
+    /// The account's address at the last attempt.
+    pub account_email: String,
+    pub own_account_id: Option<Uuid>,
+    /// The decision, which the claimant's next attempt follows. `None` while the conflict is open.
+    pub is_same_person: Option<bool>,
+    pub attempted_at: DateTimeUtc,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// A person as their directory describes them.
+#[derive(Clone)]
+pub(crate) struct Claimant {
+    pub directory: Uuid,
+    /// The subject, or the `externalId`.
+    pub id: String,
+    /// The SCIM `userName`. `None` for an SSO sign-in.
+    pub user_name: Option<String>,
+    pub name: String,
+    pub email: String,
+}
+
+impl Claimant {
+    /// Returns the hash by which the next attempt of the same person is recognised.
+    pub(crate) fn hash(&self) -> Vec<u8> {
+        hash(&self.id, self.user_name.as_deref())
+    }
+
+    /// Returns a new conflict. `own` is another account that is the person's.
+    pub(crate) fn conflict(
+        &self,
+        clock: &Clock,
+        doubt: Doubt,
+        account: &user::Model,
+        own: Option<Uuid>,
+    ) -> Model {
+        let kind = match doubt {
+            Doubt::Successor => Kind::Successor,
+            Doubt::FormerAddress => Kind::FormerAddress,
+            Doubt::Renamed => Kind::Renamed,
+            Doubt::Alias => Kind::Alias,
+            Doubt::Unverified => Kind::Unverified,
+            Doubt::Disputed => Kind::Disputed,
+            Doubt::Twins => Kind::Twins,
+            Doubt::Duplicate => Kind::Duplicate,
+        };
+        Model {
+            id: clock.new_id(),
+            directory_id: self.directory,
+            account_id: account.id,
+            claimant_hash: self.hash(),
+            kind: kind.into(),
+            is_sso: self.user_name.is_none(),
+            claimant_name: self.name.clone(),
+            claimant_email: self.email.clone(),
+            claimant_id: self.id.clone(),
+            account_email: account.email.clone(),
+            own_account_id: own,
+            is_same_person: None,
+            attempted_at: clock.now(),
+        }
+    }
+}
+
+/// See [`Claimant::hash`].
+pub(crate) fn hash(id: &str, user_name: Option<&str>) -> Vec<u8> {
+    match user_name {
+        Some(name) => exact_hash(&format!("scim {} {id} {}", id.len(), name.to_lowercase())),
+        None => exact_hash(&format!("sso {id}")),
+    }
+}
+
+impl Model {
+    pub(crate) fn kind(&self) -> Kind {
+        Kind::try_from(self.kind).unwrap_or_default()
+    }
+
+    /// Returns false if the conflict is decided, or its cause has gone with a change of the account.
+    pub(crate) fn is_open(&self, account: &user::Model) -> bool {
+        let has_cause = match self.kind() {
+            Kind::Successor if self.is_sso => account.directory_id == Some(self.directory_id),
+            Kind::Successor => account.status == Status::Suspended,
+            Kind::Renamed => account.directory_id.is_none(),
+            Kind::Unverified => account.is_email_unverified,
+            Kind::Disputed => account.is_disputed(),
+            _ => true,
+        };
+        has_cause && self.is_same_person.is_none() && account.email == self.account_email
+    }
+
+    /// Returns true if that decision ends the conflict. Two accounts are never merged.
+    pub(crate) fn can_be_same(&self, account: &user::Model) -> bool {
+        let is_open = match self.kind() {
+            Kind::Successor | Kind::Renamed | Kind::Alias | Kind::Unverified => true,
+            Kind::FormerAddress => self.is_sso,
+            _ => false,
+        };
+        is_open && self.own_account_id.is_none() && !account.is_platform_owner
+    }
+
+    /// Returns true if that decision ends the conflict.
+    pub(crate) fn can_be_different(&self, account: &user::Model) -> bool {
+        match self.kind() {
+            Kind::Alias => true,
+            Kind::Successor | Kind::FormerAddress | Kind::Unverified | Kind::Twins => {
+                !account.is_platform_owner
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Selects the conflicts of a person, and the decisions about them.
+pub(crate) fn of(directory: Uuid, claimant_hash: Vec<u8>) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::DirectoryId.eq(directory))
+        .filter(Column::ClaimantHash.eq(claimant_hash))
+}
+
+/// Stores a conflict, or a further attempt in it. A conflict that returns after its decision is open again.
+pub(crate) async fn store(tx: &Transaction, row: Model) -> Result<(), DbErr> {
+    let is_open = Column::AccountId.eq(row.account_id).and(Column::IsSamePerson.is_null());
+    let mut again =
+        OnConflict::columns([Column::DirectoryId, Column::ClaimantHash, Column::AccountId]);
+    again.update_columns([
+        Column::Kind,
+        Column::ClaimantName,
+        Column::ClaimantEmail,
+        Column::ClaimantId,
+        Column::AccountEmail,
+        Column::OwnAccountId,
+        Column::IsSamePerson,
+        Column::AttemptedAt,
+    ]);
+    Entity::insert(row.into_active_model())
+        .on_conflict(again)
+        .exec_without_returning(&**tx)
+        .await?;
+    let newest = Entity::find().select_only().column(Column::Id).filter(is_open.clone());
+    let newest = newest.order_by_desc(Column::AttemptedAt).limit(MAX_CONFLICTS);
+    let older = is_open.and(Column::Id.not_in_subquery(newest.into_query()));
+    Entity::delete_many().filter(older).exec(&**tx).await.map(drop)
+}
+
+/// Deletes the conflicts of a person who has got their account, except the one about `except`.
+///
+/// The decision that an account is somebody else's stays.
+pub(crate) async fn settle(
+    tx: &Transaction,
+    directory: Uuid,
+    claimant_hash: Vec<u8>,
+    except: Option<Uuid>,
+) -> Result<(), DbErr> {
+    Entity::delete_many()
+        .filter(Column::DirectoryId.eq(directory))
+        .filter(Column::ClaimantHash.eq(claimant_hash))
+        .filter(Column::AccountId.ne(except.unwrap_or_default()))
+        .filter(is_temporary())
+        .exec(&**tx)
+        .await
+        .map(drop)
+}
+
+/// Deletes the conflicts that nobody has met for a long time.
+pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
+    let old = Entity::find().filter(Column::AttemptedAt.lt(now - CONFLICT_RETENTION));
+    db::prune(database, Column::Id, old.filter(is_temporary())).await
+}
+
+fn is_temporary() -> Expr {
+    Column::IsSamePerson.is_null().or(Column::IsSamePerson.eq(true))
+}

@@ -1,0 +1,263 @@
+//! Reads the accounts that may be those of a directory's person. [`crate::domain::matching`] decides among them.
+
+use db::{Connection, DbErr};
+use kernel::{Clock, EmailAddress, Uuid};
+use sea_orm::{
+    ColumnTrait as _, Condition, EntityTrait as _, ExprTrait as _, QueryFilter as _,
+    QueryOrder as _, QuerySelect as _, Select, sea_query::LockType,
+};
+
+use crate::{
+    domain::matching::{self, Address, Candidate, Identifier, Match, Source, State, is_stable},
+    entity::{
+        directory_conflict::{self, Claimant},
+        scim_user::{self, caseless_hash, exact_hash},
+        user::{self, Cause, Column, Status},
+    },
+};
+
+/// The most SCIM records that are read for one identifier or address. Two already mean a conflict.
+const RECORDS: u64 = 10;
+
+/// The accounts that have something in common with a person.
+pub(crate) struct Candidates {
+    pub claimant: Claimant,
+    pub accounts: Vec<Account>,
+    /// The person's earlier conflicts.
+    decisions: Vec<directory_conflict::Model>,
+}
+
+/// A candidate with its rows.
+pub(crate) struct Account {
+    pub candidate: Candidate,
+    pub user: user::Model,
+    pub record: Option<scim_user::Model>,
+}
+
+impl Account {
+    pub(crate) fn new(
+        user: user::Model,
+        identifier: Identifier,
+        address: Address,
+        state: State,
+    ) -> Self {
+        Self {
+            candidate: Candidate { id: user.id, identifier, address, state },
+            user,
+            record: None,
+        }
+    }
+}
+
+impl Candidates {
+    /// Reads the candidates for a SCIM record. With `lock`, it locks their rows.
+    pub(crate) async fn of_record(
+        connection: &Connection,
+        directory: Uuid,
+        domains: &[String],
+        record: &scim::User,
+        lock: bool,
+    ) -> Result<Self, DbErr> {
+        let main = scim_user::main_addresses(record, domains);
+        let all = Vec::from_iter(scim_user::addresses_at(record, domains).map(String::from));
+        let external_id = record.external_id.as_deref();
+        let hash = external_id.map(exact_hash);
+        let stable_hash = external_id.filter(|it| is_stable(it)).map(exact_hash);
+        let user_name_hash = caseless_hash(&record.user_name);
+
+        let is_named = Condition::any()
+            .add(scim_user::Column::UserNameHash.eq(user_name_hash.clone()))
+            .add_option(stable_hash.clone().map(|it| scim_user::Column::ExternalIdHash.eq(it)));
+        let has_left =
+            |hash| Column::ProvisionedBy.eq(directory).and(Column::LeaverExternalIdHash.eq(hash));
+        let is_linked = |id| Column::DirectoryId.eq(directory).and(Column::DirectorySubject.eq(id));
+        let users = Condition::any()
+            .add(Column::Id.is_in(owners(connection, directory, is_named).await?))
+            .add(Column::Email.is_in(&all))
+            .add_option(external_id.map(is_linked))
+            .add_option(stable_hash.clone().map(has_left));
+        let users = user::Entity::find().filter(users);
+        let users = if lock { users.lock(LockType::NoKeyUpdate) } else { users };
+        let claimant = Claimant {
+            directory,
+            id: external_id.unwrap_or_default().to_owned(),
+            user_name: Some(record.user_name.clone()),
+            name: record.name().unwrap_or_else(|| record.user_name.clone()),
+            email: main.first().cloned().unwrap_or_default(),
+        };
+        let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
+        let mut found = Self::read(connection, claimant, users, decisions).await?;
+        for Account { candidate, user, record } in &mut found.accounts {
+            let known_hash = match (candidate.state, &record) {
+                (State::Leaver, _) => Some(&user.leaver_external_id_hash),
+                (_, record) => record.as_ref().map(|it| &it.external_id_hash),
+            };
+            let is_subject = user.directory_id == Some(directory)
+                && external_id == Some(user.directory_subject.as_str());
+            candidate.identifier = match known_hash {
+                _ if decision(&found.decisions, user.id) == Some(true) || is_subject => {
+                    Identifier::Same
+                }
+                None => Identifier::Unknown,
+                Some(known) if *known != hash => Identifier::Other,
+                Some(_) if stable_hash.is_some() => Identifier::Same,
+                Some(_) if all.contains(&user.email) => Identifier::Alike,
+                Some(_) => Identifier::Unknown,
+            };
+            candidate.address = if main.contains(&user.email) {
+                main_or_given_up(user, record.as_ref(), domains)?
+            } else if record.as_ref().is_some_and(|it| it.user_name_hash == user_name_hash) {
+                Address::Main
+            } else if all.contains(&user.email)
+                && decision(&found.decisions, user.id) != Some(false)
+            {
+                Address::Alias
+            } else {
+                Address::Unrelated
+            };
+        }
+        Ok(found)
+    }
+
+    /// Reads the candidates for an SSO sign-in whose subject is linked to no account.
+    ///
+    /// `email` is the address that the provider vouches for, or that an invitation proves.
+    pub(crate) async fn of_sign_in(
+        connection: &Connection,
+        claimant: Claimant,
+        domains: &[String],
+        email: Option<&EmailAddress>,
+    ) -> Result<Self, DbErr> {
+        let directory = claimant.directory;
+        let subject = claimant.id.clone();
+        let email = email.map(EmailAddress::as_str);
+        let has_subject = scim_user::Column::ExternalIdHash.eq(exact_hash(&subject));
+        let mut by_subject = owners(connection, directory, has_subject.into()).await?;
+        // An `externalId` that two users have names neither.
+        if by_subject.len() > 1 {
+            by_subject.clear();
+        }
+        let mut ids = by_subject.clone();
+        if let Some(hash) = email.map(caseless_hash) {
+            let has_address = Condition::any()
+                .add(scim_user::Column::EmailHash.eq(hash.clone()))
+                .add(scim_user::Column::UserNameHash.eq(hash));
+            ids.extend(owners(connection, directory, has_address).await?);
+        }
+        let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
+        ids.extend(decisions.iter().map(|it| it.account_id));
+        let users = Condition::any()
+            .add(Column::Id.is_in(ids))
+            .add_option(email.map(|it| Column::Email.eq(it)));
+        let users = user::Entity::find().filter(users);
+        let mut found = Self::read(connection, claimant, users, decisions).await?;
+        for Account { candidate, user, record } in &mut found.accounts {
+            let is_reached = user.provisioned_by == Some(directory) && user.is_at(domains);
+            candidate.identifier = match is_reached && by_subject.contains(&user.id) {
+                _ if user.directory_id == Some(directory) => Identifier::Other,
+                _ if decision(&found.decisions, user.id) == Some(true) => Identifier::Same,
+                true if is_stable(&subject) => Identifier::Same,
+                true => Identifier::Alike,
+                false => Identifier::Unknown,
+            };
+            let recorded = match record.as_ref().filter(|it| is_reached && it.is_active) {
+                Some(record) => scim_user::main_addresses(&record.parse_record()?, domains),
+                None => Vec::new(),
+            };
+            candidate.address = match email {
+                Some(email) if email == user.email => {
+                    main_or_given_up(user, record.as_ref(), domains)?
+                }
+                Some(email) if recorded.iter().any(|it| it == email) => Address::Recorded,
+                _ => Address::Unrelated,
+            };
+        }
+        Ok(found)
+    }
+
+    /// Reads accounts with their records and states. The caller compares their identifiers and addresses.
+    async fn read(
+        connection: &Connection,
+        claimant: Claimant,
+        users: Select<user::Entity>,
+        decisions: Vec<directory_conflict::Model>,
+    ) -> Result<Self, DbErr> {
+        let directory = claimant.directory;
+        let users = users.order_by_asc(Column::Id).all(connection).await?;
+        let keys = Vec::from_iter(users.iter().map(|it| (it.id, directory)));
+        let records = scim_user::by_keys(connection, keys).await?;
+        let account = |user: user::Model| {
+            let record = records.iter().find(|it| it.user_id == user.id).cloned();
+            let state = match state_of(&user) {
+                State::Leaver if user.provisioned_by == Some(directory) => State::Leaver,
+                _ if record.is_some() => State::Provisioned,
+                State::Leaver => State::Ordinary,
+                state => state,
+            };
+            Account { record, ..Account::new(user, Identifier::Unknown, Address::Unrelated, state) }
+        };
+        Ok(Self { claimant, accounts: users.into_iter().map(account).collect(), decisions })
+    }
+
+    /// Returns true if the platform owner has said that this account is the person's.
+    pub(crate) fn is_confirmed(&self, account: Uuid) -> bool {
+        decision(&self.decisions, account) == Some(true)
+    }
+
+    /// Returns true if the person has met a conflict before.
+    pub(crate) fn has_history(&self) -> bool {
+        !self.decisions.is_empty()
+    }
+
+    /// Returns the person's account, `None` for a new one, or a conflict that is not stored yet.
+    pub(crate) fn decide(
+        &self,
+        clock: &Clock,
+    ) -> Result<Option<&Account>, Box<directory_conflict::Model>> {
+        let source = if self.claimant.user_name.is_some() { Source::Scim } else { Source::Sso };
+        let find = |id| self.accounts.iter().find(|it| it.user.id == id);
+        let candidates = Vec::from_iter(self.accounts.iter().map(|it| it.candidate));
+        match matching::decide(source, &candidates) {
+            Match::Account(id) => Ok(find(id)),
+            Match::Conflict { doubt, account, own } => find(account).map_or(Ok(None), |it| {
+                Err(Box::new(self.claimant.conflict(clock, doubt, &it.user, own)))
+            }),
+            Match::New => Ok(None),
+        }
+    }
+}
+
+/// Returns the state of an account, as far as its own row tells it.
+pub(crate) fn state_of(user: &user::Model) -> State {
+    match user.status {
+        Status::Invited => State::Invited,
+        _ if user.has_cause(Cause::Directory) => State::Leaver,
+        _ if user.is_email_unverified => State::Unverified,
+        _ if user.is_disputed() => State::Disputed,
+        _ => State::Ordinary,
+    }
+}
+
+fn main_or_given_up(
+    user: &user::Model,
+    record: Option<&scim_user::Model>,
+    domains: &[String],
+) -> Result<Address, DbErr> {
+    let is_given_up = record.map(|it| it.has_given_up(user, domains)).transpose()?;
+    Ok(if is_given_up == Some(true) { Address::GivenUp } else { Address::Main })
+}
+
+/// Returns true if the platform owner has said that an account is the person's, and false for the opposite.
+fn decision(decisions: &[directory_conflict::Model], account: Uuid) -> Option<bool> {
+    decisions.iter().find(|it| it.account_id == account)?.is_same_person
+}
+
+/// Returns the accounts of a directory's records with a property.
+async fn owners(
+    connection: &Connection,
+    directory: Uuid,
+    property: Condition,
+) -> Result<Vec<Uuid>, DbErr> {
+    let records = scim_user::of(directory).filter(property).limit(RECORDS);
+    records.select_only().column(scim_user::Column::UserId).into_tuple().all(connection).await
+}

@@ -1,0 +1,92 @@
+//! Finds the account of a SCIM record, and the conflicts in its way.
+
+use api::identity::v1::DirectoryConflictKind as Kind;
+use db::Transaction;
+use kernel::Uuid;
+
+use super::{Call, outcome::Refusal};
+use crate::{
+    domain::matching::{Address, Identifier, State, may_be_leaver},
+    entity::{
+        directory_conflict::Model,
+        scim_user::exact_hash,
+        user::{self, Status},
+    },
+    events::Actor,
+    matching::{Account, Candidates},
+    users::suspension::add_cause,
+};
+
+/// Returns the conflict of a user that exists. It is about their own account if a successor reactivates them.
+pub(super) fn of_existing(
+    call: &Call<'_>,
+    candidates: &mut Candidates,
+    account: &user::Model,
+    is_active: bool,
+) -> Option<Box<Model>> {
+    candidates.accounts.retain(|it| it.user.id != account.id);
+    let external_id = &candidates.claimant.id;
+    let is_subject =
+        account.directory_id == Some(call.directory) && account.directory_subject == *external_id;
+    // Okta deletes nobody. It reactivates a leaver's user for a successor with the same `userName`.
+    let is_successor = is_active
+        && account.provisioned_by == Some(call.directory)
+        && account.has_cause(user::Cause::Directory)
+        && account
+            .leaver_external_id_hash
+            .as_ref()
+            .is_some_and(|it| *it != exact_hash(external_id))
+        && !is_subject
+        && !candidates.is_confirmed(account.id);
+    let (identifier, state) = match is_successor {
+        true => (Identifier::Other, State::Leaver),
+        false => (Identifier::Same, State::Ordinary),
+    };
+    let own = Account::new(account.clone(), identifier, Address::Main, state);
+    candidates.accounts.insert(0, own);
+    candidates.decide(&call.identity.clock).err()
+}
+
+/// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended.
+///
+/// Nobody provisions them, so an administrator can resume them.
+pub(super) async fn suspend_candidates(
+    call: &Call<'_>,
+    tx: &Transaction,
+    candidates: &Candidates,
+    domains: &[String],
+    except: Option<Uuid>,
+) -> Result<Vec<Uuid>, Refusal> {
+    let mut ended = Vec::new();
+    let accounts = candidates.accounts.iter().map(|it| it.candidate);
+    for candidate in accounts.filter(|it| Some(it.id) != except && may_be_leaver(it)) {
+        if let Some(mut user) = user::lock(tx, candidate.id).await?
+            && user.status == Status::Active
+            && user.is_at(domains)
+            && !user.is_platform_owner
+        {
+            ended.extend(
+                add_cause(call.identity, tx, &mut user, Actor::Directory(call.directory)).await?,
+            );
+        }
+    }
+    Ok(ended)
+}
+
+/// Returns the refusal that lists a conflict.
+pub(super) fn refusal(conflict: Box<Model>) -> Refusal {
+    let detail = match conflict.kind() {
+        Kind::Duplicate => "Another user has this email address or externalId.",
+        Kind::Disputed => "An account has this email address, but it is disputed.",
+        Kind::Unverified => {
+            "An imported account has this email address, but has not confirmed it. \
+            The platform owner can resolve the conflict on the directory's page in Usher."
+        }
+        _ => {
+            "An account in Usher may belong to this user, or to somebody else. \
+            The platform owner can resolve the conflict on the directory's page in Usher."
+        }
+    };
+    let refusal = Refusal::because_of(conflict.account_id, scim::Error::uniqueness(detail));
+    Refusal { listed: Some(conflict), ..refusal }
+}
