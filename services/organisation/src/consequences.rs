@@ -92,6 +92,8 @@ pub(crate) enum Cause<'a> {
     Redefinition,
     /// The directory of the selected people is deleted, so their roles count as granted directly.
     DirectoryRemoval(&'a SelectStatement),
+    /// A mapping takes over direct roles, which their holders keep for now.
+    TakeOver,
     /// A membership reaches its start.
     Start,
     /// A caller withdraws a member's access.
@@ -104,6 +106,8 @@ pub(crate) enum Cause<'a> {
     Erasure(&'a Roles),
     /// The groups that gave a member these roles no longer do, so the membership ends.
     GroupsLeft(&'a Roles),
+    /// A move takes a service account with these roles away from the organisation that it is bound to.
+    BindingLeft(&'a Roles),
     /// A membership reaches its end.
     Expiry,
     /// A new membership replaces an expired one that the timer has not reached.
@@ -144,6 +148,8 @@ async fn derive(
     match cause {
         // Events, invitations and requests name a role by its key, and no claim has the roles of organisations.
         Cause::Redefinition => {}
+        // Only the origin of roles changes, which no event or claim has.
+        Cause::TakeOver => {}
         Cause::Addition(_, offered)
         | Cause::Grant(offered)
         | Cause::Update(_, _, offered)
@@ -198,7 +204,9 @@ async fn derive(
                 requests::close_granted(change, member).await?;
             }
         }
-        Cause::Founding | Cause::Withdrawal => report(change, difference, cause).await?,
+        Cause::Founding | Cause::Withdrawal | Cause::BindingLeft(_) => {
+            report(change, difference, cause).await?;
+        }
         Cause::Suspension | Cause::Removal(_) | Cause::Erasure(_) => {
             for member in members {
                 settlement::revoke_offered(change, member.0, member.1).await?;

@@ -5,8 +5,10 @@
 //! | `draft` | a requested mapping, checked against the grant ceiling |
 //! | `store` | writes a change, queues the members, and keeps what undoing it needs |
 //! | `impact` | how many people gain and lose |
+//! | `subtree` | follows a move or a restore of the mapped organisations |
 //! | `view` | the protobuf form |
 
+pub(crate) mod confirm;
 pub(crate) mod create;
 pub(crate) mod delete;
 mod draft;
@@ -15,6 +17,8 @@ pub(crate) mod get_notices;
 mod impact;
 pub(crate) mod list;
 mod store;
+pub(crate) mod subtree;
+pub(crate) mod take_over;
 pub(crate) mod undo;
 pub(crate) mod update;
-mod view;
+pub(crate) mod view;

@@ -9,6 +9,7 @@
 //! | `reconciler`, `rights` | work through the queue, and change one membership |
 //! | `alarms`, `metrics` | mass removals and roots without an owner |
 //! | `origins` | the groups from which a member's roles come |
+//! | `provisioned` | people with the names of their groups |
 //! | `cleanup` | follows the end of a directory or an account |
 
 mod alarms;
@@ -16,9 +17,12 @@ pub(crate) mod cleanup;
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod find;
+pub(crate) mod list;
+pub(crate) mod list_people;
 mod members;
 pub(crate) mod metrics;
 pub(crate) mod origins;
+pub(crate) mod provisioned;
 pub(crate) mod reconciler;
 pub(crate) mod remove_member;
 mod rights;

@@ -74,12 +74,16 @@ service::rpcs! {
         update_group_mapping => group_mappings::update::update, GroupMappingsUpdate, [Provisioning];
         delete_group_mapping => group_mappings::delete::delete, GroupMappingsDelete;
         undo_group_mapping_change => group_mappings::undo::undo, GroupMappingsUndo;
+        confirm_group_mapping => group_mappings::confirm::confirm, GroupMappingsUpdate;
+        take_over_direct_roles => group_mappings::take_over::take_over, GroupMappingsUpdate;
         get_directory_notices => group_mappings::get_notices::get_notices, DirectoriesGetNotices;
     }
 
     GroupService(groups::REQUEST_BYTES) {
         create_group => groups::create::create, GroupsCreate;
         find_groups => groups::find::find, GroupsFind;
+        list_provisioned_groups => groups::list::list, GroupsFind;
+        list_provisioned_people => groups::list_people::list_people, GroupsFind;
         change_group => groups::update::update, GroupsUpdate;
         delete_group => groups::delete::delete, GroupsDelete;
         remove_from_groups => groups::remove_member::remove_member, GroupsRemoveMember;

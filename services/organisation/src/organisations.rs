@@ -1,6 +1,7 @@
 //! The tree of organisations: roots and sub-organisations.
 
 pub(crate) mod archive;
+mod bindings;
 pub(crate) mod create;
 pub(crate) mod external_id;
 pub(crate) mod get;

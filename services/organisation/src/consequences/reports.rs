@@ -94,6 +94,9 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
         (Effect::Ended, Cause::Erasure(roles)) => {
             member.detail(format!("roles={roles}\nreason=account_deleted"))
         }
+        (Effect::Ended, Cause::BindingLeft(roles)) => {
+            member.detail(format!("roles={roles}\nreason=organisation_moved"))
+        }
         (Effect::Updated { before, roles }, Cause::Update(mask, validity, _)) => {
             let record = member.detail(format!("changed={mask}\nbefore={before}\nroles={roles}"));
             let times = [("valid_from", validity.valid_from), ("expires_at", validity.expires_at)];
@@ -115,7 +118,9 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
     match cause {
         Cause::Invitation(id, _) => record.invitation(*id),
         Cause::Approval(id, _) => record.access_request(*id),
-        Cause::Founding | Cause::Groups | Cause::Import(..) => record.action(action_of(effect)),
+        Cause::Founding | Cause::Groups | Cause::Import(..) | Cause::BindingLeft(_) => {
+            record.action(action_of(effect))
+        }
         _ => record,
     }
 }

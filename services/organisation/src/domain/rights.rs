@@ -28,6 +28,8 @@ pub(crate) struct HeldRole {
     pub permissions: Permissions,
     /// When the membership with this role ends. `None` if it does not end.
     pub until: Option<Time>,
+    /// True if a directory's group has given the role, and can take it away at any time.
+    pub is_from_group: bool,
 }
 
 /// The kind of caller that grants a role.
@@ -53,6 +55,8 @@ pub(crate) enum Denied {
     /// The grantor has the permissions of the role with this key, but would give them for longer than they
     /// last.
     TooLong(String),
+    /// The grantor would give themselves the role with this key, but has its permissions only through a group.
+    OwnThroughGroup(String),
     /// A directory's group gives the role, so only the group takes it away.
     FromGroup,
     /// An offer begins later than the membership that a directory's group gives.
@@ -90,14 +94,26 @@ impl HeldRole {
 impl Rights {
     /// Returns rights that come from no membership, and do not end.
     pub(crate) fn of(permissions: Permissions) -> Self {
-        let held = HeldRole { distance: 0, role: Uuid::nil(), permissions, until: None };
+        let held = HeldRole {
+            distance: 0,
+            role: Uuid::nil(),
+            permissions,
+            until: None,
+            is_from_group: false,
+        };
         Self { held: vec![held], ..Self::default() }
     }
 
     /// Returns the rights of the provisioning account at an organisation of this depth: those of the platform owner.
     pub(crate) fn of_provisioning(depth: i32, archived: bool) -> Self {
         let role = BuiltIn::Owner.id();
-        let held = HeldRole { distance: depth, role, permissions: Permissions::all(), until: None };
+        let held = HeldRole {
+            distance: depth,
+            role,
+            permissions: Permissions::all(),
+            until: None,
+            is_from_group: false,
+        };
         Self { held: vec![held], archived, ..Self::default() }
     }
 
@@ -235,6 +251,21 @@ impl Rights {
         Ok(())
     }
 
+    /// Checks that roles which the subject gives to themselves rest on direct rights. They would outlive a group.
+    pub(crate) fn require_to_give_self(
+        &self,
+        roles: &Roles,
+        until: Option<Time>,
+    ) -> Result<(), Denied> {
+        let direct = self.direct();
+        let lasting = direct.permissions_until(until);
+        let above = |role: &&Role| {
+            direct.held.is_empty()
+                || !self.given_by(role.id, role.permissions).is_subset_of(lasting)
+        };
+        roles.iter().find(above).map_or(Ok(()), |it| Err(Denied::OwnThroughGroup(it.key.clone())))
+    }
+
     /// Checks the grant ceiling for creating or changing a role.
     ///
     /// The holders of a role get added permissions at once and without an end, so the subject must have these
@@ -266,13 +297,22 @@ impl Rights {
         Ok(())
     }
 
-    /// Requires a permission without an end. Creating a root organisation needs it, because the creator owns
+    /// Requires a direct permission without an end. Creating a root organisation needs it, because the creator owns
     /// the root without an end.
     pub(crate) fn require_permanently(&self, permission: Permission) -> Result<(), Denied> {
-        match self.permissions_until(None).contains(permission) {
-            true => Ok(()),
-            false => Err(Denied::TooLong(BuiltIn::Owner.key().to_owned())),
+        let owner = || BuiltIn::Owner.key().to_owned();
+        if !self.permissions_until(None).contains(permission) {
+            Err(Denied::TooLong(owner()))
+        } else if !self.direct().permissions_until(None).contains(permission) {
+            Err(Denied::OwnThroughGroup(owner()))
+        } else {
+            Ok(())
         }
+    }
+
+    /// Returns the rights without the roles that groups have given.
+    fn direct(&self) -> Self {
+        Self { held: self.held.iter().filter(|it| !it.is_from_group).copied().collect(), ..*self }
     }
 
     /// The permissions that the subject has at least until the given time. `None` means without an end.
@@ -309,6 +349,7 @@ mod tests {
             role: role.id(),
             permissions: role.permissions(),
             until: None,
+            is_from_group: false,
         });
         Rights { held: held.collect(), ..Rights::default() }
     }
@@ -360,6 +401,7 @@ mod tests {
                 role: Uuid::from_u128(100),
                 permissions,
                 until: None,
+                is_from_group: false,
             });
             let rights = Rights { held: held.collect(), archived, ..Rights::default() };
             let has = rights.permissions();

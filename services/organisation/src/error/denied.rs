@@ -16,6 +16,7 @@ pub(super) fn of_denied(denied: &Denied) -> Option<Refusal> {
         Denied::Archived => plain(FailedPrecondition, "ORGANISATION_ARCHIVED", "the organisation is archived; it must be restored first"),
         Denied::AboveCeiling(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "you cannot grant, change or remove permissions that you do not have at this organisation, or raise your own rights", "role", role),
         Denied::TooLong(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your own rights at this organisation are limited in time; you cannot grant rights for longer than you have them", "role", role),
+        Denied::OwnThroughGroup(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your rights here come from a directory's group, so you cannot give yourself a role; ask another administrator", "role", role)?.and("basis", Some("group")),
         Denied::NotGivenBelow { key, name, reserved_for } => {
             let mut refusal = with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "only somebody who can grant access at the organisation that runs the application, or above it, can grant this role", "role", key)?;
             refusal.metadata.extend([("role_display_name", name.clone()), ("reserved_for", reserved_for.clone())]);

@@ -68,7 +68,7 @@ impl Grantor<'_> {
     ///
     /// [`Rights::require_to_give`] has the rule for its roles. Access to an application needs `applications.grant`.
     /// Without that at the application's own organisation or above, only roles that are given below can be granted.
-    /// Access for oneself needs `applications.manage` there.
+    /// Access for oneself needs `applications.manage` there, and a role for oneself needs direct rights.
     pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
         let is_at_platform = || !self.rights.allow_from(1, Permission::OrganisationsRead);
         if self.kind == GrantorKind::Provisioning
@@ -80,6 +80,9 @@ impl Grantor<'_> {
             ));
         }
         self.rights.require_to_give(&offer.roles, self.kind, offer.validity.expires_at)?;
+        if self.to_self {
+            self.rights.require_to_give_self(&offer.roles, offer.validity.expires_at)?;
+        }
         offer.access.iter().try_for_each(|(id, access)| self.require_access(*id, access))
     }
 

@@ -10,7 +10,9 @@ use crate::{
         role::{RoleKey, Roles},
         validity::Validity,
     },
-    entity::{application, group_mapping, group_member, mapped_application, person, role},
+    entity::{
+        application, group_mapping, group_member, mapped_application, organisation, person, role,
+    },
 };
 
 /// What the members of one group get at one organisation.
@@ -18,6 +20,8 @@ pub(crate) struct Entitlement {
     pub group: Uuid,
     pub organisation: Uuid,
     pub holding: Holding,
+    /// True if the organisation is archived. Members keep what they have of the holding, and gain nothing.
+    pub is_archived: bool,
 }
 
 /// Returns what these mappings give now. An application is left out if the organisation was moved away from it.
@@ -25,13 +29,14 @@ pub(crate) async fn read(
     connection: &db::Connection,
     mappings: Select<group_mapping::Entity>,
 ) -> Result<Vec<Entitlement>, DbErr> {
-    let mappings = mappings.all(connection).await?;
+    let mappings = mappings.find_also_related(organisation::Entity).all(connection).await?;
     if mappings.is_empty() {
         return Ok(Vec::new());
     }
-    let applications = mapped_application::of(connection, mappings.iter().map(|it| it.id)).await?;
+    let applications =
+        mapped_application::of(connection, mappings.iter().map(|it| it.0.id)).await?;
     let mut entitlements = Vec::new();
-    for mapping in mappings {
+    for (mapping, place) in mappings {
         let Some(group) = mapping.group_id else { continue };
         let organisation = mapping.organisation_id;
         let roles = existing(connection, role::assignable_at(organisation), &mapping.roles).await?;
@@ -44,7 +49,8 @@ pub(crate) async fn read(
                 holding = holding.with_access(&found, roles);
             }
         }
-        entitlements.push(Entitlement { group, organisation, holding });
+        let is_archived = place.is_some_and(|it| it.archived_by.is_some());
+        entitlements.push(Entitlement { group, organisation, holding, is_archived });
     }
     Ok(entitlements)
 }

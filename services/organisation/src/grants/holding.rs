@@ -88,6 +88,11 @@ impl Holding {
         rest
     }
 
+    /// Returns the roles and the access that `other` has too.
+    pub(crate) fn within(&self, other: &Self) -> Self {
+        self.without(&self.without(other))
+    }
+
     /// Returns all that a member gains if their holding changes from `before` to this one.
     ///
     /// A longer or resumed membership gives everything again, for the additional time.

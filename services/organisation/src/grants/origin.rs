@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use kernel::{Time, Uuid};
 use sea_orm::{
+    ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, SelectStatement},
 };
@@ -14,6 +15,7 @@ use crate::{
     entity::{
         application_access::{self, Column as Access},
         membership_role::{self, Column as HeldRole},
+        person,
     },
 };
 
@@ -45,7 +47,7 @@ impl Holding {
     pub(super) fn accepting(&self, offer: &Self, now: Time) -> Result<Self, Denied> {
         let mut after = self.plus(offer);
         if self.rests_on_groups() && after != *self {
-            if offer.validity.valid_from > self.validity.valid_from.max(Some(now)) {
+            if offer.validity.valid_from > Ord::max(self.validity.valid_from, Some(now)) {
                 return Err(Denied::LaterThanGroup);
             }
             let ends = self.validity.expires_at.into_iter().chain(offer.validity.expires_at);
@@ -72,6 +74,52 @@ impl Member {
         }
         Ok(())
     }
+}
+
+/// Makes these roles of these subjects at an organisation count as given by a group, which must give them.
+pub(crate) async fn attach(
+    tx: &db::Connection,
+    subjects: SelectStatement,
+    organisation: Uuid,
+    roles: &BTreeSet<Uuid>,
+) -> Result<Difference, DbErr> {
+    let (direct_roles, direct_access) = are_direct(organisation, roles);
+    membership_role::Entity::update_many()
+        .col_expr(HeldRole::IsFromGroup, Expr::value(true))
+        .filter(HeldRole::SubjectId.in_subquery(subjects.clone()))
+        .filter(direct_roles)
+        .exec(tx)
+        .await?;
+    application_access::Entity::update_many()
+        .col_expr(Access::IsFromGroup, Expr::value(true))
+        .filter(Access::SubjectId.in_subquery(subjects))
+        .filter(direct_access)
+        .exec(tx)
+        .await?;
+    Ok(Difference::default())
+}
+
+/// Returns the condition that a person holds one of these roles directly at an organisation.
+pub(crate) fn holds_directly(organisation: Uuid, roles: &BTreeSet<Uuid>) -> Expr {
+    let (direct_roles, direct_access) = are_direct(organisation, roles);
+    let with_role = membership_role::Entity::find().select_only().column(HeldRole::SubjectId);
+    let with_access = application_access::Entity::find().select_only().column(Access::SubjectId);
+    person::Column::UserId
+        .in_subquery(with_role.filter(direct_roles).into_query())
+        .or(person::Column::UserId.in_subquery(with_access.filter(direct_access).into_query()))
+}
+
+/// Returns the conditions for direct grants of these roles: in memberships, and in applications.
+fn are_direct(organisation: Uuid, roles: &BTreeSet<Uuid>) -> (Expr, Expr) {
+    let in_memberships = HeldRole::OrganisationId
+        .eq(organisation)
+        .and(HeldRole::RoleId.is_in(roles.iter().copied()))
+        .and(HeldRole::IsFromGroup.eq(false));
+    let in_applications = Access::OrganisationId
+        .eq(organisation)
+        .and(Access::RoleId.is_in(roles.iter().copied()))
+        .and(Access::IsFromGroup.eq(false));
+    (in_memberships, in_applications)
 }
 
 /// Makes all roles of these subjects count as granted directly, because their directory is gone.

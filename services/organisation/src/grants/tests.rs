@@ -58,6 +58,7 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
                 *done.entry(step.kind).or_default() += 1;
                 world.succeeded.insert(step.kind);
                 story.push(world.describe(&step));
+                world.directory.note_moves(&before, &after);
                 world.note_consent(&step, &before, &after);
             }
             if let Err(why) = world.check(&step, &answer, &before, &after).await {

@@ -39,7 +39,7 @@ pub(crate) async fn create(
     let id = service.clock.new_id();
     resource_keys::claim(&change, call, GROUP_MAPPING, key.as_deref(), id).await?;
     let group = draft.find_group(&change, directory).await?;
-    let target = Target { id, directory, group, before: None };
+    let target = Target { id, directory, group, before: None, is_disabled: false };
     let (mapping, impact) = store::save(call, &change, target, draft).await?;
     let answer = CreateGroupMappingResponse { group_mapping: Some(mapping), impact: Some(impact) };
     change.commit_unless(validate_only, answer).await

@@ -48,7 +48,9 @@ pub(super) async fn find(
     let mappings =
         group_mapping::of(directory).filter(group_mapping::Column::OrganisationId.is_in(places()));
     let mut given = HashMap::<Uuid, Vec<PlacedRole>>::new();
+    let mut archived = BTreeSet::new();
     for it in entitlements::read(connection, mappings).await? {
+        archived.extend(it.is_archived.then_some(it.organisation));
         let roles = it.holding.role_ids().into_iter().map(|role| (it.organisation, role));
         given.entry(it.group).or_default().extend(roles);
     }
@@ -96,6 +98,6 @@ pub(super) async fn find(
             losing.insert(subject);
         }
     }
-    due.retain(|_, missing| !missing.is_empty());
+    due.retain(|_, missing| missing.iter().any(|(place, _)| !archived.contains(place)));
     Ok(Affected { gaining: due.into_keys().collect(), losing })
 }

@@ -47,6 +47,7 @@ pub(super) struct Target {
     /// The group that it belongs to. `None` if it waits for a new one with the draft's name.
     pub group: Option<Uuid>,
     pub before: Option<Model>,
+    pub is_disabled: bool,
 }
 
 /// Checks a draft, and saves it.
@@ -56,7 +57,7 @@ pub(super) async fn save(
     target: Target,
     draft: Draft,
 ) -> Result<(GroupMapping, MappingImpact), Error> {
-    let Target { id, directory, group, before } = target;
+    let Target { id, directory, group, before, is_disabled } = target;
     let connection = change.connection();
     let holding = draft.check(call, change).await?;
     let row = Model {
@@ -68,8 +69,10 @@ pub(super) async fn save(
         organisation_id: draft.organisation,
         roles: holding.roles.to_string(),
         version: before.as_ref().map_or(1, |it| it.version + 1),
+        disabled_group_id: None,
     };
     require_room(connection, &row).await?;
+    let row = if is_disabled { row.into_disabled() } else { row };
 
     if before.is_some() {
         Entity::update(row.clone().into_active_model().reset_all()).exec(connection).await?;
@@ -90,6 +93,9 @@ pub(super) async fn save(
     for (application, access) in &holding.access {
         record = record.detail(format!("access={application}:{}", access.roles));
     }
+    if before.as_ref().is_some_and(Model::is_disabled) && !is_disabled {
+        record = record.detail("state=confirmed");
+    }
     let impact = finish(change, before.as_ref(), &row, record).await?;
     Ok((shown, impact))
 }
@@ -104,7 +110,7 @@ pub(super) async fn remove(
 }
 
 /// Begins the record of a change. It holds the name of the group, which may not exist when somebody reads it.
-fn record_of(row: &Model, shown: &GroupMapping) -> Record {
+pub(super) fn record_of(row: &Model, shown: &GroupMapping) -> Record {
     let name = if shown.group_id.is_empty() { &row.group_name } else { &shown.group_display_name };
     Record::of(GROUP_MAPPING, row.id, row.organisation_id).group(name)
 }
@@ -114,9 +120,12 @@ async fn require_room(connection: &db::Connection, row: &Model) -> Result<(), Er
     let others = group_mapping::of(row.directory_id).filter(Column::Id.ne(row.id));
     let others = others.all(connection).await?;
     let is_same = |it: &Model| {
-        it.organisation_id == row.organisation_id
-            && it.group_id == row.group_id
-            && (it.group_id.is_some() || it.folded_name == row.folded_name)
+        let other = it.clone().into_enabled();
+        let has_group = other.group_id.is_some() && other.group_id == row.group_id;
+        // No new group binds a disabled mapping, so it may wait for a name that a group has.
+        let waits = other.group_id.is_none() && (row.group_id.is_none() || it.is_disabled());
+        other.organisation_id == row.organisation_id
+            && (has_group || waits && other.folded_name == row.folded_name)
     };
     if others.iter().any(is_same) {
         return Err(Error::GroupMappingExists);

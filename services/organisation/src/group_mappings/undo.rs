@@ -54,8 +54,9 @@ pub(crate) async fn undo(
     }
     let group = group::Column::Id.is_in(parse_id(&wanted.group_id).ok());
     let group = group::of(directory).filter(group).one(connection).await?.map(|it| it.id);
-    let target =
-        Target { id, directory, group, before: store::lock(&change, id).await?.map(|it| it.row) };
+    let before = store::lock(&change, id).await?.map(|it| it.row);
+    let is_disabled = before.as_ref().is_some_and(|it| it.is_disabled());
+    let target = Target { id, directory, group, before, is_disabled };
     let (mapping, impact) = store::save(call, &change, target, draft).await?;
     let answer =
         UndoGroupMappingChangeResponse { group_mapping: Some(mapping), impact: Some(impact) };

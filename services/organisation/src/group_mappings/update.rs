@@ -10,7 +10,7 @@ use crate::{Organisations, call::Call, error::Error, resource_keys::require_oper
 /// Changes the fields of a mapping that the mask names. Only the operator may do this, within their grant ceiling.
 ///
 /// While `group_name` stays, so does the group, even if the directory has renamed it. With `group_id` in the mask,
-/// the name is looked up again.
+/// the name is looked up again. A disabled mapping stays disabled.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,
@@ -49,12 +49,14 @@ pub(crate) async fn update(
     }
     let Some(draft) = Draft::parse(&mut fields, &after) else { return Err(Error::Invalid(fields)) };
 
+    let stored = before.row.clone().into_enabled();
     let keeps_group =
-        draft.group_name.to_lowercase() == before.row.folded_name && !mask.has("group_id");
+        draft.group_name.to_lowercase() == stored.folded_name && !mask.has("group_id");
     let directory = before.row.directory_id;
     let named = draft.find_group(&change, directory).await?;
-    let group = before.row.group_id.filter(|_| keeps_group).or(named);
-    let target = Target { id, directory, group, before: Some(before.row.clone()) };
+    let group = stored.group_id.filter(|_| keeps_group).or(named);
+    let is_disabled = before.row.is_disabled();
+    let target = Target { id, directory, group, before: Some(before.row.clone()), is_disabled };
     let (mapping, impact) = store::save(call, &change, target, draft).await?;
     store::keep_for_undo(service, &change, before, false, impact).await?;
     let answer = UpdateGroupMappingResponse { group_mapping: Some(mapping), impact: Some(impact) };

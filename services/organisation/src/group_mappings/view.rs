@@ -15,10 +15,12 @@ pub(super) async fn one(connection: &db::Connection, row: Model) -> Result<Group
 }
 
 /// Converts mappings to their protobuf form, with at most six queries.
-pub(super) async fn all(
+pub(crate) async fn all(
     connection: &db::Connection,
     rows: Vec<Model>,
 ) -> Result<Vec<GroupMapping>, DbErr> {
+    let disabled = Vec::from_iter(rows.iter().filter(|it| it.is_disabled()).map(|it| it.id));
+    let rows = Vec::from_iter(rows.into_iter().map(Model::into_enabled));
     let mapped = mapped_application::of(connection, rows.iter().map(|it| it.id)).await?;
     let applications = Vec::from_iter(mapped.iter().map(|it| it.application_id));
     let mut names = application::names(connection, &applications).await?;
@@ -57,6 +59,7 @@ pub(super) async fn all(
             application_display_names: own.map(|it| name(it.application_id)).collect(),
             role_display_names: role_names(row.organisation_id, &row.roles),
             application_role_display_names: in_applications.collect(),
+            disabled: disabled.contains(&row.id),
             etag: db::etag(row.version),
             group_name: row.group_name,
         }

@@ -109,6 +109,8 @@ async fn run(
     let mut owned = BTreeSet::new();
     if !queued.is_empty() {
         let (people, entitlements) = read(&change, directory, &queued).await?;
+        let archived = entitlements.iter().filter(|it| it.is_archived).map(|it| it.organisation);
+        let archived = BTreeSet::from_iter(archived);
         let mut losers = Vec::new();
         let mut work = 0;
         for (id, person) in &people {
@@ -118,7 +120,7 @@ async fn run(
             }
             let due = person.due(&entitlements);
             work += due.len();
-            if person.follow(&mut change, directory, due, &mut owned).await? {
+            if person.follow(&mut change, directory, due, &archived, &mut owned).await? {
                 losers.push(*id);
             }
         }
@@ -231,6 +233,7 @@ impl Person {
         change: &mut Change<'_>,
         directory: Uuid,
         due: BTreeMap<Uuid, Holding>,
+        archived: &BTreeSet<Uuid>,
         owned: &mut BTreeSet<Uuid>,
     ) -> Result<bool, Error> {
         let subject = self.copy.user_id;
@@ -251,7 +254,8 @@ impl Person {
             lapsed_membership::forget_access(change, subject).await?;
         }
         for (organisation, holding) in due {
-            let place = Place { directory, subject, organisation, is_leaver };
+            let is_archived = archived.contains(&organisation);
+            let place = Place { directory, subject, organisation, is_leaver, is_archived };
             let loss = place.follow(change, &holding).await?;
             has_lost |= loss != Loss::Nothing;
             if loss == Loss::Ownership {

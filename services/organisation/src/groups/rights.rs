@@ -21,6 +21,8 @@ pub(super) struct Place {
     pub organisation: Uuid,
     /// True if the person is no longer active at the directory, or has just been deactivated and reactivated.
     pub is_leaver: bool,
+    /// True if the organisation is archived. Groups then take rights away, but give none.
+    pub is_archived: bool,
 }
 
 /// The most that a member has lost.
@@ -40,18 +42,15 @@ impl Place {
     ) -> Result<Loss, Error> {
         let member = Member::lock(change, self.subject, self.organisation).await?;
         let Some(member) = member else {
-            if !due.roles.is_empty() {
-                self.begin(change, due).await?;
-            }
+            self.begin(change, due).await?;
             return Ok(Loss::Nothing);
         };
         let before = member.holding();
+        let due = &if self.is_archived { due.within(before) } else { due.clone() };
         let after = before.following(due);
         if after.roles.is_empty() || self.is_leaver && before.rests_on_groups() {
             self.end(change, &member).await?;
-            if !due.roles.is_empty() {
-                self.begin(change, due).await?;
-            }
+            self.begin(change, due).await?;
         } else if after != *before {
             let grant = Grantor::of_operator().change(&member, after.clone(), change.now)?;
             self.write(change, &grant).await?;
@@ -67,6 +66,9 @@ impl Place {
     }
 
     async fn begin(&self, change: &mut Change<'_>, due: &Holding) -> Result<(), Error> {
+        if due.roles.is_empty() || self.is_archived {
+            return Ok(());
+        }
         let holding = self.take_lapsed(change).await?.following(due);
         let new = change.new_member(self.subject, self.organisation);
         self.write(change, &Grantor::of_operator().admit(new, holding)?).await

@@ -1,10 +1,13 @@
 //! Tests for groups and their mappings, and their shared functions.
 
+mod basis;
 mod callers;
 mod leavers;
+mod lists;
 mod lost_events;
 mod mappings;
 mod members;
+mod moves;
 mod notices;
 mod origins;
 mod races;

@@ -17,7 +17,7 @@ pub(crate) struct Account {
     pub display_name: String,
     pub is_email_unverified: bool,
     /// The organisation that a service account was made for.
-    made_for: String,
+    pub made_for: String,
     /// The time of the newest change of a person's account. A later suspension must still count.
     pub as_of: Option<Time>,
     /// Set if the person has created the account themselves.
@@ -37,14 +37,14 @@ impl Account {
 
 /// Refuses a service account that was made for another organisation. It can be a member there and below.
 pub(super) async fn require_bound_above(
-    service: &Organisations,
+    connection: &db::Connection,
     account: &Account,
     organisation: Uuid,
 ) -> Result<(), Error> {
     if account.made_for.is_empty() {
         return Ok(());
     }
-    let path = organisation::path(service.database.read(), organisation).await?;
+    let path = organisation::path(connection, organisation).await?;
     if path.contains(&account.made_for) { Ok(()) } else { Err(Error::ServiceAccountBound) }
 }
 

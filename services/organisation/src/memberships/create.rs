@@ -77,9 +77,7 @@ pub(crate) async fn create(
     require_no_membership(service, call, subject, organisation).await?;
     let read_at = service.clock.now();
     let account = if is_service_account {
-        let account = account_of(service, subject, true).await?;
-        require_bound_above(service, &account, organisation).await?;
-        account
+        account_of(service, subject, true).await?
     } else {
         let account = account_of(service, subject, false).await;
         // Callers who may not add the person must not learn anything about the account.
@@ -101,6 +99,7 @@ pub(crate) async fn create(
     let roles = roles.ok_or(Error::RoleNotFound)?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
+    require_bound_above(&change, &account, organisation).await?;
     let mut lacks_consent = false;
     if !is_service_account {
         let addition = Addition { call, rights: &rights, subject, organisation, now: change.now };

@@ -1,5 +1,6 @@
 use api::organisation::v1::{
-    ListSubjectMembershipsRequest, ListSubjectMembershipsResponse, Membership, MembershipState,
+    FormerSubject, ListSubjectMembershipsRequest, ListSubjectMembershipsResponse, Membership,
+    MembershipState,
 };
 use db::PageRequest;
 use kernel::{AuditAction::*, Fields, Uuid, parse_id};
@@ -11,7 +12,7 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
-        application, audit_record,
+        application, audit_record, former_subject,
         membership::{self, Column},
         organisation::{self, PLATFORM},
     },
@@ -25,7 +26,7 @@ const MAX_ENDED_MEMBERSHIPS: u64 = 20;
 ///
 /// Everybody can list their own memberships. Those of others need `users.support` at the platform, or the
 /// scope `permissions.check`, which shows no applications and no ended memberships. The primary key serves each page in
-/// its order.
+/// its order. Former subjects always need `users.support`.
 pub(crate) async fn list_own(
     service: &Organisations,
     call: &Call,
@@ -38,6 +39,7 @@ pub(crate) async fn list_own(
         application_id,
         show_applications,
         show_ended,
+        show_former_subjects,
     } = request;
     let mut fields = Fields::default();
     let subject = fields.read_optional("user_id", &user_id, parse_id);
@@ -50,7 +52,7 @@ pub(crate) async fn list_own(
     let database = service.database.read();
     let is_own = subject == call.subject;
     let is_check = call.has_scope("permissions.check") && !show_applications && !show_ended;
-    if !is_own && !is_check {
+    if !is_own && !is_check || show_former_subjects {
         let rights = service.rights(call, database, PLATFORM).await?;
         rights.require_at_known(Permission::UsersSupport)?;
     }
@@ -86,11 +88,29 @@ pub(crate) async fn list_own(
             membership.suspended_at = at.map(api::timestamp);
         }
     }
+    let former_subjects = match show_former_subjects {
+        true => former_subjects(database, subject).await?,
+        false => Vec::new(),
+    };
     Ok(ListSubjectMembershipsResponse {
+        former_subjects,
         memberships,
         next_page_token: page.next_page_token,
         ended_memberships: if show_ended { ended(database, subject).await? } else { Vec::new() },
     })
+}
+
+async fn former_subjects(
+    connection: &db::Connection,
+    user: Uuid,
+) -> Result<Vec<FormerSubject>, DbErr> {
+    use former_subject::{Column, Entity};
+    let own = Entity::find().filter(Column::UserId.eq(user)).filter(Column::ErasedAt.is_null());
+    let rows = own.order_by_asc(Column::Source).all(connection).await?;
+    Ok(rows
+        .into_iter()
+        .map(|it| FormerSubject { source: it.source, subject: it.subject })
+        .collect())
 }
 
 /// Returns the last end at each organisation that a subject no longer belongs to. Only the audit log remembers it.

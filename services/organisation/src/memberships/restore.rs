@@ -50,7 +50,6 @@ pub(crate) async fn restore(
         return Err(Error::NothingToUndo);
     };
     let account = account_of(service, subject, found.is_service_account).await?;
-    require_bound_above(service, &account, organisation).await?;
 
     let change = service.begin(call).await?;
     let offered = settlement::lock_offered(&change, subject, organisation).await?;
@@ -65,6 +64,7 @@ pub(crate) async fn restore(
         .ok_or(Error::NothingToUndo)?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
+    require_bound_above(&change, &account, organisation).await?;
     let new = NewMember {
         is_service_account: found.is_service_account,
         lacks_consent: found.lacks_consent,

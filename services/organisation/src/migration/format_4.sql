@@ -54,3 +54,4 @@ CREATE INDEX settlement_queue_due ON settlement_queue (due_at);
 -- These columns have no default, so no row is rewritten, and their tables are locked only for a moment.
 ALTER TABLE people ADD COLUMN suspended_at timestamptz;
 ALTER TABLE directories ADD COLUMN unchecked_after uuid;
+ALTER TABLE group_mappings ADD COLUMN disabled_group_id uuid REFERENCES directory_groups (id) ON DELETE SET NULL;

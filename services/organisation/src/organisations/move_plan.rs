@@ -6,7 +6,7 @@ use sea_orm::{
     entity::prelude::*,
 };
 
-use super::external_id::taken_by;
+use super::{bindings::Bindings, external_id::taken_by};
 use crate::{
     Organisations,
     call::Call,
@@ -16,7 +16,7 @@ use crate::{
         role::{BuiltIn, Role},
     },
     entity::{
-        ancestor, membership,
+        ancestor, membership, membership_role,
         organisation::{self, PLATFORM, chain},
         role,
     },
@@ -36,6 +36,8 @@ pub(crate) struct MovePlan {
     pub nodes: Vec<Uuid>,
     /// The roles `user` and `approver` that differ under the new root.
     pub exchanged: Vec<Replacement>,
+    /// The memberships of service accounts that are bound to an organisation that is left.
+    pub ending: Vec<membership::Model>,
 }
 
 impl MovePlan {
@@ -75,8 +77,7 @@ impl MovePlan {
     /// A digest of the part of the tree that the plan depends on.
     ///
     /// It covers the organisation and those above it before and after the move, with their versions, and the
-    /// identifiers of all organisations that move. It does not cover members: they change all the time, and a
-    /// move changes no membership.
+    /// identifiers of all organisations that move. It does not cover members: they change all the time.
     pub(crate) fn etag(&self) -> String {
         let mut bytes = Vec::new();
         for part in [std::slice::from_ref(&self.moved), &self.before, &self.after] {
@@ -106,7 +107,7 @@ impl MovePlan {
 /// - [`Error::DepthExceeded`] if the tree would become too deep.
 /// - [`Error::RoleLeftBehind`] if a custom role of the old root is in use in the moved organisations.
 /// - [`Error::ExternalIdExists`] if an organisation of the new root has the external identifier of a moved one.
-/// - [`Error::LastOwner`] if it would become a root without a permanent owner.
+/// - [`Error::LastOwner`] if it would become a root without a permanent owner who stays.
 /// - [`Denied::AboveCeiling`] if the members would get another `user` or `approver` that the caller cannot
 ///   give.
 pub(crate) async fn plan(
@@ -115,6 +116,7 @@ pub(crate) async fn plan(
     connection: &db::Connection,
     id: Uuid,
     new_parent: Option<Uuid>,
+    bindings: &Bindings,
 ) -> Result<MovePlan, Error> {
     organisation::require_not_platform(id)?;
     let rights = service.rights(call, connection, id).await?;
@@ -133,6 +135,7 @@ pub(crate) async fn plan(
         return Err(Denied::Archived.into());
     }
     let mut plan = find(connection, id, new_parent).await?.ok_or(Error::OrganisationNotFound)?;
+    plan.ending = bindings.ending(connection, id, &plan.left()).await?;
     refuse(service, call, connection, &plan).await?;
     // The members of the moved organisations get the permissions of these roles there.
     let grantor = Grantor { kind: call.grantor_kind(), rights: &at_new, to_self: false };
@@ -164,7 +167,7 @@ async fn find(
         .into_tuple()
         .all(connection)
         .await?;
-    Ok(Some(MovePlan { moved, before, after, nodes, exchanged: Vec::new() }))
+    Ok(Some(MovePlan { moved, before, after, nodes, exchanged: Vec::new(), ending: Vec::new() }))
 }
 
 /// Finds the roles `user` and `approver` that differ between the old root and the new one.
@@ -218,10 +221,13 @@ async fn refuse(
             return Err(taken_by(connection, call, other, service.clock.now()).await?);
         }
     }
-    let now = service.clock.now();
     let becomes_root = after.is_empty();
-    if becomes_root && !membership::has_permanent_owner(connection, moved.id, now).await? {
-        return Err(Error::LastOwner);
+    if becomes_root {
+        let leaving = plan.ending.iter().map(|it| it.subject_id);
+        let staying = membership::permanent_owners(connection, moved.id, service.clock.now())
+            .filter(membership_role::Column::IsFromGroup.eq(false))
+            .filter(membership_role::Column::SubjectId.is_not_in(leaving));
+        staying.one(connection).await?.ok_or(Error::LastOwner)?;
     }
     Ok(())
 }

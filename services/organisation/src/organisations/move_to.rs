@@ -1,13 +1,14 @@
 use api::organisation::v1::{
     MoveOrganisationRequest, MoveOrganisationResponse, OrganisationChanged, RoleChanged,
 };
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, parse_id};
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
 };
 use service::Event;
 
 use super::{
+    bindings::Bindings,
     move_plan::{self, MovePlan},
     view::find_proto,
 };
@@ -16,14 +17,15 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    consequences::{self, Cause},
+    consequences::{self, Cause, endings},
     entity::{
-        access_request, ancestor, application, application_access, group_mapping, group_queue,
+        access_request, ancestor, application, application_access,
         organisation::{self, Column, PLATFORM},
         role, sign_in_policy,
     },
     error::Error,
-    grants::withdrawal,
+    grants::{Member, withdrawal},
+    group_mappings::subtree,
     writers::{self, Update},
 };
 
@@ -33,15 +35,18 @@ use crate::{
 /// preview. If the tree has changed since the preview, the move is refused. [`move_plan::plan`] lists the
 /// other refusals. A move that loosens the sign-in policy needs a session that satisfies it.
 ///
-/// Memberships do not change. Members of organisations that are no longer above the moved one lose their
+/// Members of organisations that are no longer above the moved one lose their
 /// inherited rights, and members of organisations that are now above it gain them. The roles `user` and
 /// `approver` of the moved organisations are those of the new root from then on. Access to applications of
 /// organisations that are no longer above is withdrawn, and so are pending requests for it. A root that
 /// becomes a sub-organisation loses its custom roles, which nobody uses at that time.
 ///
+/// Service accounts that are bound to an organisation that is no longer above lose their memberships. Under another
+/// root, the group mappings are disabled, so that the former tenant's directory grants nothing there.
+///
 /// Events: `organisation.organisation.moved.v1`, `organisation.application_access.withdrawn.v1` for each
-/// access, `organisation.access_request.withdrawn.v1` for each request, and `organisation.role.deleted.v1`
-/// for each role.
+/// access, `organisation.access_request.withdrawn.v1` for each request, `organisation.membership.removed.v1` for
+/// each membership, and `organisation.role.deleted.v1` for each role.
 pub(crate) async fn move_to(
     service: &Organisations,
     call: &Call,
@@ -55,7 +60,10 @@ pub(crate) async fn move_to(
         return Err(Error::Invalid(fields));
     };
 
+    let bindings = Bindings::read(service, call, id).await?;
+
     let change = service.begin(call).await?;
+    subtree::lock_directories(&change, id).await?;
     organisation::lock_tree(&change, true).await?;
     for tree in [id, new_parent.unwrap_or(id)] {
         organisation::lock_roles(&change, tree, true).await?;
@@ -63,11 +71,12 @@ pub(crate) async fn move_to(
     // If the organisation becomes a root, it needs an owner. This lock keeps the last one from leaving during
     // the move.
     organisation::lock_organisation(&change, id).await?;
-    let plan = move_plan::plan(service, call, &change, id, new_parent).await?;
+    let plan = move_plan::plan(service, call, &change, id, new_parent, &bindings).await?;
     // An empty etag is refused, too: the caller must have seen a preview.
     if etag != plan.etag() {
         return Err(Error::EtagMismatch);
     }
+    end_bound_memberships(&change, &plan).await?;
     let withdrawn = withdraw_access(&change, &plan).await?;
     let policy = sign_in_policy::at(&change, id).await?;
     rewrite_tree(&change, &plan).await?;
@@ -80,7 +89,11 @@ pub(crate) async fn move_to(
         consequences::apply(&change, difference, Cause::Redefinition).await?;
     }
     delete_roles(&change, &plan).await?;
-    queue_mapped(&change, id).await?;
+    // Also within a root, an application may be in reach again.
+    subtree::queue_members(&change, id).await?;
+    if plan.root_left().is_some() {
+        subtree::disable(&change, id, &plan.nodes).await?;
+    }
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_MOVED, id, &event)]).await?;
     let record = Record::of("organisation", id, id)
@@ -136,17 +149,12 @@ async fn withdraw_access(change: &Change<'_>, plan: &MovePlan) -> Result<usize, 
     Ok(withdrawn)
 }
 
-/// Queues the members of the groups that are mapped to the moved organisations: an application may be in reach again.
-async fn queue_mapped(change: &Change<'_>, top: Uuid) -> Result<(), DbErr> {
-    use group_mapping::Column as Mapping;
-    let groups = group_mapping::Entity::find()
-        .select_only()
-        .columns([Mapping::DirectoryId, Mapping::GroupId])
-        .distinct()
-        .filter(Mapping::GroupId.is_not_null())
-        .filter(Mapping::OrganisationId.in_subquery(ancestor::subtree(top)));
-    for (directory, group) in groups.into_tuple::<(Uuid, Uuid)>().all(change.connection()).await? {
-        group_queue::add_members(change, directory, group, change.now).await?;
+/// Ends the memberships of the service accounts that are bound to an organisation that is left.
+async fn end_bound_memberships(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr> {
+    for row in &plan.ending {
+        if let Some(member) = Member::lock(change, row.subject_id, row.organisation_id).await? {
+            endings::end(change, member.row(), Cause::BindingLeft(&member.holding().roles)).await?;
+        }
     }
     Ok(())
 }

@@ -1,17 +1,21 @@
 use api::organisation::v1::{
-    AccessChange, PreviewOrganisationMoveRequest, PreviewOrganisationMoveResponse,
+    AccessChange, Membership, PreviewOrganisationMoveRequest, PreviewOrganisationMoveResponse,
 };
 use db::PageRequest;
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
-use super::move_plan::{self, MovePlan};
+use super::{
+    bindings::Bindings,
+    move_plan::{self, MovePlan},
+};
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
     entity::{membership, organisation, reach},
     error::Error,
+    group_mappings::{self, subtree},
     memberships::view,
 };
 
@@ -20,6 +24,8 @@ use crate::{
 /// These are the active members of the organisations that are above the moved one only before or only after
 /// the move. The list contains only members that the caller may read. Members of the platform are not
 /// included, because their rights stay the same.
+///
+/// The first page also has the memberships that would end, and the group mappings that would be disabled.
 ///
 /// Needs the same permissions as the move, and is refused in the same cases.
 pub(crate) async fn preview_move(
@@ -36,7 +42,17 @@ pub(crate) async fn preview_move(
         return Err(Error::Invalid(fields));
     };
     let database = service.database.read();
-    let plan = move_plan::plan(service, call, database, id, new_parent).await?;
+    let bindings = Bindings::read(service, call, id).await?;
+    let plan = move_plan::plan(service, call, database, id, new_parent, &bindings).await?;
+    let mut ending = Vec::new();
+    let mut disabled_group_mappings = Vec::new();
+    if page.after.is_none() {
+        ending = view::build_protos(database, plan.ending.clone(), service.clock.now()).await?;
+        if plan.root_left().is_some() {
+            let mappings = subtree::enabled(database, id).await?;
+            disabled_group_mappings = group_mappings::view::all(database, mappings).await?;
+        }
+    }
     let nodes = readable(service, call, &plan).await?;
     let mut rows = Vec::new();
     // One query for each organisation reads a range of `memberships_organisation`. A single query for all of
@@ -52,7 +68,7 @@ pub(crate) async fn preview_move(
     let page = page.cut(rows, |row| row.id);
     let members = view::build_protos(database, page.rows, service.clock.now()).await?;
     let joined: Vec<_> = plan.joined().iter().map(Uuid::to_string).collect();
-    let changes = members.into_iter().map(|it| AccessChange {
+    let to_change = |it: Membership| AccessChange {
         gains: joined.contains(&it.organisation_id),
         subject_id: it.user_id,
         email: it.email,
@@ -60,9 +76,11 @@ pub(crate) async fn preview_move(
         organisation_id: it.organisation_id,
         roles: it.roles,
         role_display_names: it.role_display_names,
-    });
+    };
     Ok(PreviewOrganisationMoveResponse {
-        changes: changes.collect(),
+        changes: members.into_iter().map(to_change).collect(),
+        ending_memberships: ending.into_iter().map(to_change).collect(),
+        disabled_group_mappings,
         next_page_token: page.next_page_token,
         etag: plan.etag(),
         organisations: i32::try_from(plan.nodes.len()).unwrap_or(i32::MAX),

@@ -13,6 +13,7 @@ use crate::{
     domain::{permission::Permission, rights::Denied},
     entity::organisation,
     error::Error,
+    group_mappings::subtree,
     writers,
 };
 
@@ -20,6 +21,7 @@ use crate::{
 /// nothing changes.
 ///
 /// Needs `organisations.archive` at the organisation. It is refused while an organisation above is archived.
+/// The members of mapped groups then get the roles that have waited.
 /// Event: `organisation.organisation.restored.v1`.
 pub(crate) async fn restore(
     service: &Organisations,
@@ -31,6 +33,7 @@ pub(crate) async fn restore(
     organisation::require_not_platform(id)?;
 
     let change = service.begin(call).await?;
+    subtree::lock_directories(&change, id).await?;
     organisation::lock_tree(&change, true).await?;
     let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
@@ -44,6 +47,7 @@ pub(crate) async fn restore(
         return change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await;
     }
     let outdated = writers::organisations::restore(&change, id, change.now).await?;
+    subtree::queue_members(&change, id).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_RESTORED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;

@@ -162,6 +162,8 @@ pub(super) fn deciding_role(rows: &[Row], permission: Permission, now: Time) -> 
         role: row.role_id,
         permissions: row.permissions(),
         until: row.expires_at,
+        // The origin matters only for granting.
+        is_from_group: false,
     });
     let archived = rows.iter().any(|row| row.archived_by.is_some());
     let rights = Rights { held: held.collect(), archived, ..Rights::default() };

@@ -403,6 +403,7 @@ impl Tables {
                     role: row.role_id,
                     permissions: self.catalogue[&row.role_id].role().permissions,
                     until: membership.expires_at,
+                    is_from_group: row.is_from_group,
                 }));
             }
         }

@@ -12,6 +12,7 @@ use crate::{
     consequences::{self, Cause},
     domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{
+        membership_role,
         organisation::{self, PLATFORM},
         role,
     },
@@ -73,6 +74,13 @@ pub(crate) async fn delete(
             consequences::apply(&change, difference, Cause::Redefinition).await?;
         }
         (Some(key), _) => {
+            let own = membership_role::Entity::find()
+                .filter(membership_role::Column::SubjectId.eq(call.subject))
+                .filter(membership_role::Column::RoleId.eq(id))
+                .filter(membership_role::Column::IsFromGroup.eq(false));
+            let has_group_role = found.rights.held.iter().any(|it| it.is_from_group);
+            let to_self = has_group_role && own.one(change.connection()).await?.is_some();
+            let grantor = Grantor { to_self, ..grantor };
             let replacement =
                 grantor.replace(id, find_replacement(&change, &found, &key).await?)?;
             record = record.detail(format!("replacement={}", replacement.role().key));

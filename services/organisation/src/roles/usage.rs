@@ -35,7 +35,9 @@ pub(crate) async fn in_use_below(
     let mut texts = distinct(connection, defaults(top), organisation::Column::DefaultRole).await?;
     texts.extend(distinct(connection, offered(top), invitation::Column::Roles).await?);
     texts.extend(distinct(connection, requested(top), access_request::Column::Roles).await?);
-    texts.extend(distinct(connection, mapped(top), group_mapping::Column::Roles).await?);
+    texts.extend(
+        distinct(connection, group_mapping::below(top), group_mapping::Column::Roles).await?,
+    );
     let is_named = |role: &&role::Model| texts.iter().any(|text| names(text, &role.key));
     Ok(roles.iter().find(is_named).map(|role| role.key.clone()))
 }
@@ -89,7 +91,7 @@ pub(crate) async fn replace(
         let update = Update::new(invitation::Entity, offers_them, now);
         update.set(invitation::Column::Roles, instead).exec(tx).await?;
     }
-    for text in distinct(tx, mapped(root), group_mapping::Column::Roles).await? {
+    for text in distinct(tx, group_mapping::below(root), group_mapping::Column::Roles).await? {
         use group_mapping::Column as Mapping;
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         group_mapping::Entity::update_many()
@@ -189,11 +191,6 @@ async fn rename_requested(
             .await?;
     }
     Ok(())
-}
-
-fn mapped(top: Uuid) -> Select<group_mapping::Entity> {
-    let is_inside = group_mapping::Column::OrganisationId.in_subquery(ancestor::subtree(top));
-    group_mapping::Entity::find().filter(is_inside)
 }
 
 fn mapped_of_application(application: Uuid) -> Select<mapped_application::Entity> {

@@ -22,6 +22,7 @@ use crate::{
 pub(super) struct HeldRoleRow {
     distance: i32,
     role_id: Uuid,
+    is_from_group: bool,
     permissions: i64,
     expires_at: Option<DateTimeUtc>,
     archived_by: Option<Uuid>,
@@ -33,13 +34,13 @@ pub(super) struct HeldRoleRow {
 ///
 /// One query looks up the subject's roles at each of at most nine ancestors. Its cost does not depend on how
 /// many other roles the subject holds. This is its plan on PostgreSQL 15 with 6,000 organisations and
-/// 1,000,000 memberships. It reads 19 blocks at depth 1 and 40 at depth 8. `cargo xtask bench` prints it:
+/// 1,000,000 memberships. `cargo xtask bench` prints it:
 ///
 /// ```text
 /// Nested Loop
 ///   Index Scan using organisations_pkey              (id = …)
 ///   Index Scan using organisation_ancestors_pkey     (organisation_id = …)
-///     Index Only Scan using membership_roles_pkey    (subject_id = …, organisation_id = ancestor_id)
+///     Index Scan using membership_roles_pkey         (subject_id = …, organisation_id = ancestor_id)
 ///     Seq Scan on roles
 ///     Index Scan using memberships_pkey              (subject_id = …, organisation_id = ancestor_id)
 /// ```
@@ -124,6 +125,7 @@ pub(super) fn columns<E: EntityTrait>(rows: Select<E>) -> Select<E> {
     rows.select_only()
         .column(ancestor::Column::Distance)
         .column(membership_role::Column::RoleId)
+        .column(membership_role::Column::IsFromGroup)
         .column(role::Column::Permissions)
         .column(Column::ExpiresAt)
         .column(organisation::Column::ArchivedBy)
@@ -138,6 +140,7 @@ pub(super) fn collect(rows: Vec<HeldRoleRow>) -> Rights {
         role: row.role_id,
         permissions: role::permissions_of(row.role_id, row.permissions),
         until: row.expires_at,
+        is_from_group: row.is_from_group,
     });
     Rights {
         held: held.collect(),

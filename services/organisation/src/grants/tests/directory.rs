@@ -29,6 +29,8 @@ pub(super) struct Directory {
     /// The group and the person. Not all of them are provisioned.
     members: BTreeSet<(Uuid, Uuid)>,
     mappings: BTreeMap<Uuid, GroupMapping>,
+    /// The mappings whose organisations have moved to another root.
+    disabled: BTreeSet<String>,
     /// The mapping before each change that has taken roles away.
     changes: BTreeMap<Uuid, GroupMapping>,
     /// What the service has foretold about the last change of a mapping: in its preview, and in its answer.
@@ -42,12 +44,23 @@ impl Directory {
     pub(super) fn due(&self, now: &Snapshot) -> BTreeMap<(Uuid, Uuid), BTreeSet<Uuid>> {
         let mut due = BTreeMap::<_, BTreeSet<_>>::new();
         for (group, person) in self.members.iter().filter(|it| self.is_active(it.1)) {
-            for mapping in self.mappings.values().filter(|it| it.group_name == self.groups[group]) {
+            let enabled = self.mappings.values().filter(|it| !self.disabled.contains(&it.id));
+            for mapping in enabled.filter(|it| it.group_name == self.groups[group]) {
                 let at: Uuid = mapping.organisation_id.parse().unwrap();
                 due.entry((*person, at)).or_default().extend(roles_of(mapping, at, now));
             }
         }
         due
+    }
+
+    /// Notes the mappings that a step has disabled.
+    pub(super) fn note_moves(&mut self, before: &Snapshot, after: &Snapshot) {
+        for mapping in self.mappings.values() {
+            let at: Uuid = mapping.organisation_id.parse().unwrap();
+            if before.organisations[&at].root_id != after.organisations[&at].root_id {
+                self.disabled.insert(mapping.id.clone());
+            }
+        }
     }
 
     fn is_active(&self, person: Uuid) -> bool {

@@ -18,7 +18,10 @@ impl World {
         let due = self.directory.due(now);
         for (key, roles) in &due {
             let has_all = now.memberships.get(key).is_some_and(|it| roles.is_subset(&it.roles));
-            require(has_all, || format!("{} lacks a role of a group", self.member(key)))?;
+            let is_archived = now.organisations[&key.1].archived_by.is_some();
+            require(has_all || is_archived, || {
+                format!("{} lacks a role of a group", self.member(key))
+            })?;
         }
         for (key, held) in &now.memberships {
             let is_due = |role: &Uuid| due.get(key).is_some_and(|it| it.contains(role));
@@ -62,6 +65,11 @@ impl World {
                 format!("{} has changed from {earlier:?} to {held:?}", self.member(key))
             })?;
         }
+        let gains_in_archive = after.memberships.iter().any(|(key, held)| {
+            after.organisations[&key.1].archived_by.is_some()
+                && before.memberships.get(key).is_none_or(|it| !held.roles.is_subset(&it.roles))
+        });
+        require(!gains_in_archive, || "a group has given a role in an archive".to_owned())?;
         let happened =
             MappingImpact { gaining: ahead(after, before), losing: ahead(before, after) };
         let foretold = &self.directory.impacts;
@@ -86,7 +94,10 @@ impl World {
                     && (held.expires_at.is_none() || earlier.expires_at.is_some() || may_get_end)
                     && earlier.from_groups.is_disjoint(&held.direct())
             });
-            require(stays, || format!("{} no longer follows the groups", self.member(key)))?;
+            let root = |it: &Snapshot| it.organisations[&key.1].root_id;
+            require(stays || root(before) != root(after), || {
+                format!("{} no longer follows the groups", self.member(key))
+            })?;
         }
         Ok(())
     }

@@ -372,19 +372,18 @@ async fn a_mapped_role_of_an_application_is_in_use_and_can_be_replaced(test_infr
 async fn mapped_access_returns_when_the_organisation_is_moved_back(test_infra: TestInfra) {
     let mut trust = Trust::new(test_infra).await;
     let operator = trust.fixture.operator();
-    let application = trust.application().await;
-    let (_, elsewhere) = trust.fixture.root("Elsewhere").await;
-    let home = trust.root.clone();
-    let school = trust.fixture.organisation(&trust.owner, "Hillside", &home).await;
-    // The mapping and the membership are below the organisation that moves.
-    trust.root = trust.fixture.organisation(&trust.owner, "Class", &school).await;
+    let elsewhere = trust.fixture.organisation(&trust.owner, "Lakeside", &trust.root).await;
+    let home = trust.fixture.organisation(&trust.owner, "Hillside", &trust.root).await;
+    let application = applications::create(&trust.owner, &home).await.id;
+    let class = trust.fixture.organisation(&trust.owner, "Class", &home).await;
+    trust.root = class.clone();
     let ada = trust.person("ada").await;
     trust.group("Teachers", &[&ada]).await;
     trust.store(with_access(trust.mapping("Teachers", &["user"]), &application, &[])).await;
 
     for (parent, held) in [(&elsewhere, "user*"), (&home, "user* app:user*")] {
-        let etag = preview(&operator, &school, parent).await.unwrap().etag;
-        move_organisation(&operator, &school, parent, &etag).await.unwrap();
+        let etag = preview(&operator, &class, parent).await.unwrap().etag;
+        move_organisation(&operator, &class, parent, &etag).await.unwrap();
         assert_eq!(trust.held(&ada).await, held);
     }
 }

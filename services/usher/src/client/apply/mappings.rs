@@ -67,6 +67,14 @@ pub(super) fn add_default_roles(entries: &mut [Entry]) {
     }
 }
 
+/// Returns the note for a stored mapping that a move has disabled.
+pub(super) fn disabled_note(entry: &Entry, current: &DynamicMessage) -> Option<&'static str> {
+    let is_disabled = entry.kind == Kind::GroupMapping
+        && current.transcode_to::<GroupMapping>().is_ok_and(|it| it.disabled);
+    is_disabled
+        .then_some("a move has disabled it; it stays so until the platform owner confirms it")
+}
+
 /// Returns true if the refusal of a mapping may only mean that it needs an earlier step, such as a new role.
 pub(super) fn may_pass_later(entry: &Entry, error: &anyhow::Error, is_settled: bool) -> bool {
     // The organisation service learns of a new directory by an event.

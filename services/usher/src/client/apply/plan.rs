@@ -12,7 +12,7 @@ use super::{
     difference::{FIXED, is_edited},
     file::{Entry, File, Given, Problems, Setting},
     kind::Kind,
-    mappings::{Impact, may_pass_later},
+    mappings::{Impact, disabled_note, may_pass_later},
     message::{descriptor, get, show, text},
     remote::Remote,
 };
@@ -214,6 +214,7 @@ impl Remote {
         let is_edited = entry.kind.update().is_none() && is_edited(entry, &current);
         let note = is_edited
             .then_some("the invitation has another address or other roles, and is never changed")
+            .or(disabled_note(entry, &current))
             .or(note);
         Ok(Step { name, action, id, changes, note, impact })
     }

@@ -1,0 +1,81 @@
+//! The mappings of an organisation and of those below it, when it is moved or restored.
+
+use api::organisation::v1::GroupMapping;
+use kernel::{AuditAction, parse_id};
+use prost::Message as _;
+use sea_orm::{
+    ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::LockType,
+};
+
+use super::{store::record_of, view};
+use crate::{
+    change::Change,
+    entity::{
+        directory,
+        group_mapping::{self, Column, Entity, Model},
+        group_mapping_change::{self, Column as Kept},
+        group_queue,
+    },
+};
+
+/// Locks the directories that have a mapping to the subtree, or could get one by an undo.
+pub(crate) async fn lock_directories(change: &Change<'_>, top: Uuid) -> Result<(), DbErr> {
+    use directory::Column::Id;
+    let mapped = group_mapping::below(top).select_only().column(Column::DirectoryId);
+    let kept = group_mapping_change::Entity::find().select_only().column(Kept::DirectoryId);
+    let directories = directory::Entity::find()
+        .filter(Id.in_subquery(mapped.into_query()).or(Id.in_subquery(kept.into_query())))
+        .order_by_asc(Id);
+    directories.lock(LockType::NoKeyUpdate).all(change.connection()).await.map(drop)
+}
+
+/// Queues the members of the groups that are mapped to the subtree.
+pub(crate) async fn queue_members(change: &Change<'_>, top: Uuid) -> Result<(), DbErr> {
+    let groups = group_mapping::below(top)
+        .select_only()
+        .columns([Column::DirectoryId, Column::GroupId])
+        .distinct()
+        .filter(Column::GroupId.is_not_null());
+    for (directory, group) in groups.into_tuple::<(Uuid, Uuid)>().all(change.connection()).await? {
+        group_queue::add_members(change, directory, group, change.now).await?;
+    }
+    Ok(())
+}
+
+/// Returns the enabled mappings to the subtree, in the order of their creation.
+pub(crate) async fn enabled(connection: &db::Connection, top: Uuid) -> Result<Vec<Model>, DbErr> {
+    let mut rows = group_mapping::below(top).order_by_asc(Column::Id).all(connection).await?;
+    rows.retain(|it| !it.is_disabled());
+    Ok(rows)
+}
+
+/// Disables the mappings to a subtree with these sorted `nodes`. Call [`queue_members`] first.
+///
+/// It also forgets the changes whose undoing would bring back a mapping there.
+pub(crate) async fn disable(change: &Change<'_>, top: Uuid, nodes: &[Uuid]) -> Result<(), DbErr> {
+    // Another directory may have got its first mapping before the roles were locked.
+    lock_directories(change, top).await?;
+    let connection = change.connection();
+    let rows = enabled(connection, top).await?;
+    let mut forgotten = Vec::from_iter(rows.iter().map(|it| it.id));
+    for kept in group_mapping_change::Entity::find().all(connection).await? {
+        let before = GroupMapping::decode(kept.mapping.as_slice()).unwrap_or_default();
+        if parse_id(&before.organisation_id).is_ok_and(|id| nodes.binary_search(&id).is_ok()) {
+            forgotten.push(kept.mapping_id);
+        }
+    }
+    if !forgotten.is_empty() {
+        let changes = group_mapping_change::Entity::delete_many();
+        changes.filter(Kept::MappingId.is_in(forgotten)).exec(connection).await?;
+    }
+    for row in rows {
+        let record = record_of(&row, &view::one(connection, row.clone()).await?)
+            .action(AuditAction::GroupMappingsUpdate)
+            .detail(format!("roles={}\nstate=disabled\nreason=organisation_moved", row.roles));
+        let row = Model { version: row.version + 1, ..row.into_disabled() };
+        Entity::update(row.into_active_model().reset_all()).exec(connection).await?;
+        change.record(record).await?;
+    }
+    Ok(())
+}
