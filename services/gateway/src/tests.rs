@@ -4,6 +4,7 @@ mod account;
 mod audit_log;
 mod changes;
 mod device;
+mod directories;
 mod double;
 mod imports;
 mod invitations;

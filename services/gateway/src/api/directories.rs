@@ -3,7 +3,11 @@
 use api::identity::v1::*;
 use serde_json::json;
 
-use super::openapi::{Endpoint, Field, Operation};
+use super::{
+    call::Call,
+    openapi::{Endpoint, Field, Operation},
+    provisioning::of_directory,
+};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![
@@ -16,7 +20,6 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::post("/api/directories", 201)
             .named("createDirectory", "Create a directory (SSO or LDAP)")
             .idempotent()
-            .body(Field::some::<Directory>(&["issuer"]))
             .body(Field::all::<CreateDirectoryRequest>(&["directory"]))
             .body(changeable())
             .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])
@@ -50,8 +53,36 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(403, &["SCOPE_MISSING"])
             .refuses(404, &["DIRECTORY_NOT_FOUND"])
-            .refuses(409, &["DIRECTORY_DOMAIN_TAKEN"])
-            .forward::<UpdateDirectoryRequest>(),
+            .refuses(409, &["DIRECTORY_DOMAIN_TAKEN", "DIRECTORY_EXISTS"])
+            .handle(|mut call: Call| {
+                // The service refuses the mask if it names the issuer of an active directory.
+                call.renames.push(("update_mask".to_owned(), "issuer".to_owned()));
+                call.forward::<UpdateDirectoryRequest>()
+            }),
+        Operation::post("/api/directories/{id}/activate", 200)
+            .named("activateDirectory", "Activate a draft of a directory after a trial sign-in")
+            .answers::<Directory>()
+            .with_etag()
+            .refuses(404, &["DIRECTORY_NOT_FOUND"])
+            .refuses(409, &["TRIAL_REQUIRED", "DIRECTORY_DOMAIN_TAKEN"])
+            .forward::<ActivateDirectoryRequest>(),
+        Operation::get("/api/directories/{id}/conflicts", 200)
+            .named("listDirectoryConflicts", "List the open account conflicts of a directory")
+            .query(Field::all::<ListDirectoryConflictsRequest>(&["directory_id", "id"]))
+            .answers::<ListDirectoryConflictsResponse>()
+            .refuses(404, &["DIRECTORY_NOT_FOUND"])
+            .handle(|call: Call| of_directory(call).forward::<ListDirectoryConflictsRequest>()),
+        Operation::post("/api/directory-conflicts/{id}/resolve", 204)
+            .named(
+                "resolveDirectoryConflict",
+                "Decide if an account belongs to a directory's person",
+            )
+            .body(Field::all::<ResolveDirectoryConflictRequest>(&["id"]))
+            .required(&["decision"])
+            .body_example(json!({"decision": "different_person"}))
+            .refuses(404, &["CONFLICT_NOT_FOUND"])
+            .refuses(409, &["CONFLICT_NOT_RESOLVED", "EMAIL_TAKEN"])
+            .forward::<ResolveDirectoryConflictRequest>(),
         Operation::delete("/api/directories/{id}", 204)
             .named("deleteDirectory", "Delete a directory (SSO or LDAP)")
             .refuses(403, &["SCOPE_MISSING"])
@@ -82,6 +113,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 fn changeable() -> Vec<Field> {
     Field::some::<Directory>(&[
         "display_name",
+        "issuer",
         "client_id",
         "client_secret",
         "domains",

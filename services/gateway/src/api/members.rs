@@ -99,7 +99,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<ProposeMemberNameRequest>(),
         Operation::get("/api/me/memberships", 200)
             .named("listOwnMemberships", "List the caller's own memberships")
-            .query(Field::all::<ListSubjectMembershipsRequest>(&["user_id", "show_ended"]))
+            .query(Field::all::<ListSubjectMembershipsRequest>(&[
+                "user_id",
+                "show_ended",
+                "show_former_subjects",
+            ]))
             .answers::<ListMembershipsResponse>()
             .handle(list_own),
     ]

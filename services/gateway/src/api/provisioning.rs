@@ -23,6 +23,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<RotateScimTokenRequest>(&["directory_id"]))
             .answers::<RotateScimTokenResponse>()
             .refuses(404, &["DIRECTORY_NOT_FOUND"])
+            .refuses(409, &["DIRECTORY_IS_DRAFT"])
             .handle(rotate),
         Operation::delete("/api/directories/{id}/scim/tokens", 204)
             .named("revokeScimTokens", "Revoke all SCIM tokens of a directory")
@@ -34,6 +35,21 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<FindGroupsResponse>()
             .refuses(403, &["PERMISSION_MISSING"])
             .handle(groups),
+        Operation::get("/api/directories/{id}/provisioned-groups", 200)
+            .named(
+                "listProvisionedGroups",
+                "List a directory's groups by name, or its unmapped ones",
+            )
+            .query(Field::all::<ListProvisionedGroupsRequest>(&["directory_id"]))
+            .answers::<ListProvisionedGroupsResponse>()
+            .refuses(403, &["PERMISSION_MISSING"])
+            .handle(|call: Call| of_directory(call).forward::<ListProvisionedGroupsRequest>()),
+        Operation::get("/api/directories/{id}/provisioned-people", 200)
+            .named("listProvisionedPeople", "List a directory's people with their groups")
+            .query(Field::all::<ListProvisionedPeopleRequest>(&["directory_id"]))
+            .answers::<ListProvisionedPeopleResponse>()
+            .refuses(403, &["PERMISSION_MISSING"])
+            .handle(|call: Call| of_directory(call).forward::<ListProvisionedPeopleRequest>()),
         Operation::get("/api/directories/{id}/group-mappings", 200)
             .named("listGroupMappings", "List the group mappings of a directory")
             .query(Field::all::<ListGroupMappingsRequest>(&["directory_id"]))
@@ -92,6 +108,23 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &["PERMISSION_MISSING"])
             .refuses(404, &["GROUP_MAPPING_NOT_FOUND"])
             .forward::<DeleteGroupMappingRequest>(),
+        Operation::post("/api/group-mappings/{id}/confirm", 200)
+            .named("confirmGroupMapping", "Enable a group mapping that a move has disabled")
+            .conditional()
+            .query(Field::some::<ConfirmGroupMappingRequest>(&["validate_only"]))
+            .answers::<ConfirmGroupMappingResponse>()
+            .refuses(404, &["GROUP_MAPPING_NOT_FOUND"])
+            .saves_mapping()
+            .forward::<ConfirmGroupMappingRequest>(),
+        Operation::post("/api/group-mappings/{id}/take-over", 200)
+            .named("takeOverDirectRoles", "Let a group mapping take over equal direct roles")
+            .conditional()
+            .query(Field::some::<TakeOverDirectRolesRequest>(&["validate_only"]))
+            .answers::<TakeOverDirectRolesResponse>()
+            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(404, &["GROUP_MAPPING_NOT_FOUND"])
+            .refuses(409, &["ORGANISATION_ARCHIVED"])
+            .forward::<TakeOverDirectRolesRequest>(),
         Operation::post("/api/group-mapping-changes/{id}/undo", 200)
             .named("undoGroupMappingChange", "Undo a change or a deletion of a group mapping")
             .answers::<UndoGroupMappingChangeResponse>()
@@ -160,8 +193,8 @@ impl Operation {
     }
 }
 
-/// Lets `{id}` fill the field `directory_id`. The field `id` of these requests is a group's or a mapping's.
-fn of_directory(mut call: Call) -> Call {
+/// Lets `{id}` fill the field `directory_id`. The field `id` of these requests names something in it.
+pub(super) fn of_directory(mut call: Call) -> Call {
     for (name, _) in &mut call.path {
         "directory_id".clone_into(name);
     }

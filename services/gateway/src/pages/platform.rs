@@ -3,6 +3,8 @@
 //! Its members, invitations, requests and audit log are shown by the pages of an organisation, because the
 //! platform is the one with the nil UUID.
 
+mod conflict;
+mod conflicts;
 pub(super) mod deliveries;
 mod delivery;
 mod directories;
@@ -10,7 +12,8 @@ mod directory;
 mod mapping;
 mod organisation_field;
 mod programs;
-mod provisioning;
+mod provisioned;
+pub(super) mod provisioning;
 mod service_account;
 mod service_accounts;
 mod status;
@@ -54,6 +57,11 @@ pub(super) fn routes() -> Router<Gateway> {
         )
         .route("/platform/directories", get(directories::list))
         .route("/platform/directories/{id}", get_post(directory::show, directory::change))
+        .route("/platform/directories/{id}/conflicts", get(conflicts::list))
+        .route(
+            "/platform/directories/{id}/conflicts/{conflict_id}",
+            get_post(conflict::show, conflict::resolve),
+        )
         .route(
             "/platform/directories/{id}/provisioning",
             get_post(provisioning::show, provisioning::change),

@@ -133,6 +133,10 @@ struct State {
     challenge: identity::FactorChallenge,
     /// The member in lists and on their page, instead of Grace.
     member: Option<organisation::Membership>,
+    directory: identity::Directory,
+    conflicts: identity::ListDirectoryConflictsResponse,
+    /// True if a move disables the group mapping, and ends the membership of a service account.
+    has_left_root: bool,
 }
 
 /// What staff read about a person.
@@ -303,6 +307,21 @@ impl Double {
         self.world.0.lock().unwrap().member = Some(member);
     }
 
+    pub fn change_directory(&self, change: impl FnOnce(&mut identity::Directory)) {
+        change(&mut self.world.0.lock().unwrap().directory);
+    }
+
+    pub fn conflicts_are(&self, conflicts: Vec<identity::DirectoryConflict>, next: &str) {
+        self.world.0.lock().unwrap().conflicts = identity::ListDirectoryConflictsResponse {
+            conflicts,
+            next_page_token: next.to_owned(),
+        };
+    }
+
+    pub fn leave_root(&self) {
+        self.world.0.lock().unwrap().has_left_root = true;
+    }
+
     pub fn invitation_is(&self, state: InvitationState) {
         self.world.0.lock().unwrap().invitation.state = state.into();
     }
@@ -449,6 +468,14 @@ impl FakeServices {
 
     fn challenge(&self) -> Option<identity::FactorChallenge> {
         Some(self.0.lock().unwrap().challenge.clone())
+    }
+
+    fn directory(&self) -> Option<identity::Directory> {
+        Some(self.0.lock().unwrap().directory.clone())
+    }
+
+    fn has_left_root(&self) -> bool {
+        self.0.lock().unwrap().has_left_root
     }
 
     fn member(&self) -> Option<organisation::Membership> {

@@ -350,6 +350,7 @@ async fn every_change_documents_its_request_headers() {
             "/api/users",
             "/api/me",
             "/api/directories",
+            "/api/directory-conflicts",
             "/api/group-mapping",
             "/api/service-accounts",
             "/api/forgotten-password",

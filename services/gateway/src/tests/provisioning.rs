@@ -17,14 +17,14 @@ const STAFF: [&str; 3] = ["organisations.read", "members.read", "users.manage"];
 const FORM: &str = "group_name=Teachers&organisation=ABC+Holdings&roles=teacher\
                     &application_roles=a1+teacher&etag=3";
 
-async fn owner() -> Double {
+pub(super) async fn owner() -> Double {
     let double = Double::start().await;
     double.permissions_are(&[&STAFF[..], &["service_accounts.manage"]].concat());
     double.change_user(|user| user.is_platform_owner = true);
     double
 }
 
-async fn open(double: &Double, path: &str) -> Answer {
+pub(super) async fn open(double: &Double, path: &str) -> Answer {
     let page = browse_signed_in(&double.gateway, path).await;
     page.is_page(StatusCode::OK);
     page
@@ -309,4 +309,106 @@ async fn rest_takes_the_directory_from_the_path_and_tells_the_impact() {
     call(&double.gateway, "PATCH", "/api/group-mappings/m1", r#"{"applications":[]}"#).await;
     let request = double.last_request::<UpdateGroupMappingRequest>();
     assert_eq!(request.update_mask.unwrap().paths, ["applications"]);
+}
+
+#[tokio::test]
+async fn groups_people_and_refused_requests_are_listed_by_name() {
+    let double = owner().await;
+    let page = open(&double, &format!("{PAGE}?only_unmapped=true")).await;
+    for text in [
+        "mappings/new?group_name=R%26D\"",
+        "only_unmapped=true&amp;groups_page=g2#groups",
+        "/platform/users/u3\">Joan &#60;C&#62;</a>",
+        "<span class=\"mark\">In no group</span>",
+        "<bdi>tom@staff.example</bdi>",
+    ] {
+        page.says(text);
+    }
+    open(&double, &format!("{NEW}?group_name=R%26D")).await.says("value=\"R&#38;D\"");
+    let path = "/api/directories/d1/provisioned-people?only_without_group=true";
+    assert_eq!(call(&double.gateway, "GET", path, "").await.json()["people"][0]["user_id"], "u3");
+    let request = double.last_request::<ListProvisionedPeopleRequest>();
+    assert!(request.directory_id == "d1" && request.only_without_group);
+
+    double.refuse("list_provisioned_groups", Status::unimplemented(""));
+    open(&double, PAGE).await.does_not_say("Joan");
+}
+
+#[tokio::test]
+async fn the_organisation_of_a_mapping_is_picked_from_the_matches() {
+    let double = owner().await;
+    let send = async |form: &str| submit_signed_in(&double.gateway, NEW, form).await;
+    open(&double, NEW).await.says("name=\"picked\" value=\"o1\"");
+    let only = send("organisation=abc&action=roles").await;
+    only.says("name=\"organisation_id\" value=\"o1\"");
+    only.does_not_say("name=\"picked\"");
+
+    double.lists_have(100);
+    let several = send("organisation=abc&action=roles").await;
+    several.is_page(StatusCode::OK);
+    assert_eq!(several.text.matches("name=\"picked\"").count(), 20);
+    several.says("Trust / North");
+    several.says("There are more.");
+    send("organisation=abc&action=save").await.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    let id = kernel::Uuid::from_u128(7);
+    let picked = send(&format!("organisation=abc&picked={id}&action=roles")).await;
+    picked.says("name=\"shown_organisation\" value=\"ABC Holdings\"");
+    picked.says("value=\"review\"");
+
+    double.lists_have(0);
+    send("organisation=xyz&action=roles").await.says("No organisation has this name.");
+}
+
+#[tokio::test]
+async fn a_move_names_the_mapping_that_it_disables_until_the_owner_confirms_it() {
+    let double = owner().await;
+    open(&double, STORED).await.does_not_say("review-confirm");
+    double.leave_root();
+    let preview = open(&double, "/organisations/o1/settings/move?to=o2").await;
+    for text in ["will be disabled", ">Teachers<", "lose their membership", ">payroll-sync<"] {
+        preview.says(text);
+    }
+    open(&double, PAGE).await.says(">Disabled<");
+    let page = open(&double, STORED).await;
+    page.says("value=\"review-confirm\"");
+    page.does_not_say("take-over");
+    press(&double, STORED, "review").await.says("stays disabled until you confirm it");
+    press(&double, STORED, "review-confirm").await.says("1 person gains roles.");
+    assert!(double.last_request::<ConfirmGroupMappingRequest>().validate_only);
+    assert_eq!(press(&double, STORED, "confirm").await.status, StatusCode::SEE_OTHER);
+    let request = double.last_request::<ConfirmGroupMappingRequest>();
+    assert_eq!((&*request.etag, request.validate_only), ("3", false));
+    call(&double.gateway, "POST", "/api/group-mappings/m2/confirm", "").await;
+    assert_eq!(double.last_request::<ConfirmGroupMappingRequest>().id, "m2");
+}
+
+#[tokio::test]
+async fn a_mapping_takes_over_direct_roles_after_naming_their_holders() {
+    let double = owner().await;
+    open(&double, STORED).await.says("value=\"review-take-over\"");
+    let review = press(&double, STORED, "review-take-over").await;
+    review.says("1 member of the group also has such roles directly.");
+    review.says("Joan &#60;C&#62;");
+    assert!(double.last_request::<TakeOverDirectRolesRequest>().validate_only);
+    assert_eq!(press(&double, STORED, "take-over").await.status, StatusCode::SEE_OTHER);
+    let request = double.last_request::<TakeOverDirectRolesRequest>();
+    assert_eq!((&*request.etag, request.validate_only), ("3", false));
+
+    let path = "/api/group-mappings/m1/take-over?validate_only=true";
+    assert_eq!(call(&double.gateway, "POST", path, "").await.json()["total_size"], 1);
+    assert!(double.last_request::<TakeOverDirectRolesRequest>().validate_only);
+}
+
+#[tokio::test]
+async fn rights_from_a_group_are_named_as_the_reason_against_an_own_role() {
+    let double = owner().await;
+    let metadata = [("role", "admin"), ("basis", "group")];
+    double.refuse(
+        "create_invitation",
+        refusal(Code::PermissionDenied, "GRANT_CEILING_EXCEEDED", &metadata),
+    );
+    double.permissions_are(&[&STAFF[..], &["invitations.create"]].concat());
+    let page =
+        submit_signed_in(&double.gateway, "/invite/o1", "email=a%40example.com&role=teacher");
+    page.await.says("you cannot give yourself a role");
 }

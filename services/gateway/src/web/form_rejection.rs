@@ -95,8 +95,12 @@ pub(crate) fn sentences(problem: &Problem, rows: &[Row]) -> FormErrors {
     }
     let mut errors = FormErrors::default();
     for (_, field, message) in found {
-        // This cause of `GRANT_CEILING_EXCEEDED` has the same sentence in every form.
-        let message = if values.contains_key("reserved_for") { "role-reserved" } else { *message };
+        // These causes of `GRANT_CEILING_EXCEEDED` have the same sentence in every form.
+        let message = match values.get("basis").map(String::as_str) {
+            Some("group") => "role-through-group",
+            _ if values.contains_key("reserved_for") => "role-reserved",
+            _ => *message,
+        };
         errors.add(field, translate_with_all(message, &values));
     }
     errors

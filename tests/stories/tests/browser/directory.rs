@@ -95,6 +95,13 @@ async fn connect(
     owner.press("Test the directory").await;
     owner.sees("finds people").await;
     assert!(!owner.text().await.contains("Fails"), "{}", owner.text().await);
+    owner.check("directory-draft").await;
+    owner.press("Start a trial sign-in").await;
+    provider.sign_in(owner, &staff()[0]).await;
+    owner.press("Back to the directory").await;
+    owner.check("directory-tried").await;
+    owner.press("Activate").await;
+    owner.sees("Manage provisioning").await;
     owner.check("directory").await;
     owner.press("SSO and LDAP").await;
     owner.check("directories").await;

@@ -180,7 +180,7 @@ async fn staff_sign_in_with_keycloak_in_front_of_slapd() {
 
     for (uid, sentence) in [
         ("unverified", "has not confirmed that your email address"),
-        ("successor", "belongs to another person in NICS"),
+        ("successor", "can now see this conflict in the list for NICS"),
     ] {
         let browser = Browser::start("en").await;
         browser.open(&platform.anonymous().url("/sign-in")).await;

@@ -15,6 +15,7 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     let platform = Platform::on_sqlite().await;
     let api = platform.owner().await;
     let school = api.create_organisation("North School", None).await;
+    api.create_organisation("North School Nursery", Some(&school)).await;
     let owner = Browser::start("en").await;
     owner.open(&api.url("/sign-in")).await;
     owner.sign_in(OWNER).await;
@@ -32,12 +33,17 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     let scim = ScimClient::new(url.as_str().expect("a URL"), token);
     let grace = scim.create_user(GRACE, "Grace Hopper").await;
     scim.create_group("Teachers", &[&grace]).await;
+    scim.create_user("alan@staff.example", "Alan Turing").await;
+    scim.create_group("Governors", &[]).await;
     owner.press("Back to provisioning").await;
     assert!(!owner.text().await.contains(token));
     owner.press("Map a group").await;
     owner.fill("group_name", "Teachers").await;
-    owner.fill("organisation", "North School").await;
-    owner.press("Show roles").await;
+    owner.fill("organisation", "north").await;
+    owner.press("Continue").await;
+    owner.check("group-mapping-organisations").await;
+    owner.choose_option("North School").await;
+    owner.press("Continue").await;
     owner.tick("approver").await;
     owner.check("group-mapping-new").await;
     // The preview counts her as soon as the organisation service has heard of her.
@@ -64,9 +70,12 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     owner.check("provisioning").await;
     owner.press("Teachers").await;
     owner.check("group-mapping").await;
+    owner.press("Take over direct roles").await;
+    owner.sees("No member of the group has these roles directly.").await;
+    owner.check("group-mapping-take-over").await;
 
     let claims = json!({ "oid": "grace", "email": GRACE, "xms_edov": true });
-    issuer.answer_with(claims, Signature::Genuine);
+    issuer.answer_with(claims.clone(), Signature::Genuine);
     let person = Browser::start("en").await;
     person.open(&api.url("/sign-in?next=/account")).await;
     go_on(&person, GRACE, "Continue").await;
@@ -81,6 +90,24 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
         owner.sees("Open the mappings").await;
         owner.check(name).await;
     }
+
+    let successor = json!({ "oid": "gail", "name": "Gail Hill", "email": GRACE, "xms_edov": true });
+    issuer.answer_with(successor, Signature::Genuine);
+    let other = Browser::start("en").await;
+    other.open(&api.url("/sign-in")).await;
+    go_on(&other, GRACE, "Continue").await;
+    other.sees("The platform owner can now see this conflict").await;
+    drop(other);
+    owner.open(&api.url(&format!("/platform/directories/{directory}"))).await;
+    owner.check("directory-conflict").await;
+    for (button, name) in
+        [("Same person", "conflict-same"), ("Different person", "conflict-different")]
+    {
+        owner.press(button).await;
+        owner.check(name).await;
+        owner.press("Cancel").await;
+    }
+    issuer.answer_with(claims, Signature::Genuine);
 
     scim.set_active(&grace, false).await;
     person.open(&api.url("/account")).await;

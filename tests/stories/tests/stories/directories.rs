@@ -12,6 +12,7 @@ use crate::openid::scene::{Reply, Scene};
 mod applications;
 mod claims;
 mod joining;
+mod pages;
 mod password_accounts;
 mod search;
 mod tokens;

@@ -88,7 +88,7 @@ pub(in crate::pages) const DIRECTORY: &[Row] = &[
     ("ETAG_MISMATCH", "display_name", "directory-changed"),
     ("directory.issuer", "issuer", "directory-issuer.wrong"),
     ("directory.client_id", "client_id", "directory-enter"),
-    ("directory.client_secret", "client_secret", "directory-enter"),
+    ("directory.client_secret", "client_secret", "directory-client-secret.wrong"),
     ("directory.domains", "domains", "directory-domains.wrong"),
     ("directory.ldap_url", "ldap_url", "directory-ldap-url.wrong"),
     ("directory.ldap_bind_name", "ldap_bind_name", "directory-enter"),
@@ -100,7 +100,11 @@ pub(in crate::pages) const DIRECTORY: &[Row] = &[
     ("DIRECTORY_EXISTS", "issuer", "directory-issuer.taken"),
     ("TOO_MANY_DIRECTORIES", "issuer", "directory-too-many"),
     ("DIRECTORY_DOMAIN_TAKEN", "domains", "directory-domains.taken"),
+    ("TRIAL_REQUIRED", "draft", "directory-activate.untried"),
 ];
+
+/// Deciding the conflict of a directory.
+pub(in crate::pages) const CONFLICT: &[Row] = &[("EMAIL_TAKEN", "effects", "conflicts.taken")];
 
 /// Creating, changing or deleting a group mapping.
 pub(in crate::pages) const MAPPING: &[Row] = &[
@@ -199,6 +203,7 @@ pub(in crate::pages) const SENT_RESET: &[Row] = &[
     ("USER_SUSPENDED", "actions", "user-reset-useless"),
     ("DIRECTORY_REQUIRED", "actions", "user-reset-useless"),
     ("EMAIL_DISPUTED", "actions", "user-reset-useless"),
+    ("PROVISIONED_BY_DIRECTORY", "actions", "user-reset-given-up"),
 ];
 
 /// An invitation that staff resend in the name of its inviter.

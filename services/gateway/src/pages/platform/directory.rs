@@ -1,22 +1,21 @@
 use api::{
     identity::v1::{
-        CheckDirectoryRequest, CreateDirectoryRequest, DeleteDirectoryRequest, Directory,
-        DirectoryFinding, GetDirectoryRequest, UpdateDirectoryRequest,
-        begin_directory_sign_in_request::Person,
+        ActivateDirectoryRequest, CheckDirectoryRequest, CreateDirectoryRequest,
+        DeleteDirectoryRequest, Directory, DirectoryFinding, GetDirectoryRequest,
+        UpdateDirectoryRequest, begin_directory_sign_in_request::Person,
     },
     organisation::v1::GetOrganisationRequest,
 };
 use askama::Template;
 use axum::{
     extract::{Path, State},
-    http::StatusCode,
     response::{IntoResponse, Redirect, Response},
 };
 use futures::future::join_all;
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{organisation_field::find_organisation, tabs};
+use super::{conflicts::Conflicts, organisation_field::find_organisation, tabs};
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
     pages::{
@@ -57,6 +56,7 @@ struct OneDirectory {
     organisation: String,
     findings: Vec<DirectoryFinding>,
     notices: DirectoryNotices,
+    conflicts: Conflicts,
     errors: FormErrors,
 }
 
@@ -94,10 +94,12 @@ impl OneDirectory {
         };
         let organisations =
             join_all(shown.search_organisation_ids.iter().take(100).map(named)).await;
-        let notices = match id {
-            NEW => DirectoryNotices::default(),
-            id => DirectoryNotices::read(gateway, person, id).await,
-        };
+        let mut notices = DirectoryNotices::default();
+        let mut conflicts = Conflicts::default();
+        if stored.as_ref().is_some_and(|it| !it.is_draft) {
+            notices = DirectoryNotices::read(gateway, person, id).await;
+            conflicts = Conflicts::first(gateway, person, id).await?;
+        }
         Ok(Self {
             tabs,
             stored,
@@ -106,12 +108,24 @@ impl OneDirectory {
             organisation: String::new(),
             findings: Vec::new(),
             notices,
+            conflicts,
             errors: FormErrors::default(),
         })
     }
 
     fn path(&self) -> String {
         format!("/platform/directories/{}", self.stored.as_ref().map_or(NEW, |it| &it.id))
+    }
+
+    fn is_draft(&self) -> bool {
+        self.stored.as_ref().is_some_and(|it| it.is_draft)
+    }
+
+    /// Answers with the page. Its button for a trial sign-in leads to the identity provider.
+    fn into_page(self) -> Response {
+        let has_trial = self.is_draft() || !self.findings.is_empty();
+        let response = page(self.errors.status(), self);
+        if has_trial { allow_redirects(response) } else { response }
     }
 }
 
@@ -123,10 +137,11 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, OneDirectory::read(&gateway, &person, &id, None).await?))
+    Ok(OneDirectory::read(&gateway, &person, &id, None).await?.into_page())
 }
 
-/// `POST /platform/directories/{id}`: saves or deletes a directory (303), tests it, or begins a trial sign-in (303).
+/// `POST /platform/directories/{id}`: saves, activates or deletes a directory (303), tests it, or begins a trial
+/// sign-in (303). A new directory is a draft.
 ///
 /// Errors: 422 with the form, the typed text without the secrets, and all errors.
 pub(super) async fn change(
@@ -150,6 +165,10 @@ pub(super) async fn change(
                     led => Ok(led?),
                 };
             }
+            "activate" => {
+                directories.activate_directory(ActivateDirectoryRequest { id: id.clone() }).await?;
+                format!("/platform/directories/{id}?saved=1")
+            }
             "delete" => {
                 directories.delete_directory(DeleteDirectoryRequest { id: id.clone() }).await?;
                 "/platform/directories".to_owned()
@@ -167,10 +186,8 @@ pub(super) async fn change(
     };
     let content =
         OneDirectory::read(&gateway, &person, &id, action.is_empty().then(|| read(&form))).await?;
-    Ok(page(
-        errors.status(),
-        OneDirectory { organisation: form.text("organisation").to_owned(), errors, ..content },
-    ))
+    let organisation = form.text("organisation").to_owned();
+    Ok(OneDirectory { organisation, errors, ..content }.into_page())
 }
 
 /// Tests a directory, and shows the findings with the button for a trial sign-in.
@@ -179,7 +196,7 @@ async fn check(gateway: &Gateway, person: &Auth, id: &str) -> Result<Response, P
     let checked = gateway.directories(person.clone()).check_directory(request).await?;
     let findings = checked.into_inner().findings;
     let content = OneDirectory { findings, ..OneDirectory::read(gateway, person, id, None).await? };
-    Ok(allow_redirects(page(StatusCode::OK, content)))
+    Ok(content.into_page())
 }
 
 /// Creates or changes a directory, and returns its identifier.
@@ -200,6 +217,7 @@ async fn save(
         directories
             .create_directory(CreateDirectoryRequest {
                 directory: Some(typed),
+                as_draft: true,
                 ..Default::default()
             })
             .await?
@@ -209,7 +227,9 @@ async fn save(
         let secrets = ["client_secret", "ldap_password"]
             .into_iter()
             .filter(|name| !form.text(name).is_empty());
-        let paths = FIELDS.into_iter().chain(secrets).map(str::to_owned).collect();
+        // Only the form of a draft has this field.
+        let issuer = form.texts("issuer").next().map(|_| "issuer");
+        let paths = FIELDS.into_iter().chain(secrets).chain(issuer).map(str::to_owned).collect();
         let request = UpdateDirectoryRequest {
             directory: Some(typed),
             update_mask: Some(FieldMask { paths }),

@@ -2,6 +2,7 @@
 
 mod change;
 mod choices;
+mod picker;
 
 use api::organisation::v1::{FindGroupsRequest, GetGroupMappingRequest, GroupMapping};
 use askama::Template;
@@ -12,10 +13,14 @@ use axum::{
 use service::Auth;
 
 pub(super) use self::change::change;
-use self::choices::Choices;
+use self::{choices::Choices, picker::Matches};
 use super::provisioning::{Place, group_name};
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
     pages::form_messages,
     web::{FormErrors, FormRejection, SignedIn, page},
 };
@@ -65,6 +70,8 @@ struct MappingForm {
     shown: GroupMapping,
     /// The names of the directory's first groups.
     groups: Vec<String>,
+    /// The organisations to pick from. Empty once the organisation is known.
+    matches: Matches,
     /// The roles to tick. `None` until the organisation is known.
     choices: Option<Choices>,
     errors: FormErrors,
@@ -84,8 +91,9 @@ async fn show_form(
         ..Default::default()
     };
     let mut service = gateway.groups(person.clone());
-    let (found, choices) = tokio::join!(
+    let (found, matches, choices) = tokio::join!(
         service.find_groups(request),
+        Matches::offer(gateway, person, &shown),
         Choices::read(gateway, person, &shown, target.stored.as_ref()),
     );
     let choices = match choices {
@@ -96,18 +104,26 @@ async fn show_form(
         }
     };
     let groups = found?.into_inner().groups.into_iter().map(|it| it.display_name).collect();
-    Ok(page(errors.status(), MappingForm { target, shown, groups, choices, errors }))
+    let form = MappingForm { target, shown, groups, matches: matches?, choices, errors };
+    Ok(page(form.errors.status(), form))
 }
 
-/// `GET /platform/directories/{id}/mappings/{mapping_id}`: shows the form of a mapping, or with `new` an empty one.
+/// `GET /platform/directories/{id}/mappings/{mapping_id}?group_name=`: shows the form of a mapping, or with `new` one
+/// that has only this group.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
+    let group_name = parameters.text("group_name");
+    ensure_valid([parameters.fields])?;
     let target = Target::read(&gateway, &person, ids).await?;
-    let shown = target.values();
+    let shown = match target.stored {
+        Some(_) => target.values(),
+        None => GroupMapping { group_name, ..Default::default() },
+    };
     show_form(&gateway, &person, target, shown, FormErrors::default()).await
 }

@@ -1,4 +1,4 @@
-//! The SCIM provisioning of a directory: its tokens, its group mappings and its last requests.
+//! The SCIM provisioning of a directory: its tokens, group mappings, groups, people and last requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,11 @@ use futures::future::join_all;
 use kernel::isolate;
 use service::Auth;
 
-use super::tabs;
+use super::{
+    conflicts::Conflicts,
+    provisioned::{Provisioned, Selection},
+    tabs,
+};
 use crate::{
     http::{
         clients::Gateway,
@@ -45,13 +49,17 @@ pub(super) struct Place {
 }
 
 impl Place {
-    /// Reads a directory. Only the platform owner may do this.
+    /// Reads a directory that is no draft. Only the platform owner may do this.
     pub async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let tabs = tabs(gateway, person, "directories").await?;
         tabs.require_platform_owner()?;
         let request = GetDirectoryRequest { id: id.to_owned() };
         let found = gateway.directories(person.clone()).get_directory(request).await?;
         let directory = found.into_inner().directory.ok_or_else(Problem::internal)?;
+        if directory.is_draft {
+            let detail = "The directory is a draft.";
+            return Err(Problem::new(StatusCode::CONFLICT, "DIRECTORY_IS_DRAFT", detail));
+        }
         Ok(Self { tabs, directory: Directory { id: id.to_owned(), ..directory } })
     }
 
@@ -75,6 +83,8 @@ struct Provisioning {
     conflicting_groups: BTreeMap<String, String>,
     mappings: ListGroupMappingsResponse,
     notices: DirectoryNotices,
+    conflicts: Conflicts,
+    provisioned: Option<Provisioned>,
     /// True if an undo has led to this page.
     is_undone: bool,
     errors: FormErrors,
@@ -94,6 +104,7 @@ impl Provisioning {
         person: &Auth,
         place: Place,
         page_token: String,
+        selection: Selection,
     ) -> Result<Self, Problem> {
         let id = &place.directory.id;
         let of_status = GetScimStatusRequest { directory_id: id.clone() };
@@ -101,10 +112,12 @@ impl Provisioning {
             ListGroupMappingsRequest { directory_id: id.clone(), page_size: 100, page_token };
         let mut scim = gateway.scim(person.clone());
         let mut service = gateway.group_mappings(person.clone());
-        let (status, mappings, notices) = tokio::join!(
+        let (status, mappings, notices, conflicts, provisioned) = tokio::join!(
             scim.get_scim_status(of_status),
             service.list_group_mappings(of_mappings),
             DirectoryNotices::read(gateway, person, id),
+            Conflicts::first(gateway, person, id),
+            Provisioned::read(gateway, person, &place, selection),
         );
         let status = status?.into_inner();
         let conflicting_groups = conflicting_groups(gateway, person, id, &status).await;
@@ -114,6 +127,8 @@ impl Provisioning {
             conflicting_groups,
             mappings: mappings?.into_inner(),
             notices,
+            conflicts: conflicts?,
+            provisioned: provisioned?,
             is_undone: false,
             errors: FormErrors::default(),
         })
@@ -147,7 +162,7 @@ async fn conflicting_groups(
 }
 
 /// Returns the present name of a mapping's group, or the name that the mapping waits for.
-pub(super) fn group_name(mapping: &GroupMapping) -> &str {
+pub(in crate::pages) fn group_name(mapping: &GroupMapping) -> &str {
     match mapping.group_display_name.as_str() {
         "" => &mapping.group_name,
         name => name,
@@ -155,7 +170,7 @@ pub(super) fn group_name(mapping: &GroupMapping) -> &str {
 }
 
 /// Returns what a mapping gives: each role in the organisation, and then each application with its roles.
-pub(super) fn roles_in_words(mapping: &GroupMapping) -> Vec<String> {
+pub(in crate::pages) fn roles_in_words(mapping: &GroupMapping) -> Vec<String> {
     let mut words = Vec::from_iter(mapping.role_display_names.iter().map(|name| role_name(name)));
     let mut names = mapping.application_role_display_names.iter().cloned();
     for (mapped, application) in mapping.applications.iter().zip(&mapping.application_display_names)
@@ -167,6 +182,7 @@ pub(super) fn roles_in_words(mapping: &GroupMapping) -> Vec<String> {
 }
 
 /// `GET /platform/directories/{id}/provisioning?page_token=&undone=`: shows the state of a directory's provisioning.
+/// [`Selection`] has the other parameters.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
 pub(super) async fn show(
@@ -177,9 +193,10 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     let page_token = parameters.text("page_token");
     let is_undone = !parameters.text("undone").is_empty();
+    let selection = Selection::read(&mut parameters);
     ensure_valid([parameters.fields])?;
     let place = Place::read(&gateway, &person, &id).await?;
-    let content = Provisioning::read(&gateway, &person, place, page_token).await?;
+    let content = Provisioning::read(&gateway, &person, place, page_token, selection).await?;
     Ok(page(StatusCode::OK, Provisioning { is_undone, ..content }))
 }
 
@@ -221,6 +238,7 @@ pub(super) async fn change(
         Ok(None) => return Ok(Redirect::to(&place.path("provisioning?undone=1")).into_response()),
         Err(rejection) => rejection.explain(form_messages::UNDONE_MAPPING)?,
     };
-    let content = Provisioning::read(&gateway, &person, place, String::new()).await?;
+    let content =
+        Provisioning::read(&gateway, &person, place, String::new(), Selection::default()).await?;
     Ok(page(errors.status(), Provisioning { errors, ..content }))
 }

@@ -5,17 +5,26 @@ use tonic::{Request, Response, Status};
 
 use super::{FakeServices, answering};
 
-answering!(DirectoryService {
+answering!(DirectoryService as services {
     create_directory(CreateDirectoryRequest) -> CreateDirectoryResponse =
-        CreateDirectoryResponse { directory: Some(Default::default()) };
+        CreateDirectoryResponse { directory: services.directory() };
     get_directory(GetDirectoryRequest) -> GetDirectoryResponse =
-        GetDirectoryResponse { directory: Some(Default::default()) };
+        GetDirectoryResponse { directory: services.directory() };
     update_directory(UpdateDirectoryRequest) -> UpdateDirectoryResponse =
-        UpdateDirectoryResponse { directory: Some(Default::default()) };
+        UpdateDirectoryResponse { directory: services.directory() };
     search_directories(SearchDirectoriesRequest) -> SearchDirectoriesResponse =
         SearchDirectoriesResponse::default();
     list_directories(ListDirectoriesRequest) -> ListDirectoriesResponse =
-        ListDirectoriesResponse::default();
+        ListDirectoriesResponse {
+            directories: Vec::from_iter(services.directory()),
+            ..Default::default()
+        };
+    activate_directory(ActivateDirectoryRequest) -> ActivateDirectoryResponse =
+        ActivateDirectoryResponse { directory: services.directory() };
+    list_directory_conflicts(ListDirectoryConflictsRequest) -> ListDirectoryConflictsResponse =
+        services.0.lock().unwrap().conflicts.clone();
+    resolve_directory_conflict(ResolveDirectoryConflictRequest) -> ResolveDirectoryConflictResponse =
+        ResolveDirectoryConflictResponse {};
     check_directory(CheckDirectoryRequest) -> CheckDirectoryResponse =
         CheckDirectoryResponse::default();
 });

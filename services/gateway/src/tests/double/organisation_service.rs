@@ -115,6 +115,13 @@ answering!(OrganisationService as services {
         PreviewOrganisationMoveResponse {
             changes: vec![AccessChange { gains: true, ..AccessChange::default() }],
             etag: "7".to_owned(),
+            ending_memberships: Vec::from_iter(services.has_left_root().then(|| AccessChange {
+                display_name: "payroll-sync".to_owned(),
+                ..AccessChange::default()
+            })),
+            disabled_group_mappings: Vec::from_iter(
+                super::provisioning::mapping().filter(|_| services.has_left_root()),
+            ),
             ..Default::default()
         };
     move_organisation(MoveOrganisationRequest) -> MoveOrganisationResponse =

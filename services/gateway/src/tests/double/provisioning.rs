@@ -14,7 +14,7 @@ const URL: &str = "https://usher.example.com/scim/v2";
 const IMPACT: Option<MappingImpact> = Some(MappingImpact { gaining: 1, losing: 30 });
 
 /// Returns a mapping whose group was renamed.
-fn mapping() -> Option<GroupMapping> {
+pub(super) fn mapping() -> Option<GroupMapping> {
     let roles = vec!["teacher".to_owned()];
     let payroll = MappedApplication { application_id: "a1".to_owned(), roles: roles.clone() };
     Some(GroupMapping {
@@ -32,7 +32,18 @@ fn mapping() -> Option<GroupMapping> {
         etag: "3".to_owned(),
         role_display_names: vec!["Class teacher".to_owned()],
         application_role_display_names: vec!["Payee".to_owned()],
+        disabled: false,
     })
+}
+
+fn stored(services: &FakeServices) -> Option<GroupMapping> {
+    Some(GroupMapping { disabled: services.has_left_root(), ..mapping()? })
+}
+
+/// Returns a person who is in no group.
+fn people() -> Vec<ProvisionedPerson> {
+    let display_name = "Joan <C>".to_owned();
+    vec![ProvisionedPerson { user_id: "u3".to_owned(), display_name, ..Default::default() }]
 }
 
 fn status() -> GetScimStatusResponse {
@@ -42,6 +53,7 @@ fn status() -> GetScimStatusResponse {
         status: 409,
         detail: "The userName is taken.".to_owned(),
         conflict_id: "u2".to_owned(),
+        resource_name: "tom@staff.example".to_owned(),
         ..Default::default()
     };
     let of_group = ScimRequest {
@@ -97,23 +109,35 @@ answering!(GroupService {
         groups: vec![Group { display_name: "Teachers".to_owned(), ..Default::default() }],
         total: 1,
     };
+    list_provisioned_groups(ListProvisionedGroupsRequest) -> ListProvisionedGroupsResponse =
+        ListProvisionedGroupsResponse {
+            groups: vec![ProvisionedGroup { display_name: "R&D".to_owned(), ..Default::default() }],
+            next_page_token: "g2".to_owned(),
+            total_size: 21,
+        };
+    list_provisioned_people(ListProvisionedPeopleRequest) -> ListProvisionedPeopleResponse =
+        ListProvisionedPeopleResponse { people: people(), total_size: 1, ..Default::default() };
 });
 
-answering!(GroupMappingService {
+answering!(GroupMappingService as services {
     create_group_mapping(CreateGroupMappingRequest) -> CreateGroupMappingResponse =
         CreateGroupMappingResponse { group_mapping: mapping(), impact: IMPACT };
     get_group_mapping(GetGroupMappingRequest) -> GetGroupMappingResponse =
-        GetGroupMappingResponse { group_mapping: mapping() };
+        GetGroupMappingResponse { group_mapping: stored(services) };
     list_group_mappings(ListGroupMappingsRequest) -> ListGroupMappingsResponse =
         ListGroupMappingsResponse {
-            group_mappings: mapping().into_iter().collect(),
+            group_mappings: stored(services).into_iter().collect(),
             next_page_token: String::new(),
         };
     update_group_mapping(UpdateGroupMappingRequest) -> UpdateGroupMappingResponse =
-        UpdateGroupMappingResponse { group_mapping: mapping(), impact: IMPACT };
+        UpdateGroupMappingResponse { group_mapping: stored(services), impact: IMPACT };
     delete_group_mapping(DeleteGroupMappingRequest) -> DeleteGroupMappingResponse =
         DeleteGroupMappingResponse { impact: IMPACT };
     undo_group_mapping_change(UndoGroupMappingChangeRequest) -> UndoGroupMappingChangeResponse =
         UndoGroupMappingChangeResponse { group_mapping: mapping(), impact: IMPACT };
+    confirm_group_mapping(ConfirmGroupMappingRequest) -> ConfirmGroupMappingResponse =
+        ConfirmGroupMappingResponse { group_mapping: mapping(), impact: IMPACT };
+    take_over_direct_roles(TakeOverDirectRolesRequest) -> TakeOverDirectRolesResponse =
+        TakeOverDirectRolesResponse { people: people(), total_size: 1 };
     get_directory_notices(GetDirectoryNoticesRequest) -> GetDirectoryNoticesResponse = notices();
 });

@@ -89,7 +89,7 @@ async fn t36_a_successor_does_not_get_the_account_of_a_reused_address() {
     let grace = staff.with_password().await;
     staff.sign_in(vouched("grace", GRACE)).await;
     let (mut successor, page) = staff.sign_in(vouched("successor", GRACE)).await;
-    assert_says(&page, 403, "belongs to another person in Entra");
+    assert_says(&page, 403, "can now see this conflict in the list for Entra");
     assert!(staff.last_failure().await.contains(&grace));
 
     // The successor reads the mailbox now, so neither may the link of an invitation help.
@@ -97,7 +97,7 @@ async fn t36_a_successor_does_not_get_the_account_of_a_reused_address() {
     assert_says(
         &successor.submit(&format!("{link}/directory"), &[]).await,
         403,
-        "belongs to another person",
+        "can now see this conflict",
     );
     assert!(!successor.is_signed_in().await);
 

@@ -14,7 +14,7 @@ const UPDATING: [&str; 2] = ["Set", "Update"];
 /// The verbs of RPCs that return a list.
 const LISTING: [&str; 2] = ["List", "Search"];
 /// The verbs that have no convention. A verb that is in no list fails the test.
-const OTHER: &str = "Accept Adopt Allow Answer Approve Archive Authorise Begin Cancel Change Check \
+const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authorise Begin Cancel Change Check \
     Claim Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
     Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
     Propose Read Receive Record Refresh Reject Remove Rename Render Renew Reopen Repeat Replay Report \

@@ -81,6 +81,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("membership", MembersCreate, _) if is_own => "history-joined",
         ("membership", MembersUpdate, _) => return membership_update(record),
         ("membership", MembersRemove, "account_deleted") if is_own => "history-erased",
+        ("membership", MembersRemove, "organisation_moved") => "history-binding-left",
         ("membership", MembersRemove, _) if is_own => "history-left",
         ("membership", AccessRequestsApprove, _) => "history-gave",
         ("membership", UsersErase | UsersDispose | ServiceAccountsDelete, _) => "history-erased",
@@ -124,6 +125,13 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
             "history-overdue"
         }
 
+        ("user", UsersUpdate, _) => return account_update(record),
+        ("group_mapping", GroupMappingsUpdate, _) => match state {
+            "disabled" => "history-mapping-disabled",
+            "confirmed" => "history-mapping-confirmed",
+            _ if !detail(record, "taken_over").is_empty() => "history-mapping-took-over",
+            _ => return None,
+        },
         ("group", GroupsUpdate, _) if record.actor_kind() == ActorKind::Usher => {
             "history-group-erased"
         }
@@ -135,6 +143,14 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         }
         _ => return None,
     })
+}
+
+/// Returns the message for an update of an account that is more than a changed field.
+pub(super) fn account_update(record: &AuditRecord) -> Option<&'static str> {
+    match detail(record, "field") {
+        "directory_conflict" => Some("history-conflict-resolved"),
+        _ => (!detail(record, "recovery_code").is_empty()).then_some("history-recovery-code"),
+    }
 }
 
 fn membership_update(record: &AuditRecord) -> Option<&'static str> {

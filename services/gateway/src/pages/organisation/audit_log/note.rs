@@ -4,6 +4,7 @@ use api::organisation::v1::AuditRecord;
 use kernel::AuditAction::{self, *};
 
 use super::{
+    message::account_update,
     names::{Names, application, detail},
     part::{Part, fill, plain},
 };
@@ -25,6 +26,7 @@ impl Names {
                 let language = language_name(detail(record, "language"));
                 ("history-note-template", format!("{name}, {language}"))
             }
+            (_, UsersUpdate) if account_update(record).is_some() => return Vec::new(),
             (
                 _,
                 ApplicationsUpdate | DirectoriesUpdate | OrganisationsUpdate | RolesUpdate

@@ -145,6 +145,24 @@ mod tests {
         }
     }
 
+    #[test]
+    fn conflicts_recovery_codes_and_the_states_of_mappings_have_their_own_sentences() {
+        for (record, ending) in [
+            ("users.update user field=directory_conflict", "conflict about the account of Ada."),
+            ("users.update user field=factors recovery_code=c1", "Ada used a recovery code."),
+            ("users.update user field=factors", "Changed: factors."),
+            ("members.remove membership reason=organisation_moved", "service account is bound to."),
+            ("group_mappings.update group_mapping group=Staff state=disabled", "another root."),
+            ("group_mappings.update group_mapping roles=user state=confirmed", "Member again."),
+            (
+                "group_mappings.update group_mapping roles=user taken_over=2",
+                "direct roles: Member.",
+            ),
+        ] {
+            assert!(tell(record).ends_with(ending), "{record}: {}", tell(record));
+        }
+    }
+
     fn text(parts: &[Part]) -> String {
         parts.iter().map(|part| part.text.as_str()).collect()
     }

@@ -22,6 +22,7 @@ use crate::{
     },
     pages::{
         form_messages,
+        platform::provisioning::{group_name, roles_in_words},
         rights::{list_roles, role_names},
         second_factor::{ReturnTo, step_up},
         tabs::name_or_address,
@@ -61,13 +62,14 @@ struct Preview {
 }
 
 impl Preview {
-    /// Returns the members who gain access and those who lose it, each with a title.
+    /// Returns the members who gain access, those who lose it, and those whose membership ends, each with a title.
     fn changes(&self) -> Vec<(String, Vec<&AccessChange>)> {
         let changes = [(true, "move-gains"), (false, "move-loses")].map(|(gains, title)| {
             let changes = self.preview.changes.iter().filter(|change| change.gains == gains);
             (translate(title), changes.collect::<Vec<_>>())
         });
-        changes.into_iter().filter(|(_, changes)| !changes.is_empty()).collect()
+        let ending = (translate("move-ends"), self.preview.ending_memberships.iter().collect());
+        changes.into_iter().chain([ending]).filter(|(_, changes)| !changes.is_empty()).collect()
     }
 
     /// Says how many organisations move.
@@ -78,11 +80,12 @@ impl Preview {
         )
     }
 
-    /// Returns the name of an organisation above, before or after the move.
+    /// Returns the name of this organisation, or of one that is above it before or after the move.
     fn name_of(&self, id: &str) -> &str {
         let parent = self.parent.as_ref();
-        if let Some(parent) = parent.filter(|parent| parent.id == id) {
-            return &parent.display_name;
+        if let Some(it) = parent.into_iter().chain([&self.tabs.organisation]).find(|it| it.id == id)
+        {
+            return &it.display_name;
         }
         let above = parent.into_iter().flat_map(|parent| &parent.path);
         let mut above = above.chain(&self.tabs.organisation.path);

@@ -1,8 +1,9 @@
 use std::collections::BTreeMap;
 
 use api::organisation::v1::{
-    CreateGroupMappingRequest, DeleteGroupMappingRequest, GroupMapping, MappedApplication,
-    MappingImpact, UpdateGroupMappingRequest,
+    ConfirmGroupMappingRequest, CreateGroupMappingRequest, DeleteGroupMappingRequest, GroupMapping,
+    MappedApplication, MappingImpact, TakeOverDirectRolesRequest, TakeOverDirectRolesResponse,
+    UpdateGroupMappingRequest,
 };
 use askama::Template;
 use axum::{
@@ -14,45 +15,86 @@ use prost_types::FieldMask;
 use service::Auth;
 use tonic::Status;
 
-use super::{Target, show_form};
+use super::{Target, picker::pick, show_form};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
         form_messages,
-        platform::{
-            organisation_field::find_organisation,
-            provisioning::{group_name, roles_in_words},
-        },
+        platform::provisioning::{group_name, roles_in_words},
+        tabs::name_or_address,
     },
     translate,
     web::{Form, FormErrors, FormRejection, Submitted, page},
 };
 
-/// The question before a mapping is saved or deleted.
+/// A change of a mapping.
+#[derive(Clone, Copy, PartialEq)]
+enum Step {
+    Save,
+    Delete,
+    Confirm,
+    TakeOver,
+}
+
+/// The question before a step.
 #[derive(Template)]
 #[template(path = "platform/mapping_review.html")]
 struct Review {
     target: Target,
+    step: Step,
     /// The values that the form sends again.
     shown: GroupMapping,
     /// The mapping as it will be, or as it is before its deletion.
     mapping: GroupMapping,
-    impact: MappingImpact,
-    is_deletion: bool,
+    effect: Effect,
     /// Sent with the form, so that a second click is no error.
     request_id: String,
 }
 
-/// A mapping, and what its change does to people.
-type Outcome = (Option<GroupMapping>, Option<MappingImpact>);
+impl Review {
+    fn question(&self) -> String {
+        translate(match self.step {
+            Step::Save => "mapping-review.question",
+            Step::Delete => "mapping-delete.question",
+            Step::Confirm => "mapping-confirm.question",
+            Step::TakeOver => "mapping-take-over.question",
+        })
+    }
+
+    /// Says why a mapping gives nothing after the step, if that is so.
+    fn obstacle(&self) -> Option<String> {
+        Some(translate(match self.step {
+            Step::Delete | Step::TakeOver => return None,
+            _ if self.mapping.disabled => "mapping-disabled.stays",
+            _ if self.mapping.group_id.is_empty() => "mapping-review.waits",
+            _ => return None,
+        }))
+    }
+}
+
+/// What a step does to people.
+#[derive(Default)]
+struct Effect {
+    impact: MappingImpact,
+    taken_over: TakeOverDirectRolesResponse,
+}
+
+impl From<Option<MappingImpact>> for Effect {
+    fn from(impact: Option<MappingImpact>) -> Self {
+        Self { impact: impact.unwrap_or_default(), ..Self::default() }
+    }
+}
+
+/// A mapping after a step, and the effect.
+type Outcome = (Option<GroupMapping>, Effect);
 
 /// `POST /platform/directories/{id}/mappings/{mapping_id}`: does what the button `action` says.
 ///
 /// | Action | Effect |
 /// |---|---|
-/// | `roles` | shows the form with the roles of the typed organisation |
-/// | `review`, `review-delete` | shows how many people gain and lose roles, and changes nothing |
-/// | `save`, `delete` | makes the change, and leads to the provisioning page (303) |
+/// | `roles` | shows the form with the roles of the organisation, or with the organisations to pick from |
+/// | `review`, `review-delete`, `review-confirm`, `review-take-over` | shows the effect, and changes nothing |
+/// | `save`, `delete`, `confirm`, `take-over` | makes the change, and leads to the provisioning page (303) |
 ///
 /// Errors: 422 with the form, the typed text and the reasons.
 pub(in crate::pages::platform) async fn change(
@@ -62,34 +104,41 @@ pub(in crate::pages::platform) async fn change(
 ) -> Result<Response, Problem> {
     let target = Target::read(&gateway, &person, ids).await?;
     let action = form.text("action");
-    let is_deletion = ["review-delete", "delete"].contains(&action);
-    let is_review = ["review", "review-delete"].contains(&action);
+    let step = match action.trim_start_matches("review-") {
+        "delete" => Step::Delete,
+        "confirm" => Step::Confirm,
+        "take-over" => Step::TakeOver,
+        _ => Step::Save,
+    };
+    let is_review = action.starts_with("review");
     let mut errors = FormErrors::default();
-    let values = match is_deletion {
-        true => target.values(),
-        false => read(&gateway, &person, &form, &mut errors).await?,
+    let values = match step {
+        Step::Save => read(&gateway, &person, &form, &mut errors).await?,
+        _ => target.values(),
     };
     let shown = GroupMapping { etag: form.text("etag").to_owned(), ..values };
     let calls = async {
         errors.require_none()?;
-        Ok(match action {
-            _ if is_deletion => delete(&gateway, &person, &shown, is_review).await?,
-            "review" | "save" => {
+        Ok(match step {
+            Step::Delete => delete(&gateway, &person, &shown, is_review).await?,
+            Step::Confirm => confirm(&gateway, &person, &shown, is_review).await?,
+            Step::TakeOver => take_over(&gateway, &person, &shown, is_review).await?,
+            Step::Save if is_review || action == "save" => {
                 let request_id = if is_review { "" } else { form.text("request_id") };
                 save(&gateway, &person, &target, &shown, request_id, is_review).await?
             }
-            _ => return Err(FormRejection::Kept),
+            Step::Save => return Err(FormRejection::Kept),
         })
     };
     let outcome = form.submit(calls).await;
     match outcome {
-        Ok((mapping, impact)) if is_review => {
+        Ok((mapping, effect)) if is_review => {
             let review = Review {
                 target,
+                step,
                 shown,
                 mapping: mapping.ok_or_else(Problem::internal)?,
-                impact: impact.unwrap_or_default(),
-                is_deletion,
+                effect,
                 request_id: gateway.clock.new_id().to_string(),
             };
             Ok(page(StatusCode::OK, review))
@@ -102,24 +151,14 @@ pub(in crate::pages::platform) async fn change(
     }
 }
 
-/// Reads the form, and finds its organisation. If it cannot, it adds an error and leaves the identifier empty.
+/// Reads the form. The identifier of the organisation is empty until one is picked.
 async fn read(
     gateway: &Gateway,
     person: &Auth,
     form: &Form,
     errors: &mut FormErrors,
 ) -> Result<GroupMapping, Problem> {
-    let name = form.text("organisation").trim();
-    let known = form.text("organisation_id");
-    let organisation_id = if name.is_empty() {
-        errors.add("organisation", translate("mapping-organisation.empty"));
-        String::new()
-    } else if !known.is_empty() && name == form.text("shown_organisation") {
-        // Other organisations may have the same name.
-        known.to_owned()
-    } else {
-        find_organisation(gateway, person, name, errors).await?.unwrap_or_default()
-    };
+    let organisation = pick(gateway, person, form, errors).await?;
     let mut ticked = BTreeMap::<&str, Vec<String>>::new();
     for (application, role) in form.texts("application_roles").filter_map(|it| it.split_once(' ')) {
         ticked.entry(application).or_default().push(role.to_owned());
@@ -129,8 +168,8 @@ async fn read(
         .map(|(id, roles)| MappedApplication { application_id: id.to_owned(), roles });
     Ok(GroupMapping {
         group_name: form.text("group_name").trim().to_owned(),
-        organisation_id,
-        organisation_display_name: name.to_owned(),
+        organisation_id: organisation.id,
+        organisation_display_name: organisation.display_name,
         roles: form.texts("roles").map(str::to_owned).collect(),
         applications: applications.collect(),
         ..Default::default()
@@ -156,7 +195,7 @@ async fn save(
             ..Default::default()
         };
         let created = service.create_group_mapping(request).await?.into_inner();
-        return Ok((created.group_mapping, created.impact));
+        return Ok((created.group_mapping, created.impact.into()));
     };
     // The form shows the present name of a renamed group. That is no change of the mapping.
     let group = (typed.group_name != group_name(stored)).then_some(["group_name", "group_id"]);
@@ -168,7 +207,7 @@ async fn save(
         request_id,
     };
     let updated = service.update_group_mapping(request).await?.into_inner();
-    Ok((updated.group_mapping, updated.impact))
+    Ok((updated.group_mapping, updated.impact.into()))
 }
 
 async fn delete(
@@ -180,5 +219,36 @@ async fn delete(
     let request =
         DeleteGroupMappingRequest { id: shown.id.clone(), etag: shown.etag.clone(), validate_only };
     let deleted = gateway.group_mappings(person.clone()).delete_group_mapping(request).await?;
-    Ok((Some(shown.clone()), deleted.into_inner().impact))
+    Ok((Some(shown.clone()), deleted.into_inner().impact.into()))
+}
+
+async fn confirm(
+    gateway: &Gateway,
+    person: &Auth,
+    shown: &GroupMapping,
+    validate_only: bool,
+) -> Result<Outcome, Status> {
+    let request = ConfirmGroupMappingRequest {
+        id: shown.id.clone(),
+        etag: shown.etag.clone(),
+        validate_only,
+    };
+    let confirmed = gateway.group_mappings(person.clone()).confirm_group_mapping(request).await?;
+    let confirmed = confirmed.into_inner();
+    Ok((confirmed.group_mapping, confirmed.impact.into()))
+}
+
+async fn take_over(
+    gateway: &Gateway,
+    person: &Auth,
+    shown: &GroupMapping,
+    validate_only: bool,
+) -> Result<Outcome, Status> {
+    let request = TakeOverDirectRolesRequest {
+        id: shown.id.clone(),
+        etag: shown.etag.clone(),
+        validate_only,
+    };
+    let taken = gateway.group_mappings(person.clone()).take_over_direct_roles(request).await?;
+    Ok((Some(shown.clone()), Effect { taken_over: taken.into_inner(), ..Effect::default() }))
 }

@@ -1,0 +1,165 @@
+//! The decision of a conflict, after a page that says what it does.
+
+use api::{
+    identity::v1::{
+        ConflictDecision, DirectoryConflict, DirectoryConflictKind as Kind,
+        ListDirectoryConflictsRequest, ResolveDirectoryConflictRequest, User,
+    },
+    organisation::v1::{ListSubjectMembershipsRequest, ListSubjectMembershipsResponse},
+};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    response::{IntoResponse as _, Redirect, Response},
+};
+use service::Auth;
+
+use super::{conflicts::sides, provisioning::Place, users::is_resumable};
+use crate::{
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    pages::form_messages,
+    translate,
+    web::{FormErrors, SignedIn, Submitted, language::translate_with_all, page},
+};
+
+#[derive(Template)]
+#[template(path = "platform/conflict.html")]
+struct Question {
+    place: Place,
+    conflict: DirectoryConflict,
+    account: User,
+    is_same: bool,
+    /// The rights and former subjects that pass to the person. `None` for a different person.
+    rights: Option<ListSubjectMembershipsResponse>,
+    errors: FormErrors,
+}
+
+impl Question {
+    fn title(&self) -> String {
+        translate(match self.is_same {
+            true => "conflict-same.question",
+            false => "conflict-different.question",
+        })
+    }
+
+    /// Says what the decision does, one sentence for each effect.
+    fn effects(&self) -> Vec<String> {
+        let Self { conflict, account, .. } = self;
+        let kind = conflict.kind();
+        let has_new_address = !conflict.recorded_email.is_empty();
+        let is_linked = account.directory_id == self.place.directory.id;
+        let effects = if self.is_same {
+            vec![
+                (true, "conflict-same.gets"),
+                (account.email_unverified, "conflict-same.unverified"),
+                (is_linked && (conflict.is_sso || kind == Kind::Successor), "conflict-same.link"),
+                (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
+                (is_resumable(account), "conflict-same.suspended"),
+            ]
+        } else {
+            let stays = kind == Kind::Alias;
+            let moves = kind == Kind::FormerAddress && has_new_address;
+            let is_provisioned = account.provisioned_by_id == self.place.directory.id;
+            vec![
+                (stays, "conflict-different.stays"),
+                (moves, "conflict-different.moves"),
+                (!stays && !moves, "conflict-different.suspends"),
+                (!stays && !moves && is_provisioned, "conflict-different.record"),
+                (conflict.own_account.is_some(), "conflict-different.own"),
+                (conflict.own_account.is_none(), "conflict-different.new"),
+            ]
+        };
+        let values = [("account", &account.email), ("address", &conflict.recorded_email)];
+        let values = values.map(|(name, value)| (name.to_owned(), value.clone())).into();
+        let effects = effects.into_iter().filter(|(applies, _)| *applies);
+        effects.map(|(_, message)| translate_with_all(message, &values)).collect()
+    }
+
+    /// Reads a conflict. `None` if it is not open, or does not allow the decision.
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        (directory_id, id): (String, String),
+        decision: &str,
+    ) -> Result<Option<Self>, Problem> {
+        let place = Place::read(gateway, person, &directory_id).await?;
+        let request = ListDirectoryConflictsRequest { directory_id, id, ..Default::default() };
+        let listed = gateway.directories(person.clone()).list_directory_conflicts(request).await?;
+        let found = listed.into_inner().conflicts.pop().filter(|it| match decision {
+            "same" => it.can_be_same,
+            "different" => it.can_be_different,
+            _ => false,
+        });
+        let Some(conflict) = found else { return Ok(None) };
+        let account = conflict.account.clone().ok_or_else(Problem::internal)?;
+        let is_same = decision == "same";
+        let mut rights = None;
+        if is_same {
+            let request = ListSubjectMembershipsRequest {
+                user_id: account.id.clone(),
+                page_size: 100,
+                show_applications: true,
+                show_former_subjects: true,
+                ..Default::default()
+            };
+            let mut memberships = gateway.memberships(person.clone());
+            rights = Some(memberships.list_subject_memberships(request).await?.into_inner());
+        }
+        Ok(Some(Self { place, conflict, account, is_same, rights, errors: FormErrors::default() }))
+    }
+}
+
+/// `GET /platform/directories/{id}/conflicts/{conflict_id}?decision=`: shows what `same` or `different` would do.
+///
+/// Errors: 303 to the list if the decision is no longer possible; 403 or 404 for everybody but the platform owner.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(ids): Path<(String, String)>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let decision = parameters.text("decision");
+    ensure_valid([parameters.fields])?;
+    Ok(match Question::read(&gateway, &person, ids.clone(), &decision).await? {
+        Some(question) => page(question.errors.status(), question),
+        None => to_list(&ids.0, "outdated"),
+    })
+}
+
+/// `POST /platform/directories/{id}/conflicts/{conflict_id}`: decides a conflict, and leads to the list (303).
+///
+/// Errors: 303 to the list if the decision is no longer possible; 422 with the question and the reason.
+pub(super) async fn resolve(
+    State(gateway): State<Gateway>,
+    Path(ids): Path<(String, String)>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let question = Question::read(&gateway, &person, ids.clone(), form.text("decision")).await?;
+    let (directory, id) = ids;
+    let Some(question) = question else { return Ok(to_list(&directory, "outdated")) };
+    let decision = match question.is_same {
+        true => ConflictDecision::SamePerson,
+        false => ConflictDecision::DifferentPerson,
+    };
+    let request = ResolveDirectoryConflictRequest { id, decision: decision.into() };
+    let mut service = gateway.directories(person);
+    let outcome = match form.submit(service.resolve_directory_conflict(request)).await {
+        Ok(_) if question.conflict.is_sso => "sso",
+        Ok(_) => "scim",
+        Err(it) if it.is("CONFLICT_NOT_FOUND") || it.is("CONFLICT_NOT_RESOLVED") => "outdated",
+        Err(rejection) => {
+            let errors = rejection.explain(form_messages::CONFLICT)?;
+            return Ok(page(errors.status(), Question { errors, ..question }));
+        }
+    };
+    Ok(to_list(&directory, outcome))
+}
+
+fn to_list(directory: &str, outcome: &str) -> Response {
+    let path = format!("/platform/directories/{directory}/conflicts?outcome={outcome}");
+    Redirect::to(&path).into_response()
+}

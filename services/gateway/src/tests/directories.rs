@@ -1,0 +1,214 @@
+//! The drafts and the conflicts of directories.
+
+use api::{
+    identity::v1::{DirectoryConflictKind as Kind, *},
+    organisation::v1::*,
+};
+use tonic::{Code, Status};
+
+use super::{
+    double::Double,
+    invite::{browse_signed_in, refusal, submit_signed_in},
+    provisioning::{open, owner},
+    *,
+};
+
+const LIST: &str = "/platform/directories";
+const PAGE: &str = "/platform/directories/d1";
+const CONFLICTS: &str = "/platform/directories/d1/conflicts";
+const CONFLICT: &str = "/platform/directories/d1/conflicts/c1";
+
+fn account(id: &str) -> Option<User> {
+    Some(User { id: id.to_owned(), email: format!("{id}@staff.example"), ..Default::default() })
+}
+
+fn conflict(kind: Kind) -> DirectoryConflict {
+    DirectoryConflict {
+        id: "c1".to_owned(),
+        kind: kind.into(),
+        display_name: "John <S>".to_owned(),
+        account: account("jane"),
+        can_be_same: true,
+        can_be_different: true,
+        ..Default::default()
+    }
+}
+
+async fn ask(double: &Double, conflict: DirectoryConflict, decision: &str) -> Answer {
+    double.conflicts_are(vec![conflict], "");
+    open(double, &format!("{CONFLICT}?decision={decision}")).await
+}
+
+#[tokio::test]
+async fn a_draft_has_no_provisioning_and_is_activated_after_its_trial() {
+    let double = owner().await;
+    double.change_directory(|it| it.is_draft = true);
+    submit_signed_in(&double.gateway, &format!("{LIST}/new"), "display_name=Entra").await;
+    assert!(double.last_request::<CreateDirectoryRequest>().as_draft);
+    open(&double, LIST).await.says(">Draft<");
+    let page = open(&double, PAGE).await;
+    for text in [">Draft<", "name=\"issuer\"", "id=\"redirect_url\"", "value=\"trial\""] {
+        page.says(text);
+    }
+    page.does_not_say("value=\"activate\"");
+    page.does_not_say("/provisioning");
+    let refused = browse_signed_in(&double.gateway, &format!("{PAGE}/provisioning")).await;
+    refused.is_page(StatusCode::CONFLICT);
+    refused.says("Activate it on its page first.");
+
+    for (form, added) in [
+        ("issuer=x&client_secret=", &["issuer"][..]),
+        ("issuer=x&client_secret=y", &["client_secret", "issuer"]),
+        ("client_secret=", &[]),
+    ] {
+        submit_signed_in(&double.gateway, PAGE, form).await;
+        let mask = double.last_request::<UpdateDirectoryRequest>().update_mask.unwrap();
+        assert_eq!(&mask.paths[10..], added, "{form}");
+    }
+    double.change_directory(|it| it.has_passed_trial = true);
+    open(&double, PAGE).await.says("value=\"activate\"");
+    double.refuse("activate_directory", refusal(Code::FailedPrecondition, "TRIAL_REQUIRED", &[]));
+    let early = submit_signed_in(&double.gateway, PAGE, "action=activate").await;
+    early.says("No trial sign-in has passed");
+}
+
+#[tokio::test]
+async fn rest_creates_a_draft_only_on_request_and_changes_its_issuer() {
+    let double = Double::start().await;
+    for (body, as_draft) in [("{}", false), (r#"{"as_draft":true}"#, true)] {
+        call(&double.gateway, "POST", "/api/directories", body).await;
+        assert_eq!(double.last_request::<CreateDirectoryRequest>().as_draft, as_draft);
+    }
+    let patch = || call(&double.gateway, "PATCH", "/api/directories/d1", r#"{"issuer":"x"}"#);
+    patch().await;
+    let mask = double.last_request::<UpdateDirectoryRequest>().update_mask.unwrap();
+    assert_eq!(mask.paths, ["issuer"]);
+    let fields = kernel::Fields::rejected("update_mask", "only a draft");
+    double.refuse("update_directory", service::invalid(&fields));
+    assert_eq!(patch().await.json()["errors"][0]["field"], "issuer");
+    call(&double.gateway, "POST", "/api/directories/d1/activate", "").await;
+    assert_eq!(double.last_request::<ActivateDirectoryRequest>().id, "d1");
+}
+
+#[tokio::test]
+async fn conflicts_are_listed_with_both_sides_and_only_the_possible_decisions() {
+    let double = owner().await;
+    open(&double, LIST).await.does_not_say("Conflicts");
+    open(&double, CONFLICTS).await.says("There is no open conflict.");
+    let twins = DirectoryConflict {
+        own_account: account("john"),
+        can_be_same: false,
+        ..conflict(Kind::Twins)
+    };
+    double.conflicts_are(vec![twins; 4], "p2");
+    open(&double, LIST).await.says(">Conflicts<");
+    for (path, count, more) in [
+        (PAGE, 3, "Show all conflicts"),
+        (&*format!("{PAGE}/provisioning"), 3, "Show all conflicts"),
+        (CONFLICTS, 4, "conflicts?page_token=p2"),
+    ] {
+        let page = open(&double, path).await;
+        for text in ["John &#60;S&#62;", "users/jane\"", "users/john\"", "cannot be merged", more] {
+            page.says(text);
+        }
+        assert_eq!(page.text.matches("c1?decision=different").count(), count, "{path}");
+        page.does_not_say("decision=same");
+    }
+    for (kind, step) in [
+        (Kind::Disputed, "decide the dispute first"),
+        (Kind::Duplicate, "Correct the users at the identity provider"),
+    ] {
+        let stuck =
+            DirectoryConflict { can_be_same: false, can_be_different: false, ..conflict(kind) };
+        double.conflicts_are(vec![stuck], "");
+        let page = open(&double, PAGE).await;
+        page.says(step);
+        page.does_not_say("?decision=");
+    }
+    // Open conflicts may follow any number of empty pages.
+    double.conflicts_are(Vec::new(), "p2");
+    open(&double, PAGE).await.says("Show all conflicts");
+    assert_eq!(double.last_request::<ListDirectoryConflictsRequest>().page_token, "p2");
+    double.refuse("list_directory_conflicts", Status::unimplemented(""));
+    open(&double, PAGE).await.does_not_say("Conflicts");
+}
+
+#[tokio::test]
+async fn same_person_first_shows_what_passes_and_what_is_removed() {
+    let double = owner().await;
+    let membership = Membership {
+        organisation_display_name: "Hillside".to_owned(),
+        role_display_names: vec!["owner".to_owned()],
+        applications: vec![MemberApplication {
+            display_name: "Payroll".to_owned(),
+            role_display_names: vec!["Payee".to_owned()],
+            ..Default::default()
+        }],
+        ..Default::default()
+    };
+    let former = FormerSubject { source: "auth0".to_owned(), subject: "s-17".to_owned() };
+    double.change_person(|person| {
+        person.memberships = Some(ListSubjectMembershipsResponse {
+            memberships: vec![membership],
+            former_subjects: vec![former],
+            ..Default::default()
+        });
+    });
+    let account = account("jane").map(|it| User { email_unverified: true, ..it });
+    let page = ask(&double, DirectoryConflict { account, ..conflict(Kind::Unverified) }, "same");
+    let page = page.await;
+    for text in ["Hillside", ">Owner<", "Payroll</bdi>: Payee", "s-17", "number are removed"] {
+        page.says(text);
+    }
+    let request = double.last_request::<ListSubjectMembershipsRequest>();
+    assert!(request.user_id == "jane" && request.show_applications && request.show_former_subjects);
+    ask(&double, conflict(Kind::Alias), "same").await.does_not_say("number are removed");
+    assert!(double.calls().iter().all(|it| !it.starts_with("resolve")));
+}
+
+#[tokio::test]
+async fn different_person_says_what_becomes_of_the_account() {
+    let double = owner().await;
+    let effects = ["stays as it is", "gets the address new@staff.example", "and is suspended"];
+    for (kind, recorded, expected) in [
+        (Kind::Alias, "", 0),
+        (Kind::FormerAddress, "new@staff.example", 1),
+        (Kind::FormerAddress, "", 2),
+        (Kind::Successor, "", 2),
+    ] {
+        let conflict = DirectoryConflict { recorded_email: recorded.to_owned(), ..conflict(kind) };
+        let page = ask(&double, conflict, "different").await;
+        for (number, effect) in effects.iter().enumerate() {
+            assert_eq!(page.text.contains(effect), number == expected, "{kind:?}: {effect}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_decision_leads_to_the_next_step() {
+    let double = owner().await;
+    let decide = async |form: &str| {
+        let answer = submit_signed_in(&double.gateway, CONFLICT, form).await;
+        open(&double, answer.header("location")).await
+    };
+    let decision = || double.last_request::<ResolveDirectoryConflictRequest>().decision();
+    decide("decision=same").await.says("resolved already");
+    double.conflicts_are(vec![DirectoryConflict { is_sso: true, ..conflict(Kind::Alias) }], "");
+    decide("decision=same").await.says("must now sign in again");
+    assert_eq!(decision(), ConflictDecision::SamePerson);
+    double.conflicts_are(vec![conflict(Kind::Alias)], "");
+    decide("decision=different").await.says("must now send the user again");
+    assert_eq!(decision(), ConflictDecision::DifferentPerson);
+
+    let listed = call(&double.gateway, "GET", "/api/directories/d1/conflicts", "").await;
+    assert_eq!(listed.json()["conflicts"][0]["kind"], "alias");
+    let path = "/api/directory-conflicts/c1/resolve";
+    let answer = call(&double.gateway, "POST", path, r#"{"decision":"same_person"}"#).await;
+    assert_eq!(answer.status, StatusCode::NO_CONTENT);
+    assert_eq!(decision(), ConflictDecision::SamePerson);
+
+    double.refuse("resolve_directory_conflict", refusal(Code::AlreadyExists, "EMAIL_TAKEN", &[]));
+    let taken = submit_signed_in(&double.gateway, CONFLICT, "decision=same").await;
+    taken.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    taken.says("Another account has the address");
+}
