@@ -20,6 +20,7 @@ mod import;
 mod invitations;
 mod keys;
 mod links;
+mod lives;
 mod main_story;
 mod openid;
 mod operators;

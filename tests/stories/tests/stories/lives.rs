@@ -1,0 +1,233 @@
+//! A model test of account matching. An employer hires, renames, dismisses and rehires people, and passes their
+//! addresses on. The model knows the true person behind each account.
+//!
+//! It leaves out what Usher cannot know: `docs/admin/account-matching.md` lists those cases.
+
+mod employer;
+mod people;
+
+use std::collections::BTreeMap;
+
+use api::identity::v1::{
+    ConflictDecision, DirectoryConflict, ListDirectoryConflictsRequest,
+    ResolveDirectoryConflictRequest, directory_service_client::DirectoryServiceClient,
+};
+use serde_json::json;
+use service::RawSettings;
+use stories::{Platform, Provisioning};
+use testkit::{eventually, size, with_token};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn random_lives_with_stable_identifiers_mix_nobody_up() {
+    for seed in size(0..1, 0..5) {
+        Lives::start(seed, true).await.run(size(50, 100)).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn random_lives_with_nicknames_mix_nobody_up() {
+    for seed in size(5..6, 5..10) {
+        Lives::start(seed, false).await.run(size(50, 100)).await;
+    }
+}
+
+/// A true person.
+#[derive(Clone, Debug, Default)]
+struct Person {
+    name: String,
+    subject: String,
+    external_id: String,
+    /// The two addresses whose mailboxes they read. They may be equal.
+    user_name: String,
+    email: String,
+    is_employed: bool,
+    /// The identifier of their SCIM user, as far as the provider knows it.
+    scim_id: Option<String>,
+    /// The addresses that they have lost. These pass on once Usher has been told.
+    released: Vec<String>,
+}
+
+/// The truth about an account.
+#[derive(Debug)]
+struct Account {
+    person: usize,
+    /// False while the account holds nothing that a successor must not get.
+    is_personal: bool,
+}
+
+struct Lives {
+    platform: Platform,
+    staff: Provisioning,
+    root: String,
+    /// True if `externalId` is the subject, and false if it is the mail nickname.
+    has_stable_ids: bool,
+    people: Vec<Person>,
+    accounts: BTreeMap<String, Account>,
+    /// The addresses that somebody has had.
+    free: Vec<String>,
+    addresses: usize,
+    dice: u64,
+    /// The steps so far, for the message of a failure.
+    log: Vec<String>,
+}
+
+impl Lives {
+    async fn start(seed: u64, has_stable_ids: bool) -> Self {
+        let platform = Platform::embedded(RawSettings::default(), None).await;
+        let staff = Provisioning::at(&platform).await;
+        let mut lives = Self {
+            root: staff.owner.create_organisation("Trust", None).await,
+            platform,
+            staff,
+            has_stable_ids,
+            people: Vec::new(),
+            accounts: BTreeMap::new(),
+            free: Vec::new(),
+            addresses: 0,
+            dice: seed,
+            log: vec![format!("seed {seed}")],
+        };
+        lives.import().await;
+        lives
+    }
+
+    async fn run(&mut self, steps: usize) {
+        for _ in 0..steps {
+            let who = self.roll(self.people.len());
+            let step = self.roll(12);
+            match (step, self.people[who].is_employed) {
+                (0 | 1, _) => self.hire().await,
+                (2, _) => self.invite_and_hire().await,
+                (3, _) => self.resolve_one().await,
+                (4..=6, false) => self.rehire(who).await,
+                (_, false) => {}
+                (4 | 5, true) => self.rename(who).await,
+                (6 | 7, true) => self.dismiss(who).await,
+                (8, true) => self.grant(who).await,
+                (9, true) => self.reset_password(who).await,
+                (_, true) => drop(self.sign_in(who).await),
+            }
+            self.assert_leavers_are_out().await;
+        }
+        // With the platform owner's help, everybody gets in.
+        for who in 0..self.people.len() {
+            let mut is_in = !self.people[who].is_employed;
+            for _ in 0..5 {
+                is_in = is_in || self.provision(who).await && self.sign_in(who).await;
+                if !is_in {
+                    self.resolve_all().await;
+                }
+            }
+            assert!(
+                is_in,
+                "{:?} stays out: {:#?} {:#?}",
+                self.people[who],
+                self.conflicts().await,
+                self.log
+            );
+        }
+        self.assert_leavers_are_out().await;
+    }
+
+    fn roll(&mut self, sides: usize) -> usize {
+        self.dice = self
+            .dice
+            .wrapping_mul(6_364_136_223_846_793_005)
+            .wrapping_add(1_442_695_040_888_963_407);
+        usize::try_from(self.dice >> 33).unwrap() % sides
+    }
+
+    /// Notes that a person has got an account, which must be nobody else's.
+    fn enter(&mut self, who: usize, id: &str, is_personal: bool) {
+        let account =
+            self.accounts.entry(id.to_owned()).or_insert(Account { person: who, is_personal });
+        let is_vacant = !account.is_personal && !self.people[account.person].is_employed;
+        assert!(account.person == who || is_vacant, "P{who} is in {account:?}: {:#?}", self.log);
+        if account.person != who {
+            self.people[account.person].scim_id = None;
+        }
+        account.person = who;
+        account.is_personal |= is_personal;
+    }
+
+    async fn assert_leavers_are_out(&self) {
+        let owner = &self.staff.owner;
+        for (id, account) in self.accounts.iter().filter(|it| !self.people[it.1.person].is_employed)
+        {
+            let user = owner.get(&format!("/api/users/{id}")).await.expect(200);
+            assert_eq!(user["status"], "suspended", "a leaver is in {account:?}: {:#?}", self.log);
+            let is_out = async || (!self.has_rights(id).await).then_some(());
+            eventually("a leaver's rights end", is_out).await;
+        }
+    }
+
+    async fn has_rights(&self, id: &str) -> bool {
+        let check =
+            json!({ "organisation_id": self.root, "permission": "members.read", "subject_id": id });
+        let checks = json!({ "checks": [check] });
+        let answer = self.staff.owner.post("/api/permission-checks", &checks).await.expect(200);
+        answer["allowed"][0].as_bool().expect("a result")
+    }
+
+    /// Asserts that the platform owner can see why a person was refused.
+    async fn assert_listed(&self, who: usize) {
+        let name = &self.people[who].name;
+        let is_listed = self.conflicts().await.iter().any(|it| it.display_name == *name);
+        assert!(is_listed, "{name} is locked out without a conflict: {:#?}", self.log);
+    }
+
+    async fn conflicts(&self) -> Vec<DirectoryConflict> {
+        let directory_id = self.staff.directory.clone();
+        let request =
+            ListDirectoryConflictsRequest { directory_id, page_size: 100, ..Default::default() };
+        let mut client = DirectoryServiceClient::new(self.platform.identity());
+        let listed =
+            client.list_directory_conflicts(with_token(self.staff.owner.token(), request)).await;
+        listed.expect("the conflicts").into_inner().conflicts
+    }
+
+    async fn resolve_one(&mut self) {
+        let mut conflicts = self.conflicts().await;
+        if !conflicts.is_empty() {
+            let index = self.roll(conflicts.len());
+            let who = self.resolve(conflicts.remove(index)).await;
+            if self.people[who].is_employed {
+                self.provision(who).await;
+            }
+        }
+    }
+
+    async fn resolve_all(&mut self) {
+        for conflict in self.conflicts().await {
+            self.resolve(conflict).await;
+        }
+    }
+
+    /// Decides a conflict truthfully, if that decision is offered. Returns the person.
+    async fn resolve(&mut self, conflict: DirectoryConflict) -> usize {
+        let who =
+            self.people.iter().position(|it| it.name == conflict.display_name).expect("a person");
+        let account = conflict.account.as_ref().expect("an account");
+        let holder = self.accounts[&account.id].person;
+        let (is_offered, decision) = match holder == who {
+            true => (conflict.can_be_same, ConflictDecision::SamePerson),
+            false => (conflict.can_be_different, ConflictDecision::DifferentPerson),
+        };
+        if is_offered {
+            let request = ResolveDirectoryConflictRequest {
+                id: conflict.id.clone(),
+                decision: decision.into(),
+            };
+            let mut client = DirectoryServiceClient::new(self.platform.identity());
+            let outcome = client
+                .resolve_directory_conflict(with_token(self.staff.owner.token(), request))
+                .await;
+            let outcome = outcome.map(drop).map_err(|it| it.message().to_owned());
+            self.log.push(format!(
+                "P{who} and P{holder}, {:?}: {decision:?} {outcome:?}",
+                conflict.kind()
+            ));
+        }
+        who
+    }
+}
