@@ -73,6 +73,8 @@ impl TestService {
         raw.set("database_url", url);
         raw.set("organisation_depth", TIERS.to_string());
         let platform = Platform::embedded(raw, None).await;
+        // A full sync would suspend the populations, because the identity service does not know them.
+        database.write().execute_unprepared("UPDATE full_sync SET due_at = NULL").await?;
         let channel = platform.organisation();
         let (tokens, checkers) = (RefCell::default(), Cell::default());
         Ok((Self { platform, channel, database, tokens, checkers, _own: own }, plans))
