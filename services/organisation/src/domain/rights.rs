@@ -257,11 +257,16 @@ impl Rights {
         roles: &Roles,
         until: Option<Time>,
     ) -> Result<(), Denied> {
+        use Permission::{InvitationsCreate, MembersUpdate, RolesManage};
+        if !self.held.iter().any(|it| it.is_from_group) {
+            return Ok(());
+        }
         let direct = self.direct();
+        let may_grant =
+            [InvitationsCreate, MembersUpdate, RolesManage].into_iter().any(|it| direct.allow(it));
         let lasting = direct.permissions_until(until);
         let above = |role: &&Role| {
-            direct.held.is_empty()
-                || !self.given_by(role.id, role.permissions).is_subset_of(lasting)
+            !may_grant || !self.given_by(role.id, role.permissions).is_subset_of(lasting)
         };
         roles.iter().find(above).map_or(Ok(()), |it| Err(Denied::OwnThroughGroup(it.key.clone())))
     }

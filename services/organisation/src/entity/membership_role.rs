@@ -32,3 +32,16 @@ impl Related<super::role::Entity> for Entity {
 }
 
 impl ActiveModelBehavior for ActiveModel {}
+
+/// Returns true if a subject holds a role directly, at any organisation.
+pub(crate) async fn is_direct(
+    connection: &db::Connection,
+    subject: Uuid,
+    role: Uuid,
+) -> Result<bool, DbErr> {
+    let held = Entity::find()
+        .filter(Column::SubjectId.eq(subject))
+        .filter(Column::RoleId.eq(role))
+        .filter(Column::IsFromGroup.eq(false));
+    Ok(held.one(connection).await?.is_some())
+}

@@ -74,12 +74,7 @@ pub(crate) async fn delete(
             consequences::apply(&change, difference, Cause::Redefinition).await?;
         }
         (Some(key), _) => {
-            let own = membership_role::Entity::find()
-                .filter(membership_role::Column::SubjectId.eq(call.subject))
-                .filter(membership_role::Column::RoleId.eq(id))
-                .filter(membership_role::Column::IsFromGroup.eq(false));
-            let has_group_role = found.rights.held.iter().any(|it| it.is_from_group);
-            let to_self = has_group_role && own.one(change.connection()).await?.is_some();
+            let to_self = membership_role::is_direct(&change, call.subject, id).await?;
             let grantor = Grantor { to_self, ..grantor };
             let replacement =
                 grantor.replace(id, find_replacement(&change, &found, &key).await?)?;

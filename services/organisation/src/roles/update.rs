@@ -11,9 +11,12 @@ use crate::{
     consequences,
     domain::{
         rights::{Denied, GrantorKind},
-        role::BuiltIn,
+        role::{BuiltIn, Roles},
     },
-    entity::role::{self, Column},
+    entity::{
+        membership_role,
+        role::{self, Column},
+    },
     error::Error,
     roles,
     writers::Update,
@@ -65,6 +68,13 @@ pub(crate) async fn update(
         &requested.role(),
         call.grantor_kind(),
     )?;
+    // Widening an own role is a grant to oneself. A root's `user` and `approver` are rules for all its members.
+    if !requested.role().permissions.is_subset_of(found.role.role().permissions)
+        && found.role.replaces().is_none()
+        && membership_role::is_direct(&change, call.subject, id).await?
+    {
+        found.rights.require_to_give_self(&Roles::from_iter([requested.role()]), None)?;
+    }
     if call.grantor_kind() == GrantorKind::ServiceAccount
         && requested.invitable
         && gains(&found.role, &requested)

@@ -12,10 +12,10 @@ use crate::{
 };
 
 testkit::on_both_databases!(
-    rights_from_a_group_give_their_holder_no_direct_role,
+    t06_rights_from_a_group_give_their_holder_no_direct_role,
     an_invitation_to_oneself_needs_direct_rights_at_its_acceptance,
-    rights_from_a_group_make_no_owner_of_a_new_root,
-    rights_from_a_group_do_not_replace_an_own_direct_role,
+    t06_rights_from_a_group_make_no_owner_of_a_new_root,
+    t06_rights_from_a_group_do_not_widen_an_own_direct_role,
     a_mapping_takes_over_the_roles_of_a_deleted_directory,
     an_archived_organisation_gives_no_new_rights_until_it_is_restored,
     the_export_names_the_suspensions_and_the_access_that_it_leaves_out,
@@ -34,6 +34,20 @@ async fn invite(by: &Account, at: &str, email: &str) -> Result<String, tonic::St
     Ok(by.invitations().create_invitation(request).await?.into_inner().invitation.unwrap().id)
 }
 
+async fn set_own_roles(by: &Account, at: &str, roles: &[&str]) -> Result<(), tonic::Status> {
+    let request = UpdateMembershipRequest {
+        membership: Some(Membership {
+            organisation_id: at.to_owned(),
+            user_id: by.id.to_string(),
+            roles: texts(roles),
+            ..Default::default()
+        }),
+        update_mask: Some(prost_types::FieldMask { paths: texts(&["roles"]) }),
+        request_id: String::new(),
+    };
+    by.memberships().update_membership(request).await.map(drop)
+}
+
 async fn take_over(
     by: &Account,
     id: &str,
@@ -46,7 +60,7 @@ async fn take_over(
     Ok(answer.people.into_iter().map(|it| it.display_name).collect())
 }
 
-async fn rights_from_a_group_give_their_holder_no_direct_role(test_infra: TestInfra) {
+async fn t06_rights_from_a_group_give_their_holder_no_direct_role(test_infra: TestInfra) {
     let trust = Trust::new(test_infra).await;
     let application = trust.application().await;
     let school = trust.fixture.organisation(&trust.owner, "Hillside", &trust.root).await;
@@ -54,17 +68,7 @@ async fn rights_from_a_group_give_their_holder_no_direct_role(test_infra: TestIn
     let group = trust.group("Heads", &[&ada]).await;
     trust.map("Heads", &["owner"]).await;
 
-    let request = UpdateMembershipRequest {
-        membership: Some(Membership {
-            organisation_id: trust.root.clone(),
-            user_id: ada.id.to_string(),
-            roles: texts(&["admin", "owner"]),
-            ..Default::default()
-        }),
-        update_mask: Some(prost_types::FieldMask { paths: texts(&["roles"]) }),
-        request_id: String::new(),
-    };
-    let refused = ada.memberships().update_membership(request).await;
+    let refused = set_own_roles(&ada, &trust.root, &["admin", "owner"]).await;
     assert_eq!(metadata(refused, "basis").as_deref(), Some("group"));
     assert_eq!(reason(invite(&ada, &school, &ada.email).await), REFUSED);
     assert_eq!(reason(invite(&ada, &school, "bob@example.com").await), "OK");
@@ -90,7 +94,7 @@ async fn an_invitation_to_oneself_needs_direct_rights_at_its_acceptance(test_inf
     assert_eq!(reason(ada.invitations().accept_invitation(request).await), "INVITER_LOST_RIGHT");
 }
 
-async fn rights_from_a_group_make_no_owner_of_a_new_root(test_infra: TestInfra) {
+async fn t06_rights_from_a_group_make_no_owner_of_a_new_root(test_infra: TestInfra) {
     let trust = Trust::new(test_infra).await;
     let ada = trust.person("ada").await;
     trust.group("Staff", &[&ada]).await;
@@ -102,7 +106,7 @@ async fn rights_from_a_group_make_no_owner_of_a_new_root(test_infra: TestInfra) 
     assert_eq!(reason(ada.organisations().create_organisation(request).await), REFUSED);
 }
 
-async fn rights_from_a_group_do_not_replace_an_own_direct_role(test_infra: TestInfra) {
+async fn t06_rights_from_a_group_do_not_widen_an_own_direct_role(test_infra: TestInfra) {
     let trust = Trust::new(test_infra).await;
     let request = CreateRoleRequest {
         organisation_id: trust.root.clone(),
@@ -115,6 +119,21 @@ async fn rights_from_a_group_do_not_replace_an_own_direct_role(test_infra: TestI
     trust.grant(&ada, &["clerk"]).await;
     trust.group("Heads", &[&ada]).await;
     trust.map("Heads", &["owner"]).await;
+
+    let update = |permissions: &[&str]| UpdateRoleRequest {
+        role: Some(Role { id: id.clone(), permissions: texts(permissions), ..Default::default() }),
+        update_mask: Some(prost_types::FieldMask { paths: texts(&["permissions"]) }),
+        ..Default::default()
+    };
+    let wider = update(&["organisations.read", "members.read"]);
+    assert_eq!(reason(ada.roles().update_role(wider.clone()).await), REFUSED);
+    assert_eq!(reason(trust.owner.roles().update_role(wider).await), "OK");
+    assert_eq!(reason(ada.roles().update_role(update(&["organisations.read"])).await), "OK");
+    // She has the permissions of `user` directly, but not the right to grant it.
+    assert_eq!(
+        reason(set_own_roles(&ada, &trust.root, &["clerk", "owner", "user"]).await),
+        REFUSED
+    );
 
     let request = DeleteRoleRequest { id, replacement: "admin".to_owned(), ..Default::default() };
     assert_eq!(reason(ada.roles().delete_role(request.clone()).await), REFUSED);
@@ -174,6 +193,11 @@ async fn an_archived_organisation_gives_no_new_rights_until_it_is_restored(test_
     assert_eq!(held().await, ["none", "user*", "none"]);
 
     let request = RestoreOrganisationRequest { id: school, ..Default::default() };
+    let own = RestoreOrganisationRequest { id: trust.root.clone(), ..Default::default() };
+    assert_eq!(
+        reason(joiner.organisations().restore_organisation(own).await),
+        "ORGANISATION_NOT_FOUND"
+    );
     trust.owner.organisations().restore_organisation(request).await.unwrap();
     assert_eq!(held().await, ["admin*", "admin* user*", "none"]);
 }
