@@ -37,14 +37,16 @@ pub(crate) async fn delete(
         }
     };
     group_mapping_change::rebind(&change, directory, unbind).await?;
+    // The name that it had before a rename may be another group's by now.
+    use group_mapping::Column as Mapping;
+    let rename = group_mapping::Entity::update_many()
+        .col_expr(Mapping::GroupName, Expr::value(found.display_name))
+        .col_expr(Mapping::Version, Expr::col(Mapping::Version).add(1));
+    rename.clone().filter(Mapping::DisabledGroupId.eq(id)).exec(change.connection()).await?;
     if members::is_mapped(&change, id).await? {
         group_queue::add_members(&change, directory, id, change.now).await?;
-        // The name that it had before a rename may be another group's by now.
-        use group_mapping::Column as Mapping;
-        group_mapping::Entity::update_many()
-            .col_expr(Mapping::GroupName, Expr::value(found.display_name))
+        rename
             .col_expr(Mapping::FoldedName, Expr::value(found.folded_name))
-            .col_expr(Mapping::Version, Expr::col(Mapping::Version).add(1))
             .filter(Mapping::GroupId.eq(id))
             .exec(change.connection())
             .await?;

@@ -13,9 +13,9 @@ use crate::{
 };
 
 testkit::on_both_databases!(
-    a_move_to_another_root_disables_the_mappings_until_they_are_confirmed,
-    no_undo_and_no_new_group_revives_a_mapping_after_a_move,
-    a_move_ends_the_memberships_of_accounts_that_are_bound_to_what_it_leaves,
+    t10_a_move_to_another_root_disables_the_mappings_until_they_are_confirmed,
+    t10_no_undo_and_no_new_group_revives_a_mapping_after_a_move,
+    t10_a_move_ends_the_memberships_of_accounts_that_are_bound_to_what_it_leaves,
     an_owner_through_a_group_is_not_enough_for_a_new_root,
 );
 
@@ -43,7 +43,7 @@ async fn confirm(by: &Account, id: &str, validate_only: bool) -> Result<i32, Sta
     Ok(answer.into_inner().impact.unwrap().gaining)
 }
 
-async fn a_move_to_another_root_disables_the_mappings_until_they_are_confirmed(
+async fn t10_a_move_to_another_root_disables_the_mappings_until_they_are_confirmed(
     test_infra: TestInfra,
 ) {
     let (trust, school, elsewhere) = school(test_infra).await;
@@ -83,7 +83,7 @@ async fn a_move_to_another_root_disables_the_mappings_until_they_are_confirmed(
     assert_eq!(trust.fixture.history("group_mappings.update", &mapping.id).await, 3);
 }
 
-async fn no_undo_and_no_new_group_revives_a_mapping_after_a_move(test_infra: TestInfra) {
+async fn t10_no_undo_and_no_new_group_revives_a_mapping_after_a_move(test_infra: TestInfra) {
     let (trust, school, elsewhere) = school(test_infra).await;
     let operator = trust.fixture.operator();
     let ada = trust.person("ada").await;
@@ -92,6 +92,9 @@ async fn no_undo_and_no_new_group_revives_a_mapping_after_a_move(test_infra: Tes
     delete_mapping(&operator, &deleted.id, false).await.unwrap();
     let change = trust.fixture.notices(trust.directory).await.mapping_changes.remove(0);
     let waiting = trust.map("Cooks", &["user"]).await;
+    let id = trust.group("Clerks", &[]).await;
+    let renamed = trust.map("Clerks", &["approver"]).await;
+    assert_eq!(trust.rename(&id, "Office").await, "OK");
 
     move_to(&trust, &school, &elsewhere).await;
 
@@ -101,9 +104,15 @@ async fn no_undo_and_no_new_group_revives_a_mapping_after_a_move(test_infra: Tes
     let again = create_mapping(&operator, trust.mapping("Cooks", &["user"]), false).await;
     assert_eq!(reason(again), "GROUP_MAPPING_EXISTS");
     assert_eq!(confirm(&operator, &waiting.id, false).await.unwrap(), 1);
+
+    trust.group("Clerks", &[&ada]).await;
+    let request = DeleteGroupRequest { directory_id: trust.directory.to_string(), id };
+    trust.fixture.identity().groups().delete_group(request).await.unwrap();
+    confirm(&operator, &renamed.id, false).await.unwrap();
+    assert_eq!(trust.held(&ada).await, "user*", "the mapping waits for its group's last name");
 }
 
-async fn a_move_ends_the_memberships_of_accounts_that_are_bound_to_what_it_leaves(
+async fn t10_a_move_ends_the_memberships_of_accounts_that_are_bound_to_what_it_leaves(
     test_infra: TestInfra,
 ) {
     let mut trust = Trust::new(test_infra).await;
