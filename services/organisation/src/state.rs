@@ -106,7 +106,7 @@ impl Organisations {
             return call.rights(connection, organisation, self.clock.now()).await;
         }
         call.set_organisation(organisation);
-        let query = RightsQuery { subject: call.subject, organisation };
+        let query = RightsQuery { subject: call.subject, organisation, with_origins: true };
         Ok(call.usable(self.checks.run(query, self).await?, organisation))
     }
 }

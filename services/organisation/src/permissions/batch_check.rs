@@ -36,7 +36,7 @@ pub(crate) async fn batch_check(
     pairs.extend(guarded.iter().map(|it| (call.subject, it.organisation)));
     let database = service.database.read();
     let now = service.clock.now();
-    let rights = membership::rights_of_all(database, &pairs, now).await?;
+    let rights = membership::read_rights_of_all(database, &pairs, now, false).await?;
     let rights_of = |subject, at| rights.get(&(subject, at)).cloned().unwrap_or_default();
     for question in guarded {
         question.require_permission(call, rights_of(call.subject, question.organisation))?;

@@ -18,7 +18,9 @@ pub(crate) async fn check(
 ) -> Result<CheckPermissionResponse, Error> {
     let question = Question::parse(call, &request)?;
     let organisation = question.organisation;
-    let rights_of = |subject| service.checks.run(RightsQuery { subject, organisation }, service);
+    let rights_of = |subject| {
+        service.checks.run(RightsQuery { subject, organisation, with_origins: false }, service)
+    };
     if question.needs_permission(call) {
         question.require_permission(call, rights_of(call.subject).await?)?;
     }
@@ -42,6 +44,8 @@ pub(crate) async fn check(
 pub(crate) struct RightsQuery {
     pub subject: Uuid,
     pub organisation: Uuid,
+    /// See [`membership::read_rights`].
+    pub with_origins: bool,
 }
 
 impl Batched for RightsQuery {
@@ -49,8 +53,9 @@ impl Batched for RightsQuery {
     type Answer = Result<Rights, DbErr>;
 
     async fn run_one(self, service: &Organisations) -> Self::Answer {
-        let Self { subject, organisation } = self;
-        membership::rights(service.database.read(), subject, organisation, service.clock.now())
+        let Self { subject, organisation, with_origins } = self;
+        let now = service.clock.now();
+        membership::read_rights(service.database.read(), subject, organisation, now, with_origins)
             .await
     }
 
@@ -59,7 +64,10 @@ impl Batched for RightsQuery {
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
         let pairs: Vec<_> = queries.iter().map(|it| (it.subject, it.organisation)).collect();
-        let query = membership::rights_of_all(service.database.read(), &pairs, service.clock.now());
+        let with_origins = queries.iter().any(|it| it.with_origins);
+        let now = service.clock.now();
+        let query =
+            membership::read_rights_of_all(service.database.read(), &pairs, now, with_origins);
         let rights = with_half_deadline(query).await??;
         Ok(pairs
             .iter()
@@ -86,13 +94,17 @@ mod tests {
         let child = fixture.organisation(&owner, "Child", &root).await;
         let ada = fixture.member("ada@example.com", &child, &["admin"]).await;
         let checks = [(&ada, &root), (&owner, &child), (&ada, &child), (&ada, &root)];
-        let queries = checks
-            .map(|(who, at)| RightsQuery { subject: who.id, organisation: at.parse().unwrap() });
+        let queries = checks.map(|(who, at)| RightsQuery {
+            subject: who.id,
+            organisation: at.parse().unwrap(),
+            with_origins: who.id == owner.id,
+        });
         let answers = RightsQuery::run_batch(queries.to_vec(), &fixture.service).await.unwrap();
         let rights: Vec<_> = answers.into_iter().map(|it| it.unwrap().unwrap()).collect();
         let allowed: Vec<_> =
             rights.iter().map(|it| it.allow(Permission::InvitationsCreate)).collect();
         assert_eq!(allowed, [false, true, true, false]);
+        assert!(!rights[1].held[0].is_from_group, "the owner's lookup has asked for origins");
     }
 
     async fn rights_are_inherited_downward_only(test_infra: TestInfra) {

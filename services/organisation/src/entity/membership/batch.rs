@@ -31,6 +31,16 @@ pub(crate) async fn rights_of_all(
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), Rights>, DbErr> {
+    read_rights_of_all(connection, pairs, now, true).await
+}
+
+/// Returns the rights for many pairs. [`super::read_rights`] describes `with_origins`.
+pub(crate) async fn read_rights_of_all(
+    connection: &db::Connection,
+    pairs: &[(Uuid, Uuid)],
+    now: Time,
+    with_origins: bool,
+) -> Result<HashMap<(Uuid, Uuid), Rights>, DbErr> {
     let Some(keys) = db::key_table(connection, pairs.iter().copied()) else {
         return Ok(HashMap::new());
     };
@@ -40,7 +50,7 @@ pub(crate) async fn rights_of_all(
     QueryTrait::query(&mut above)
         .inner_join(keys, Expr::col(("keys", "column2")).equals(organisation));
     let above = above.join(JoinType::InnerJoin, organisation::of_ancestor_row());
-    let rows = columns(join_held_roles(connection, above, subject, now))
+    let rows = columns(join_held_roles(connection, above, subject, now), with_origins)
         .column(membership_role::Column::SubjectId)
         .column(ancestor::Column::OrganisationId)
         .into_model::<SubjectRoleRow>()
