@@ -22,7 +22,7 @@ use super::{
 use crate::{
     Organisations,
     entity::{
-        group_member, invitation, membership, person,
+        group_member, invitation, membership, onboarding, person,
         repair::{self, Kind},
     },
 };
@@ -80,7 +80,13 @@ pub(super) async fn compare_page(service: &Organisations) -> Result<bool, DbErr>
     }
     let (stale, last_id) = if after_id.is_nil() {
         let stale = directories::compare(service).await?;
-        (Vec::from_iter(stale.into_iter().map(|id| (Kind::Directory, id))), Some(BEFORE_ACCOUNTS))
+        let stale = stale.into_iter().map(|id| (Kind::Directory, id));
+        // These accounts invite without a membership, so no later page has them.
+        let open = onboarding::Entity::find().filter(onboarding::is_open()).select_only();
+        let accounts = open.column(onboarding::Column::AccountId).distinct().into_tuple::<Uuid>();
+        let accounts = accounts.all(database.read()).await?;
+        let accounts = accounts.into_iter().map(|id| (Kind::ServiceAccount, id));
+        (Vec::from_iter(stale.chain(accounts)), Some(BEFORE_ACCOUNTS))
     } else {
         let ids = next_ids(service, after_id, &originals.ids).await?;
         (compare_accounts(service, &ids).await?, ids.last().copied())

@@ -1,7 +1,7 @@
 //! Finds and ends what a removed user or service account still has.
 
 use api::identity::v1::{
-    GetServiceAccountRequest, User, UserStatus,
+    GetServiceAccountRequest, ServiceAccount, User, UserStatus,
     service_account_service_client::ServiceAccountServiceClient,
 };
 use kernel::AuditAction;
@@ -13,7 +13,7 @@ use crate::{
     change::Change,
     consequences::{AccountEffect, endings, settlement},
     entity::{
-        former_subject, group_member,
+        audit_record, former_subject, group_member,
         invitation::{self, Column, State},
         membership,
         repair::{self, Kind},
@@ -60,21 +60,30 @@ pub(super) async fn end_user(
     Ok(())
 }
 
-/// Suspends the memberships of a missing service account, and later ends them. Returns true if any has changed.
+/// Records the state of a service account, on which its invitations depend. Returns true if anything has changed.
+///
+/// The memberships of a missing account are suspended, and later ended.
 pub(super) async fn follow_service_account(
     service: &Organisations,
     id: Uuid,
 ) -> Result<bool, DbErr> {
+    if id == kernel::PROVISIONING_ID {
+        return Ok(false);
+    }
+    let database = service.database.read();
+    let was_stopped = audit_record::stopped_accounts(database, [id].into()).await?.contains(&id);
     let mut client = ServiceAccountServiceClient::new(identity(service).await?);
     let request = GetServiceAccountRequest { id: id.to_string() };
-    if id == kernel::PROVISIONING_ID || found(client.get_service_account(request).await)?.is_some()
-    {
-        return set_suspended(service, id, false).await;
+    if let Some(answer) = found(client.get_service_account(request).await)? {
+        return copy_state(service, id, answer.service_account, was_stopped).await;
     }
     require_same_platform(service).await?;
+    if memberships_of(id).one(database).await?.is_none() {
+        return copy_state(service, id, None, was_stopped).await;
+    }
     let now = service.clock.now();
     if !repair::confirm_conflict(&service.database, Kind::ServiceAccount, id, now).await? {
-        return set_suspended(service, id, true).await.and(Err(conflict_error()));
+        return copy_state(service, id, None, was_stopped).await.and(Err(conflict_error()));
     }
     let change = service.begin_as_usher(AuditAction::ServiceAccountsDelete).await?;
     if memberships_of(id).lock_exclusive().one(change.connection()).await?.is_none() {
@@ -85,14 +94,22 @@ pub(super) async fn follow_service_account(
     change.commit_as_usher().await.map(|()| true)
 }
 
-async fn set_suspended(service: &Organisations, id: Uuid, is_missing: bool) -> Result<bool, DbErr> {
+async fn copy_state(
+    service: &Organisations,
+    id: Uuid,
+    original: Option<ServiceAccount>,
+    was_stopped: bool,
+) -> Result<bool, DbErr> {
     use AuditAction::{ServiceAccountsDisable, ServiceAccountsEnable};
-    let action = if is_missing { ServiceAccountsDisable } else { ServiceAccountsEnable };
+    let is_missing = original.is_none();
+    let is_stopped = original.is_none_or(|it| it.disabled);
+    let action = if is_stopped { ServiceAccountsDisable } else { ServiceAccountsEnable };
     let change = service.begin_as_usher(action).await?;
-    if !bookkeeping::copy_suspension(&change, id, is_missing, change.now).await? {
+    if bookkeeping::copy_suspension(&change, id, is_missing, change.now).await? {
+        AccountEffect::of_restriction(is_missing).apply(&change, id).await?;
+    } else if is_stopped == was_stopped {
         return Ok(false);
     }
-    AccountEffect::of_restriction(is_missing).apply(&change, id).await?;
     change.record(repair_record("service_account", id)).await?;
     change.commit_as_usher().await.map(|()| true)
 }

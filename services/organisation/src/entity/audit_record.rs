@@ -98,7 +98,7 @@ pub(crate) async fn last_time(
 /// Returns those of the service accounts that are disabled or deleted.
 ///
 /// Only the audit log has this fact here, and every release writes it. The time of the event decides, because events
-/// can change places.
+/// can change places. Records are never deleted, and a full sync adds those of lost events.
 pub(crate) async fn stopped_accounts(
     connection: &db::Connection,
     accounts: BTreeSet<Uuid>,
@@ -111,8 +111,7 @@ pub(crate) async fn stopped_accounts(
     let records = Entity::find()
         .filter(Column::TargetId.is_in(accounts))
         .filter(Column::Action.is_in(actions.map(|it| it.as_str())))
-        // The records of a full sync and of ended memberships have details, and do not tell the state.
-        .filter(Column::Details.eq(""))
+        .filter(Column::TargetKind.eq("service_account"))
         .order_by_asc(Column::At)
         .order_by_asc(Column::Id);
     let records = records.all(connection).await?.into_iter();

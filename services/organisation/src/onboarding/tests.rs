@@ -20,6 +20,7 @@ testkit::on_both_databases!(
     the_scope_gives_no_other_role_anywhere,
     a_refused_call_creates_nothing,
     the_invitations_of_a_disabled_or_deleted_account_stop,
+    a_full_sync_makes_up_for_the_lost_events_of_an_account,
     the_account_names_no_other_owner_once_staff_have_revoked_its_invitation,
 );
 
@@ -219,6 +220,26 @@ async fn the_invitations_of_a_disabled_or_deleted_account_stop(test_infra: TestI
 
     assert_eq!(reissue(&fixture.operator(), &first).await, "OK");
     assert_eq!(accept(&ada, &first).await, "OK");
+}
+
+async fn a_full_sync_makes_up_for_the_lost_events_of_an_account(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    fixture.tell_originals(Vec::new());
+    fixture.platform_owner().await;
+    let billing = fixture.account("billing", SCOPE);
+    let (_, first) = onboard(&billing, customer()).await.unwrap();
+    let (_, second) = onboard(&billing, customer()).await.unwrap();
+    let ada = fixture.person("ada@example.com");
+    for (is_disabled, expected) in [(true, "INVITER_LOST_RIGHT"), (false, "OK")] {
+        fixture.set_disabled(billing.id, is_disabled);
+        fixture.sync_copies().await;
+        assert_eq!(accept(&ada, &first).await, expected);
+    }
+    fixture.remove_service_account(billing.id);
+    fixture.sync_copies().await;
+    assert_eq!(accept(&ada, &second).await, "INVITER_LOST_RIGHT");
+    assert_eq!(fixture.sync_copies().await, (0, 0));
 }
 
 async fn the_account_names_no_other_owner_once_staff_have_revoked_its_invitation(

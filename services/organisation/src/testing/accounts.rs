@@ -174,6 +174,12 @@ impl super::TestService {
         self.accounts.services.lock().unwrap().remove(&id.to_string());
     }
 
+    /// Disables or enables a service account, without an event.
+    pub(crate) fn set_disabled(&self, id: Uuid, is_disabled: bool) {
+        self.accounts.services.lock().unwrap().get_mut(&id.to_string()).unwrap().disabled =
+            is_disabled;
+    }
+
     /// Returns the names that the identity service was asked to propose.
     pub(crate) fn proposed_names(&self) -> Vec<String> {
         self.accounts.proposed_names.lock().unwrap().clone()
