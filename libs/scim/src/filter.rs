@@ -146,8 +146,8 @@ pub(crate) fn terms(text: &str, schema: &str) -> Result<Vec<Term>, Error> {
         return Err(UNSUPPORTED);
     }
     let mut terms = Vec::new();
-    let parse = |text: &str| standardise(text).parse::<Filter>().ok();
-    let mut open = vec![parse(text).or_else(|| parse(&quote(text)?)).ok_or(UNSUPPORTED)?];
+    let text = quote(text).unwrap_or_else(|| standardise(text));
+    let mut open = vec![text.parse::<Filter>().map_err(|_| UNSUPPORTED)?];
     while let Some(filter) = open.pop() {
         match filter {
             Filter::Attr(comparison) => terms.push(term("", comparison, schema)?),
@@ -191,7 +191,9 @@ fn quote(text: &str) -> Option<String> {
     let (attribute, value) = text.trim().split_once(" eq ")?;
     let is_one = |word: &str| !["and", "or", "eq"].contains(&word.to_ascii_lowercase().as_str());
     let is_bare = !text.contains(['"', '[', ']', '(', ')']) && value.split(' ').all(is_one);
-    is_bare.then(|| format!("{attribute} eq {}", Value::from(value)))
+    let is_literal =
+        ["true", "false", "null"].contains(&value.trim().to_ascii_lowercase().as_str());
+    (is_bare && !is_literal).then(|| format!("{attribute} eq {}", Value::from(value)))
 }
 
 /// Rewrites Entra ID's `emails[type eq "work"].value eq "x"`, which the RFC's grammar lacks, as

@@ -89,6 +89,14 @@ impl User {
         emails.chain([self.user_name.as_str()]).filter(|it| !is_renamed(it)).collect()
     }
 
+    /// Returns the user with the `userName` that they had before Entra ID renamed them for deletion.
+    pub fn with_original_name(mut self) -> Self {
+        if is_renamed(&self.user_name) && self.user_name.contains('@') {
+            self.user_name.drain(..32);
+        }
+        self
+    }
+
     /// Returns the name for the account: given and family name, else `name.formatted`, else `displayName`.
     ///
     /// A given or family name alone is the last choice.

@@ -85,6 +85,7 @@ fn a_single_value_may_lack_its_quotation_marks() {
         users("userName eq quinn@staff.example"),
         users(r#"userName eq "quinn@staff.example""#)
     );
+    assert_eq!(users("userName eq 10442"), users(r#"userName eq "10442""#));
     assert_eq!(groups("displayName eq Head Teachers"), groups(r#"displayName eq "Head Teachers""#));
 }
 
