@@ -1,7 +1,8 @@
 use db::{Database, Transaction};
 use kernel::Time;
 use sea_orm::{
-    IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::Func,
 };
 
 use super::directory_conflict::CONFLICT_RETENTION;
@@ -55,13 +56,22 @@ pub(crate) async fn append(tx: &Transaction, request: Model) -> Result<(), DbErr
         .map(drop)
 }
 
+/// Clears the names in the requests that were about a person. `names` are theirs, in lower case.
+pub(crate) async fn erase_names(
+    tx: &Transaction,
+    user: Uuid,
+    names: &[String],
+) -> Result<(), DbErr> {
+    let is_named = Func::lower(Expr::col(Column::ResourceName)).is_in(names);
+    clear_names(tx, is_named.or(Column::ConflictId.eq(user))).await
+}
+
 /// Clears the names in old requests. They may be those of people who have no account that could be erased.
 pub(crate) async fn prune_names(database: &Database, now: Time) -> Result<(), DbErr> {
-    Entity::update_many()
-        .col_expr(Column::ResourceName, Expr::value(""))
-        .filter(Column::ResourceName.ne(""))
-        .filter(Column::RequestedAt.lt(now - CONFLICT_RETENTION))
-        .exec(database.write())
-        .await
-        .map(drop)
+    clear_names(database.write(), Column::RequestedAt.lt(now - CONFLICT_RETENTION)).await
+}
+
+async fn clear_names(connection: &db::Connection, property: Expr) -> Result<(), DbErr> {
+    let update = Entity::update_many().col_expr(Column::ResourceName, Expr::value(""));
+    update.filter(Column::ResourceName.ne("").and(property)).exec(connection).await.map(drop)
 }

@@ -103,6 +103,9 @@ impl Model {
             }),
             emails: record.emails.iter().map(contact).collect(),
             phone_numbers: record.phone_numbers.iter().map(contact).collect(),
+            preferred_language: record.preferred_language.unwrap_or_default(),
+            locale: record.locale.unwrap_or_default(),
+            time_zone: record.timezone.unwrap_or_default(),
             created_at: Some(api::timestamp(self.created_at)),
             updated_at: Some(api::timestamp(self.updated_at)),
         })

@@ -13,7 +13,7 @@ use tonic_types::StatusExt as _;
 use crate::{
     Identity,
     device::network::ClientNetwork,
-    entity::{former_user, session, ticket, user},
+    entity::{directory_conflict, former_user, scim_request, scim_user, session, ticket, user},
     error::Error,
     events::publish_change,
     passwords::current::lock_own,
@@ -75,6 +75,15 @@ pub(crate) async fn erase(
     ticket::Entity::delete_many()
         .filter(ticket::Column::Purpose.eq(ticket::Purpose::SignUp))
         .filter(ticket::Column::Address.eq(&user.email))
+        .exec(&*tx)
+        .await?;
+    // So can a conflict or a refused SCIM request.
+    let records = scim_user::records_of(&tx, id).await?;
+    let mut names = Vec::from_iter(records.iter().map(|it| it.user_name.to_lowercase()));
+    names.push(user.email.clone());
+    scim_request::erase_names(&tx, id, &names).await?;
+    directory_conflict::Entity::delete_many()
+        .filter(directory_conflict::Column::ClaimantEmail.is_in(names))
         .exec(&*tx)
         .await?;
     former_user::remove_user(&tx, &user, former_user::RemovalReason::Erased, now).await?;

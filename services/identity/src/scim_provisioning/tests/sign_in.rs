@@ -226,6 +226,7 @@ async fn a_person_gets_their_own_scim_record_for_the_download(test_infra: TestIn
     let sent = json!({
         "userName": "Ada",
         "externalId": "A1",
+        "timezone": "Europe/London",
         "name": {"middleName": "Augusta"},
         "emails": [{"value": STAFF.0, "type": "work", "primary": true}],
         "phoneNumbers": [{"value": "030 901820"}],
@@ -236,6 +237,7 @@ async fn a_person_gets_their_own_scim_record_for_the_download(test_infra: TestIn
     let [record] = records.as_slice() else { panic!("{records:?}") };
     assert_eq!((&*record.user_name, &*record.external_id), ("Ada", "A1"));
     assert_eq!(record.name.as_ref().unwrap().middle_name, "Augusta");
+    assert_eq!(record.time_zone, "Europe/London");
     let email = &record.emails[0];
     assert_eq!((&*email.value, &*email.kind, email.is_primary), (STAFF.0, "work", true));
     assert_eq!(record.phone_numbers[0].value, "030 901820");

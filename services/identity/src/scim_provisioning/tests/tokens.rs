@@ -16,7 +16,7 @@ testkit::on_both_databases!(
     a_token_is_stored_hashed_and_rotates_with_an_overlap,
     only_the_platform_owner_manages_scim_tokens,
     a_token_reaches_no_user_of_another_directory,
-    the_request_log_is_bounded_and_has_no_personal_data,
+    the_request_log_is_bounded_and_quotes_only_a_refused_name,
     requests_over_the_rate_limit_wait_and_are_not_logged,
 );
 
@@ -122,7 +122,7 @@ async fn a_token_reaches_no_user_of_another_directory(test_infra: TestInfra) {
     assert_eq!(scene.send_with(&other, "POST /Users", same_name).await.0, 201);
 }
 
-async fn the_request_log_is_bounded_and_has_no_personal_data(test_infra: TestInfra) {
+async fn the_request_log_is_bounded_and_quotes_only_a_refused_name(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let created = scene.answer(request(&scene.token, "POST /Users", &named(BOB))).await;
     let status = scene.status().await;
@@ -140,9 +140,13 @@ async fn the_request_log_is_bounded_and_has_no_personal_data(test_infra: TestInf
     let statuses = Vec::from_iter(requests.iter().map(|it| it.status));
     assert_eq!(statuses, [vec![200; 50], vec![413, 404, 400]].concat());
     assert_eq!((&*requests[52].method, &*requests[52].endpoint), ("POST", "Users"));
-    assert!(!format!("{requests:?}").contains("bob"));
+    assert_eq!(requests[52].resource_name, "bob@foreign.example");
+    assert_eq!(format!("{requests:?}").matches("bob").count(), 1);
     let database = &scene.fixture.database;
     assert_eq!(scim_request::Entity::find().count(database.read()).await.unwrap(), 53);
+    let later = scene.fixture.test_infra.infra.clock.now() + Duration::days(91);
+    scim_request::prune_names(database, later).await.unwrap();
+    assert_eq!(scene.status().await.requests[52].resource_name, "");
 
     database.write().execute_unprepared("DROP TABLE scim_requests").await.unwrap();
     assert_eq!(scene.set_active(id, false).await, 200, "a request does not depend on its log");
