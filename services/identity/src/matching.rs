@@ -1,17 +1,22 @@
 //! Reads the accounts that may be those of a directory's person. [`crate::domain::matching`] decides among them.
+//!
+//! Each key has a query of its own. For keys that are joined by `OR`, SQLite reads all users.
 
-use db::{Connection, DbErr};
+use std::collections::BTreeSet;
+
+use db::{Connection, DbErr, by_keys};
 use kernel::{Clock, EmailAddress, Uuid};
-use sea_orm::{
-    ColumnTrait as _, Condition, EntityTrait as _, ExprTrait as _, QueryFilter as _,
-    QueryOrder as _, QuerySelect as _, Select, sea_query::LockType,
-};
+use sea_orm::{EntityTrait as _, QuerySelect as _, sea_query::LockType};
 
 use crate::{
     domain::matching::{self, Address, Candidate, Identifier, Match, Source, State, is_stable},
     entity::{
         directory_conflict::{self, Claimant},
-        scim_user::{self, caseless_hash, exact_hash},
+        scim_user::{
+            self,
+            Column::{DirectoryId, EmailHash, ExternalIdHash, UserNameHash},
+            caseless_hash, exact_hash,
+        },
         user::{self, Cause, Column, Status},
     },
 };
@@ -49,6 +54,55 @@ impl Account {
     }
 }
 
+/// The values of a SCIM record by which the rows of accounts are found.
+pub(crate) struct Keys {
+    addresses: Vec<String>,
+    subject: Option<(Uuid, String)>,
+    /// The hash of a stable `externalId`.
+    stable_hash: Option<Vec<u8>>,
+}
+
+impl Keys {
+    pub(crate) fn new(directory: Uuid, domains: &[String], record: &scim::User) -> Self {
+        Self {
+            addresses: scim_user::addresses_at(record, domains).map(String::from).collect(),
+            subject: record.external_id.clone().map(|it| (directory, it)),
+            stable_hash: record.external_id.as_deref().filter(|it| is_stable(it)).map(exact_hash),
+        }
+    }
+
+    /// Returns the accounts that have one of these keys, some perhaps twice.
+    pub(crate) async fn holders(
+        connection: &Connection,
+        keys: &[Self],
+    ) -> Result<Vec<user::Model>, DbErr> {
+        let addresses = Vec::from_iter(keys.iter().flat_map(|it| it.addresses.clone()));
+        let subjects = Vec::from_iter(keys.iter().filter_map(|it| it.subject.clone()));
+        let hashes = Vec::from_iter(keys.iter().filter_map(|it| it.stable_hash.clone()));
+        let mut users = Vec::new();
+        for query in [
+            by_keys::<user::Entity, _>(connection, &[Column::Email], addresses),
+            by_keys(connection, &[Column::DirectoryId, Column::DirectorySubject], subjects),
+            by_keys(connection, &[Column::LeaverExternalIdHash], hashes),
+        ] {
+            users.extend(query.all(connection).await?);
+        }
+        Ok(users)
+    }
+
+    pub(crate) fn is_held_by(&self, user: &user::Model) -> bool {
+        self.addresses.contains(&user.email)
+            || self.is_subject_of(user)
+            || self.stable_hash.is_some() && self.stable_hash == user.leaver_external_id_hash
+    }
+
+    fn is_subject_of(&self, user: &user::Model) -> bool {
+        self.subject.as_ref().is_some_and(|(directory, subject)| {
+            user.directory_id == Some(*directory) && user.directory_subject == *subject
+        })
+    }
+}
+
 impl Candidates {
     /// Reads the candidates for a SCIM record. With `lock`, it locks their rows.
     pub(crate) async fn of_record(
@@ -59,25 +113,17 @@ impl Candidates {
         lock: bool,
     ) -> Result<Self, DbErr> {
         let main = scim_user::main_addresses(record, domains);
-        let all = Vec::from_iter(scim_user::addresses_at(record, domains).map(String::from));
+        let keys = Keys::new(directory, domains, record);
         let external_id = record.external_id.as_deref();
         let hash = external_id.map(exact_hash);
-        let stable_hash = external_id.filter(|it| is_stable(it)).map(exact_hash);
         let user_name_hash = caseless_hash(&record.user_name);
 
-        let is_named = Condition::any()
-            .add(scim_user::Column::UserNameHash.eq(user_name_hash.clone()))
-            .add_option(stable_hash.clone().map(|it| scim_user::Column::ExternalIdHash.eq(it)));
-        let has_left =
-            |hash| Column::ProvisionedBy.eq(directory).and(Column::LeaverExternalIdHash.eq(hash));
-        let is_linked = |id| Column::DirectoryId.eq(directory).and(Column::DirectorySubject.eq(id));
-        let users = Condition::any()
-            .add(Column::Id.is_in(owners(connection, directory, is_named).await?))
-            .add(Column::Email.is_in(&all))
-            .add_option(external_id.map(is_linked))
-            .add_option(stable_hash.clone().map(has_left));
-        let users = user::Entity::find().filter(users);
-        let users = if lock { users.lock(LockType::NoKeyUpdate) } else { users };
+        let mut ids = owners(connection, directory, UserNameHash, &user_name_hash).await?;
+        if let Some(hash) = &keys.stable_hash {
+            ids.extend(owners(connection, directory, ExternalIdHash, hash).await?);
+        }
+        let holders = Keys::holders(connection, std::slice::from_ref(&keys)).await?;
+        ids.extend(holders.iter().map(|it| it.id));
         let claimant = Claimant {
             directory,
             id: external_id.unwrap_or_default().to_owned(),
@@ -86,29 +132,28 @@ impl Candidates {
             email: main.first().cloned().unwrap_or_default(),
         };
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
-        let mut found = Self::read(connection, claimant, users, decisions).await?;
+        let mut found = Self::read(connection, claimant, ids, decisions, lock).await?;
         for Account { candidate, user, record } in &mut found.accounts {
             let known_hash = match (candidate.state, &record) {
                 (State::Leaver, _) => Some(&user.leaver_external_id_hash),
                 (_, record) => record.as_ref().map(|it| &it.external_id_hash),
             };
-            let is_subject = user.directory_id == Some(directory)
-                && external_id == Some(user.directory_subject.as_str());
+            let is_subject = keys.is_subject_of(user);
             candidate.identifier = match known_hash {
                 _ if decision(&found.decisions, user.id) == Some(true) || is_subject => {
                     Identifier::Same
                 }
                 None => Identifier::Unknown,
                 Some(known) if *known != hash => Identifier::Other,
-                Some(_) if stable_hash.is_some() => Identifier::Same,
-                Some(_) if all.contains(&user.email) => Identifier::Alike,
+                Some(_) if keys.stable_hash.is_some() => Identifier::Same,
+                Some(_) if keys.addresses.contains(&user.email) => Identifier::Alike,
                 Some(_) => Identifier::Unknown,
             };
             candidate.address = if main.contains(&user.email) {
                 main_or_given_up(user, record.as_ref(), domains)?
             } else if record.as_ref().is_some_and(|it| it.user_name_hash == user_name_hash) {
                 Address::Main
-            } else if all.contains(&user.email)
+            } else if keys.addresses.contains(&user.email)
                 && decision(&found.decisions, user.id) != Some(false)
             {
                 Address::Alias
@@ -130,27 +175,24 @@ impl Candidates {
     ) -> Result<Self, DbErr> {
         let directory = claimant.directory;
         let subject = claimant.id.clone();
-        let email = email.map(EmailAddress::as_str);
-        let has_subject = scim_user::Column::ExternalIdHash.eq(exact_hash(&subject));
-        let mut by_subject = owners(connection, directory, has_subject.into()).await?;
+        let mut by_subject =
+            owners(connection, directory, ExternalIdHash, &exact_hash(&subject)).await?;
         // An `externalId` that two users have names neither.
         if by_subject.len() > 1 {
             by_subject.clear();
         }
         let mut ids = by_subject.clone();
-        if let Some(hash) = email.map(caseless_hash) {
-            let has_address = Condition::any()
-                .add(scim_user::Column::EmailHash.eq(hash.clone()))
-                .add(scim_user::Column::UserNameHash.eq(hash));
-            ids.extend(owners(connection, directory, has_address).await?);
+        if let Some(email) = email {
+            for column in [EmailHash, UserNameHash] {
+                ids.extend(
+                    owners(connection, directory, column, &caseless_hash(email.as_str())).await?,
+                );
+            }
+            ids.extend(user::of_email(email).one(connection).await?.map(|it| it.id));
         }
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
         ids.extend(decisions.iter().map(|it| it.account_id));
-        let users = Condition::any()
-            .add(Column::Id.is_in(ids))
-            .add_option(email.map(|it| Column::Email.eq(it)));
-        let users = user::Entity::find().filter(users);
-        let mut found = Self::read(connection, claimant, users, decisions).await?;
+        let mut found = Self::read(connection, claimant, ids, decisions, false).await?;
         for Account { candidate, user, record } in &mut found.accounts {
             let is_reached = user.provisioned_by == Some(directory) && user.is_at(domains);
             candidate.identifier = match is_reached && by_subject.contains(&user.id) {
@@ -164,7 +206,7 @@ impl Candidates {
                 Some(record) => scim_user::main_addresses(&record.parse_record()?, domains),
                 None => Vec::new(),
             };
-            candidate.address = match email {
+            candidate.address = match email.map(EmailAddress::as_str) {
                 Some(email) if email == user.email => {
                     main_or_given_up(user, record.as_ref(), domains)?
                 }
@@ -179,11 +221,17 @@ impl Candidates {
     async fn read(
         connection: &Connection,
         claimant: Claimant,
-        users: Select<user::Entity>,
+        ids: BTreeSet<Uuid>,
         decisions: Vec<directory_conflict::Model>,
+        lock: bool,
     ) -> Result<Self, DbErr> {
         let directory = claimant.directory;
-        let users = users.order_by_asc(Column::Id).all(connection).await?;
+        let mut users = Vec::new();
+        for id in ids {
+            let user = user::Entity::find_by_id(id);
+            let user = if lock { user.lock(LockType::NoKeyUpdate) } else { user };
+            users.extend(user.one(connection).await?);
+        }
         let keys = Vec::from_iter(users.iter().map(|it| (it.id, directory)));
         let records = scim_user::by_keys(connection, keys).await?;
         let account = |user: user::Model| {
@@ -252,12 +300,14 @@ fn decision(decisions: &[directory_conflict::Model], account: Uuid) -> Option<bo
     decisions.iter().find(|it| it.account_id == account)?.is_same_person
 }
 
-/// Returns the accounts of a directory's records with a property.
+/// Returns the accounts of a directory's records that have this hash in a column.
 async fn owners(
     connection: &Connection,
     directory: Uuid,
-    property: Condition,
-) -> Result<Vec<Uuid>, DbErr> {
-    let records = scim_user::of(directory).filter(property).limit(RECORDS);
-    records.select_only().column(scim_user::Column::UserId).into_tuple().all(connection).await
+    column: scim_user::Column,
+    hash: &[u8],
+) -> Result<BTreeSet<Uuid>, DbErr> {
+    let key = (hash.to_vec(), directory);
+    let records = by_keys::<scim_user::Entity, _>(connection, &[column, DirectoryId], [key]);
+    Ok(records.limit(RECORDS).all(connection).await?.iter().map(|it| it.user_id).collect())
 }
