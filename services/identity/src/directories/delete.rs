@@ -1,6 +1,6 @@
 use api::identity::v1::{DeleteDirectoryRequest, DeleteDirectoryResponse};
-use kernel::{Fields, parse_id};
-use sea_orm::{ColumnTrait, EntityTrait};
+use kernel::{Fields, Uuid, parse_id};
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, sea_query::Expr};
 use service::Caller;
 
 use super::publish_change;
@@ -35,7 +35,12 @@ pub(crate) async fn delete(
     let ended = identity
         .end_directory_sessions(&tx, &Vec::from_iter(people.iter().map(|it| it.id)))
         .await?;
-    user::release_all(&tx, id, identity.clock.now()).await?;
+    user::Entity::update_many()
+        .col_expr(user::Column::ProvisionedBy, Expr::value(None::<Uuid>))
+        .col_expr(user::Column::UpdatedAt, user::updated_at(identity.clock.now()))
+        .filter(user::Column::ProvisionedBy.eq(id))
+        .exec(&*tx)
+        .await?;
     directory::Entity::delete_by_id(id).exec(&*tx).await?;
     db::resource_keys::release(&tx, id).await?;
     row.version += 1;

@@ -2,7 +2,7 @@ use api::identity::v1::{SearchDirectoriesRequest, SearchDirectoriesResponse};
 use cache::RateLimited;
 use futures::future::join_all;
 use kernel::{Fields, Permission, fold, parse_id};
-use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
+use sea_orm::{ColumnTrait, QueryFilter};
 use service::Caller;
 
 use super::ldap::{self, LdapFailure, MAX_PEOPLE};

@@ -308,17 +308,6 @@ pub(crate) async fn set_causes(
         .map(drop)
 }
 
-/// Makes all accounts that a directory provisions ordinary ones.
-pub(crate) async fn release_all(tx: &Transaction, directory: Uuid, now: Time) -> Result<(), DbErr> {
-    Entity::update_many()
-        .col_expr(Column::ProvisionedBy, Expr::value(None::<Uuid>))
-        .col_expr(Column::UpdatedAt, updated_at(now))
-        .filter(Column::ProvisionedBy.eq(directory))
-        .exec(&**tx)
-        .await
-        .map(drop)
-}
-
 /// Selects the account that has this identity in a directory.
 pub(crate) fn of_subject(directory: Uuid, subject: &str) -> Select<Entity> {
     Entity::find()

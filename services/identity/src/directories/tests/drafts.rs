@@ -15,7 +15,7 @@ async fn a_draft_affects_nobody_until_its_trial_has_passed_and_it_is_activated(
     let owner = fixture.owner().await;
     let client_secret = Issuer::CLIENT_SECRET.to_owned();
     let mistyped =
-        Directory { issuer: format!("{}x", issuer.url), client_secret, ..earlier.clone() };
+        Directory { issuer: format!("{}/x", issuer.url), client_secret, ..earlier.clone() };
     let request =
         CreateDirectoryRequest { directory: Some(mistyped), as_draft: true, ..Default::default() };
     assert_eq!(
@@ -50,7 +50,7 @@ async fn a_draft_affects_nobody_until_its_trial_has_passed_and_it_is_activated(
         )
     };
     let effects = async || {
-        let found = fixture
+        let found = owner
             .directories()
             .find_directory(FindDirectoryRequest { email: STAFF.0.to_owned() })
             .await;
