@@ -13,6 +13,7 @@ mod accounts;
 pub(crate) mod answer_request;
 pub(crate) mod check_token;
 mod conflicts;
+pub(crate) mod find_twins;
 pub(crate) mod get_status;
 mod groups;
 pub(crate) mod metrics;

@@ -13,7 +13,7 @@ use crate::{
     directories, email_changes,
     entity::{self, client_session, device_login, remembered_browser, session, ticket},
     error::Error,
-    factors, openid, passwords, sessions, sign_in, sign_in_history, users,
+    factors, openid, passwords, scim_provisioning, sessions, sign_in, sign_in_history, users,
 };
 
 pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
@@ -33,6 +33,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
             Box::pin(passwords::metrics::measure(&it.database))
         }),
         prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
+        hourly("identity.twins-search", |it| Box::pin(scim_provisioning::find_twins::run(it))),
         prune("identity.conflicts-prune", |it, now| {
             Box::pin(entity::directory_conflict::prune(it, now))
         }),

@@ -49,7 +49,10 @@ pub(crate) async fn list(
     let user_of = |id| users.iter().find(|it| it.id == id);
     let mut conflicts = Vec::new();
     for row in page.rows {
-        let Some(account) = user_of(row.account_id).filter(|it| row.is_open(it)) else { continue };
+        let Some(account) = user_of(row.account_id) else { continue };
+        if !row.is_open(database, account).await? {
+            continue;
+        }
         let recorded = match row.kind() {
             Kind::FormerAddress | Kind::Renamed => {
                 scim_user::new_address(database, account).await?

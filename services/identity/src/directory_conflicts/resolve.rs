@@ -53,8 +53,12 @@ pub(crate) async fn resolve(
     let tx = identity.database.begin().await?;
     let account = user::lock(&tx, account_id).await?.ok_or(Error::ConflictNotFound)?;
     let conflict = Entity::find_by_id(id).lock_exclusive().one(&*tx).await?;
-    let conflict = conflict.filter(|it| it.is_open(&account)).ok_or(Error::ConflictNotFound)?;
-    if !if is_same { conflict.can_be_same(&account) } else { conflict.can_be_different(&account) } {
+    let conflict = conflict.ok_or(Error::ConflictNotFound)?;
+    if !conflict.is_open(&tx, &account).await? {
+        return Err(Error::ConflictNotFound);
+    }
+    let resolves = if is_same { Model::can_be_same } else { Model::can_be_different };
+    if !resolves(&conflict, &account) {
         return Err(Error::ConflictNotResolved);
     }
     let directory = conflict.directory_id;
@@ -133,13 +137,10 @@ impl Change<'_> {
             return Ok(false);
         }
         // A colleague who was only renamed stays in.
-        if conflict.kind() == Kind::FormerAddress {
-            if let Some(email) = scim_user::new_address(tx, &self.account).await? {
-                return self.take_address(email).await.map(|()| false);
-            }
-            if !scim_user::is_address_given_up(tx, &self.account).await? {
-                return Err(Error::ConflictNotFound);
-            }
+        if conflict.kind() == Kind::FormerAddress
+            && let Some(email) = scim_user::new_address(tx, &self.account).await?
+        {
+            return self.take_address(email).await.map(|()| false);
         }
         // A leaver keeps their identifier, by which the directory can bring them back.
         if !self.account.has_cause(Cause::Directory) {

@@ -7,8 +7,8 @@ use sea_orm::{
 };
 
 use super::{
-    scim_user::exact_hash,
-    user::{self, Status},
+    scim_user::{exact_hash, is_address_given_up},
+    user::{self, Cause, Status},
 };
 use crate::domain::matching::Doubt;
 
@@ -114,16 +114,24 @@ impl Model {
     }
 
     /// Returns false if the conflict is decided, or its cause has gone with a change of the account.
-    pub(crate) fn is_open(&self, account: &user::Model) -> bool {
+    pub(crate) async fn is_open(
+        &self,
+        connection: &db::Connection,
+        account: &user::Model,
+    ) -> Result<bool, DbErr> {
         let has_cause = match self.kind() {
             Kind::Successor if self.is_sso => account.directory_id == Some(self.directory_id),
             Kind::Successor => account.status == Status::Suspended,
+            Kind::FormerAddress => {
+                account.has_cause(Cause::Directory)
+                    || is_address_given_up(connection, account).await?
+            }
             Kind::Renamed => account.directory_id.is_none(),
             Kind::Unverified => account.is_email_unverified,
             Kind::Disputed => account.is_disputed(),
             _ => true,
         };
-        has_cause && self.is_same_person.is_none() && account.email == self.account_email
+        Ok(has_cause && self.is_same_person.is_none() && account.email == self.account_email)
     }
 
     /// Returns true if that decision ends the conflict. Two accounts are never merged.
@@ -197,6 +205,27 @@ pub(crate) async fn settle(
         .exec(&**tx)
         .await
         .map(drop)
+}
+
+/// Deletes the open SCIM conflicts that the person of `own` has met under another `userName` or `externalId`.
+pub(crate) async fn settle_earlier(
+    tx: &Transaction,
+    own: Uuid,
+    claimant_hash: Vec<u8>,
+) -> Result<(), DbErr> {
+    let earlier = Column::OwnAccountId.eq(own).and(Column::ClaimantHash.ne(claimant_hash));
+    delete_open(tx, earlier).await
+}
+
+/// Deletes the SCIM conflicts about a leaver who has returned. Otherwise the next deactivation would revive them.
+pub(crate) async fn settle_successors(tx: &Transaction, account: Uuid) -> Result<(), DbErr> {
+    let about = Column::AccountId.eq(account).and(Column::Kind.eq(i32::from(Kind::Successor)));
+    delete_open(tx, about).await
+}
+
+async fn delete_open(tx: &Transaction, property: Expr) -> Result<(), DbErr> {
+    let is_open = Column::IsSso.eq(false).and(Column::IsSamePerson.is_null());
+    Entity::delete_many().filter(property.and(is_open)).exec(&**tx).await.map(drop)
 }
 
 /// Deletes the conflicts that nobody has met for a long time.

@@ -16,6 +16,7 @@ use super::{Call, outcome::Refusal};
 use crate::{
     email_addresses::{free_address, is_placeholder},
     entity::{
+        directory_conflict,
         scim_user::{self, external_id_hash},
         ticket,
         user::{self, Cause, Status},
@@ -95,7 +96,7 @@ impl Update<'_> {
             _ => "",
         };
         if !self.after.active {
-            if !account.has_cause(Cause::Directory) {
+            if !account.has_cause(Cause::Directory) || self.before.is_none() {
                 self.note_leaver(account).await?;
             }
             let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
@@ -104,9 +105,12 @@ impl Update<'_> {
             }
             return Ok(Applied { ended, detail });
         }
-        // Without a subject or a stable `externalId`, nothing tells a successor from the leaver.
-        if account.has_cause(Cause::Directory) && account.directory_id != Some(directory) {
-            self.close(account).await?;
+        if account.has_cause(Cause::Directory) {
+            directory_conflict::settle_successors(self.tx, account.id).await?;
+            // Without a subject or a stable `externalId`, nothing tells a successor from the leaver.
+            if account.directory_id != Some(directory) {
+                self.close(account).await?;
+            }
         }
         let kept = self.follow_address(account).await?;
         let detail = if kept.is_empty() { detail } else { kept };
@@ -225,7 +229,7 @@ impl Update<'_> {
         }
         // A new record has just been matched to the account with all its addresses.
         let is_matched = self.before.is_none() || account.directory_id == Some(self.call.directory);
-        if !account.is_new() && !is_matched {
+        if !account.is_new() && !is_matched && !is_placeholder(&account.email) {
             return Ok("The account keeps its email address until it is linked by an SSO sign-in.");
         }
         if account.is_disputed() {

@@ -1,15 +1,15 @@
-//! Finds the account of a SCIM record, and the conflicts in its way.
+//! The conflicts of a SCIM record, and the accounts that its deactivation reaches.
 
 use api::identity::v1::DirectoryConflictKind as Kind;
 use db::Transaction;
-use kernel::Uuid;
+use kernel::{Clock, Uuid};
 
 use super::{Call, outcome::Refusal};
 use crate::{
-    domain::matching::{Address, Identifier, State, may_be_leaver},
+    domain::matching::{Address, Identifier, State, is_stable, may_be_leaver},
     entity::{
-        directory_conflict::Model,
-        scim_user::exact_hash,
+        directory_conflict::{Claimant, Model},
+        scim_user::{exact_hash, external_id_hash},
         user::{self, Status},
     },
     events::Actor,
@@ -17,34 +17,43 @@ use crate::{
     users::suspension::add_cause,
 };
 
-/// Returns the conflict of a user that exists. It is about their own account if a successor reactivates them.
+/// Returns true if an active record may be another person's than the leaver who had it `before`.
+///
+/// Okta deletes nobody. It reactivates a leaver's user for a successor with the same `userName`, and may send the new
+/// `externalId` only in its next request.
+pub(super) fn is_successor(
+    candidates: &Candidates,
+    account: &user::Model,
+    before: &scim::User,
+) -> bool {
+    let Claimant { directory, id, .. } = &candidates.claimant;
+    let left_as = &account.leaver_external_id_hash;
+    let was_reactivated = *left_as == external_id_hash(before)
+        && before.external_id.as_deref().is_some_and(is_stable)
+        && is_stable(id);
+    let is_subject = account.directory_id == Some(*directory) && account.directory_subject == *id;
+    account.provisioned_by == Some(*directory)
+        && (account.has_cause(user::Cause::Directory) || was_reactivated)
+        && left_as.as_ref().is_some_and(|it| *it != exact_hash(id))
+        && !is_subject
+        && !candidates.is_confirmed(account.id)
+}
+
+/// Returns the conflict of a user that exists. For a successor, it is about the user's own account.
 pub(super) fn of_existing(
-    call: &Call<'_>,
+    clock: &Clock,
     candidates: &mut Candidates,
     account: &user::Model,
-    is_active: bool,
+    is_successor: bool,
 ) -> Option<Box<Model>> {
     candidates.accounts.retain(|it| it.user.id != account.id);
-    let external_id = &candidates.claimant.id;
-    let is_subject =
-        account.directory_id == Some(call.directory) && account.directory_subject == *external_id;
-    // Okta deletes nobody. It reactivates a leaver's user for a successor with the same `userName`.
-    let is_successor = is_active
-        && account.provisioned_by == Some(call.directory)
-        && account.has_cause(user::Cause::Directory)
-        && account
-            .leaver_external_id_hash
-            .as_ref()
-            .is_some_and(|it| *it != exact_hash(external_id))
-        && !is_subject
-        && !candidates.is_confirmed(account.id);
     let (identifier, state) = match is_successor {
         true => (Identifier::Other, State::Leaver),
         false => (Identifier::Same, State::Ordinary),
     };
     let own = Account::new(account.clone(), identifier, Address::Main, state);
     candidates.accounts.insert(0, own);
-    candidates.decide(&call.identity.clock).err()
+    candidates.decide(clock).err()
 }
 
 /// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended.

@@ -69,8 +69,9 @@ pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
 /// Creates a user. [`crate::domain::matching`] decides whether that adopts an account, or brings a leaver back.
 pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply, Refusal> {
     let mut unused = None;
+    let mut ungrouped = None;
     // Each round but the last learns something that it cannot act on inside its transaction.
-    for _ in 0..3 {
+    for _ in 0..4 {
         let tx = call.identity.database.begin().await?;
         let domains = lock_domains(&tx, call.directory).await?;
         let email = accounts::address_of(record, &domains)?;
@@ -121,6 +122,13 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 return Err(conflicts::refusal(conflict));
             }
         };
+        // A new user is in no group, so the provider would never remove them from a leaver's.
+        if account.provisioned_by == Some(call.directory) && ungrouped != Some(account.id) {
+            tx.commit().await?;
+            groups::remove_member(call, account.id).await?;
+            ungrouped = Some(account.id);
+            continue;
+        }
         if candidates.has_history() {
             directory_conflict::settle(&tx, call.directory, candidates.claimant.hash(), None)
                 .await?;
@@ -155,7 +163,15 @@ pub(super) async fn change(
     change: &UserChange,
 ) -> Result<Reply, Refusal> {
     let tx = call.identity.database.begin().await?;
-    let (row, applied) = write(call, &tx, id, Some(change), false).await?;
+    let (row, applied) = match write(call, &tx, id, Some(change), false).await {
+        // An earlier request may have reactivated the leaver for this successor.
+        Err(refusal) if refusal.listed.as_ref().is_some_and(|it| it.account_id == id) => {
+            drop(tx);
+            deactivate(call.identity, call.directory, id).await?;
+            return Err(refusal);
+        }
+        written => written?,
+    };
     let detail = commit(call, tx, applied).await?;
     Ok(Reply::ok(describe(call, &row)?).with_detail(detail))
 }
@@ -215,12 +231,17 @@ async fn write(
         // A refusal would discard the deactivation.
         after.user_name.clone_from(&before.user_name);
     }
-    let mut candidates = Candidates::of_record(tx, call.directory, &domains, &after, false).await?;
-    let conflict = conflicts::of_existing(call, &mut candidates, &account, after.active);
+    // A provider may rename a leaver to free their addresses. Their twin has the earlier ones.
+    let person = if after.active { after.clone() } else { before.clone().with_original_name() };
+    let mut candidates =
+        Candidates::of_record(tx, call.directory, &domains, &person, false).await?;
+    let is_successor = after.active && conflicts::is_successor(&candidates, &account, &before);
+    let conflict =
+        conflicts::of_existing(&call.identity.clock, &mut candidates, &account, is_successor);
     if let Some(holder) = holder.filter(|_| after.active) {
         return Err(Refusal { listed: conflict, ..Refusal::because_of(holder, USER_NAME_TAKEN) });
     }
-    if let Some(conflict) = conflict.clone().filter(|it| it.account_id == id) {
+    if let Some(conflict) = conflict.clone().filter(|_| is_successor) {
         return Err(conflicts::refusal(conflict));
     }
     let update =
@@ -238,6 +259,9 @@ async fn write(
             let open = conflict.as_ref().map(|it| it.account_id);
             directory_conflict::settle(tx, call.directory, candidates.claimant.hash(), open)
                 .await?;
+        }
+        if (&after.user_name, &after.external_id) != (&before.user_name, &before.external_id) {
+            directory_conflict::settle_earlier(tx, id, candidates.claimant.hash()).await?;
         }
         if let Some(conflict) = conflict {
             directory_conflict::store(tx, *conflict).await?;

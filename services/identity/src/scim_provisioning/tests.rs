@@ -15,6 +15,7 @@ use crate::{
 mod accounts;
 mod conflicts;
 mod groups;
+mod open_conflicts;
 mod replay;
 mod sign_in;
 mod tokens;

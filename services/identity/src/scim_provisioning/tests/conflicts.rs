@@ -22,24 +22,24 @@ use crate::{
 };
 
 testkit::on_both_databases!(
-    a_given_up_address_links_nobody_and_gets_no_reset_link,
+    t36_a_given_up_address_links_nobody_and_gets_no_reset_link,
     a_renamed_person_is_confirmed_before_their_first_sign_in,
-    the_subject_and_the_user_name_adopt_but_an_alias_does_not,
-    a_deactivation_reaches_a_twin_that_exists_already,
-    a_nickname_brings_back_only_an_unused_account_without_rights,
-    a_linked_leaver_returns_only_under_their_subject,
+    t12_the_subject_and_the_user_name_adopt_but_an_alias_does_not,
+    t12_a_deactivation_reaches_a_twin_that_exists_already,
+    t36_a_nickname_brings_back_only_an_unused_account_without_rights,
+    t36_a_linked_leaver_returns_only_under_their_subject,
     a_stable_external_id_brings_a_leaver_back_at_a_new_address,
-    an_unverified_import_is_suspended_at_once_and_adopted_without_credentials,
-    an_old_undo_link_leaves_a_linked_account_alone,
+    t12_an_unverified_import_is_suspended_at_once_and_adopted_without_credentials,
+    t32_an_old_undo_link_leaves_a_linked_account_alone,
     a_successor_who_signs_in_is_listed_and_gets_the_address,
     a_record_fills_only_an_empty_language_and_time_zone,
 );
 
-const UUID: &str = "0a21f0f2-8d2a-4f8e-bf98-7363c4aed4ef";
-const NEW: &str = "byron@staff.example";
+pub(super) const UUID: &str = "0a21f0f2-8d2a-4f8e-bf98-7363c4aed4ef";
+pub(super) const NEW: &str = "byron@staff.example";
 
 impl Scene {
-    async fn conflicts(&self) -> Vec<DirectoryConflict> {
+    pub(super) async fn conflicts(&self) -> Vec<DirectoryConflict> {
         let directory_id = self.directory.id.clone();
         let request = ListDirectoryConflictsRequest { directory_id, ..Default::default() };
         self.owner
@@ -57,13 +57,13 @@ impl Scene {
     }
 
     /// Decides the oldest conflict, and returns the outcome.
-    async fn resolve(&self, decision: ConflictDecision) -> String {
+    pub(super) async fn resolve(&self, decision: ConflictDecision) -> String {
         let id = self.conflicts().await.remove(0).id;
         let request = ResolveDirectoryConflictRequest { id, decision: decision.into() };
         reason(self.owner.directories().resolve_directory_conflict(request).await)
     }
 
-    async fn post(&self, body: &Value) -> i32 {
+    pub(super) async fn post(&self, body: &Value) -> i32 {
         self.send("POST /Users", body.clone()).await.0
     }
 
@@ -84,11 +84,11 @@ impl Scene {
     }
 }
 
-fn user(user_name: &str, external_id: &str) -> Value {
+pub(super) fn user(user_name: &str, external_id: &str) -> Value {
     json!({"userName": user_name, "externalId": external_id})
 }
 
-async fn a_given_up_address_links_nobody_and_gets_no_reset_link(test_infra: TestInfra) {
+async fn t36_a_given_up_address_links_nobody_and_gets_no_reset_link(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let fixture = &scene.fixture;
     let ann = scene.create(user(STAFF.0, "ann")).await;
@@ -139,7 +139,7 @@ async fn a_renamed_person_is_confirmed_before_their_first_sign_in(test_infra: Te
     assert_eq!(account_of(&scene, vouched("a", NEW)).await, Some(ann));
 }
 
-async fn the_subject_and_the_user_name_adopt_but_an_alias_does_not(test_infra: TestInfra) {
+async fn t12_the_subject_and_the_user_name_adopt_but_an_alias_does_not(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let joan = scene.fixture.id_of(STAFF.0).await;
     let aliased =
@@ -156,6 +156,8 @@ async fn the_subject_and_the_user_name_adopt_but_an_alias_does_not(test_infra: T
     );
 
     assert_eq!(scene.create(json!({"userName": STAFF.0, "emails": [{"value": NEW}]})).await, joan);
+    scene.set_active(&joan, false).await;
+    assert_eq!(scene.user(&joan).await.status(), UserStatus::Suspended);
 
     let old = "jfox@staff.example";
     let invited = scene.invite(old).await;
@@ -164,7 +166,7 @@ async fn the_subject_and_the_user_name_adopt_but_an_alias_does_not(test_infra: T
     assert_eq!(scene.user(&invited).await.email, "fox@staff.example");
 }
 
-async fn a_deactivation_reaches_a_twin_that_exists_already(test_infra: TestInfra) {
+async fn t12_a_deactivation_reaches_a_twin_that_exists_already(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let joan = scene.fixture.id_of(STAFF.0).await;
     let twin = scene.create(json!({"userName": "joan", "emails": [{"value": NEW}]})).await;
@@ -173,11 +175,15 @@ async fn a_deactivation_reaches_a_twin_that_exists_already(test_infra: TestInfra
     assert_eq!((conflict.kind(), conflict.can_be_same), (Kind::Twins, false));
     assert_eq!([conflict.account.unwrap().id, conflict.own_account.unwrap().id], [&*joan, &*twin]);
     assert_eq!(scene.user(&joan).await.status(), UserStatus::Active);
-    assert_eq!(scene.set_active(&twin, false).await, 200);
+    assert_eq!(scene.patch(&twin, named("joan")).await, 200);
+    assert_eq!(scene.doubts().await, [], "the provider has corrected it");
+
+    scene.patch(&twin, named(STAFF.0)).await;
+    assert_eq!(scene.patch(&twin, json!({"userName": "left", "active": false})).await, 200);
     assert_eq!(scene.user(&joan).await.status(), UserStatus::Suspended);
 }
 
-async fn a_nickname_brings_back_only_an_unused_account_without_rights(test_infra: TestInfra) {
+async fn t36_a_nickname_brings_back_only_an_unused_account_without_rights(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let sent = |user_name: &str| json!({"userName": user_name, "externalId": "jsmith", "emails": [{"value": BOB}]});
     let jane = scene.create(sent("jane")).await;
@@ -187,7 +193,11 @@ async fn a_nickname_brings_back_only_an_unused_account_without_rights(test_infra
 
     let unused = UnusedUser { user_id: jane.clone(), ..Default::default() };
     scene.fixture.organisations().unused.insert(jane.clone(), unused);
+    scene.send("POST /Groups", json!({"displayName": "Heads", "members": [{"value": jane}]})).await;
+    let members = || scene.fixture.organisations().groups[0].member_ids.len();
+    assert_eq!(members(), 1);
     assert_eq!(scene.create(sent("john")).await, jane);
+    assert_eq!(members(), 0, "her groups do not pass on");
     assert_eq!(scene.doubts().await, []);
 
     account_of(&scene, vouched("j", BOB)).await.unwrap();
@@ -198,7 +208,7 @@ async fn a_nickname_brings_back_only_an_unused_account_without_rights(test_infra
     assert_eq!(scene.user(&jane).await.status(), UserStatus::Suspended);
 }
 
-async fn a_linked_leaver_returns_only_under_their_subject(test_infra: TestInfra) {
+async fn t36_a_linked_leaver_returns_only_under_their_subject(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let id = scene.create(user(BOB, "bob")).await;
     account_of(&scene, vouched("b", BOB)).await.unwrap();
@@ -214,7 +224,13 @@ async fn a_linked_leaver_returns_only_under_their_subject(test_infra: TestInfra)
     assert_eq!(reactivate(UUID).await, 409);
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(reactivate(UUID).await, 200);
-    assert_eq!(account_of(&scene, vouched(UUID, BOB)).await, Some(id));
+    assert_eq!(account_of(&scene, vouched(UUID, BOB)).await, Some(id.clone()));
+
+    // The reactivation comes first, and the successor's profile after it.
+    assert_eq!(reactivate(UUID).await, 200);
+    assert_eq!(scene.patch(&id, json!({"externalId": "00ub0oNGTSWTBKOLGLNR"})).await, 409);
+    assert_eq!(scene.user(&id).await.status(), UserStatus::Suspended);
+    assert_eq!(scene.doubts().await, [(Kind::Successor, id)]);
 }
 
 async fn a_stable_external_id_brings_a_leaver_back_at_a_new_address(test_infra: TestInfra) {
@@ -233,11 +249,15 @@ async fn a_stable_external_id_brings_a_leaver_back_at_a_new_address(test_infra: 
     assert_eq!(scene.post(&user(NEW, "successor")).await, 409);
     assert_eq!(scene.resolve(DifferentPerson).await, "OK");
     assert_ne!(scene.create(user(NEW, "successor")).await, mia);
-    assert_eq!(scene.create(user(BOB, UUID)).await, mia);
+    assert_eq!(
+        scene.create(json!({"userName": BOB, "externalId": UUID, "active": false})).await,
+        mia
+    );
+    assert_eq!(scene.set_active(&mia, true).await, 200);
     assert_eq!(account_of(&scene, vouched(UUID, BOB)).await, Some(mia));
 }
 
-async fn an_unverified_import_is_suspended_at_once_and_adopted_without_credentials(
+async fn t12_an_unverified_import_is_suspended_at_once_and_adopted_without_credentials(
     test_infra: TestInfra,
 ) {
     let scene = Scene::set(test_infra).await;
@@ -268,13 +288,31 @@ async fn an_unverified_import_is_suspended_at_once_and_adopted_without_credentia
     assert_eq!(factors.all(database).await.unwrap(), []);
 }
 
-async fn an_old_undo_link_leaves_a_linked_account_alone(test_infra: TestInfra) {
+async fn t32_an_old_undo_link_leaves_a_linked_account_alone(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let caller =
+        fixture.caller(&fixture.sign_in(STAFF).await.unwrap().tokens.unwrap().access_token);
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+    let sent_to = async |address: &str| {
+        let sent = ticket::Entity::find().filter(ticket::Column::Address.eq(address));
+        let open = sent.filter(ticket::Column::UsedAt.is_null()).one(fixture.database.read());
+        link_token(&identity, open.await.unwrap().unwrap().id)
+    };
+    let home = "ada@home.example";
+    let request = RequestEmailChangeRequest {
+        email: home.to_owned(),
+        password: STAFF.1.to_owned(),
+        is_recovery: true,
+    };
+    caller.links().request_email_change(request).await.unwrap();
+    let confirm = ConfirmEmailRequest { link_token: sent_to(home).await };
+    caller.links().confirm_email(confirm).await.unwrap();
     let ada = account_of(&scene, vouched("ada", STAFF.0)).await.unwrap();
     let undo = async |link_token| {
         reason(scene.fixture.links().undo_email_change(UndoEmailChangeRequest { link_token }).await)
     };
-    assert_eq!(undo(scene.link(&ada, ticket::Purpose::UndoEmail).await.1).await, "OK");
+    assert_eq!(undo(sent_to(STAFF.0).await).await, "OK");
     let kept = scene.user(&ada).await;
     assert_eq!((&kept.directory_id, kept.must_change_password), (&scene.directory.id, false));
 

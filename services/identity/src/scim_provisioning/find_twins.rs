@@ -1,0 +1,80 @@
+use db::DbErr;
+use kernel::Uuid;
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
+};
+
+use super::conflicts;
+use crate::{
+    Identity,
+    entity::{
+        directory, directory_conflict,
+        scim_user::{self, Column, Model},
+        user::{self, Cause, Status},
+    },
+    matching::{Candidates, Keys},
+};
+
+/// The records that are read at once.
+const BATCH: u64 = 200;
+
+/// Lists a conflict for each SCIM user who may have a second account. A provider sends only changes, so no request may
+/// ever meet it.
+///
+/// This suspends nobody, because a leaver's address may have passed on since.
+pub(crate) async fn run(identity: &Identity) -> Result<(), DbErr> {
+    let database = identity.database.read();
+    for directory in directory::active().all(database).await? {
+        let domains = directory.domains(database).await?;
+        let mut after = Uuid::nil();
+        loop {
+            let rows = scim_user::of(directory.id).filter(Column::SortKey.gt(after));
+            let rows = rows.order_by_asc(Column::SortKey).limit(BATCH).all(database).await?;
+            let Some(last) = rows.last() else { break };
+            after = last.sort_key;
+            search(identity, directory.id, &domains, &rows).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn search(
+    identity: &Identity,
+    directory: Uuid,
+    domains: &[String],
+    rows: &[Model],
+) -> Result<(), DbErr> {
+    let database = identity.database.read();
+    let records = rows.iter().map(|it| it.parse_record().map(scim::User::with_original_name));
+    let records = records.collect::<Result<Vec<_>, _>>()?;
+    let keys = Vec::from_iter(records.iter().map(|it| Keys::new(directory, domains, it)));
+    let holders = Keys::holders(database, &keys).await?;
+    for ((row, record), keys) in rows.iter().zip(&records).zip(&keys) {
+        if !holders.iter().any(|it| may_be_twin(row, it) && keys.is_held_by(it)) {
+            continue;
+        }
+        let account = user::Entity::find_by_id(row.user_id).one(database).await?;
+        let Some(account) = account.filter(|it| it.provisioned_by == Some(directory)) else {
+            continue;
+        };
+        let mut candidates =
+            Candidates::of_record(database, directory, domains, record, false).await?;
+        candidates.accounts.retain(|it| may_be_twin(row, &it.user));
+        if let Some(conflict) =
+            conflicts::of_existing(&identity.clock, &mut candidates, &account, false)
+        {
+            let tx = identity.database.begin().await?;
+            directory_conflict::store(&tx, *conflict).await?;
+            tx.commit().await?;
+        }
+    }
+    Ok(())
+}
+
+/// Returns false for the directory's active users. A leaver's twin must be active, and from before they left.
+fn may_be_twin(record: &Model, user: &user::Model) -> bool {
+    user.id != record.user_id
+        && (user.provisioned_by != Some(record.directory_id) || user.has_cause(Cause::Directory))
+        && (record.is_active
+            || user.status == Status::Active && user.created_at <= record.updated_at)
+}

@@ -1,0 +1,77 @@
+//! The start and the end of a listed conflict.
+
+use api::identity::v1::{ConflictDecision::*, DirectoryConflictKind as Kind, *};
+use kernel::Duration;
+use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
+use serde_json::json;
+use testkit::TestInfra;
+
+use super::{
+    BOB, Scene,
+    conflicts::{NEW, UUID, user},
+    named,
+    sign_in::{account_of, vouched},
+};
+use crate::{Identity, entity::scim_user, scim_provisioning::find_twins, testing::STAFF};
+
+testkit::on_both_databases!(
+    t12_twins_from_an_earlier_release_are_listed_without_a_request,
+    a_conflict_ends_with_its_cause_or_its_decision,
+    an_erasure_clears_conflicts_and_the_request_log,
+);
+
+async fn t12_twins_from_an_earlier_release_are_listed_without_a_request(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let joan = fixture.id_of(STAFF.0).await;
+    scene.create(json!({"userName": NEW, "emails": [{"value": NEW}], "active": false})).await;
+    // Usher 0.3.0 has ignored this `userName`, and Entra ID has deleted the user since.
+    let row = scim_user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
+    let user_name = format!("{}{}", "0f".repeat(16), STAFF.0);
+    let record = scim::User { user_name, ..row.parse_record().unwrap() };
+    let row = row.with_record(&record).unwrap().into_active_model().reset_all();
+    row.update(fixture.database.write()).await.unwrap();
+
+    // The successor at a leaver's `userName` is no twin.
+    let emails = json!([{"value": "ray@staff.example"}]);
+    scene.create(json!({"userName": BOB, "emails": emails, "active": false})).await;
+    fixture.pass(Duration::seconds(1));
+    scene.invite(BOB).await;
+    account_of(&scene, vouched("b", BOB)).await.unwrap();
+
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+    find_twins::run(&identity).await.unwrap();
+    assert_eq!(scene.doubts().await, [(Kind::Twins, joan)]);
+}
+
+async fn a_conflict_ends_with_its_cause_or_its_decision(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, "ann")).await;
+    scene.patch(&ann, named(NEW)).await;
+    assert_eq!(account_of(&scene, vouched("alan", STAFF.0)).await, None);
+    scene.patch(&ann, named(STAFF.0)).await;
+    assert_eq!(scene.doubts().await, []);
+    scene.patch(&ann, named(NEW)).await;
+    scene.delete(&ann).await;
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK", "she has left in between");
+
+    // A provider may send a person before their first day.
+    let bob = scene.create(user(BOB, "bob")).await;
+    scene.delete(&bob).await;
+    let staged = json!({"userName": BOB, "externalId": UUID, "active": false});
+    assert_eq!(scene.post(&staged).await, 409);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(scene.create(staged).await, bob);
+    assert_eq!(scene.set_active(&bob, true).await, 200);
+}
+
+async fn an_erasure_clears_conflicts_and_the_request_log(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let emails = json!([{"value": BOB, "primary": true}, {"value": STAFF.0}]);
+    assert_eq!(scene.post(&json!({"userName": "Bob", "emails": emails})).await, 409);
+    let corrected = json!({"userName": "Bob", "externalId": "b", "emails": [{"value": BOB}]});
+    let request = EraseUserRequest { id: scene.create(corrected).await, ..Default::default() };
+    scene.fixture.manager().users().erase_user(request).await.unwrap();
+    assert_eq!(scene.conflicts().await, []);
+    assert!(scene.status().await.requests.iter().all(|it| it.resource_name.is_empty()));
+}
