@@ -20,14 +20,14 @@ use testkit::{eventually, size, with_token};
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn random_lives_with_stable_identifiers_mix_nobody_up() {
     for seed in size(0..1, 0..5) {
-        Lives::start(seed, true).await.run(size(50, 100)).await;
+        Lives::start(seed, true).await.run(size(30, 80)).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn random_lives_with_nicknames_mix_nobody_up() {
     for seed in size(5..6, 5..10) {
-        Lives::start(seed, false).await.run(size(50, 100)).await;
+        Lives::start(seed, false).await.run(size(30, 80)).await;
     }
 }
 
@@ -96,8 +96,8 @@ impl Lives {
             let who = self.roll(self.people.len());
             let step = self.roll(12);
             match (step, self.people[who].is_employed) {
-                (0 | 1, _) => self.hire().await,
-                (2, _) => self.invite_and_hire().await,
+                (0, _) => self.hire().await,
+                (1 | 2, _) => self.invite_and_hire().await,
                 (3, _) => self.resolve_one().await,
                 (4..=6, false) => self.rehire(who).await,
                 (_, false) => {}
@@ -108,6 +108,11 @@ impl Lives {
                 (_, true) => drop(self.sign_in(who).await),
             }
             self.assert_leavers_are_out().await;
+            // Most faults need an address that passes on before anything else happens.
+            if !self.free.is_empty() && self.roll(2) == 0 {
+                self.hire().await;
+                self.assert_leavers_are_out().await;
+            }
         }
         // With the platform owner's help, everybody gets in.
         for who in 0..self.people.len() {
@@ -125,6 +130,11 @@ impl Lives {
                 self.conflicts().await,
                 self.log
             );
+        }
+        for who in 0..self.people.len() {
+            if self.people[who].is_employed {
+                self.dismiss(who).await;
+            }
         }
         self.assert_leavers_are_out().await;
     }

@@ -45,8 +45,10 @@ impl Lives {
         let address = self.any_address();
         let who = self.employ(address.clone(), address);
         // The person may be quicker than the provider's next cycle.
-        if self.roll(3) == 0 {
-            self.try_sign_in(who).await;
+        match self.roll(4) {
+            0 | 1 => drop(self.try_sign_in(who).await),
+            2 => self.reset_password(who).await,
+            _ => {}
         }
         self.provision(who).await;
     }
