@@ -8,8 +8,11 @@ pub(super) use self::account::*;
 use crate::web::form_rejection::Row;
 
 /// Creating an organisation.
-pub(super) const NEW_ORGANISATION: &[Row] =
-    &[("INVALID_ARGUMENT", "display_name", "create-wrong-name")];
+pub(super) const NEW_ORGANISATION: &[Row] = &[
+    ("INVALID_ARGUMENT", "display_name", "create-wrong-name"),
+    // The creator of a root becomes its owner.
+    ("GRANT_CEILING_EXCEEDED group", "display_name", "role-through-group"),
+];
 
 /// Renaming, archiving and restoring an organisation.
 pub(super) const ORGANISATION: &[Row] = &[

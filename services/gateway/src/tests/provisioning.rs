@@ -403,12 +403,14 @@ async fn a_mapping_takes_over_direct_roles_after_naming_their_holders() {
 async fn rights_from_a_group_are_named_as_the_reason_against_an_own_role() {
     let double = owner().await;
     let metadata = [("role", "admin"), ("basis", "group")];
-    double.refuse(
-        "create_invitation",
-        refusal(Code::PermissionDenied, "GRANT_CEILING_EXCEEDED", &metadata),
-    );
+    let refused = refusal(Code::PermissionDenied, "GRANT_CEILING_EXCEEDED", &metadata);
+    double.refuse("CreateInvitation", refused.clone());
+    double.refuse("create_organisation", refused);
     double.permissions_are(&[&STAFF[..], &["invitations.create"]].concat());
-    let page =
-        submit_signed_in(&double.gateway, "/invite/o1", "email=a%40example.com&role=teacher");
-    page.await.says("you cannot give yourself a role");
+    for (path, form) in [
+        ("/invite/o1", "email=a%40example.com&role=teacher"),
+        ("/organisations/new", "display_name=Trust&your_name=Ada"),
+    ] {
+        submit_signed_in(&double.gateway, path, form).await.says("you cannot give yourself a role");
+    }
 }
