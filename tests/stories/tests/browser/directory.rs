@@ -80,7 +80,10 @@ async fn connect(
         owner.fill(field, text).await;
     }
     owner.press("Create").await;
-    owner.fill("organisation", "Wetlands Portal").await;
+    owner.fill("organisation", "wetl").await;
+    owner.press("Save").await;
+    owner.check("directory-organisations").await;
+    owner.choose_option("Wetlands Portal").await;
     owner.press("Save").await;
     provider
         .register(
@@ -93,8 +96,7 @@ async fn connect(
         .await;
     owner.sees("Wetlands Portal").await;
     owner.press("Test the directory").await;
-    owner.sees("finds people").await;
-    assert!(!owner.text().await.contains("Fails"), "{}", owner.text().await);
+    let findings = owner.text().await;
     owner.check("directory-draft").await;
     owner.press("Start a trial sign-in").await;
     provider.sign_in(owner, &staff()[0]).await;
@@ -105,6 +107,7 @@ async fn connect(
     owner.check("directory").await;
     owner.press("SSO and LDAP").await;
     owner.check("directories").await;
+    assert!(findings.contains("finds people") && !findings.contains("Fails"), "{findings}");
 }
 
 async fn set_rule(owner: &Browser, platform: &Platform, organisation: &str, rule: &str) {

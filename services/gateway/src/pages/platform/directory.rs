@@ -15,13 +15,18 @@ use futures::future::join_all;
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{conflicts::Conflicts, organisation_field::find_organisation, tabs};
+use super::{
+    conflicts::Conflicts,
+    organisation_field::{Matches, ancestors, find_organisation},
+    tabs,
+};
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
     pages::{
         directory::lead, directory_notices::DirectoryNotices, form_messages,
         second_factor::ReturnTo, tabs::Tabs,
     },
+    translate,
     web::{Form, FormErrors, FormRejection, SignedIn, Submitted, page},
 };
 
@@ -54,6 +59,8 @@ struct OneDirectory {
     organisations: Vec<(String, String)>,
     /// The typed name of a further organisation.
     organisation: String,
+    /// The organisations to pick from, if that name was not exactly one's.
+    matches: Matches,
     findings: Vec<DirectoryFinding>,
     notices: DirectoryNotices,
     conflicts: Conflicts,
@@ -106,6 +113,7 @@ impl OneDirectory {
             shown,
             organisations,
             organisation: String::new(),
+            matches: Matches::default(),
             findings: Vec::new(),
             notices,
             conflicts,
@@ -180,14 +188,25 @@ pub(super) async fn change(
         };
         Ok::<_, FormRejection>(Redirect::to(&next).into_response())
     };
+    let mut organisation = form.text("organisation").trim().to_owned();
+    let mut matches = Matches::default();
     let errors = match form.submit(change).await {
         Ok(response) => return Ok(response),
+        // The page itself checks only the name of the organisation.
+        Err(FormRejection::Invalid(mut errors)) => {
+            matches = Matches::search(&gateway, &person, &organisation).await?;
+            if !matches.organisations.is_empty() {
+                organisation.clear();
+                errors = FormErrors::default();
+                errors.add("matches", translate("directory-organisation.pick"));
+            }
+            errors
+        }
         Err(rejection) => rejection.explain(form_messages::DIRECTORY)?,
     };
     let content =
         OneDirectory::read(&gateway, &person, &id, action.is_empty().then(|| read(&form))).await?;
-    let organisation = form.text("organisation").to_owned();
-    Ok(OneDirectory { organisation, errors, ..content }.into_page())
+    Ok(OneDirectory { organisation, matches, errors, ..content }.into_page())
 }
 
 /// Tests a directory, and shows the findings with the button for a trial sign-in.

@@ -13,8 +13,11 @@ use axum::{
 use service::Auth;
 
 pub(super) use self::change::change;
-use self::{choices::Choices, picker::Matches};
-use super::provisioning::{Place, group_name};
+use self::choices::Choices;
+use super::{
+    organisation_field::{Matches, ancestors},
+    provisioning::{Place, group_name},
+};
 use crate::{
     http::{
         clients::Gateway,
@@ -93,7 +96,12 @@ async fn show_form(
     let mut service = gateway.groups(person.clone());
     let (found, matches, choices) = tokio::join!(
         service.find_groups(request),
-        Matches::offer(gateway, person, &shown),
+        async {
+            match shown.organisation_id.as_str() {
+                "" => Matches::search(gateway, person, &shown.organisation_display_name).await,
+                _ => Ok(Matches::default()),
+            }
+        },
         Choices::read(gateway, person, &shown, target.stored.as_ref()),
     );
     let choices = match choices {

@@ -1,56 +1,15 @@
 //! The organisation of a mapping: a search by name, whose matches are radio buttons.
 
-use api::organisation::v1::{
-    GetOrganisationRequest, GroupMapping, ListOrganisationsRequest, Organisation, OrganisationName,
-};
+use api::organisation::v1::{GetOrganisationRequest, Organisation, OrganisationName};
 use service::Auth;
 use tonic::Status;
 
 use crate::{
     http::clients::Gateway,
+    pages::platform::organisation_field::Matches,
     translate,
     web::{Form, FormErrors},
 };
-
-/// The number of organisations that are offered. A longer search finds the others.
-const OFFERED: usize = 20;
-
-#[derive(Default)]
-pub(super) struct Matches {
-    pub organisations: Vec<Organisation>,
-    pub has_more: bool,
-}
-
-impl Matches {
-    /// Returns the matches of the typed name, unless the form has its organisation already.
-    pub async fn offer(
-        gateway: &Gateway,
-        person: &Auth,
-        shown: &GroupMapping,
-    ) -> Result<Self, Status> {
-        match shown.organisation_id.as_str() {
-            "" => Self::search(gateway, person, &shown.organisation_display_name).await,
-            _ => Ok(Self::default()),
-        }
-    }
-
-    async fn search(gateway: &Gateway, person: &Auth, name: &str) -> Result<Self, Status> {
-        let request = ListOrganisationsRequest {
-            recursive: true,
-            query: name.chars().take(200).collect(),
-            order_by: "display_name".to_owned(),
-            page_size: 100,
-            ..Default::default()
-        };
-        let found = gateway.organisations(person.clone()).list_organisations(request).await?;
-        let mut organisations = found.into_inner().organisations;
-        // No longer search could single out a name that is a part of many others.
-        organisations.sort_by_key(|it| it.display_name.to_lowercase() != name.to_lowercase());
-        let has_more = organisations.len() > OFFERED;
-        organisations.truncate(OFFERED);
-        Ok(Self { organisations, has_more })
-    }
-}
 
 /// Returns the organisation that is picked, or is the only match. Otherwise it has the typed name and no identifier.
 pub(super) async fn pick(
