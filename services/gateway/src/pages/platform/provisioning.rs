@@ -79,8 +79,8 @@ impl Place {
 struct Provisioning {
     place: Place,
     status: GetScimStatusResponse,
-    /// The names of the groups that are the reason of a refused request, by their identifier.
-    conflicting_groups: BTreeMap<String, String>,
+    /// The names of the groups that refused requests concern, by their identifier.
+    group_names: BTreeMap<String, String>,
     mappings: ListGroupMappingsResponse,
     notices: DirectoryNotices,
     conflicts: Conflicts,
@@ -120,11 +120,11 @@ impl Provisioning {
             Provisioned::read(gateway, person, &place, selection),
         );
         let status = status?.into_inner();
-        let conflicting_groups = conflicting_groups(gateway, person, id, &status).await;
+        let group_names = group_names(gateway, person, id, &status).await;
         Ok(Self {
             place,
             status,
-            conflicting_groups,
+            group_names,
             mappings: mappings?.into_inner(),
             notices,
             conflicts: conflicts?,
@@ -135,8 +135,8 @@ impl Provisioning {
     }
 }
 
-/// Returns the names of the groups that refused requests conflict with. It leaves out those that it cannot read.
-async fn conflicting_groups(
+/// Returns the names of the groups that refused requests concern. It leaves out those that it cannot read.
+async fn group_names(
     gateway: &Gateway,
     person: &Auth,
     directory_id: &str,
@@ -144,10 +144,11 @@ async fn conflicting_groups(
 ) -> BTreeMap<String, String> {
     let mut ids = BTreeSet::new();
     for request in &status.requests {
-        if request.endpoint == "Groups" && !request.conflict_id.is_empty() {
-            ids.insert(request.conflict_id.clone());
+        if request.endpoint == "Groups" && request.status >= 400 {
+            ids.extend([request.resource_id.clone(), request.conflict_id.clone()]);
         }
     }
+    ids.remove("");
     let lookups = ids.into_iter().map(|id| async move {
         let request = FindGroupsRequest {
             directory_id: directory_id.to_owned(),
