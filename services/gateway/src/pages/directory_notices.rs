@@ -1,10 +1,14 @@
-//! The warnings about what directories have done: mass removals, and organisations without an owner.
+//! The warnings about what directories have done: conflicts, mass removals, and organisations without an owner.
 
-use api::organisation::v1::{GetDirectoryNoticesRequest, GetDirectoryNoticesResponse};
+use api::{
+    identity::v1::Directory,
+    organisation::v1::{GetDirectoryNoticesRequest, GetDirectoryNoticesResponse},
+};
 use askama::Template;
 use kernel::Permission;
 use service::Auth;
 
+use super::platform::directories;
 use crate::{http::clients::Gateway, web::request_context::user};
 
 #[derive(Default, Template)]
@@ -13,6 +17,8 @@ pub(super) struct DirectoryNotices {
     pub found: GetDirectoryNoticesResponse,
     /// True if the reader can open the page on which changes of mappings are undone.
     is_owner: bool,
+    /// The directories with open conflicts. Empty on a directory's own pages, which list them.
+    in_conflict: Vec<Directory>,
 }
 
 impl DirectoryNotices {
@@ -23,6 +29,7 @@ impl DirectoryNotices {
         Self {
             found: found.map(tonic::Response::into_inner).unwrap_or_default(),
             is_owner: user().is_some_and(|user| user.is_platform_owner),
+            in_conflict: Vec::new(),
         }
     }
 
@@ -34,9 +41,15 @@ impl DirectoryNotices {
 
     /// Reads all notices, if the person manages accounts. A refused call would be in the audit log.
     pub async fn for_staff(gateway: &Gateway, person: &Auth) -> Self {
-        match gateway.allows_at_platform(person.clone(), Permission::UsersManage).await {
-            Ok(true) => Self::read(gateway, person, "").await,
-            Ok(false) | Err(_) => Self::default(),
+        let mut notices =
+            match gateway.allows_at_platform(person.clone(), Permission::UsersManage).await {
+                Ok(true) => Self::read(gateway, person, "").await,
+                Ok(false) | Err(_) => Self::default(),
+            };
+        if notices.is_owner {
+            let all = directories::read(gateway, person).await.unwrap_or_default().into_iter();
+            notices.in_conflict.extend(all.filter_map(|(it, has_any)| has_any.then_some(it)));
         }
+        notices
     }
 }

@@ -94,6 +94,7 @@ async fn rest_creates_a_draft_only_on_request_and_changes_its_issuer() {
 async fn conflicts_are_listed_with_both_sides_and_only_the_possible_decisions() {
     let double = owner().await;
     open(&double, LIST).await.does_not_say("Conflicts");
+    open(&double, "/").await.does_not_say("has open conflicts");
     open(&double, CONFLICTS).await.says("There is no open conflict.");
     let twins = DirectoryConflict {
         own_account: account("john"),
@@ -102,6 +103,7 @@ async fn conflicts_are_listed_with_both_sides_and_only_the_possible_decisions() 
     };
     double.conflicts_are(vec![twins; 4], "p2");
     open(&double, LIST).await.says(">Conflicts<");
+    open(&double, "/").await.says("has open conflicts");
     for (path, count, more) in [
         (PAGE, 3, "Show all conflicts"),
         (&*format!("{PAGE}/provisioning"), 3, "Show all conflicts"),
@@ -187,17 +189,22 @@ async fn different_person_says_what_becomes_of_the_account() {
 #[tokio::test]
 async fn a_decision_leads_to_the_next_step() {
     let double = owner().await;
+    let same = "decision=same&effects=conflict-same.gets";
+    let different = "decision=different&effects=conflict-different.stays+conflict-different.new";
     let decide = async |form: &str| {
         let answer = submit_signed_in(&double.gateway, CONFLICT, form).await;
         open(&double, answer.header("location")).await
     };
     let decision = || double.last_request::<ResolveDirectoryConflictRequest>().decision();
-    decide("decision=same").await.says("resolved already");
+    decide(same).await.says("resolved already");
+    // The page has said that the account stays as it is. By now, the decision would suspend it.
+    double.conflicts_are(vec![conflict(Kind::Twins)], "");
+    decide(different).await.says("Nothing was changed");
     double.conflicts_are(vec![DirectoryConflict { is_sso: true, ..conflict(Kind::Alias) }], "");
-    decide("decision=same").await.says("must now sign in again");
+    decide(same).await.says("must now sign in again");
     assert_eq!(decision(), ConflictDecision::SamePerson);
     double.conflicts_are(vec![conflict(Kind::Alias)], "");
-    decide("decision=different").await.says("must now send the user again");
+    decide(different).await.says("must now send the user again");
     assert_eq!(decision(), ConflictDecision::DifferentPerson);
 
     let listed = call(&double.gateway, "GET", "/api/directories/d1/conflicts", "").await;
@@ -208,7 +215,7 @@ async fn a_decision_leads_to_the_next_step() {
     assert_eq!(decision(), ConflictDecision::SamePerson);
 
     double.refuse("resolve_directory_conflict", refusal(Code::AlreadyExists, "EMAIL_TAKEN", &[]));
-    let taken = submit_signed_in(&double.gateway, CONFLICT, "decision=same").await;
+    let taken = submit_signed_in(&double.gateway, CONFLICT, same).await;
     taken.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     taken.says("Another account has the address");
 }

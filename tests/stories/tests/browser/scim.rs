@@ -15,7 +15,7 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     let platform = Platform::on_sqlite().await;
     let api = platform.owner().await;
     let school = api.create_organisation("North School", None).await;
-    api.create_organisation("North School Nursery", Some(&school)).await;
+    api.create_organisation("North School Nursery", None).await;
     let owner = Browser::start("en").await;
     owner.open(&api.url("/sign-in")).await;
     owner.sign_in(OWNER).await;
@@ -75,7 +75,7 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     owner.check("group-mapping-take-over").await;
 
     let claims = json!({ "oid": "grace", "email": GRACE, "xms_edov": true });
-    issuer.answer_with(claims.clone(), Signature::Genuine);
+    issuer.answer_with(claims, Signature::Genuine);
     let person = Browser::start("en").await;
     person.open(&api.url("/sign-in?next=/account")).await;
     go_on(&person, GRACE, "Continue").await;
@@ -91,24 +91,6 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
         owner.check(name).await;
     }
 
-    let successor = json!({ "oid": "gail", "name": "Gail Hill", "email": GRACE, "xms_edov": true });
-    issuer.answer_with(successor, Signature::Genuine);
-    let other = Browser::start("en").await;
-    other.open(&api.url("/sign-in")).await;
-    go_on(&other, GRACE, "Continue").await;
-    other.sees("The platform owner can now see this conflict").await;
-    drop(other);
-    owner.open(&api.url(&format!("/platform/directories/{directory}"))).await;
-    owner.check("directory-conflict").await;
-    for (button, name) in
-        [("Same person", "conflict-same"), ("Different person", "conflict-different")]
-    {
-        owner.press(button).await;
-        owner.check(name).await;
-        owner.press("Cancel").await;
-    }
-    issuer.answer_with(claims, Signature::Genuine);
-
     scim.set_active(&grace, false).await;
     person.open(&api.url("/account")).await;
     person.arrives_at(&api.url("/sign-in")).await;
@@ -118,4 +100,36 @@ async fn a_provisioned_person_signs_in_by_sso_until_deactivated() {
     owner.open(&api.url(&her_page)).await;
     owner.sees("The directory has deactivated the account").await;
     owner.check("person-deactivated").await;
+
+    let successor = json!({ "oid": "gail", "name": "Gail Hill", "email": GRACE, "xms_edov": true });
+    issuer.answer_with(successor, Signature::Genuine);
+    person.open(&api.url("/sign-in")).await;
+    go_on(&person, GRACE, "Continue").await;
+    person.sees("The platform owner can now see this conflict").await;
+    owner.open(&api.url("/")).await;
+    owner.check("home-conflict").await;
+    owner.press("Show all conflicts").await;
+    owner.press("Same person").await;
+    owner.sees("cannot sign in until it activates the account again").await;
+    owner.press("Deutsch").await;
+    owner.check("conflict-same").await;
+    owner.press("Abbrechen").await;
+    owner.check("conflicts").await;
+    owner.press("Andere Person").await;
+    owner.check("conflict-different").await;
+    owner.press("Getrennt halten").await;
+    owner.sees("Es gibt keinen offenen Konflikt.").await;
+    assert_ne!(scim.create_user(GRACE, "Gail Hill").await, grace);
+
+    let trust = api.create_organisation("South Trust", None).await;
+    owner.open(&api.url(&format!("/organisations/{school}/settings/move?to={trust}"))).await;
+    owner.check("move-with-mapping").await;
+    owner.press("Jetzt verschieben").await;
+    owner.open(&api.url(&format!("/platform/directories/{directory}/provisioning"))).await;
+    owner.check("provisioning-disabled").await;
+    owner.press("Teachers").await;
+    owner.check("group-mapping-disabled").await;
+    owner.press("Bestätigen").await;
+    owner.press("Zuordnung bestätigen").await;
+    assert!(!owner.text().await.contains("Ausgesetzt"));
 }

@@ -3,7 +3,7 @@
 use api::{
     identity::v1::{
         ConflictDecision, DirectoryConflict, DirectoryConflictKind as Kind,
-        ListDirectoryConflictsRequest, ResolveDirectoryConflictRequest, User,
+        ListDirectoryConflictsRequest, ResolveDirectoryConflictRequest, User, UserStatus,
     },
     organisation::v1::{ListSubjectMembershipsRequest, ListSubjectMembershipsResponse},
 };
@@ -14,7 +14,11 @@ use axum::{
 };
 use service::Auth;
 
-use super::{conflicts::sides, provisioning::Place, users::is_resumable};
+use super::{
+    conflicts::sides,
+    provisioning::Place,
+    users::{is_deactivated, is_resumable},
+};
 use crate::{
     http::{
         clients::Gateway,
@@ -46,8 +50,8 @@ impl Question {
         })
     }
 
-    /// Says what the decision does, one sentence for each effect.
-    fn effects(&self) -> Vec<String> {
+    /// Returns the message of each effect that the decision has.
+    fn effects(&self) -> Vec<&'static str> {
         let Self { conflict, account, .. } = self;
         let kind = conflict.kind();
         let has_new_address = !conflict.recorded_email.is_empty();
@@ -58,25 +62,31 @@ impl Question {
                 (account.email_unverified, "conflict-same.unverified"),
                 (is_linked && (conflict.is_sso || kind == Kind::Successor), "conflict-same.link"),
                 (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
+                (conflict.is_sso && is_deactivated(account), "conflict-same.deactivated"),
                 (is_resumable(account), "conflict-same.suspended"),
             ]
         } else {
             let stays = kind == Kind::Alias;
             let moves = kind == Kind::FormerAddress && has_new_address;
             let is_provisioned = account.provisioned_by_id == self.place.directory.id;
+            let is_active = account.status() == UserStatus::Active;
             vec![
                 (stays, "conflict-different.stays"),
                 (moves, "conflict-different.moves"),
                 (!stays && !moves, "conflict-different.suspends"),
+                (kind == Kind::Successor && is_active, "conflict-different.active"),
                 (!stays && !moves && is_provisioned, "conflict-different.record"),
                 (conflict.own_account.is_some(), "conflict-different.own"),
                 (conflict.own_account.is_none(), "conflict-different.new"),
             ]
         };
-        let values = [("account", &account.email), ("address", &conflict.recorded_email)];
+        effects.into_iter().filter_map(|(applies, message)| applies.then_some(message)).collect()
+    }
+
+    fn sentence(&self, effect: &str) -> String {
+        let values = [("account", &self.account.email), ("address", &self.conflict.recorded_email)];
         let values = values.map(|(name, value)| (name.to_owned(), value.clone())).into();
-        let effects = effects.into_iter().filter(|(applies, _)| *applies);
-        effects.map(|(_, message)| translate_with_all(message, &values)).collect()
+        translate_with_all(effect, &values)
     }
 
     /// Reads a conflict. `None` if it is not open, or does not allow the decision.
@@ -140,6 +150,8 @@ pub(super) async fn resolve(
 ) -> Result<Response, Problem> {
     let question = Question::read(&gateway, &person, ids.clone(), form.text("decision")).await?;
     let (directory, id) = ids;
+    // A further attempt can change the cause of a conflict, and with it the effects that the page has shown.
+    let question = question.filter(|it| it.effects().join(" ") == form.text("effects"));
     let Some(question) = question else { return Ok(to_list(&directory, "outdated")) };
     let decision = match question.is_same {
         true => ConflictDecision::SamePerson,

@@ -2,6 +2,7 @@ use api::identity::v1::{Directory, ListDirectoriesRequest};
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use futures::future::join_all;
+use service::Auth;
 
 use super::{conflicts::Conflicts, tabs};
 use crate::{
@@ -14,9 +15,7 @@ use crate::{
 #[template(path = "platform/directories.html")]
 struct Directories {
     tabs: Tabs,
-    directories: Vec<Directory>,
-    /// The identifiers of the directories that have open conflicts.
-    in_conflict: Vec<String>,
+    directories: Vec<(Directory, bool)>,
 }
 
 /// `GET /platform/directories`: lists the directories.
@@ -27,14 +26,21 @@ pub(super) async fn list(
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
     let tabs = tabs(&gateway, &person, "directories").await?;
+    let directories = read(&gateway, &person).await?;
+    Ok(page(StatusCode::OK, Directories { tabs, directories }))
+}
+
+/// Returns the directories, each with true if it has open conflicts. Only the platform owner may do this.
+pub(in crate::pages) async fn read(
+    gateway: &Gateway,
+    person: &Auth,
+) -> Result<Vec<(Directory, bool)>, Problem> {
     let request = ListDirectoriesRequest::default();
     let listed = gateway.directories(person.clone()).list_directories(request).await?;
-    let directories = listed.into_inner().directories;
     // The list is useful without this mark, so an error leaves it out.
-    let check = async |directory: &Directory| {
-        let conflicts = Conflicts::first(&gateway, &person, &directory.id).await.ok()?;
-        (!conflicts.is_empty()).then(|| directory.id.clone())
-    };
-    let in_conflict = join_all(directories.iter().map(check)).await.into_iter().flatten().collect();
-    Ok(page(StatusCode::OK, Directories { tabs, directories, in_conflict }))
+    let marked = listed.into_inner().directories.into_iter().map(|directory| async move {
+        let conflicts = Conflicts::first(gateway, person, &directory.id).await;
+        (directory, conflicts.is_ok_and(|it| !it.is_empty()))
+    });
+    Ok(join_all(marked).await)
 }

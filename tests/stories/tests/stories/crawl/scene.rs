@@ -1,7 +1,7 @@
 //! A small platform where something is in every list.
 
 use serde_json::json;
-use stories::{Client, PASSWORD, Platform, Provisioning};
+use stories::{Client, PASSWORD, Platform, Provisioning, ScimClient};
 
 const PLATFORM: &str = "00000000-0000-0000-0000-000000000000";
 
@@ -38,7 +38,7 @@ pub(super) async fn set(platform: &Platform) -> Vec<String> {
     paths.map(str::to_owned).collect()
 }
 
-/// Adds a directory with a mapped group, an active and a deactivated person, and a refused request.
+/// Adds a directory with a mapped and an unmapped group, an active and a deactivated person, and a conflict.
 pub(super) async fn provision(platform: &Platform) -> Provisioning {
     let staff = Provisioning::at(platform).await;
     let school = staff.owner.create_organisation("Academy", None).await;
@@ -47,6 +47,9 @@ pub(super) async fn provision(platform: &Platform) -> Provisioning {
     staff.scim.create_group("Teachers", &[&joan, &tom]).await;
     staff.scim.set_active(&tom, false).await;
     staff.scim.post("/Users", &json!({})).await.expect(400);
+    staff.scim.create_group("Governors", &[]).await;
+    let successor = json!({ "schemas": [ScimClient::USER], "userName": "tom@staff.example", "externalId": "tbrown" });
+    staff.scim.post("/Users", &successor).await.expect(409);
     staff.map("Teachers", &school, "approver").await;
     staff.expect_roles(&school, &joan, &["approver"]).await;
     staff

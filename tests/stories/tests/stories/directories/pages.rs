@@ -1,6 +1,6 @@
-//! The platform owner connects a directory and resolves its conflicts, on the pages.
+//! The platform owner connects a directory, resolves its conflicts and maps its groups, on the pages.
 
-use stories::OWNER;
+use stories::{OWNER, Process, Provisioning};
 
 use super::*;
 
@@ -8,6 +8,8 @@ use super::*;
 async fn a_draft_with_a_mistyped_issuer_is_corrected_tried_and_activated() {
     let scene = Scene::set().await;
     let clock = scene.platform.clock.clone().map_or(Clock::System, Clock::Manual);
+    let elsewhere = Issuer::start(Issuer::ENTRA, clock.clone()).await;
+    let typo = format!("{}0", elsewhere.url);
     let entra = Issuer::start(Issuer::ENTRA, clock).await;
     entra.answer_with(vouched("grace", GRACE), Signature::Genuine);
     scene.platform.member(&scene.owner, &scene.trust, GRACE, "user").await;
@@ -22,7 +24,7 @@ async fn a_draft_with_a_mistyped_issuer_is_corrected_tried_and_activated() {
             ("domains", "staff.example"),
         ]
     };
-    let mistyped = form("https://127.0.0.1:9/staff", Issuer::CLIENT_SECRET);
+    let mistyped = form(typo.as_str(), Issuer::CLIENT_SECRET);
     let draft = owner.submit("/platform/directories/new", &mistyped).await;
     assert_says(&draft, 200, "This draft affects nobody yet");
     let listed = scene.owner.get("/api/directories").await.expect(200);
@@ -33,6 +35,7 @@ async fn a_draft_with_a_mistyped_issuer_is_corrected_tried_and_activated() {
     assert_says(&grace.sign_in_with_password(GRACE).await, 200, "Your account</h1>");
 
     let path = format!("/platform/directories/{id}");
+    assert_says(&owner.submit(&path, &[("action", "trial")]).await, 200, "Fails");
     let early = owner.submit(&path, &[("action", "activate")]).await;
     assert_says(&early, 422, "No trial sign-in has passed");
     assert_says(&owner.submit(&path, &form(&entra.url, "")).await, 422, "it is needed again");
@@ -69,10 +72,83 @@ async fn a_person_with_a_new_subject_gets_their_account_back_by_a_decision() {
     let question = owner.open(&format!("{path}?decision=same")).await;
     assert_says(&question, 200, "<strong>Trust</strong>");
     assert_says(&question, 200, "present SSO link ends");
+    assert_says(&owner.open(&format!("{path}?decision=different")).await, 200, "still active");
 
-    let resolved = owner.submit(&path, &[("decision", "same")]).await;
+    let form =
+        [("decision", "same"), ("effects", value_after(&question, "name=\"effects\" value=\""))];
+    let resolved = owner.submit(&path, &form).await;
     assert_says(&resolved, 200, "The person must now sign in again.");
     assert_says(&resolved, 200, "There is no open conflict.");
     assert_says(&owner.submit(&path, &[("decision", "different")]).await, 200, "resolved already");
     assert_says(&staff.sign_in(vouched("rehired", GRACE)).await.1, 200, "Trust");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_mapping_takes_over_direct_roles_and_is_confirmed_after_a_move() {
+    let scene = Scene::set().await;
+    let school = &scene.owner.create_organisation("Academy", Some(&scene.trust)).await;
+    let other = scene.owner.create_organisation("Other trust", None).await;
+    scene.platform.member(&scene.owner, school, GRACE, "admin").await;
+    let staff = Provisioning::at(&scene.platform).await;
+    let grace = staff.scim.create_user(GRACE, "Grace Hopper").await;
+    let heads = staff.scim.create_group("Heads", &[&grace]).await;
+    staff.scim.patch(&format!("/Groups/{heads}"), json!([{ "op": "rename" }])).await.expect(400);
+    let mut mapping = staff.draft("Heads", school, "admin");
+    mapping.roles.push("approver".to_owned());
+    let mapping = staff.create_mapping(mapping).await;
+    staff.expect_roles(school, &grace, &["admin", "approver"]).await;
+    let path = format!("/platform/directories/{}/mappings/{mapping}", staff.directory);
+    let mut owner = Browser::of(&scene);
+    owner.sign_in_with_password(OWNER).await;
+    assert_says(&owner.submit(&path, &[("action", "review-take-over")]).await, 200, GRACE);
+    let page = owner.submit(&path, &[("action", "take-over")]).await;
+    assert_says(&page, 200, "PATCH /Groups<span class=\"hint\"><bdi>Heads");
+
+    let moving = format!("/organisations/{school}/settings/move");
+    let preview = owner.open(&format!("{moving}?to={other}")).await;
+    assert_says(&preview, 200, ">Heads<");
+    let form = [("to", &*other), ("etag", value_after(&preview, "name=\"etag\" value=\""))];
+    assert_says(&owner.submit(&moving, &form).await, 200, "Other trust");
+    staff.expect_roles(school, &grace, &[]).await;
+
+    let organisation = format!("/api/organisations/{school}");
+    scene.owner.patch(&organisation, &json!({ "archived": true })).await.expect(200);
+    assert_says(&owner.submit(&path, &[("action", "review-confirm")]).await, 422, "Reopen it");
+    scene.owner.patch(&organisation, &json!({ "archived": false })).await.expect(200);
+    let review = owner.submit(&path, &[("action", "review-confirm")]).await;
+    assert_says(&review, 200, "1 person gains roles.");
+    owner.submit(&path, &[("action", "confirm")]).await;
+    staff.expect_roles(school, &grace, &["admin", "approver"]).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_unverified_import_is_provisioned_once_the_owner_has_seen_what_passes() {
+    let scene = Scene::set().await;
+    let folder = scene.platform.folder();
+    let line = json!({ "type": "person", "subject": "s-17", "email": GRACE });
+    std::fs::write(folder.join("in.jsonl"), format!("{line}\n")).expect("a file");
+    let arguments = ["users", "import", "in.jsonl", "--source", "old", "--data-dir", "."];
+    let mut import = Process::start(&folder, "users", &arguments, &[]);
+    assert!(import.exit().await.success(), "{}", import.stderr());
+    let staff = Provisioning::at(&scene.platform).await;
+    let user = json!({ "schemas": [stories::ScimClient::USER], "userName": GRACE });
+    staff.scim.post("/Users", &user).await.expect(409);
+
+    let mut owner = Browser::of(&scene);
+    owner.sign_in_with_password(OWNER).await;
+    let page = owner.open(&format!("/platform/directories/{}/provisioning", staff.directory)).await;
+    assert_says(&page, 200, &format!("/Users<span class=\"hint\"><bdi>{GRACE}"));
+    let link = value_after(&page, "asks\" href=\"");
+    let question = owner.open(link).await;
+    assert_says(&question, 200, "<code>s-17</code>");
+    assert_says(&question, 200, "phone number are removed");
+    let form =
+        [("decision", "same"), ("effects", value_after(&question, "name=\"effects\" value=\""))];
+    assert_says(&owner.submit(link, &form).await, 200, "must now send the user again");
+    staff.scim.post("/Users", &user).await.expect(201);
+}
+
+/// Returns the value of the first attribute that begins with this markup.
+fn value_after<'a>(page: &'a Reply, markup: &str) -> &'a str {
+    page.body.split(markup).nth(1).and_then(|rest| rest.split('"').next()).expect(markup)
 }
