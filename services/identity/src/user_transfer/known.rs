@@ -22,8 +22,6 @@ pub(super) struct Known {
     pub reserved: HashSet<Uuid>,
     /// The users whose SCIM record has given up their address.
     pub given_up: HashSet<Uuid>,
-    /// The domains of all directories.
-    pub domains: HashSet<String>,
 }
 
 impl Known {
@@ -73,7 +71,6 @@ impl Known {
 
         Ok(Self {
             given_up,
-            domains: domains.into_iter().map(|it| it.domain).collect(),
             imported: imported.into_iter().map(|it| (it.subject_hash.clone(), it)).collect(),
             user_of_email: users.iter().map(|user| (user.email.clone(), user.id)).collect(),
             users: users.into_iter().map(|user| (user.id, user)).collect(),

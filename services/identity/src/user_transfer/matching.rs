@@ -72,7 +72,6 @@ pub(super) struct Matcher<'a> {
 const SAME_ADDRESS: &str = "another person of this source has the same address";
 const OTHER_ADDRESS: &str = "this subject was imported with another address: if it is the same person, change the address in Usher first";
 const NOT_SUSPENDED: &str = "the person is suspended in the source, but not in Usher: if it is the same person, suspend them there first";
-const UNVERIFIED_AT_DIRECTORY: &str = "the address is unverified, so SCIM will list a conflict instead of adopting the account: set email_verified if the source vouches for it";
 const TAKEN_SUBJECT: &str = "a subject belongs to another user, a former user or a service account";
 
 impl<'a> Matcher<'a> {
@@ -230,9 +229,6 @@ impl<'a> Matcher<'a> {
         match action {
             Action::Create { .. } | Action::Update(_) | Action::UpdatePlanned(_) => {
                 entry.losses.extend_from_slice(&row.losses);
-                if !row.is_email_verified && self.known.domains.contains(row.email.domain()) {
-                    entry.losses.push(UNVERIFIED_AT_DIRECTORY.to_owned());
-                }
             }
             Action::Join(user) | Action::Keep(user) => {
                 let has_credentials = row.password_hash.is_some() || !row.apps.is_empty();

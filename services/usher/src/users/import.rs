@@ -195,6 +195,9 @@ impl Import {
             if entry.person.email.is_empty() {
                 continue;
             }
+            if entry.outcome == Outcome::Created && !entry.person.email_verified {
+                self.report.unverified += 1;
+            }
             if entry.is_accepted() {
                 self.refused.remove(&entry.person.subject);
             } else {

@@ -16,6 +16,8 @@ pub(super) struct Report {
     unchanged: u64,
     pub refused: u64,
     with_losses: u64,
+    /// The new accounts with an unverified address.
+    pub unverified: u64,
 }
 
 impl Report {
@@ -54,7 +56,13 @@ impl Report {
     }
 
     pub(super) fn print_summary(&self, is_dry_run: bool) -> io::Result<()> {
-        let Self { created, updated, unchanged, refused, with_losses } = self;
+        let Self { created, updated, unchanged, refused, with_losses, unverified } = self;
+        if *unverified > 0 {
+            eprintln!(
+                "warning: new accounts with an unverified address: {unverified}. SCIM lists a conflict instead \
+                 of adopting such an account. If the source vouches for them, import with email_verified."
+            );
+        }
         let rows = self.rows();
         let end = if is_dry_run { " This was a dry run: nothing was changed." } else { "" };
         writeln!(

@@ -33,7 +33,7 @@ impl Lives {
         let arguments = ["users", "import", "in.jsonl", "--source", "old", "--data-dir", "."];
         let mut process = Process::start(&folder, "users", &arguments, &[]);
         assert!(process.exit().await.success(), "{}{}", process.stdout(), process.stderr());
-        assert_eq!(process.stdout().matches("SCIM will list a conflict").count(), 2);
+        assert!(process.stderr().contains("unverified address: 2. SCIM lists a conflict"));
         for who in 0..self.people.len() {
             self.provision(who).await;
         }
