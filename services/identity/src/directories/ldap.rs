@@ -14,11 +14,7 @@ use url::Url;
 pub(super) use self::failure::{LdapCause, LdapFailure};
 use self::filter::Filter;
 use super::secrets;
-use crate::{
-    Identity,
-    domain::search_query::SearchQuery,
-    entity::{directory, directory_domain},
-};
+use crate::{Identity, domain::search_query::SearchQuery, entity::directory};
 
 /// Size of an LDAP filter.
 const MAX_FILTER_BYTES: usize = 2_000;
@@ -55,7 +51,7 @@ pub(super) async fn find_people(
     row: &directory::Model,
     query: Option<&SearchQuery>,
 ) -> Result<Matches, LdapFailure> {
-    let domains = directory_domain::of(identity.database.read(), row.id).await;
+    let domains = row.domains(identity.database.read()).await;
     let filter = Filter {
         condition: row.ldap_filter.clone(),
         domains: domains.map_err(|error| LdapCause::Outage.because(error))?,
