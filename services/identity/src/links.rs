@@ -14,6 +14,7 @@ use crate::{
     Identity,
     device::network::ClientNetwork,
     entity::{
+        scim_user,
         ticket::{self, Purpose},
         user,
     },
@@ -69,6 +70,20 @@ pub(crate) fn require_pending(ticket: &ticket::Model, now: Time) -> Result<(), E
         ChallengeState::Expired => Err(Error::LinkExpired),
         ChallengeState::Used | ChallengeState::Unspecified => Err(Error::LinkUsed),
     }
+}
+
+/// Returns true if an undo link has nothing left to undo, or may be in a successor's mailbox.
+///
+/// The link to SSO has removed the password and the recovery address, and rests on the address that stays.
+pub(crate) async fn is_undo_obsolete(
+    connection: &db::Connection,
+    link: &ticket::Model,
+    user: &user::Model,
+) -> Result<bool, DbErr> {
+    Ok(link.address == user.email
+        && link.replacement.is_empty()
+        && !user.is_disputed()
+        && (user.needs_directory() || scim_user::is_address_given_up(connection, user).await?))
 }
 
 /// Locks the active user of a ticket, and uses the ticket up. Of several simultaneous calls, one succeeds.

@@ -7,14 +7,15 @@ use crate::{
     Identity,
     email_addresses::set_addresses,
     entity::{
-        scim_user,
         ticket::{self, Purpose},
         user,
     },
     error::Error,
     events::publish_fields,
     factors::resets,
-    links::{find_by_token, parse_token, require_pending, send_password_link, use_link},
+    links::{
+        find_by_token, is_undo_obsolete, parse_token, require_pending, send_password_link, use_link,
+    },
 };
 
 /// Undoes a change of an account's addresses, with the link in the email about it.
@@ -24,7 +25,7 @@ use crate::{
 /// | an earlier address | begins a dispute with the present one ([`disputes`]) |
 /// | the present address, before the platform owner replaces it | stops that, and does nothing else |
 /// | the present address, during a dispute | objects, so that an administrator must decide |
-/// | the present address, which SSO has linked or SCIM has given up since | does nothing |
+/// | the present address, which SSO has linked or SCIM has given up since | has expired |
 /// | the present address | removes the recovery address that was added |
 ///
 /// The change of an address needed the password, so a stranger may know it. Therefore all sessions end, and the
@@ -45,11 +46,10 @@ pub(crate) async fn undo(
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
-    // The link to SSO has removed the password and the recovery address, and rests on the address that stays.
-    let is_over = found.address == user.email
-        && !user.is_disputed()
-        && (user.needs_directory() || scim_user::is_address_given_up(&tx, &user).await?);
-    if is_over || !found.replacement.is_empty() {
+    if is_undo_obsolete(&tx, &found, &user).await? {
+        return Err(Error::LinkExpired);
+    }
+    if !found.replacement.is_empty() {
         tx.commit().await?;
         return Ok(UndoEmailChangeResponse {});
     }

@@ -4,7 +4,7 @@ use api::identity::v1::{
 use kernel::Fields;
 use sea_orm::EntityTrait as _;
 
-use super::{find_by_token, parse_token};
+use super::{find_by_token, is_undo_obsolete, parse_token};
 use crate::{
     Identity,
     entity::{ticket::Purpose, user},
@@ -33,7 +33,7 @@ pub(crate) async fn inspect(
     let found = find_by_token(identity, &token, &WITH_LINKS).await?;
     let purpose = found.purpose;
     let id = found.user_id.filter(|_| matches!(purpose, Purpose::Password | Purpose::UndoEmail));
-    let mut link = found.into_proto(identity.clock.now());
+    let mut link = found.clone().into_proto(identity.clock.now());
     if let Some(id) = id
         && let Some(user) = user::Entity::find_by_id(id).one(identity.database.read()).await?
     {
@@ -41,6 +41,11 @@ pub(crate) async fn inspect(
             // The link of an even earlier address begins a dispute of its own.
             let is_party = [&user.email, &user.former_email].contains(&&link.email);
             link.email_dispute = user.dispute().filter(|_| is_party);
+            if link.state() == ChallengeState::Pending
+                && is_undo_obsolete(identity.database.read(), &found, &user).await?
+            {
+                link.set_state(ChallengeState::Expired);
+            }
         } else if link.state() == ChallengeState::Pending {
             // The link may have gone to the recovery address.
             link.email = user.email;

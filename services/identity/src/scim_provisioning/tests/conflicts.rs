@@ -312,7 +312,10 @@ async fn t32_an_old_undo_link_leaves_a_linked_account_alone(test_infra: TestInfr
     let undo = async |link_token| {
         reason(scene.fixture.links().undo_email_change(UndoEmailChangeRequest { link_token }).await)
     };
-    assert_eq!(undo(sent_to(STAFF.0).await).await, "OK");
+    assert_eq!(undo(sent_to(STAFF.0).await).await, "LINK_EXPIRED");
+    let inspect = InspectChallengeLinkRequest { link_token: sent_to(STAFF.0).await };
+    let shown = fixture.links().inspect_challenge_link(inspect).await.unwrap().into_inner();
+    assert_eq!(shown.challenge.unwrap().state(), ChallengeState::Expired);
     let kept = scene.user(&ada).await;
     assert_eq!((&kept.directory_id, kept.must_change_password), (&scene.directory.id, false));
 
