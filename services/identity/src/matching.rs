@@ -132,7 +132,7 @@ impl Candidates {
             email: main.first().cloned().unwrap_or_default(),
         };
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
-        let mut found = Self::read(connection, claimant, ids, decisions, lock).await?;
+        let mut found = Self::read(connection, claimant, domains, ids, decisions, lock).await?;
         for Account { candidate, user, record } in &mut found.accounts {
             let known_hash = match (candidate.state, &record) {
                 (State::Leaver, _) => Some(&user.leaver_external_id_hash),
@@ -192,7 +192,7 @@ impl Candidates {
         }
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
         ids.extend(decisions.iter().map(|it| it.account_id));
-        let mut found = Self::read(connection, claimant, ids, decisions, false).await?;
+        let mut found = Self::read(connection, claimant, domains, ids, decisions, false).await?;
         for Account { candidate, user, record } in &mut found.accounts {
             let is_reached = user.provisioned_by == Some(directory) && user.is_at(domains);
             candidate.identifier = match is_reached && by_subject.contains(&user.id) {
@@ -221,6 +221,7 @@ impl Candidates {
     async fn read(
         connection: &Connection,
         claimant: Claimant,
+        domains: &[String],
         ids: BTreeSet<Uuid>,
         decisions: Vec<directory_conflict::Model>,
         lock: bool,
@@ -237,7 +238,9 @@ impl Candidates {
         let account = |user: user::Model| {
             let record = records.iter().find(|it| it.user_id == user.id).cloned();
             let state = match state_of(&user) {
-                State::Leaver if user.provisioned_by == Some(directory) => State::Leaver,
+                State::Leaver if user.provisioned_by == Some(directory) || user.is_at(domains) => {
+                    State::Leaver
+                }
                 _ if record.is_some() => State::Provisioned,
                 State::Leaver => State::Ordinary,
                 state => state,
@@ -279,7 +282,8 @@ impl Candidates {
 pub(crate) fn state_of(user: &user::Model) -> State {
     match user.status {
         Status::Invited => State::Invited,
-        _ if user.has_cause(Cause::Directory) => State::Leaver,
+        // The bit outlives the deletion of the directory.
+        Status::Suspended if user.suspension_causes & Cause::Directory as i32 != 0 => State::Leaver,
         _ if user.is_email_unverified => State::Unverified,
         _ if user.is_disputed() => State::Disputed,
         _ => State::Ordinary,
@@ -292,7 +296,8 @@ fn main_or_given_up(
     domains: &[String],
 ) -> Result<Address, DbErr> {
     let is_given_up = record.map(|it| it.has_given_up(user, domains)).transpose()?;
-    Ok(if is_given_up == Some(true) { Address::GivenUp } else { Address::Main })
+    let is_given_up = is_given_up.unwrap_or_else(|| scim_user::was_given_up(user));
+    Ok(if is_given_up { Address::GivenUp } else { Address::Main })
 }
 
 /// Returns true if the platform owner has said that an account is the person's, and false for the opposite.

@@ -102,6 +102,7 @@ impl Change<'_> {
     async fn same_person(&mut self, conflict: &Model) -> Result<(), Error> {
         let Self { identity, tx, .. } = *self;
         let id = self.account.id;
+        self.account.given_up_email = None;
         // The import's credentials may be those of somebody who has typed this address.
         if self.account.is_email_unverified {
             self.account.remove_password(random_hash()?, identity.clock.now());

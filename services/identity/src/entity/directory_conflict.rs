@@ -138,7 +138,7 @@ impl Model {
     pub(crate) fn can_be_same(&self, account: &user::Model) -> bool {
         let is_open = match self.kind() {
             Kind::Successor | Kind::Renamed | Kind::Alias | Kind::Unverified => true,
-            Kind::FormerAddress => self.is_sso,
+            Kind::FormerAddress => self.is_sso || account.provisioned_by.is_none(),
             _ => false,
         };
         is_open && self.own_account_id.is_none() && !account.is_platform_owner

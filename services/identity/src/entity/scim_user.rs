@@ -1,6 +1,6 @@
 use api::identity::v1::{ScimContact, ScimName, ScimRecord};
 use kernel::{Clock, EmailAddress};
-use sea_orm::entity::prelude::*;
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{directory_domain, user};
 
@@ -146,15 +146,31 @@ pub(crate) fn main_addresses(record: &scim::User, domains: &[String]) -> Vec<Str
     main.map(|(_, it)| it.into()).collect()
 }
 
-/// Returns true if the directory that provisions an account has [given up](Model::has_given_up) its address.
+/// Returns true if an account's directory has [given up](Model::has_given_up) its address.
 pub(crate) async fn is_address_given_up(
     connection: &db::Connection,
     account: &user::Model,
 ) -> Result<bool, DbErr> {
     let Some((record, domains)) = with_domains(connection, account).await? else {
-        return Ok(false);
+        return Ok(was_given_up(account));
     };
     record.has_given_up(account, &domains)
+}
+
+/// Returns true if a deleted directory had given up the address of an account.
+pub(crate) fn was_given_up(account: &user::Model) -> bool {
+    account.given_up_email.as_ref() == Some(&account.email)
+}
+
+/// Returns the next records of a directory, in the order of their sort keys.
+pub(crate) async fn batch_after(
+    connection: &db::Connection,
+    directory: Uuid,
+    after: Uuid,
+) -> Result<Vec<Model>, DbErr> {
+    const BATCH: u64 = 200;
+    let later = of(directory).filter(Column::SortKey.gt(after));
+    later.order_by_asc(Column::SortKey).limit(BATCH).all(connection).await
 }
 
 /// Returns the address in the record of a provisioned account, if the account has another one.

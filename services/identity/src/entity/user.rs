@@ -85,6 +85,8 @@ pub(crate) struct Model {
     pub deactivated_at: Option<DateTimeUtc>,
     /// The `updated_at` at which a cause of suspension was last added.
     pub suspended_at: Option<DateTimeUtc>,
+    /// The address that the account's SCIM record had given up when its directory was deleted.
+    pub given_up_email: Option<String>,
 }
 
 /// A reason why an account is suspended. Its value is its bit.

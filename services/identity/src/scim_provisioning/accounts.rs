@@ -194,6 +194,7 @@ impl Update<'_> {
         }
         // A suspension from before is not this directory's to lift. Without bits, it counts as an administrator's.
         account.suspension_causes = 0;
+        account.given_up_email = None;
         account.provisioned_by = Some(self.call.directory);
         self.save(account, UserChange::Updated, "provisioned_by_id").await
     }

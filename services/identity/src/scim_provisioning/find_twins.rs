@@ -1,22 +1,17 @@
 use db::DbErr;
 use kernel::Uuid;
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
-};
+use sea_orm::EntityTrait as _;
 
 use super::conflicts;
 use crate::{
     Identity,
     entity::{
         directory, directory_conflict,
-        scim_user::{self, Column, Model},
+        scim_user::{self, Model},
         user::{self, Cause, Status},
     },
     matching::{Candidates, Keys},
 };
-
-/// The records that are read at once.
-const BATCH: u64 = 200;
 
 /// Lists a conflict for each SCIM user who may have a second account. A provider sends only changes, so no request may
 /// ever meet it.
@@ -28,8 +23,7 @@ pub(crate) async fn run(identity: &Identity) -> Result<(), DbErr> {
         let domains = directory.domains(database).await?;
         let mut after = Uuid::nil();
         loop {
-            let rows = scim_user::of(directory.id).filter(Column::SortKey.gt(after));
-            let rows = rows.order_by_asc(Column::SortKey).limit(BATCH).all(database).await?;
+            let rows = scim_user::batch_after(database, directory.id, after).await?;
             let Some(last) = rows.last() else { break };
             after = last.sort_key;
             search(identity, directory.id, &domains, &rows).await?;

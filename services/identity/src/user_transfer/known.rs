@@ -58,7 +58,8 @@ impl Known {
 
         let domains = directory_domain::Entity::find().all(connection).await?;
         let provisioned = users.iter().filter_map(|it| Some((it.id, it.provisioned_by?))).collect();
-        let mut given_up = HashSet::new();
+        let earlier = users.iter().filter(|it| scim_user::was_given_up(it));
+        let mut given_up = HashSet::from_iter(earlier.map(|it| it.id));
         for record in scim_user::by_keys(connection, provisioned).await? {
             let own = domains.iter().filter(|it| it.directory_id == record.directory_id);
             let own = Vec::from_iter(own.map(|it| it.domain.clone()));

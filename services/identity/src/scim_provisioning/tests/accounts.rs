@@ -4,7 +4,7 @@ use sea_orm::sea_query::Expr;
 use serde_json::json;
 use testkit::{TestInfra, race};
 
-use super::{BOB, Scene, named, request};
+use super::{BOB, Scene, conflicts::UUID, named, request};
 use crate::{
     entity::user::Column,
     testing::{OWNER, STAFF, reason},
@@ -282,7 +282,9 @@ async fn delete_keeps_the_account_and_erasure_removes_the_record(test_infra: Tes
 async fn a_deleted_directory_leaves_its_deactivations_to_staff(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let bob = scene.create(json!({"userName": BOB, "active": false})).await;
-    let eve = scene.create(json!({"userName": "eve@staff.example", "active": false})).await;
+    let eve = scene
+        .create(json!({"userName": "eve@staff.example", "externalId": UUID, "active": false}))
+        .await;
     let request = DeleteDirectoryRequest { id: scene.directory.id.clone() };
     scene.owner.directories().delete_directory(request).await.unwrap();
     assert_eq!(scene.get("/Users").await.0, 401);
@@ -290,7 +292,10 @@ async fn a_deleted_directory_leaves_its_deactivations_to_staff(test_infra: TestI
     assert_eq!(resume(&scene, &bob).await, "OK");
 
     let successor = scene.other_directory("staff.example").await;
-    assert_eq!(scene.send_with(&successor, "POST /Users", named("eve@staff.example")).await.0, 201);
+    for (external_id, status) in [("hire", 409), (UUID, 201)] {
+        let sent = json!({"userName": "eve@staff.example", "externalId": external_id});
+        assert_eq!(scene.send_with(&successor, "POST /Users", sent).await.0, status);
+    }
     assert_eq!(scene.user(&eve).await.status(), UserStatus::Suspended);
 }
 

@@ -4,7 +4,7 @@ use api::identity::v1::{ConflictDecision::*, DirectoryConflictKind as Kind, *};
 use kernel::Duration;
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use serde_json::json;
-use testkit::TestInfra;
+use testkit::{Issuer, TestInfra};
 
 use super::{
     BOB, Scene,
@@ -12,11 +12,17 @@ use super::{
     named,
     sign_in::{account_of, vouched},
 };
-use crate::{Identity, entity::scim_user, scim_provisioning::find_twins, testing::STAFF};
+use crate::{
+    Identity,
+    entity::scim_user,
+    scim_provisioning::find_twins,
+    testing::{STAFF, reason},
+};
 
 testkit::on_both_databases!(
     t12_twins_from_an_earlier_release_are_listed_without_a_request,
     a_conflict_ends_with_its_cause_or_its_decision,
+    t36_an_address_stays_given_up_when_its_directory_is_connected_again,
     an_erasure_clears_conflicts_and_the_request_log,
 );
 
@@ -74,4 +80,29 @@ async fn an_erasure_clears_conflicts_and_the_request_log(test_infra: TestInfra) 
     scene.fixture.manager().users().erase_user(request).await.unwrap();
     assert_eq!(scene.conflicts().await, []);
     assert!(scene.status().await.requests.iter().all(|it| it.resource_name.is_empty()));
+}
+
+async fn t36_an_address_stays_given_up_when_its_directory_is_connected_again(
+    test_infra: TestInfra,
+) {
+    let mut scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, "ann")).await;
+    scene.patch(&ann, named(NEW)).await;
+    let request = DeleteDirectoryRequest { id: scene.directory.id.clone() };
+    scene.owner.directories().delete_directory(request).await.unwrap();
+    let send = SendPasswordResetRequest { id: ann.clone(), ..Default::default() };
+    let sent = scene.fixture.helpdesk().users().send_password_reset(send).await;
+    assert_eq!(reason(sent), "PROVISIONED_BY_DIRECTORY");
+
+    let client_secret = Issuer::CLIENT_SECRET.to_owned();
+    let directory = Some(Directory { client_secret, ..scene.directory.clone() });
+    let request = CreateDirectoryRequest { directory, ..Default::default() };
+    let created = scene.owner.directories().create_directory(request).await.unwrap();
+    scene.directory = created.into_inner().directory.unwrap();
+    scene.token = scene.rotate(&scene.directory.id, None).await;
+    assert_eq!(scene.post(&named(STAFF.0)).await, 409);
+    assert_eq!(account_of(&scene, vouched("alan", STAFF.0)).await, None);
+    assert_eq!(scene.doubts().await, vec![(Kind::FormerAddress, ann.clone()); 2]);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(scene.create(named(STAFF.0)).await, ann);
 }
