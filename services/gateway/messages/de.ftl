@@ -2807,6 +2807,7 @@ conflict-same = Dieselbe Person
     .unverified = Passwort, Bestätigung in zwei Schritten und Telefonnummer des Kontos werden entfernt, und es wird abgemeldet. Seine Adresse gilt dann als bestätigt.
     .link = Die jetzige SSO-Verknüpfung des Kontos endet, und mit ihr seine SSO-Sitzungen. Die nächste Anmeldung der Person verknüpft es neu.
     .address = Die Adresse des Kontos wird { $address }.
+    .alias = Die Adresse des Kontos wird { $primary }. Hat das Verzeichnis die Person als inaktiv gesendet, wird das Konto gesperrt.
     .suspended = Das Konto ist gesperrt. Sie können es auf seiner Seite entsperren.
     .deactivated = Das Verzeichnis hat das Konto deaktiviert. Die Person kann sich erst anmelden, wenn es das Konto wieder aktiviert.
     .button = Konto dieser Person geben

@@ -2807,6 +2807,7 @@ conflict-same = Same person
     .unverified = The account’s password, two-step verification and phone number are removed, and it is signed out. Its address then counts as confirmed.
     .link = The account’s present SSO link ends, and its SSO sessions with it. The person’s next sign-in links it again.
     .address = The account’s address becomes { $address }.
+    .alias = The account’s address becomes { $primary }. If the directory has sent the person as inactive, the account is suspended.
     .suspended = The account is suspended. You can resume it on its page.
     .deactivated = The directory has deactivated the account. The person cannot sign in until it activates the account again.
     .button = Give the account to this person

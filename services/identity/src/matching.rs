@@ -130,6 +130,7 @@ impl Candidates {
             user_name: Some(record.user_name.clone()),
             name: record.name().unwrap_or_else(|| record.user_name.clone()),
             email: main.first().cloned().unwrap_or_default(),
+            is_active: record.active,
         };
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
         let mut found = Self::read(connection, claimant, domains, ids, decisions, lock).await?;

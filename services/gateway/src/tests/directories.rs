@@ -189,7 +189,7 @@ async fn different_person_says_what_becomes_of_the_account() {
 #[tokio::test]
 async fn a_decision_leads_to_the_next_step() {
     let double = owner().await;
-    let same = "decision=same&effects=conflict-same.gets";
+    let same = "decision=same&effects=conflict-same.gets+conflict-same.alias";
     let different = "decision=different&effects=conflict-different.stays+conflict-different.new";
     let decide = async |form: &str| {
         let answer = submit_signed_in(&double.gateway, CONFLICT, form).await;

@@ -211,6 +211,7 @@ async fn find_unlinked(
         directory: row.id,
         id: claims.subject.clone(),
         user_name: None,
+        is_active: true,
         name: claims.name.clone().map(String::from).unwrap_or_default(),
         email: email.cloned().map(String::from).unwrap_or_default(),
     };

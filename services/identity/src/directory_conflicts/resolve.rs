@@ -122,17 +122,24 @@ impl Change<'_> {
             self.save(UserChange::Updated, "directory_id").await?;
             self.ended.extend(identity.end_directory_sessions(tx, &[id]).await?);
         }
-        if conflict.kind() == Kind::Renamed
-            && let Some(email) = scim_user::new_address(tx, &self.account).await?
-        {
+        let email = match conflict.kind() {
+            Kind::Renamed => scim_user::new_address(tx, &self.account).await?,
+            Kind::Alias => EmailAddress::parse(&conflict.claimant_email).ok(),
+            _ => None,
+        };
+        if let Some(email) = email {
             self.take_address(email).await?;
+        }
+        // The provider may never send a leaver again.
+        if !conflict.is_claimant_active {
+            self.suspend().await?;
         }
         Ok(())
     }
 
     /// Frees the account's address. Returns true if that has deleted its SCIM record.
     async fn different_person(&mut self, conflict: &Model) -> Result<bool, Error> {
-        let Self { identity, tx, caller, .. } = *self;
+        let tx = self.tx;
         let id = self.account.id;
         if conflict.kind() == Kind::Alias {
             return Ok(false);
@@ -147,13 +154,18 @@ impl Change<'_> {
         if !self.account.has_cause(Cause::Directory) {
             self.account.leaver_external_id_hash = None;
         }
-        if self.account.status != Status::Suspended {
-            self.ended
-                .extend(add_cause(identity, tx, &mut self.account, Actor::Caller(caller)).await?);
-        }
+        self.suspend().await?;
         self.set_address(placeholder(id)).await?;
         let record = scim_user::Entity::delete_by_id((id, conflict.directory_id));
         Ok(record.exec(&**tx).await?.rows_affected > 0)
+    }
+
+    async fn suspend(&mut self) -> Result<(), Error> {
+        if self.account.status != Status::Suspended {
+            let by = Actor::Caller(self.caller);
+            self.ended.extend(add_cause(self.identity, self.tx, &mut self.account, by).await?);
+        }
+        Ok(())
     }
 
     async fn take_address(&mut self, email: EmailAddress) -> Result<(), Error> {

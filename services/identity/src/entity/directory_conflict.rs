@@ -33,6 +33,7 @@ pub(crate) struct Model {
     pub claimant_name: String,
     pub claimant_email: String,
     pub claimant_id: String,
+    pub is_claimant_active: bool,
     /// The account's address at the last attempt.
     pub account_email: String,
     pub own_account_id: Option<Uuid>,
@@ -56,6 +57,8 @@ pub(crate) struct Claimant {
     pub user_name: Option<String>,
     pub name: String,
     pub email: String,
+    /// False if SCIM has deactivated the person.
+    pub is_active: bool,
 }
 
 impl Claimant {
@@ -92,6 +95,7 @@ impl Claimant {
             claimant_name: self.name.clone(),
             claimant_email: self.email.clone(),
             claimant_id: self.id.clone(),
+            is_claimant_active: self.is_active,
             account_email: account.email.clone(),
             own_account_id: own,
             is_same_person: None,
@@ -173,6 +177,7 @@ pub(crate) async fn store(tx: &Transaction, row: Model) -> Result<(), DbErr> {
         Column::ClaimantName,
         Column::ClaimantEmail,
         Column::ClaimantId,
+        Column::IsClaimantActive,
         Column::AccountEmail,
         Column::OwnAccountId,
         Column::IsSamePerson,

@@ -30,6 +30,7 @@ CREATE TABLE directory_conflicts (
     claimant_name text NOT NULL,
     claimant_email text NOT NULL,
     claimant_id text NOT NULL,
+    is_claimant_active boolean NOT NULL,
     account_email text NOT NULL,
     own_account_id uuid REFERENCES users (id) ON DELETE CASCADE,
     is_same_person boolean,

@@ -62,6 +62,7 @@ impl Question {
                 (account.email_unverified, "conflict-same.unverified"),
                 (is_linked && (conflict.is_sso || kind == Kind::Successor), "conflict-same.link"),
                 (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
+                (kind == Kind::Alias, "conflict-same.alias"),
                 (conflict.is_sso && is_deactivated(account), "conflict-same.deactivated"),
                 (is_resumable(account), "conflict-same.suspended"),
             ]
@@ -84,7 +85,11 @@ impl Question {
     }
 
     fn sentence(&self, effect: &str) -> String {
-        let values = [("account", &self.account.email), ("address", &self.conflict.recorded_email)];
+        let values = [
+            ("account", &self.account.email),
+            ("address", &self.conflict.recorded_email),
+            ("primary", &self.conflict.email),
+        ];
         let values = values.map(|(name, value)| (name.to_owned(), value.clone())).into();
         translate_with_all(effect, &values)
     }

@@ -23,6 +23,7 @@ testkit::on_both_databases!(
     t12_twins_from_an_earlier_release_are_listed_without_a_request,
     a_conflict_ends_with_its_cause_or_its_decision,
     t36_an_address_stays_given_up_when_its_directory_is_connected_again,
+    t12_a_confirmed_alias_moves_the_account_and_suspends_a_leaver,
     an_erasure_clears_conflicts_and_the_request_log,
 );
 
@@ -105,4 +106,17 @@ async fn t36_an_address_stays_given_up_when_its_directory_is_connected_again(
     assert_eq!(scene.doubts().await, vec![(Kind::FormerAddress, ann.clone()); 2]);
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(scene.create(named(STAFF.0)).await, ann);
+}
+
+async fn t12_a_confirmed_alias_moves_the_account_and_suspends_a_leaver(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let joan = scene.fixture.id_of(STAFF.0).await;
+    let emails = json!([{"value": NEW, "primary": true}, {"value": STAFF.0}]);
+    for active in [true, false] {
+        let sent = json!({"userName": NEW, "emails": emails, "active": active});
+        assert_eq!(scene.post(&sent).await, 409);
+    }
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    let moved = scene.user(&joan).await;
+    assert_eq!((&*moved.email, moved.status()), (NEW, UserStatus::Suspended));
 }
