@@ -62,7 +62,7 @@ pub(crate) async fn resolve(
         return Err(Error::ConflictNotResolved);
     }
     let directory = conflict.directory_id;
-    let mut change = Change { identity, tx: &tx, caller, account, ended: Vec::new() };
+    let mut change = Change { identity, tx: &tx, caller, is_same, account, ended: Vec::new() };
     let has_lost_record = match is_same {
         true => change.same_person(&conflict).await.map(|()| false)?,
         false => change.different_person(&conflict).await?,
@@ -93,6 +93,7 @@ struct Change<'a> {
     identity: &'a Identity,
     tx: &'a Transaction,
     caller: &'a Caller,
+    is_same: bool,
     account: user::Model,
     /// The sessions that have ended.
     ended: Vec<Uuid>,
@@ -184,7 +185,10 @@ impl Change<'_> {
         let Self { identity, tx, caller, .. } = *self;
         self.account.updated_at = self.account.next_update(identity.clock.now());
         self.account.clone().into_active_model().reset_all().update(&**tx).await?;
-        let fields = vec![field.to_owned()];
+        let mut fields = vec![field.to_owned()];
+        if change == UserChange::Email && !self.is_same {
+            fields.push("reassigned_email".to_owned());
+        }
         Ok(publish_names(identity, tx, change, self.account.id, fields, Some(caller)).await?)
     }
 }

@@ -31,7 +31,10 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let (id, record) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
     let replaced_by = parse_id(&event.replaced_by_id).ok();
-    let event = UserEvent { queue: QUEUE.name, id: message.id, record, replaced_by };
+    let was_address_foreign = record.action == AuditAction::UsersCorrectEmail
+        || event.fields.iter().any(|it| it == "reassigned_email");
+    let event =
+        UserEvent { queue: QUEUE.name, id: message.id, record, replaced_by, was_address_foreign };
     let followed = users::follow(service, id, Trigger::Event(&event)).await.map(drop);
     followed.map_err(|error| HandlerError::Retry(error.to_string()))
 }

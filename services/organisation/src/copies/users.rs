@@ -59,6 +59,8 @@ pub(crate) struct UserEvent {
     pub record: RemoteAction,
     /// The user who now has the address.
     pub replaced_by: Option<Uuid>,
+    /// True if the replaced address may have been another person's.
+    pub was_address_foreign: bool,
 }
 
 /// Updates the copies of up to 100 people. One failure does not skip the others.
@@ -249,9 +251,7 @@ impl<'a> AccountRead<'a> {
             removed::end_user(&mut change, id, is_erased || self.was_enrolled()).await?;
         } else {
             let is_corrected = before.is_email_unverified && before.email != after.email;
-            if !self.is_conflict
-                && reported.map_or(is_corrected, |it| it == AuditAction::UsersCorrectEmail)
-            {
+            if !self.is_conflict && event.map_or(is_corrected, |it| it.was_address_foreign) {
                 revoke_sent_elsewhere(&change, id, &user.email).await?;
             }
             if reported.is_some_and(|it| CHANGE_CLAIMS.contains(&it)) {
@@ -332,7 +332,7 @@ impl<'a> AccountRead<'a> {
     }
 }
 
-/// Revokes the open invitations to a replaced, unverified address. They were meant for the reader of that mailbox.
+/// Revokes the open invitations to a replaced, foreign address. They were meant for the reader of that mailbox.
 async fn revoke_sent_elsewhere(change: &Change<'_>, user: Uuid, email: &str) -> Result<(), DbErr> {
     use invitation::{Column, Entity, State};
     let offered = Entity::find()

@@ -34,8 +34,9 @@ pub(crate) async fn list_people(
 
     let mut matching = person::Entity::find()
         .filter(Column::ProvisionedBy.eq(directory))
-        // An erased account leaves a copy without an address.
-        .filter(Column::Email.ne(""));
+        // An erased account leaves a copy without an address, and a retired one has a placeholder.
+        .filter(Column::Email.ne(""))
+        .filter(Column::Email.not_like("%.invalid"));
     if only_without_group {
         let groups = group::of(directory).select_only().column(group::Column::Id);
         let own = group_member::Entity::find()

@@ -31,6 +31,31 @@ async fn random_lives_with_nicknames_mix_nobody_up() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_successors_invitation_does_not_stay_with_the_old_account() {
+    let mut lives = Lives::start(0, false).await;
+    for (predecessor, leaves) in [(0, false), (2, true)] {
+        if leaves {
+            lives.dismiss(predecessor).await
+        } else {
+            lives.rename(predecessor).await
+        }
+        let email = lives.free.pop().expect("an address");
+        let invitation = lives.staff.owner.invite(&lives.root, &email, "owner").await;
+        let hire = lives.employ(email.clone(), email);
+        assert!(!lives.provision(hire).await);
+        lives.resolve_all().await;
+
+        eventually("the invitation is revoked", async || {
+            (lives.staff.owner.state_of(&invitation).await == "revoked").then_some(())
+        })
+        .await;
+    }
+    let path = format!("/api/directories/{}/provisioned-people", lives.staff.directory);
+    let people = lives.staff.owner.get(&path).await.expect(200);
+    assert_eq!(people["total_size"], 1, "the retired account is not listed: {people}");
+}
+
 /// A true person.
 #[derive(Clone, Debug, Default)]
 struct Person {
