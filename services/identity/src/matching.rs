@@ -165,7 +165,7 @@ impl Candidates {
         Ok(found)
     }
 
-    /// Reads the candidates for an SSO sign-in whose subject is linked to no account.
+    /// Reads the candidates for an SSO sign-in.
     ///
     /// `email` is the address that the provider vouches for, or that an invitation proves.
     pub(crate) async fn of_sign_in(
@@ -182,7 +182,9 @@ impl Candidates {
         if by_subject.len() > 1 {
             by_subject.clear();
         }
+        let linked = user::of_subject(directory, &subject).one(connection).await?.map(|it| it.id);
         let mut ids = by_subject.clone();
+        ids.extend(linked);
         if let Some(email) = email {
             for column in [EmailHash, UserNameHash] {
                 ids.extend(
@@ -197,6 +199,7 @@ impl Candidates {
         for Account { candidate, user, record } in &mut found.accounts {
             let is_reached = user.provisioned_by == Some(directory) && user.is_at(domains);
             candidate.identifier = match is_reached && by_subject.contains(&user.id) {
+                _ if linked == Some(user.id) => Identifier::Same,
                 _ if user.directory_id == Some(directory) => Identifier::Other,
                 _ if decision(&found.decisions, user.id) == Some(true) => Identifier::Same,
                 true if is_stable(&subject) => Identifier::Same,

@@ -83,8 +83,10 @@ pub(super) async fn find_account(
         claims.email.as_ref().filter(is_own).filter(|_| claims.is_verified == Some(true)).cloned();
     let Found { known, holder: vouched_holder, needs_code, conflict } =
         match user::of_subject(row.id, &claims.subject).one(database).await? {
-            None => find_unlinked(identity, row, &domains, claims, vouched_email.as_ref()).await?,
-            known => Found { known, ..Found::default() },
+            Some(linked) if !linked.has_cause(user::Cause::Directory) => {
+                Found { known: Some(linked), ..Found::default() }
+            }
+            _ => find_by_rule(identity, row, &domains, claims, vouched_email.as_ref()).await?,
         };
     // A person who is signed in has proved their account.
     let needs_code = needs_code && pending.session.is_none();
@@ -134,7 +136,7 @@ pub(super) async fn find_account(
             None => None,
         };
         if known.is_none() && holder.is_some() && matched.vouched_email.as_ref() != invited {
-            let by_invitation = find_unlinked(identity, row, &domains, claims, invited).await?;
+            let by_invitation = find_by_rule(identity, row, &domains, claims, invited).await?;
             if let Some(conflict) = by_invitation.conflict {
                 return Ok(Err(Failure::of_conflict(conflict)));
             }
@@ -198,8 +200,8 @@ pub(super) async fn find_account(
     Ok(Ok(matched))
 }
 
-/// Finds the account of a person whose subject is not linked. `email` is the address that they have proved.
-async fn find_unlinked(
+/// Finds the account of a leaver, or of a person who is not linked. `email` is the address that they have proved.
+async fn find_by_rule(
     identity: &Identity,
     row: &directory::Model,
     domains: &[String],

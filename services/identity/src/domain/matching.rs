@@ -114,7 +114,14 @@ pub(crate) fn decide(source: Source, candidates: &[Candidate]) -> Match {
         _ => None,
     };
     let doubt = twin.into_iter().chain(doubts).min_by_key(|(doubt, _)| *doubt == Doubt::Alias);
+    let is = |id, state| candidates.iter().any(|it| it.id == id && it.state == state);
     match (own.first().copied(), doubt) {
+        // SCIM has not recognised a leaver who returned. Only their sign-in shows that both accounts are theirs.
+        (Some((_, id)), Some((doubt @ Doubt::Twins, account)))
+            if is(id, State::Leaver) && is(account, State::Provisioned) =>
+        {
+            Match::Conflict { doubt, account, own: Some(id) }
+        }
         // The person needs no other account's address to sign in. The directory's next request lists the conflict.
         (Some((Evidence::Identifier, id)), _) if source == Source::Sso => Match::Account(id),
         (first, Some((doubt, account))) => {

@@ -152,6 +152,8 @@ impl Model {
     pub(crate) fn can_be_different(&self, account: &user::Model) -> bool {
         match self.kind() {
             Kind::Alias => true,
+            // Retiring the directory's own user would let nobody in.
+            Kind::Twins if account.provisioned_by == Some(self.directory_id) => false,
             Kind::Successor | Kind::FormerAddress | Kind::Unverified | Kind::Twins => {
                 !account.is_platform_owner
             }

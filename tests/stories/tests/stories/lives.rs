@@ -176,10 +176,12 @@ impl Lives {
     fn enter(&mut self, who: usize, id: &str, is_personal: bool) {
         let account =
             self.accounts.entry(id.to_owned()).or_insert(Account { person: who, is_personal });
-        let is_vacant = !account.is_personal && !self.people[account.person].is_employed;
+        let holder = &mut self.people[account.person];
+        let is_held = holder.scim_id.as_deref() == Some(id);
+        let is_vacant = !(account.is_personal || is_held && holder.is_employed);
         assert!(account.person == who || is_vacant, "P{who} is in {account:?}: {:#?}", self.log);
-        if account.person != who {
-            self.people[account.person].scim_id = None;
+        if account.person != who && is_held {
+            holder.scim_id = None;
         }
         account.person = who;
         account.is_personal |= is_personal;
@@ -238,12 +240,12 @@ impl Lives {
         }
     }
 
-    /// Decides a conflict truthfully, if that decision is offered. Returns the person.
+    /// Decides a conflict truthfully, if that decision is offered, or erases a twin. Returns the person.
     async fn resolve(&mut self, conflict: DirectoryConflict) -> usize {
         let who =
             self.people.iter().position(|it| it.name == conflict.display_name).expect("a person");
         let account = conflict.account.as_ref().expect("an account");
-        let holder = self.accounts[&account.id].person;
+        let Some(holder) = self.accounts.get(&account.id).map(|it| it.person) else { return who };
         let (is_offered, decision) = match holder == who {
             true => (conflict.can_be_same, ConflictDecision::SamePerson),
             false => (conflict.can_be_different, ConflictDecision::DifferentPerson),
@@ -262,6 +264,12 @@ impl Lives {
                 "P{who} and P{holder}, {:?}: {decision:?} {outcome:?}",
                 conflict.kind()
             ));
+        } else if let Some(own) = conflict.own_account.as_ref().filter(|_| holder == who) {
+            let is_provisioned = self.people[who].scim_id.as_ref() == Some(&account.id);
+            let spare = if is_provisioned { &own.id } else { &account.id };
+            self.log.push(format!("P{who}'s second account is erased"));
+            self.staff.owner.delete(&format!("/api/users/{spare}")).await.expect(204);
+            self.accounts.remove(spare);
         }
         who
     }

@@ -65,11 +65,15 @@ fn of_two_accounts_the_identifier_wins_or_there_is_a_conflict() {
     let first = Match::Account(FIRST);
     let identified = (Same, Unrelated, Ordinary);
     let addressed = (Unknown, Main, Ordinary);
+    let provisioned = (Unknown, Main, Provisioned);
     let invited = (Unknown, Main, Invited);
     let nicknamed = (Alike, Unrelated, Provisioned);
     for (source, one, two, expected) in [
         (Sso, identified, addressed, first),
         (Sso, identified, (Other, Main, Ordinary), first),
+        (Sso, identified, provisioned, first),
+        (Sso, (Same, Unrelated, Leaver), addressed, first),
+        (Sso, (Same, Unrelated, Leaver), provisioned, conflict(Doubt::Twins, Some(FIRST))),
         (Sso, addressed, nicknamed, first),
         (Sso, nicknamed, invited, first),
         (Sso, invited, (Unknown, Recorded, Provisioned), conflict(Doubt::Renamed, None)),

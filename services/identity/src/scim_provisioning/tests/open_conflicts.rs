@@ -24,6 +24,7 @@ testkit::on_both_databases!(
     a_conflict_ends_with_its_cause_or_its_decision,
     t36_an_address_stays_given_up_when_its_directory_is_connected_again,
     t12_a_confirmed_alias_moves_the_account_and_suspends_a_leaver,
+    a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in,
     an_erasure_clears_conflicts_and_the_request_log,
 );
 
@@ -119,4 +120,21 @@ async fn t12_a_confirmed_alias_moves_the_account_and_suspends_a_leaver(test_infr
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     let moved = scene.user(&joan).await;
     assert_eq!((&*moved.email, moved.status()), (NEW, UserStatus::Suspended));
+}
+
+async fn a_rehire_whom_scim_does_not_recognise_is_listed_at_their_sign_in(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let old = scene.create(user(BOB, "bob")).await;
+    account_of(&scene, vouched("b", BOB)).await.unwrap();
+    scene.delete(&old).await;
+    let refused = scene.fixture.sign_in_at(&scene.issuer, vouched("b", NEW)).await;
+    assert_eq!(refused.failure(), DirectoryFailure::AccountUnusable);
+
+    let new = scene.create(user(NEW, "byron")).await;
+    assert_eq!(account_of(&scene, vouched("b", NEW)).await, None);
+    assert_eq!(scene.doubts().await, [(Kind::Twins, new.clone())]);
+    assert_eq!(scene.resolve(DifferentPerson).await, "CONFLICT_NOT_RESOLVED");
+    let request = EraseUserRequest { id: old, ..Default::default() };
+    scene.fixture.manager().users().erase_user(request).await.unwrap();
+    assert_eq!(account_of(&scene, vouched("b", NEW)).await, Some(new));
 }
