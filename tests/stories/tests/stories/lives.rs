@@ -18,9 +18,10 @@ use stories::{Platform, Provisioning};
 use testkit::{eventually, size, with_token};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn random_lives_with_stable_identifiers_mix_nobody_up() {
-    for seed in size(0..1, 0..5) {
-        Lives::start(seed, true).await.run(size(30, 80)).await;
+    for seed in 0..5 {
+        Lives::start(seed, true).await.run(80).await;
     }
 }
 
