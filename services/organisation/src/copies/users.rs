@@ -262,8 +262,8 @@ impl<'a> AccountRead<'a> {
         match self.trigger {
             Trigger::Event(event) => {
                 let mut record = event.record.clone();
-                if record.action == AuditAction::UsersProvision && user.provisioned_by_id.is_empty()
-                {
+                let is_released = user.provisioned_by_id.is_empty() && !self.is_removed();
+                if record.action == AuditAction::UsersProvision && is_released {
                     record.action = AuditAction::UsersUpdate;
                 }
                 record_remote_action(service, &change, record).await?;

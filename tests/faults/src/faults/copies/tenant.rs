@@ -163,6 +163,8 @@ impl<'a> Tenant<'a> {
             let path = format!("/api/audit-records?target_id={person}&page_size=100");
             let page = self.staff.owner.get(&path).await.expect(200);
             let records = page["records"].as_array().expect("records").iter();
+            // The way to the same memberships may differ. An erasure also records the end of one that came late.
+            let records = records.filter(|it| it["target_kind"] == "user");
             let actions = records.filter_map(|it| it["action"].as_str()).map(str::to_owned);
             let mut actions = Vec::from_iter(actions.filter(|it| it.starts_with("users.")));
             actions.sort();
