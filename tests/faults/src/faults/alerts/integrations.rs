@@ -56,7 +56,7 @@ impl IntegrationFault {
             Self::NumberBlocked => cause("number blocked", "SMS attempts", "> 0", &["SmsWait"]),
             Self::BounceKeyWrong => cause("bounce key wrong", "Bounce webhook", "> 0", &["BounceWebhookFails"]),
             Self::CodesGuessed => cause("codes guessed", "MFA lockouts", "> 0", &["MfaLockouts"]),
-            Self::ScimGoesWrong => cause("SCIM goes wrong", "Mass removals", "> 0", &["MassRemoval", "OrganisationOwnerless", "GroupChangesWait", "ScimFails"]),
+            Self::ScimGoesWrong => cause("SCIM goes wrong", "Mass removals", "> 0", &["MassRemoval", "OrganisationOwnerless", "GroupChangesWait", "TimerFails", "ScimFails"]),
         }
     }
 }
