@@ -211,8 +211,9 @@ async fn execute(server: String, statement: String) -> Result<(), db::DbErr> {
     static CONNECTED: Mutex<Option<(String, db::Database)>> = Mutex::const_new(None);
     let mut connected = CONNECTED.lock().await;
     let database = match connected.take_if(|(to, _)| *to == server) {
-        Some((_, database)) => database,
-        None => connect(&server).await?,
+        // The next trial's own server may have the port of the last one.
+        Some((_, database)) if database.ping().await.is_ok() => database,
+        _ => connect(&server).await?,
     };
     // A connection with an error is not used again.
     database.write().execute_unprepared(&statement).await?;
