@@ -76,6 +76,7 @@ impl Cluster {
         checks::add_keycloak(&fresh.scene.platform).await;
         upgrade(&json!({ "replicas": 0 })).await;
         commands::until_no_pods().await;
+        checks::after_restore().await;
         uninstall().await;
 
         let values = json!({ "image": { "repository": "usher", "tag": "released" } });

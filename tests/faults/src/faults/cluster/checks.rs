@@ -65,6 +65,24 @@ async fn log_in(platform: &Platform, cookie: &str) {
     }
 }
 
+/// Runs the commands that follow a restore with the manual's shell function. No service may be running.
+pub async fn after_restore() {
+    let manual = include_str!("../../../../../docs/operate/backup.md");
+    let function = manual.split("```").find_map(|it| it.strip_prefix("sh\nusher()"));
+    let script = format!(
+        "usher(){}
+        usher migrate </dev/null
+        echo no record | usher after-restore --audit-export /dev/stdin || echo exit code $?
+        usher after-restore </dev/null",
+        function.expect("the function")
+    );
+    let printed = run_with_input("bash -e", script).await;
+    for text in ["line 1", "exit code 1", "Applications asked to reconcile"] {
+        assert!(printed.contains(text), "{text}: {printed}");
+    }
+    println!("| `usher after-restore` runs in a pod of its own, and reads an export |");
+}
+
 /// Adds the Keycloak service, without a Keycloak, and finds the outage on the status page.
 pub async fn add_keycloak(platform: &Platform) {
     let cookie = platform.anonymous().sign_in_at_the_page(OWNER, PASSWORD).await;
