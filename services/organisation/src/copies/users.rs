@@ -211,8 +211,9 @@ impl<'a> AccountRead<'a> {
             && copy.as_ref().is_some_and(|it| it.is_suspended);
         let is_conflict = !is_trusted || is_older && is_resumed;
         // An account that is only invited again cannot be suspended. That follows with its enrolment.
-        let is_unconfirmed = matches!(trigger, Trigger::FullSync)
-            && (!is_trusted || is_conflict && user.status() == UserStatus::Active);
+        let awaits_enrolment = is_resumed && user.status() == UserStatus::Invited;
+        let is_unconfirmed =
+            is_conflict && !awaits_enrolment && matches!(trigger, Trigger::FullSync);
         let may_release = match (trigger, copy.as_ref().and_then(|it| it.provisioned_by)) {
             (Trigger::Event(event), _) => event.record.action == AuditAction::UsersProvision,
             (Trigger::FullSync, Some(former)) if user.provisioned_by_id.is_empty() => {
