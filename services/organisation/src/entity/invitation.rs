@@ -53,8 +53,8 @@ pub(crate) struct Model {
     pub source_id: String,
     /// The URL that gets the outcome. Empty if the inviter named no URL.
     pub callback_url: String,
-    /// True if `source_id` and `callback_url` were set for an application of the platform. Tenants must not read them.
-    pub is_callback_hidden: bool,
+    /// The [`callback_hash`] if the platform has set the callback for its application. Tenants must not read that callback.
+    pub platform_callback_hash: Option<Vec<u8>>,
     pub state: State,
     /// The access request whose approval the acceptance waits for.
     pub access_request_id: Option<Uuid>,
@@ -132,6 +132,11 @@ impl Related<super::organisation::Entity> for Entity {
 
 impl ActiveModelBehavior for ActiveModel {}
 
+/// Returns the hash by which a later change of a callback is noticed.
+pub(crate) fn callback_hash(application: Uuid, url: &str, source_id: &str) -> Vec<u8> {
+    kernel::sha256(format!("{application}\n{url}\n{source_id}").as_bytes()).to_vec()
+}
+
 impl Model {
     /// The state at a given time.
     pub(crate) fn state_at(&self, now: Time) -> State {
@@ -145,12 +150,18 @@ impl Model {
 
     /// Returns the invitation for an answer to a caller who may read its callback, or has just set it.
     pub(crate) fn showing_callback(self) -> Self {
-        Self { is_callback_hidden: false, ..self }
+        Self { platform_callback_hash: None, ..self }
+    }
+
+    /// Returns true if the callback is as the platform has set it. Release 0.3.0 lets tenants set and change it.
+    pub(crate) fn has_platform_callback(&self, application: Uuid) -> bool {
+        self.platform_callback_hash
+            == Some(callback_hash(application, &self.callback_url, &self.source_id))
     }
 
     /// Converts the invitation to its protobuf form, with its state at a given time, and without a hidden callback.
     pub(crate) fn into_proto(mut self, now: Time) -> proto::Invitation {
-        if self.is_callback_hidden {
+        if self.platform_callback_hash.is_some() {
             self.source_id.clear();
             self.callback_url.clear();
         }

@@ -113,7 +113,7 @@ pub(crate) async fn build_protos(
     now: Time,
 ) -> Result<Vec<proto::Invitation>, DbErr> {
     if let Some(call) = call
-        && rows.iter().any(|row| row.is_callback_hidden)
+        && rows.iter().any(|row| row.platform_callback_hash.is_some())
         && platform_callback::may_read(connection, call, now).await?
     {
         rows = rows.into_iter().map(Model::showing_callback).collect();

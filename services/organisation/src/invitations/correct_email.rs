@@ -55,9 +55,9 @@ pub(crate) async fn correct_email(
         Draft::read(service, call, &mut Destinations::default(), &offer, None, "").await?;
     // The stored number is not checked again.
     draft.offer.phone.clone_from(&wrong.phone);
-    if wrong.is_callback_hidden {
-        let Offer { source_id, callback, .. } = Offer::of(&wrong);
-        draft.offer = Offer { source_id, callback, is_callback_hidden: true, ..draft.offer };
+    if wrong.platform_callback_hash.is_some() {
+        let Offer { source_id, callback, platform_callback_hash, .. } = Offer::of(&wrong);
+        draft.offer = Offer { source_id, callback, platform_callback_hash, ..draft.offer };
     }
     if draft.email.as_str() == wrong.email {
         return Err(Fields::rejected("email", Malformed("another address")).into());

@@ -142,8 +142,8 @@ async fn keeps_callback(
     fields: &mut Fields,
 ) -> Result<bool, DbErr> {
     let touched = platform_callback::touched(found, offer, mask);
-    if !found.is_callback_hidden || touched.is_empty() {
-        return Ok(found.is_callback_hidden);
+    if found.platform_callback_hash.is_none() || touched.is_empty() {
+        return Ok(found.platform_callback_hash.is_some());
     }
     let at_platform = call.rights(change, organisation::PLATFORM, change.now).await?;
     if at_platform.allow(Permission::InvitationsCreate) {

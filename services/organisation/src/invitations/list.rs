@@ -94,7 +94,7 @@ pub(crate) async fn list(
         .apply_if(application, |rows, it| rows.filter(Column::ApplicationId.eq(it)))
         .apply_if(source, |rows, source| rows.filter(invitation::of_source(source)));
     if !source_id.is_empty() && !platform_callback::may_read(database, call, now).await? {
-        wanted = wanted.filter(Column::IsCallbackHidden.eq(false));
+        wanted = wanted.filter(Column::PlatformCallbackHash.is_null());
     }
     if exclude_replaced {
         let is_current = invitation::is_latest().and(Column::Email.ne(""));

@@ -39,7 +39,7 @@ pub(crate) struct Offer {
     pub source_id: String,
     pub callback: Option<CallbackUrl>,
     /// See [`super::platform_callback`].
-    pub is_callback_hidden: bool,
+    pub platform_callback_hash: Option<Vec<u8>>,
 }
 
 impl Offer {
@@ -75,7 +75,7 @@ impl Offer {
             validity: row.validity(),
             source_id: row.source_id.clone(),
             callback: CallbackUrl::parse(&row.callback_url).ok(),
-            is_callback_hidden: row.is_callback_hidden,
+            platform_callback_hash: row.platform_callback_hash.clone(),
         }
     }
 
@@ -213,7 +213,7 @@ impl Offer {
             membership_expires_at: self.validity.expires_at,
             source_id: self.source_id,
             callback_url: self.callback.map(String::from).unwrap_or_default(),
-            is_callback_hidden: self.is_callback_hidden,
+            platform_callback_hash: self.platform_callback_hash,
             ..row
         }
     }

@@ -10,7 +10,10 @@ use super::offer::Offer;
 use crate::{
     call::Call,
     domain::{permission::Permission, rights::Rights},
-    entity::{invitation::Model, organisation::PLATFORM},
+    entity::{
+        invitation::{Model, callback_hash},
+        organisation::PLATFORM,
+    },
     grants::ResolvedOffer,
 };
 
@@ -22,14 +25,18 @@ pub(super) fn check(
     fields: &mut Fields,
     prefix: &str,
 ) {
-    offer.is_callback_hidden = false;
+    offer.platform_callback_hash = None;
     let found = resolved.application.as_ref().filter(|it| it.application.is_of_platform());
     let Some(found) = found else { return };
     let may_set = rights.allow_from(found.distance, Permission::InvitationsCreate);
     let parts =
         [("source_id", !offer.source_id.is_empty()), ("callback_url", offer.callback.is_some())];
+    if parts.iter().any(|(_, is_set)| *is_set) {
+        let url = offer.callback.clone().map(String::from).unwrap_or_default();
+        offer.platform_callback_hash =
+            Some(callback_hash(found.application.id, &url, &offer.source_id));
+    }
     for (field, is_set) in parts {
-        offer.is_callback_hidden |= is_set;
         if is_set && !may_set {
             let expected = Malformed("no value: only the platform sets it for this application");
             fields.reject(format!("{prefix}{field}"), expected);
@@ -66,6 +73,6 @@ pub(super) async fn for_reader(
     row: Model,
     now: Time,
 ) -> Result<Model, DbErr> {
-    let is_shown = row.is_callback_hidden && may_read(connection, call, now).await?;
+    let is_shown = row.platform_callback_hash.is_some() && may_read(connection, call, now).await?;
     Ok(if is_shown { row.showing_callback() } else { row })
 }

@@ -57,7 +57,7 @@ ALTER TABLE directories ADD COLUMN unchecked_after uuid;
 ALTER TABLE group_mappings ADD COLUMN disabled_group_id uuid REFERENCES directory_groups (id) ON DELETE SET NULL;
 
 ALTER TABLE invitations ADD COLUMN needs_link boolean NOT NULL DEFAULT false;
-ALTER TABLE invitations ADD COLUMN is_callback_hidden boolean NOT NULL DEFAULT false;
+ALTER TABLE invitations ADD COLUMN platform_callback_hash bytea;
 
 -- The mappings of a subtree that is moved or restored. The table is small, and locked while the index is built.
 CREATE INDEX group_mappings_of_organisation ON group_mappings (organisation_id);

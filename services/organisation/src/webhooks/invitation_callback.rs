@@ -73,6 +73,10 @@ async fn handle(
     let body = body.to_string();
     let customer = application.is_of_platform().then_some(invitation.organisation_id);
     let outcome = match Endpoint::of(&application, &invitation.callback_url) {
+        Ok(_) if customer.is_some() && !invitation.has_platform_callback(application.id) => {
+            let why = "the callback was set or changed through Usher 0.3.0, perhaps by a tenant";
+            Err(HandlerError::Reject(why.to_owned()))
+        }
         Ok(endpoint) => callback::send(service, slots, &message, &endpoint, customer, body).await,
         Err(refusal) => Err(refusal),
     };
