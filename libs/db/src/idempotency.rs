@@ -101,6 +101,11 @@ pub async fn answer(tx: &Transaction, key: &Key, bytes: Vec<u8>) -> Result<(), D
     if noted.rows_affected == 1 { Ok(()) } else { Err(DbErr::RecordNotUpdated) }
 }
 
+/// Forgets a request that was [`RequestStatus::First`], in the same transaction, so that it can be executed again.
+pub async fn release(tx: &Transaction, key: &Key) -> Result<(), DbErr> {
+    Entity::delete_by_id((key.caller, key.request_id)).exec(&**tx).await.map(drop)
+}
+
 /// Stores new requests with their encoded responses, at the end of the transaction that has executed them.
 ///
 /// It fails if one of the identifiers is known. Then each request must go through [`begin`].

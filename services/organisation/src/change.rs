@@ -217,6 +217,14 @@ impl<'a> Change<'a> {
         Ok(answer)
     }
 
+    /// Commits a part of a call's work, without an answer. A retry of the call continues with the rest.
+    pub(crate) async fn commit_batch(self, call: &Call) -> Result<(), Error> {
+        if let Some(key) = call.request_key()?.get() {
+            db::idempotency::release(&self.tx, key).await?;
+        }
+        Ok(self.tx.commit().await?)
+    }
+
     /// Commits, unless the request has `validate_only` (AIP-163). Then it only returns the answer.
     pub(crate) async fn commit_unless<R: Message>(
         self,

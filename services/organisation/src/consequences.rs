@@ -62,6 +62,7 @@ use crate::{
     entity::{
         access_request, ancestor, application,
         invitation::{self, Column as Invitation, State},
+        organisation::PLATFORM,
         role,
     },
     grants::{Difference, Effect},
@@ -118,6 +119,8 @@ pub(crate) enum Cause<'a> {
     Renewal,
     /// An organisation moves away from applications. The condition selects the requests for them.
     Move(Expr),
+    /// One batch of the access to this platform application ends, or gets another role.
+    Batch(Uuid),
     /// This application is being removed.
     ApplicationRemoval(&'a application::Model),
 }
@@ -235,6 +238,12 @@ async fn derive(
         Cause::Move(is_lost) => {
             announce(change, difference, cause).await?;
             requests::withdraw(change, is_lost.clone(), "organisation_moved").await?;
+        }
+        // The call may end before its last batch, so each one is reported.
+        Cause::Batch(id) => {
+            let record = Record::of("application", *id, PLATFORM).detail("settings=access");
+            change.record(record.action(kernel::AuditAction::ApplicationsUpdate)).await?;
+            webhooks::access::about_application(change, *id).await?;
         }
         Cause::ApplicationRemoval(application) => {
             let is_for_it = access_request::Column::ApplicationId.eq(application.id);

@@ -15,6 +15,7 @@ use crate::{
     domain::permission::Permission,
     entity::{
         application::{self, Column as Application},
+        application_access::{self, Column as Access},
         invitation::{self, Column as Invitation},
     },
     error::Error,
@@ -37,7 +38,19 @@ pub(crate) async fn remove(
 ) -> Result<RemoveApplicationResponse, Error> {
     let RemoveApplicationRequest { id, request_id: _ } = request;
     let id = Fields::only("id", parse_id(&id))?;
+    loop {
+        if let Some(response) = remove_step(service, call, id).await? {
+            return Ok(response);
+        }
+    }
+}
 
+/// Runs one transaction. Returns `None` if it has only withdrawn a batch of the access to a platform application.
+async fn remove_step(
+    service: &Organisations,
+    call: &Call,
+    id: Uuid,
+) -> Result<Option<RemoveApplicationResponse>, Error> {
     let change = service.begin(call).await?;
     let found = find_managed(&change, call, id).await?;
     // Calls that grant access or ask for it lock the application too. They finish before the removal, or no
@@ -48,6 +61,14 @@ pub(crate) async fn remove(
     let needed = Permission::ApplicationsManage;
     if protection::refuses(&change, call, protection::of(id), needed, change.now).await? {
         return Err(Error::ResourceProtected);
+    }
+    if found.is_of_platform()
+        && let Some(batch) =
+            application_access::batch(&change, Access::ApplicationId.eq(id)).await?
+    {
+        let difference = withdrawal::delete_access(&change, batch).await?;
+        consequences::apply(&change, difference, Cause::Batch(id)).await?;
+        return change.commit_batch(call).await.map(|()| None);
     }
     remove_from_invitations(&change, id).await?;
     remove_as_api(&change, &found).await?;
@@ -61,7 +82,7 @@ pub(crate) async fn remove(
     };
     change.publish([Event::optional(api::events::APPLICATION_REMOVED, id, &event)]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
-    change.commit(RemoveApplicationResponse {}).await
+    change.commit(RemoveApplicationResponse {}).await.map(Some)
 }
 
 /// Removes the application from pending invitations, and from expired ones, which can become pending again.

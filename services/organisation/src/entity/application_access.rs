@@ -42,6 +42,16 @@ impl Related<super::role::Entity> for Entity {
 
 impl ActiveModelBehavior for ActiveModel {}
 
+/// Rows that one transaction changes when a platform application, or one of its roles, is deleted.
+pub(crate) const BATCH_SIZE: usize = 2_000;
+
+/// Narrows a condition to one batch of people. Returns `None` if it selects less than a batch.
+pub(crate) async fn batch(tx: &db::Transaction, which: Expr) -> Result<Option<Expr>, DbErr> {
+    let rows = Entity::find().select_only().column(Column::SubjectId).filter(which.clone());
+    let people = rows.limit(BATCH_SIZE as u64).into_tuple::<Uuid>().all(&**tx).await?;
+    Ok((people.len() == BATCH_SIZE).then(|| which.and(Column::SubjectId.is_in(people))))
+}
+
 /// Converts one member's access to an application to its protobuf form. `sub` is their name in its tokens.
 pub(crate) fn to_proto(
     (subject, organisation, application): (Uuid, Uuid, Uuid),

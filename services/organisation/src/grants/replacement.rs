@@ -6,7 +6,11 @@ use sea_orm::{
 };
 
 use super::{Difference, Replacement};
-use crate::entity::{ancestor, application_access, feed_queue, membership, membership_role};
+use crate::entity::{
+    ancestor,
+    application_access::{self, Column as Access},
+    feed_queue, membership, membership_role,
+};
 
 impl Replacement {
     /// Exchanges a role for the members of an organisation, and of those below it.
@@ -50,13 +54,27 @@ impl Replacement {
 
     /// Exchanges a role of an application for all who have it.
     pub(crate) async fn write_access(&self, tx: &db::Transaction) -> Result<Difference, DbErr> {
-        use application_access::Column as Access;
+        self.exchange(tx, Access::RoleId.eq(self.old())).await
+    }
+
+    /// Exchanges a role of an application for one batch of its holders. Does nothing if fewer are left.
+    pub(crate) async fn write_batch(
+        &self,
+        tx: &db::Transaction,
+    ) -> Result<Option<Difference>, DbErr> {
+        match application_access::batch(tx, Access::RoleId.eq(self.old())).await? {
+            Some(batch) => self.exchange(tx, batch).await.map(Some),
+            None => Ok(None),
+        }
+    }
+
+    async fn exchange(&self, tx: &db::Transaction, which: Expr) -> Result<Difference, DbErr> {
         let holders = Query::select()
             .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
             .expr(Expr::value(self.role().id))
             .columns([Access::CreatedAt, Access::IsFromGroup])
             .from(application_access::Entity)
-            .and_where(Access::RoleId.eq(self.old()))
+            .and_where(which.clone())
             .to_owned();
         let key =
             [Access::SubjectId, Access::OrganisationId, Access::ApplicationId, Access::RoleId];
@@ -68,8 +86,8 @@ impl Replacement {
             .on_conflict(prefer_direct(key, Access::IsFromGroup))
             .to_owned();
         tx.execute(&insert).await?;
-        feed_queue::add_access(tx, Access::RoleId.eq(self.old()), None).await?;
-        let old = application_access::Entity::delete_many().filter(Access::RoleId.eq(self.old()));
+        feed_queue::add_access(tx, which.clone(), None).await?;
+        let old = application_access::Entity::delete_many().filter(which);
         old.exec(&**tx).await?;
         Ok(Difference::default())
     }

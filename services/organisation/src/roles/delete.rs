@@ -43,7 +43,20 @@ pub(crate) async fn delete(
     let (Some(id), Some(replacement)) = (id, replacement) else {
         return Err(Error::Invalid(fields));
     };
+    loop {
+        if let Some(response) = delete_step(service, call, id, replacement.as_ref()).await? {
+            return Ok(response);
+        }
+    }
+}
 
+/// Runs one transaction. Returns `None` if it has only replaced a platform application's role for a batch of people.
+async fn delete_step(
+    service: &Organisations,
+    call: &Call,
+    id: Uuid,
+    replacement: Option<&RoleKey>,
+) -> Result<Option<DeleteRoleResponse>, Error> {
     let mut change = service.begin(call).await?;
     let seen = authorise(call, &change, id).await?;
     // Nobody can make it a default role now, and no organisation can move to or from this root.
@@ -65,8 +78,13 @@ pub(crate) async fn delete(
         (Some(key), _) => {
             let to_self = membership_role::is_direct(&change, call.subject, id).await?;
             let grantor = Grantor { to_self, ..grantor };
-            let replacement =
-                grantor.replace(id, find_replacement(&change, &found, &key).await?)?;
+            let replacement = grantor.replace(id, find_replacement(&change, &found, key).await?)?;
+            if found.organisation == organisation::PLATFORM
+                && let Some(difference) = replacement.write_batch(&change).await?
+            {
+                consequences::apply(&change, difference, Cause::Batch(found.role.owner_id)).await?;
+                return change.commit_batch(call).await.map(|()| None);
+            }
             record = record.detail(format!("replacement={}", replacement.role().key));
             replace(&change, &found, &replacement).await?;
         }
@@ -78,7 +96,7 @@ pub(crate) async fn delete(
     change.publish([Event::optional(api::events::ROLE_DELETED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;
     change.record(record).await?;
-    change.commit(DeleteRoleResponse {}).await
+    change.commit(DeleteRoleResponse {}).await.map(Some)
 }
 
 /// Returns the role, if the caller may delete it.

@@ -3,13 +3,18 @@
 use std::sync::Arc;
 
 use api::organisation::v1::*;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use serde_json::{Value, json};
 use testkit::{HttpSink, TestInfra, eventually};
 
 use super::{add_role, get_client, grant, new, renaming};
 use crate::{
-    entity::{onboarding::SCOPE, organisation::PLATFORM},
+    entity::{
+        application_access::{self, BATCH_SIZE},
+        membership,
+        onboarding::SCOPE,
+        organisation::PLATFORM,
+    },
     invitations::tests::{accept, application, get, invite_with, reissue, revoke, update},
     organisations::tests::{move_organisation, preview},
     testing::{Account, TestService, reason, violations},
@@ -24,6 +29,8 @@ testkit::on_both_databases!(
     staff_have_access_on_behalf_of_the_platform,
     a_roots_managers_grant_themselves_roles_that_are_given_below,
     customers_share_no_outbox_subject,
+    a_callback_from_release_0_3_is_not_signed,
+    a_role_and_the_application_are_deleted_in_batches,
 );
 
 struct Scene {
@@ -345,4 +352,74 @@ async fn a_platform_application_waits_for_the_upgrade_on_postgres() {
     released.commit().await.unwrap();
     client.update_application(opening).await.unwrap();
     client.create_application(request).await.unwrap();
+}
+
+async fn a_callback_from_release_0_3_is_not_signed(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, staff, owner, north, application, .. } = &scene;
+    let offer = |it: &mut Invitation| {
+        it.application_id.clone_from(application);
+        it.source_id = "order-7".to_owned();
+        it.callback_url.clone_from(&scene.hook);
+    };
+    for (email, write) in [
+        ("set@example.com", "platform_callback_hash = NULL"),
+        ("changed@example.com", "source_id = 'order-8'"),
+        ("genuine@example.com", "first_name = 'Ada'"),
+    ] {
+        let invited = invite_with(staff, north, email, offer).await.unwrap();
+        let sql = format!("UPDATE invitations SET {write} WHERE email = '{email}'");
+        fixture.service.database.write().execute_unprepared(&sql).await.unwrap();
+        // A later edit must not make the callback the platform's.
+        let edited = update(owner, invited.clone(), &["personal_message"]).await;
+        assert_eq!(edited.is_ok(), email != "set@example.com");
+        revoke(owner, &invited.id).await.unwrap();
+    }
+    eventually("two callbacks have failed, and one has arrived", async || {
+        let request = ListFailedCallbacksRequest {
+            application_id: application.clone(),
+            ..Default::default()
+        };
+        let found = staff.applications().list_failed_callbacks(request).await.unwrap().into_inner();
+        (found.failed_callbacks.len() == 2 && scene.sink.got().len() == 1).then_some(())
+    })
+    .await;
+}
+
+async fn a_role_and_the_application_are_deleted_in_batches(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, staff, north, application, .. } = &scene;
+    let database = fixture.service.database.write();
+    let ada = scene.user("ada@example.com", north).await;
+    let access = application_access::Entity::find().one(database).await.unwrap().unwrap();
+    let member = membership::Entity::find_by_id((ada.id, access.organisation_id));
+    let member = member.one(database).await.unwrap().unwrap();
+    let others = Vec::from_iter((0..BATCH_SIZE).map(|_| fixture.service.clock.new_id()));
+    let rows = others
+        .iter()
+        .map(|&id| membership::Model { id, subject_id: id, ..member.clone() }.into_active_model());
+    db::insert_all(database, rows.collect()).await.unwrap();
+    let rows = others.iter().map(|&subject_id| {
+        application_access::Model { subject_id, ..access.clone() }.into_active_model()
+    });
+    db::insert_all(database, rows.collect()).await.unwrap();
+    let count = async || application_access::Entity::find().count(database).await.unwrap();
+
+    let request = DeleteRoleRequest {
+        id: access.role_id.to_string(),
+        replacement: "chief".to_owned(),
+        request_id: others[0].to_string(),
+    };
+    for _ in 0..2 {
+        staff.roles().delete_role(request.clone()).await.unwrap();
+    }
+    assert_eq!(scene.access(&ada, "").await[0].roles, ["chief"]);
+    assert_eq!(count().await, BATCH_SIZE as u64 + 1);
+    assert_eq!(fixture.history("applications.update", application).await, 1);
+
+    let request =
+        RemoveApplicationRequest { id: application.clone(), request_id: others[1].to_string() };
+    staff.applications().remove_application(request).await.unwrap();
+    assert_eq!(count().await, 0);
+    assert_eq!(fixture.history("applications.update", application).await, 2);
 }
