@@ -62,6 +62,9 @@ pub(crate) const DEVICE_CODES: RateLimit =
 pub(crate) const TOKENS_PER_SERVICE_ACCOUNT: RateLimit =
     RateLimit::new("service-tokens", 300, RateLimit::MINUTE, CountLocally);
 
+/// Comparisons of one directory's secrets with a file. A run of `usher apply` makes up to three.
+pub(crate) const SECRET_COMPARISONS: RateLimit =
+    RateLimit::new("secret-comparisons", 300, RateLimit::HOUR, CountLocally);
 /// SCIM requests of one directory.
 pub(crate) const SCIM_REQUESTS: RateLimit =
     RateLimit::new("scim", 6_000, RateLimit::MINUTE, CountLocally);

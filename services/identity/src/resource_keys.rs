@@ -7,8 +7,9 @@ use api::{
         ListResourceKeysResponse, RotateResourceSecretsRequest, RotateResourceSecretsResponse,
     },
 };
+use cache::RateLimited;
 use db::{PageRequest, resource_keys::raise_secret_version};
-use kernel::{Fields, parse_chosen_secret};
+use kernel::{Fields, Uuid, parse_chosen_secret};
 use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 use secrecy::ExposeSecret as _;
 use service::Caller;
@@ -21,6 +22,7 @@ use crate::{
     },
     error::Error,
     permissions::require_operator,
+    rate_limits::SECRET_COMPARISONS,
     service_accounts,
 };
 
@@ -57,13 +59,9 @@ pub(crate) async fn adopt(
             service_accounts::publish_change(identity, &tx, &account, change, caller).await?;
         }
     } else {
-        let mut row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
+        let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
         if claim(&tx, kind, Some(&key), id).await? {
-            row.version += 1;
-            row.clone().into_active_model().reset_all().update(&*tx).await?;
-            let domains = directory_domain::of(&tx, id).await?;
-            let fields = vec!["resource_key".to_owned()];
-            directories::publish_change(identity, &tx, caller, &row, &domains, fields).await?;
+            touch(identity, &tx, caller, row, "resource_key").await?;
         }
     }
     tx.commit().await?;
@@ -72,7 +70,7 @@ pub(crate) async fn adopt(
 
 /// Compares the secrets of a file with the current ones. With a higher version, a service account rotates to its secret.
 ///
-/// Event: `identity.service_account.changed.v1`.
+/// Event: `identity.service_account.changed.v1` or `identity.directory.changed.v1`.
 pub(crate) async fn rotate_secrets(
     identity: &Identity,
     caller: &Caller,
@@ -80,32 +78,17 @@ pub(crate) async fn rotate_secrets(
 ) -> Result<RotateResourceSecretsResponse, Error> {
     let (kind, id, overlap) = service::parse_rotation(&request, &[SERVICE_ACCOUNT, DIRECTORY])?;
     require_operator(identity, caller).await?;
+    if kind == DIRECTORY {
+        return confirm_directory_secrets(identity, caller, id, &request).await;
+    }
 
     let tx = identity.database.begin().await?;
-    let mut differing_secrets = Vec::new();
-    let mut outdated = None;
-    if kind == SERVICE_ACCOUNT {
-        let found = service_accounts::lock(&tx, id).await?;
-        let (account, _) = found.ok_or(Error::ServiceAccountNotFound)?;
-        if !request.secret.is_empty()
-            && account.secret_hash != service_accounts::hash(&request.secret)
-        {
-            differing_secrets.push("secret".to_owned());
-            outdated = Some(account);
-        }
-    } else {
-        let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
-        for (name, given, stored) in [
-            ("client_secret", request.client_secret.trim(), &row.client_secret),
-            ("ldap_password", request.ldap_password.as_str(), &row.ldap_password),
-        ] {
-            let stored = directories::secrets::decrypt(identity, id, stored);
-            let is_same = stored.is_ok_and(|it| it.expose_secret() == given);
-            differing_secrets.extend((!given.is_empty() && !is_same).then(|| name.to_owned()));
-        }
-    }
+    let (account, _) =
+        service_accounts::lock(&tx, id).await?.ok_or(Error::ServiceAccountNotFound)?;
+    let differs = !request.secret.is_empty()
+        && account.secret_hash != service_accounts::hash(&request.secret);
     let previous_version = raise_secret_version(&tx, id, request.secret_version).await?;
-    if let Some(account) = outdated.filter(|_| request.secret_version > previous_version) {
+    if differs && request.secret_version > previous_version {
         let secret = Fields::only("secret", parse_chosen_secret(&request.secret))?;
         if !request.validate_only {
             service_accounts::commit_secret(identity, tx, account, &secret, overlap, caller)
@@ -114,5 +97,59 @@ pub(crate) async fn rotate_secrets(
     } else if !request.validate_only {
         tx.commit().await?;
     }
+    let differing_secrets = Vec::from_iter(differs.then(|| "secret".to_owned()));
     Ok(RotateResourceSecretsResponse { previous_version, differing_secrets })
+}
+
+/// Compares a directory's secrets. It stores a higher version only if they are in force.
+async fn confirm_directory_secrets(
+    identity: &Identity,
+    caller: &Caller,
+    id: Uuid,
+    request: &RotateResourceSecretsRequest,
+) -> Result<RotateResourceSecretsResponse, Error> {
+    // These secrets belong to other systems, and may be short enough to guess.
+    if let Err(RateLimited::Exceeded(retry_after)) =
+        SECRET_COMPARISONS.check(&identity.cache, id).await
+    {
+        return Err(Error::TooManyAttempts { retry_after });
+    }
+    let tx = identity.database.begin().await?;
+    let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
+    let ldap_password = if row.ldap_url.is_empty() { "" } else { &request.ldap_password };
+    let mut differing_secrets = Vec::new();
+    for (name, given, stored) in [
+        ("client_secret", request.client_secret.trim(), &row.client_secret),
+        ("ldap_password", ldap_password, &row.ldap_password),
+    ] {
+        let stored = directories::secrets::decrypt(identity, id, stored);
+        let is_same = stored.is_ok_and(|it| it.expose_secret() == given);
+        differing_secrets.extend((!given.is_empty() && !is_same).then(|| name.to_owned()));
+    }
+    let previous_version = raise_secret_version(&tx, id, request.secret_version).await?;
+    if request.secret_version > previous_version && !request.validate_only {
+        if !differing_secrets.is_empty() {
+            return Err(Error::EtagMismatch);
+        }
+        // The new etag stops a concurrent run that is about to write the secrets of a lower version.
+        touch(identity, &tx, caller, row, "secret_version").await?;
+        tx.commit().await?;
+    }
+    Ok(RotateResourceSecretsResponse { previous_version, differing_secrets })
+}
+
+/// Gives a locked directory a new etag, and reports that a field of its key has changed.
+async fn touch(
+    identity: &Identity,
+    tx: &db::Transaction,
+    caller: &Caller,
+    mut row: directory::Model,
+    field: &str,
+) -> Result<(), Error> {
+    row.version += 1;
+    row.clone().into_active_model().reset_all().update(&**tx).await?;
+    let domains = directory_domain::of(tx, row.id).await?;
+    directories::publish_change(identity, tx, caller, &row, &domains, vec![field.to_owned()])
+        .await?;
+    Ok(())
 }

@@ -13,6 +13,8 @@ use api::identity::v1::{
     session_service_client::SessionServiceClient, user_service_client::UserServiceClient,
     verification_service_client::VerificationServiceClient,
 };
+use api::operations::v1::purge_service_client::PurgeServiceClient;
+use api::operations::v1::resource_key_service_client::ResourceKeyServiceClient;
 use db::Database;
 use kernel::{Duration, Uuid};
 use organisations::{FakeOrganisations, Organisations};
@@ -209,6 +211,10 @@ impl Caller {
 
     pub(crate) fn device_logins(&self) -> DeviceLoginServiceClient<Connection> {
         DeviceLoginServiceClient::new(self.0.clone())
+    }
+
+    pub(crate) fn resource_keys(&self) -> ResourceKeyServiceClient<Connection> {
+        ResourceKeyServiceClient::new(self.0.clone())
     }
 
     pub(crate) fn directories(&self) -> DirectoryServiceClient<Connection> {

@@ -17,6 +17,7 @@ use crate::{
 mod drafts;
 mod many;
 mod providers;
+mod secret_versions;
 
 testkit::on_both_databases!(
     the_help_desk_sees_that_a_domain_was_removed,

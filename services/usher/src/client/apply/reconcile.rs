@@ -85,16 +85,17 @@ impl Remote {
         changed.extend(secrets);
         let (workload, changed): (Vec<_>, Vec<_>) =
             changed.into_iter().partition(|it| it.path.starts_with("workload_"));
+        let mut updated = None;
         if !changed.is_empty() {
             let request = self.update_request(entry, Some(&current), &changed);
-            self.call(&request).await?;
+            updated = resources(&self.call(&request).await?).pop();
         }
         if !workload.is_empty() {
             let request = SetServiceAccountWorkloadRequest {
                 id: id.clone(),
                 workload_issuer: entry.text("workload_issuer").unwrap_or_default().to_owned(),
                 workload_subject: entry.text("workload_subject").unwrap_or_default().to_owned(),
-                etag: String::new(),
+                etag: text(updated.as_ref().unwrap_or(&current), "etag"),
             };
             self.send(request).await?;
         }
