@@ -107,7 +107,7 @@ impl Account {
         Self::new(credentials, Arc::new(crate::now), Identity::Plain(identity))
     }
 
-    /// Gets a token if there is none, or if it expires soon. An error is that of the identity service.
+    /// Gets a token if there is none, or if it expires soon. Fails with the identity service's status.
     pub async fn renew_if_due(self: &Arc<Self>) -> Result<(), Status> {
         let guard = self.renewing.clone().lock_owned().await;
         self.clone().renew(guard, None).await
@@ -190,7 +190,7 @@ impl Account {
         }
     }
 
-    /// Gets a new token, even if the old one is not due. An error is that of the identity service.
+    /// Gets a new token, even if the old one is not due. Fails with the identity service's status.
     pub async fn fetch_token(&self) -> Result<(), Status> {
         let now = (self.clock)();
         let request = self.credentials.token_request().await?;

@@ -41,7 +41,7 @@ pub struct Claims {
     kind: String,
     /// The user or service account.
     pub sub: String,
-    /// The application that the user has signed in to, or the service account.
+    /// The client ID of the application that the user has signed in to, or the service account's ID.
     pub client_id: String,
     /// The time at which the token expires, in seconds since 1970.
     pub exp: i64,
@@ -124,15 +124,15 @@ struct Header {
 }
 
 impl Verifier {
-    /// Creates a verifier for the tokens that the Usher at `public_url` issues for an application.
+    /// Creates a verifier for the tokens that the Usher at `public_url` issues for the API with this client ID.
     ///
     /// # Errors
     ///
     /// The URL of the identity service is malformed, or the certificates cannot be used.
-    pub fn new(config: &Config, public_url: &str, application_id: &str) -> anyhow::Result<Self> {
+    pub fn new(config: &Config, public_url: &str, client_id: &str) -> anyhow::Result<Self> {
         Ok(Self(Arc::new(Inner {
             issuer: public_url.trim_end_matches('/').to_owned(),
-            audience: application_id.to_owned(),
+            audience: client_id.to_owned(),
             identity: RetryingChannel::new(&config.identity_url, config)?,
             clock: config.clock.clone(),
             keys: RwLock::default(),
@@ -153,7 +153,7 @@ impl Verifier {
         }
         let (signed, signature) = token.rsplit_once('.').ok_or_else(malformed)?;
         let (header, claims) = signed.split_once('.').ok_or_else(malformed)?;
-        // The same keys sign ID tokens.
+        // ID tokens are signed with the same keys, so only the type tells them from access tokens.
         let header =
             parse::<Header>(header).filter(|it| it.typ == "at+jwt").ok_or_else(malformed)?;
         let key = self.key(&header.kid).await?;

@@ -136,3 +136,17 @@ fn an_rsa_signature_counts_only_for_its_message() {
     assert!(has_signed(&key, b"signed", &signature));
     assert!(!has_signed(&key, b"changed", &signature));
 }
+
+#[tokio::test]
+async fn no_mutation_of_a_token_is_accepted() {
+    let key = Key::new("first");
+    let (_, verifier) = start(&key).await;
+    let token = key.sign("at+jwt", json!({}));
+    verifier.verify(&token).await.unwrap();
+    for mutated in testkit::mutations(&token, 300) {
+        assert_eq!(
+            verifier.verify(&mutated).await.expect_err(&mutated).code(),
+            Code::Unauthenticated
+        );
+    }
+}

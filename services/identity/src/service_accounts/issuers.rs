@@ -75,7 +75,8 @@ impl WorkloadIssuer {
             return has_succeeded;
         }
         // The attempt outlives its call. Otherwise callers with short deadlines would start one after another.
-        let (issuer, clock) = (self.clone(), clock.clone());
+        let issuer = self.clone();
+        let clock = clock.clone();
         let task = tokio::spawn(async move {
             let has_succeeded = issuer.replace_keys(&clock).await;
             *attempt = Some((clock.now(), has_succeeded));

@@ -30,7 +30,7 @@ pub(super) struct Account {
     pub is_enrolled: bool,
     /// True if the person has registered at an application, and needs no membership for it.
     pub has_signed_up: bool,
-    /// The directory that provisions the account by SCIM. Empty if there is none, or it is hidden.
+    /// The directory that provisions the account by SCIM. Empty if there is none, or if the reader may not know it.
     pub directory_id: String,
     pub diagnoses: Vec<Diagnosis>,
     pub is_complete: bool,

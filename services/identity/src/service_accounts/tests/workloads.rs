@@ -214,3 +214,13 @@ async fn a_binding_waits_for_the_last_released_process_on_postgres() {
     released.commit().await.unwrap();
     scene.bind(&scene.owner, "kubernetes", SUBJECT).await.unwrap();
 }
+
+#[tokio::test]
+async fn no_mutation_of_an_assertion_is_accepted() {
+    let scene = Scene::set(TestInfra::sqlite().await).await;
+    let token = scene.token();
+    scene.sign_in(&token).await.unwrap();
+    for mutated in testkit::mutations(&token, 60) {
+        scene.expect_refusal(&mutated, "not bound").await;
+    }
+}

@@ -2,7 +2,10 @@
 
 use std::sync::Arc;
 
-use api::organisation::v1::*;
+use api::{
+    operations::v1::{ProtectResourceRequest, RotateResourceSecretsRequest},
+    organisation::v1::*,
+};
 use kernel::{Duration, Uuid};
 use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
@@ -15,6 +18,7 @@ use crate::{
     applications::tests as applications,
     grants::Member,
     groups::tests::{create_mapping, delete_mapping},
+    root_deletions::tests::{cancel, schedule},
     testing::{Account, TestService, reason},
 };
 
@@ -113,6 +117,22 @@ impl Scene {
         };
         self.operator.memberships().suspend_membership(request).await.unwrap();
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cancellation_is_repeated_and_a_deletion_left_to_the_owner() {
+    let mut scene = Scene::new().await;
+    let (_, other) = scene.fixture.root("Other").await;
+    schedule(&scene.fixture, &scene.root).await;
+    scene.back_up().await;
+    scene.fixture.pass(Duration::seconds(1));
+    assert_eq!(cancel(&scene.operator, &scene.root).await, "OK");
+    schedule(&scene.fixture, &other).await;
+    scene.restore().await;
+
+    assert_eq!(scene.replay(false).await, "DeletionCancellation Archiving Task");
+    schedule(&scene.fixture, &scene.root).await;
+    assert_eq!(scene.replay(false).await, "Task", "a later deletion stays");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -367,4 +387,50 @@ async fn an_owner_whose_account_is_suspended_again_does_not_count() {
     let erased = Box::pin(replay.repeat(&Loss::Erasure(scene.owner.id), &Entry::default())).await;
     assert_eq!(reason(erased), "LAST_OWNER");
     assert_eq!(scene.held(&scene.owner).await, "owner");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_lost_rotation_and_protection_are_listed_and_applied_again() {
+    let mut scene = Scene::new().await;
+    let request = CreateApplicationRequest {
+        resource_key: "wiki".to_owned(),
+        ..applications::new(&scene.root)
+    };
+    let created = scene.fixture.provisioning().applications().create_application(request).await;
+    let id = created.unwrap().into_inner().application.unwrap().id;
+    let secret = "1".repeat(32);
+    let apply = async |fixture: &TestService| {
+        let mut keys = fixture.provisioning().resource_keys();
+        let kind = "application".to_owned();
+        let request =
+            ProtectResourceRequest { kind: kind.clone(), resource_id: id.clone(), protected: true };
+        keys.protect_resource(request).await.unwrap();
+        let request = RotateResourceSecretsRequest {
+            kind,
+            resource_id: id.clone(),
+            secret_version: 1,
+            client_secret: secret.clone(),
+            ..Default::default()
+        };
+        keys.rotate_resource_secrets(request).await.unwrap();
+    };
+    scene.back_up().await;
+    apply(&scene.fixture).await;
+    scene.restore().await;
+
+    let replay = read(&scene.fixture, &scene.records, true).await.unwrap();
+    let tasks = String::from_iter(replay.losses().iter().map(|(loss, _)| loss.to_string()));
+    assert!(
+        tasks.contains("rotate the client secret") && tasks.contains("check the settings"),
+        "{tasks}"
+    );
+    assert!(!applications::is_authenticated(&scene.fixture, &id, &secret).await);
+    apply(&scene.fixture).await;
+    assert!(applications::is_authenticated(&scene.fixture, &id, &secret).await);
+    let request = RemoveApplicationRequest { id, ..Default::default() };
+    let owner = scene.fixture.renew(&scene.owner);
+    assert_eq!(
+        reason(owner.applications().remove_application(request).await),
+        "RESOURCE_PROTECTED"
+    );
 }
