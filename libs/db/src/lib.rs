@@ -37,7 +37,7 @@ pub use count::{count, last_24_hours, period_of};
 pub use insert::{ROWS_PER_INSERT, insert_all};
 pub use lateral_join::{among, by_keys, filter_first, has_word, key_table, lateral_join};
 pub use page::{CREATED_AT, Page, PageRequest, time_key};
-pub use prune::prune;
+pub use prune::{prune, prune_batch};
 pub use refused::{last_refusal, refused_writes};
 pub use transaction::Transaction;
 pub use words::{Words, lock_batch};
