@@ -18,7 +18,7 @@ use crate::{
     entity::{
         ancestor,
         feed_entry::{self, Column, Entity, Kind},
-        organisation,
+        organisation::{self, PLATFORM},
     },
     error::Error,
 };
@@ -82,7 +82,7 @@ impl Follower {
         let cursor = last_of_full_page.map_or(end, |(last, _)| last.cursor());
         self.after = Some(cursor);
         let show = |(entry, place): (feed_entry::Model, Option<organisation::Model>)| {
-            let is_hidden = !sees_archived && place.is_some_and(|it| it.archived_by.is_some());
+            let is_hidden = place.is_none_or(|it| !sees_archived && it.archived_by.is_some());
             let is_gone = entry.is_gone || is_hidden;
             let needs_listing = entry.needs_listing && !is_gone;
             feed_entry::Model { is_gone, needs_listing, ..entry }.to_proto()
@@ -112,7 +112,11 @@ impl Follower {
                 ancestor::Column::OrganisationId.into_expr().eq(Column::OrganisationId.into_expr()),
             )
             .filter(ancestor::Column::AncestorId.eq(self.organisation));
-        let is_inside = Expr::exists(path.into_query());
+        let mut is_inside = Expr::exists(path.into_query());
+        if self.organisation == PLATFORM {
+            // A deleted organisation has no path.
+            is_inside = Column::Kind.eq(Kind::Organisation).or(is_inside);
+        }
         let is_followed = Condition::any()
             .add(Column::LeftId.is_null().and(is_inside.clone()))
             .add(Column::LeftId.eq(self.organisation).and(is_inside.not()));
@@ -122,7 +126,7 @@ impl Follower {
             .from(Column::OrganisationId)
             .to(organisation::Column::Id);
         Entity::find()
-            .join(JoinType::InnerJoin, to_organisation.into())
+            .join(JoinType::LeftJoin, to_organisation.into())
             .filter(Column::Kind.is_in(kinds))
             .filter(is_followed)
             .apply_if((!sees_archived).then_some(is_shown), QueryFilter::filter)

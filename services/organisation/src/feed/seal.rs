@@ -13,8 +13,8 @@ use crate::{
         application, application_access, audit_chain,
         feed_entry::{self, Kind},
         feed_queue::{Column, Entity, Model},
-        membership,
-        organisation::PLATFORM,
+        invitation, membership,
+        organisation::{self, PLATFORM},
         role,
     },
 };
@@ -102,12 +102,14 @@ fn event(kind: Kind, entries: &[feed_entry::Model]) -> Option<Event> {
     (!changes.is_empty()).then(|| Event::optional(key, PLATFORM, &ChangesRecorded { changes }))
 }
 
-/// The resources of a batch that still exist. Organisations and invitations are never deleted.
+/// The resources of a batch that still exist.
 struct Existing {
     memberships: HashSet<(Uuid, Uuid)>,
     access: HashSet<application_access::AccessKey>,
     roles: HashSet<Uuid>,
     applications: HashSet<Uuid>,
+    invitations: HashSet<Uuid>,
+    organisations: HashSet<Uuid>,
 }
 
 impl Existing {
@@ -121,6 +123,8 @@ impl Existing {
         let held = keys(Kind::ApplicationAccess);
         let roles = ids(Kind::Role);
         let applications = ids(Kind::Application);
+        let invitations = ids(Kind::Invitation);
+        let places = keys(Kind::Organisation).into_iter().map(|it| it.1).collect();
         Ok(Self {
             memberships: find::<membership::Entity, _>(tx, &member, members).await?,
             access: find::<application_access::Entity, _>(tx, &access, held).await?,
@@ -131,18 +135,24 @@ impl Existing {
                 applications,
             )
             .await?,
+            invitations: find::<invitation::Entity, _>(tx, &[invitation::Column::Id], invitations)
+                .await?,
+            organisations: find::<organisation::Entity, _>(tx, &[organisation::Column::Id], places)
+                .await?,
         })
     }
 
     fn contains(&self, row: &Model) -> bool {
         let (subject, organisation, resource) = key(row);
         match row.kind {
-            Kind::Organisation => row.left_id.is_none(),
+            Kind::Organisation => {
+                row.left_id.is_none() && self.organisations.contains(&organisation)
+            }
             Kind::Membership => self.memberships.contains(&(subject, organisation)),
             Kind::ApplicationAccess => self.access.contains(&(subject, organisation, resource)),
             Kind::Role => self.roles.contains(&resource),
             Kind::Application => self.applications.contains(&resource),
-            Kind::Invitation => true,
+            Kind::Invitation => self.invitations.contains(&resource),
         }
     }
 }
