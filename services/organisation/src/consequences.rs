@@ -30,6 +30,7 @@
 //! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
 //! - A change that has locked trees exclusively locks the platform as in 8, just before its commit.
 //!   Behind a pooler, it does so directly after lock 3.
+//! - A batch of a root's deletion locks its archived organisation first.
 //! - A move and the replacement of a role keep no order after lock 4, which they take exclusively. That keeps out all
 //!   grants, but not the timers or the end of an account.
 
@@ -143,6 +144,7 @@ pub(crate) async fn notify(change: &Change<'_>, outdated: Outdated) -> Result<()
         Outdated::Application(id) => webhooks::access::about_application(change, id).await,
         Outdated::UsedAt(id) => webhooks::access::about_organisation(change, id).await,
         Outdated::UsedInSubtree(id) => webhooks::access::about_subtree(change, id).await,
+        Outdated::DeletedRoot(id) => webhooks::access::about_deletion(change, id).await,
     }
 }
 

@@ -40,6 +40,10 @@ pub(crate) enum Error {
     RootHasOwner,
     ResourceKeyTaken,
     ResourceProtected,
+    ArchivedRootRequired,
+    DeletionScheduled,
+    DeletionStarted,
+    DeletionNotFound,
     DirectoryNotFound,
     GroupNotFound,
     GroupNameTaken,
@@ -212,6 +216,7 @@ impl Error {
             Self::MembershipNotFound
                 | Self::AccessNotFound
                 | Self::UserNotFound
+                | Self::DeletionNotFound
                 | Self::DirectoryNotFound
                 | Self::GroupNotFound
                 | Self::GroupMappingNotFound
@@ -266,6 +271,10 @@ impl Error {
             }),
             Self::ResourceKeyTaken => plain(AlreadyExists, "RESOURCE_KEY_TAKEN", "another resource has this key, or this resource has another one"),
             Self::ResourceProtected => plain(PermissionDenied, "RESOURCE_PROTECTED", "this, or something below it, is protected; ask an administrator of the platform"),
+            Self::ArchivedRootRequired => plain(FailedPrecondition, "ARCHIVED_ROOT_REQUIRED", "only an archived root can be deleted"),
+            Self::DeletionScheduled => plain(FailedPrecondition, "DELETION_SCHEDULED", "the root is being deleted; the platform owner can cancel that until it starts"),
+            Self::DeletionStarted => plain(FailedPrecondition, "DELETION_STARTED", "the deletion has started, and can no longer be cancelled"),
+            Self::DeletionNotFound => plain(NotFound, "DELETION_NOT_FOUND", "no deletion is scheduled for this organisation"),
             Self::DirectoryNotFound => plain(NotFound, "DIRECTORY_NOT_FOUND", "there is no such directory"),
             Self::GroupNotFound => plain(NotFound, "GROUP_NOT_FOUND", "the directory has no such group"),
             Self::GroupNameTaken => plain(AlreadyExists, "GROUP_NAME_TAKEN", "another group of the directory has this name"),

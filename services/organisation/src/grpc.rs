@@ -14,9 +14,9 @@ use crate::{
     },
     error::Error,
     feed, group_mappings, groups, invitation_imports, invitations, member_list, memberships,
-    onboarding, organisations, permissions,
+    onboarding, organisations, own_data, permissions,
     rate_limits::AUDITED_REFUSALS,
-    resource_keys, roles, webhooks,
+    resource_keys, roles, root_deletions, webhooks,
 };
 
 service::rpcs! {
@@ -191,6 +191,13 @@ service::rpcs! {
         list_roles => roles::list::list, RolesList, [Applications, Provisioning];
         update_role => roles::update::update, RolesUpdate, [Provisioning];
         delete_role => roles::delete::delete, RolesDelete;
+    }
+
+    RootDeletionService {
+        preview_root_deletion => root_deletions::preview::preview, OrganisationsPreviewDeletion;
+        create_root_deletion => root_deletions::create::create, OrganisationsScheduleDeletion;
+        get_root_deletion => root_deletions::get::get, OrganisationsGet;
+        cancel_root_deletion => root_deletions::cancel::cancel, OrganisationsCancelDeletion;
     }
 }
 

@@ -31,6 +31,7 @@
 //! - `diagnoses`: why a person cannot get in.
 //! - `organisations`: the tree, its policies and branding.
 //! - `onboarding`: a service account creates a root, and invites its first owner.
+//! - `root_deletions`: deletes an archived root in all services.
 //! - `replay`: repeats the changes that a restore has undone.
 //! - `user_transfer`: `usher users import` and `export`.
 //! - `after_restore`: the service's part of `usher after-restore`.
@@ -82,7 +83,9 @@ mod rate_limits;
 mod reindex;
 pub mod replay;
 mod resource_keys;
+mod retention;
 mod roles;
+mod root_deletions;
 mod state;
 #[cfg(test)]
 mod testing;

@@ -31,11 +31,11 @@ use crate::{
     },
     entity::{
         application, group, group_mapping, group_member, invitation_import, membership,
-        organisation, role,
+        organisation, role, root_deletion,
     },
     error::Error,
     grants::Member,
-    group_mappings, groups, invitation_imports, memberships, organisations, roles,
+    group_mappings, groups, invitation_imports, memberships, organisations, roles, root_deletions,
 };
 
 /// A verified audit export, and the restored database.
@@ -159,6 +159,16 @@ impl Replay {
                     ..Default::default()
                 };
                 self.run(RolesUpdate, roles::update::update, request).await?;
+            }
+            Loss::DeletionCancellation(id) => {
+                let found = root_deletion::Entity::find_by_id(id).one(database).await?;
+                if found.is_none_or(|it| it.created_at > entry.at) {
+                    return Ok(false);
+                }
+                let organisation_id = id.to_string();
+                let request = CancelRootDeletionRequest { organisation_id, ..Default::default() };
+                self.run(OrganisationsCancelDeletion, root_deletions::cancel::cancel, request)
+                    .await?;
             }
             Loss::Archiving(id) => {
                 let found = organisation::Entity::find_by_id(id).one(database).await?;

@@ -24,10 +24,11 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::role::BuiltIn,
+    domain::{rights::Rights, role::BuiltIn},
     entity::{
         application, group_mapping, invitation,
         organisation::{self, PLATFORM},
+        root_deletion,
     },
     error::Error,
 };
@@ -44,12 +45,18 @@ pub(crate) async fn require_operator(
     now: Time,
 ) -> Result<(), Error> {
     let rights = call.rights(connection, PLATFORM, now).await?;
-    let is_owner = rights.held.iter().any(|held| held.role == BuiltIn::Owner.id());
-    if is_owner && (call.is_person() || call.is_operator()) {
+    if is_platform_owner(call, &rights, 0) {
         Ok(())
     } else {
         Err(Error::ScopeMissing("platform owner"))
     }
+}
+
+/// Returns true if [`require_operator`] admits a caller who has these rights at an organisation of this depth.
+pub(crate) fn is_platform_owner(call: &Call, rights: &Rights, depth: i32) -> bool {
+    let is_owner =
+        rights.held.iter().any(|it| it.distance == depth && it.role == BuiltIn::Owner.id());
+    is_owner && (call.is_person() || call.is_operator())
 }
 
 /// Reads the field `resource_key` of a request. `None` if it is empty or malformed.
@@ -152,7 +159,7 @@ pub(crate) async fn protect(
 /// Locks a resource against its deletion, and returns its organisation.
 async fn lock_resource(change: &Change<'_>, kind: &str, id: Uuid) -> Result<Uuid, Error> {
     let connection = change.connection();
-    Ok(match kind {
+    let place = match kind {
         ORGANISATION => {
             organisation::require_not_platform(id)?;
             let found = organisation::Entity::find_by_id(id).one(connection).await?;
@@ -171,5 +178,9 @@ async fn lock_resource(change: &Change<'_>, kind: &str, id: Uuid) -> Result<Uuid
             let found = invitation::Entity::find_by_id(id).one(connection).await?;
             found.ok_or(Error::InvitationNotFound)?.organisation_id
         }
-    })
+    };
+    if root_deletion::covers(change, place).await? {
+        return Err(Error::DeletionScheduled);
+    }
+    Ok(place)
 }

@@ -20,6 +20,7 @@ use api::{
         service_account_service_server::ServiceAccountServiceServer,
         user_service_server::UserServiceServer, *,
     },
+    operations::v1::purge_service_server::PurgeServiceServer,
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
 use kernel::{Clock, Duration, Strength, Time, Uuid};
@@ -83,9 +84,11 @@ impl TestService {
             answers_batches: Arc::default(),
             directories: Arc::default(),
             failing_id: Arc::default(),
+            purged: Arc::default(),
         };
         let routes = Routes::new(UserServiceServer::new(accounts.clone()))
             .add_service(copy_service_server::CopyServiceServer::new(accounts.clone()))
+            .add_service(PurgeServiceServer::new(accounts.clone()))
             .add_service(ChallengeServiceServer::new(accounts.clone()))
             .add_service(ServiceAccountServiceServer::new(accounts.clone()));
         let public = &["/usher.identity.v1.ServiceAccountService/IssueServiceToken"];

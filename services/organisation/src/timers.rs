@@ -9,7 +9,8 @@ use crate::{
         directory_loss, feed_entry, group_mapping_change, lapsed_membership, ownerless_root,
         removal, removed_application,
     },
-    feed, groups, invitation_imports, invitations, mail_queue, memberships, reindex,
+    feed, groups, invitation_imports, invitations, mail_queue, memberships, reindex, retention,
+    root_deletions,
     webhooks::{self, failed_callback, webhook_endpoint},
 };
 
@@ -35,6 +36,7 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         mail_queue::dispatch::timer(service.clone()),
         memberships::begin_and_end::timer(service.clone()),
         reindex::timer(service.database.clone()),
+        root_deletions::run::timer(service.clone()),
         invitations::unsent::measurement(service.clone()),
         measure("organisation.group-metrics", |it| Box::pin(groups::metrics::measure(it))),
         measure("organisation.webhook-metrics", |it| Box::pin(webhooks::health::measure(it))),

@@ -23,6 +23,8 @@ pub(crate) enum Outdated {
     UsedAt(Uuid),
     /// Those that people use at this organisation, or below it.
     UsedInSubtree(Uuid),
+    /// Those of the platform that this deleted root could use.
+    DeletedRoot(Uuid),
 }
 
 /// An `UPDATE` that only the writer of its table can run.

@@ -54,6 +54,7 @@ pub fn of_message(message: &MessageDescriptor) -> &str {
         "Membership" => "Member",
         "OnboardOrganisationResponse" => "Onboarding",
         "PreviewOrganisationMoveResponse" => "MovePreview",
+        "PreviewRootDeletionResponse" => "RootDeletionPreview",
         "PreviewTemplateResponse" => "MailPreview",
         "RotateCallbackSecretResponse" => "CallbackSecret",
         "RotateClientSecretResponse" => "ClientSecret",
@@ -194,7 +195,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
         ("AccessRequest", "may_reopen" | "reserved_role")
         | ("Application", "removal_reserved")
-        | ("Organisation", "archiving_reserved")
+        | ("Organisation", "archiving_reserved" | "may_delete")
         | ("Directory", "client_secret" | "ldap_password")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_update")

@@ -12,6 +12,7 @@ use crate::{
     entity::{
         application::{self, Column, hash_client_secret},
         callback_rotation::{self, CallbackSecret, next_generation, xor},
+        root_deletion,
     },
     error::Error,
     resource_keys::{APPLICATION, require_operator},
@@ -34,6 +35,9 @@ pub(crate) async fn rotate_secrets(
     let found = locked.one(change.connection()).await?.ok_or(Error::ApplicationNotFound)?;
     let previous_version = raise_secret_version(&change, id, request.secret_version).await?;
     let is_due = request.secret_version > previous_version;
+    if is_due && root_deletion::covers(&change, found.organisation_id).await? {
+        return Err(Error::DeletionScheduled);
+    }
     let mut differing_secrets = Vec::new();
 
     let given = &request.client_secret;

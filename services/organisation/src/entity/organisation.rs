@@ -156,6 +156,8 @@ impl Model {
             root: false,
             may_move: false,
             archiving_reserved: false,
+            delete_at: None,
+            may_delete: false,
             may_set_external_id: false,
             help_text: self.help_text,
             has_sub_organisations: false,

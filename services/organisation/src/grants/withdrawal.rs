@@ -57,6 +57,13 @@ pub(crate) async fn delete(
     Ok(Difference::of(member, Effect::Ended))
 }
 
+/// Deletes a batch of the memberships of an organisation that is being deleted. Returns true if there may be more.
+///
+/// The organisation's own entry in the change feed stands for them.
+pub(crate) async fn purge(tx: &db::Transaction, organisation: Uuid) -> Result<bool, DbErr> {
+    db::prune_batch(tx, Entity::find().filter(Column::OrganisationId.eq(organisation))).await
+}
+
 /// Deletes the access to applications that has this property.
 pub(crate) async fn delete_access(
     tx: &db::Transaction,

@@ -51,6 +51,27 @@ CREATE TABLE settlement_queue (
 );
 CREATE INDEX settlement_queue_due ON settlement_queue (due_at);
 
+-- The deletions of roots. A row outlives its root.
+CREATE TABLE root_deletions (
+    organisation_id uuid NOT NULL PRIMARY KEY,
+    root_version integer NOT NULL,
+    erases_accounts boolean NOT NULL,
+    created_at timestamptz NOT NULL,
+    due_at timestamptz NOT NULL,
+    attempted_at timestamptz,
+    finished_at timestamptz
+);
+CREATE INDEX root_deletions_due ON root_deletions (due_at) WHERE finished_at IS NULL;
+CREATE TABLE orphaned_accounts (
+    organisation_id uuid NOT NULL REFERENCES root_deletions (organisation_id) ON DELETE CASCADE,
+    user_id uuid NOT NULL,
+    PRIMARY KEY (organisation_id, user_id)
+);
+-- Writes to each table wait while its index is built: about a second for a million rows.
+CREATE INDEX removals_organisation ON removals (organisation_id);
+CREATE INDEX imported_memberships_organisation ON imported_memberships (organisation_id);
+CREATE INDEX lapsed_memberships_organisation ON lapsed_memberships (organisation_id);
+
 -- These columns have no default, so no row is rewritten, and their tables are locked only for a moment.
 ALTER TABLE people ADD COLUMN suspended_at timestamptz;
 ALTER TABLE directories ADD COLUMN unchecked_after uuid;

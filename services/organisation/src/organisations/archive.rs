@@ -12,7 +12,10 @@ use crate::{
     call::Call,
     consequences,
     domain::permission::Permission,
-    entity::organisation::{self, Entity},
+    entity::{
+        organisation::{self, Entity},
+        root_deletion,
+    },
     error::Error,
     resource_keys::protection,
     writers,
@@ -44,6 +47,9 @@ pub(crate) async fn archive(
     if found.archived_by == Some(id) {
         let answer = find_proto(&change, id, &rights).await?;
         return change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await;
+    }
+    if root_deletion::covers(&change, id).await? {
+        return Err(Error::DeletionScheduled);
     }
     let needed = Permission::OrganisationsArchive;
     if protection::refuses(&change, call, protection::in_subtree(id), needed, change.now).await? {

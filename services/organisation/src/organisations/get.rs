@@ -19,10 +19,10 @@ use crate::{
     },
     entity::{
         organisation::{self, Model, PLATFORM},
-        sign_in_policy,
+        root_deletion, sign_in_policy,
     },
     error::Error,
-    resource_keys::protection,
+    resource_keys::{is_platform_owner, protection},
     roles,
 };
 
@@ -58,6 +58,11 @@ pub(crate) async fn get(
     let mut organisation = build_proto(&chain, &rights)?;
     let depth = chain.first().map_or(0, |it| it.depth);
     organisation.root = depth == 1;
+    if organisation.root && organisation.archived {
+        let deletion = root_deletion::Entity::find_by_id(id).one(database).await?;
+        organisation.delete_at = deletion.map(|it| api::timestamp(it.due_at));
+        organisation.may_delete = call.is_person() && is_platform_owner(call, &rights, depth);
+    }
     organisation.can_have_sub_organisations = super::require_depth(service, depth + 1).is_ok();
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
     add_subtree(database, &mut organisation, &chain[0], &rights).await?;

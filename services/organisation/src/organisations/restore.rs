@@ -11,7 +11,7 @@ use crate::{
     call::Call,
     consequences,
     domain::{permission::Permission, rights::Denied},
-    entity::organisation,
+    entity::{organisation, root_deletion},
     error::Error,
     group_mappings::subtree,
     writers,
@@ -20,8 +20,8 @@ use crate::{
 /// Restores an archived organisation, and all below it that were archived with it. If it is not archived,
 /// nothing changes.
 ///
-/// Needs `organisations.archive` at the organisation. It is refused while an organisation above is archived.
-/// The members of mapped groups then get the roles that have waited.
+/// Needs `organisations.archive` at the organisation. It is refused while an organisation above is archived, or
+/// the root is being deleted. The members of mapped groups then get the roles that have waited.
 /// Event: `organisation.organisation.restored.v1`.
 pub(crate) async fn restore(
     service: &Organisations,
@@ -38,6 +38,9 @@ pub(crate) async fn restore(
     change.lock_trees(&[id]).await?;
     let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
+    if root_deletion::covers(&change, id).await? {
+        return Err(Error::DeletionScheduled);
+    }
     let mut chain = organisation::chain(&change, id).await?.into_iter();
     let found = chain.next().ok_or(Error::OrganisationNotFound)?;
     if chain.any(|above| above.archived_by.is_some()) {

@@ -28,7 +28,7 @@ async fn names(who: &Account, request: ListOrganisationsRequest) -> Vec<String> 
     list(who, request).await.into_iter().map(|it| it.display_name).collect()
 }
 
-async fn get(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
+pub(crate) async fn get(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
     let request = GetOrganisationRequest { id: id.to_owned() };
     let answer = who.organisations().get_organisation(request).await?;
     Ok(answer.into_inner().organisation.unwrap())
@@ -46,19 +46,20 @@ fn as_listed(organisation: Organisation) -> Organisation {
         can_have_sub_organisations: false,
         root: false,
         may_move: false,
+        may_delete: false,
         has_sub_organisations: false,
         may_set_external_id: false,
         ..organisation
     }
 }
 
-async fn archive(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
+pub(crate) async fn archive(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
     let request = ArchiveOrganisationRequest { id: id.to_owned(), ..Default::default() };
     let answer = who.organisations().archive_organisation(request).await?;
     Ok(answer.into_inner().organisation.unwrap())
 }
 
-async fn restore(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
+pub(crate) async fn restore(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
     let request = RestoreOrganisationRequest { id: id.to_owned(), ..Default::default() };
     let answer = who.organisations().restore_organisation(request).await?;
     Ok(answer.into_inner().organisation.unwrap())

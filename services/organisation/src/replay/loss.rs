@@ -47,6 +47,7 @@ pub enum Loss {
     },
     Permissions(Uuid),
     RoleDeletion(Uuid),
+    DeletionCancellation(Uuid),
     Archiving(Uuid),
     /// The start or the end of a membership. An accepted offer can move them too, so the operator decides.
     Validity {
@@ -70,6 +71,8 @@ pub enum Task {
     /// The settings of this kind of resource.
     Settings(&'static str),
     Move,
+    /// The restored tree may contain organisations that were moved out before its deletion.
+    RootDeletion,
 }
 
 impl fmt::Display for Loss {
@@ -102,6 +105,7 @@ impl fmt::Display for Loss {
             }
             Self::Permissions(id) => write!(f, "remove permissions of role {id}"),
             Self::RoleDeletion(id) => write!(f, "delete role {id}"),
+            Self::DeletionCancellation(id) => write!(f, "cancel the deletion of root {id}"),
             Self::Archiving(id) => write!(f, "archive organisation {id}"),
             Self::Validity { member, organisation } => {
                 write!(f, "check the start and end of member {member} of {organisation}")
@@ -114,6 +118,7 @@ impl fmt::Display for Loss {
                 Task::DirectoryLink => write!(f, "check the directory of user {id}"),
                 Task::Settings(kind) => write!(f, "check the settings of {kind} {id}"),
                 Task::Move => write!(f, "move organisation {id} again"),
+                Task::RootDeletion => write!(f, "delete root {id} again"),
             },
             Self::Unknown(action) => write!(f, "read the records with unknown action {action:?}"),
         }

@@ -149,6 +149,10 @@ pub(super) fn effects(
         ApplicationsUpdate => make(task(Task::Settings("application"))),
         OrganisationsArchive => make(Loss::Archiving(id)),
         OrganisationsRestore => vec![(Loss::Archiving(id), Undo)],
+        OrganisationsScheduleDeletion => make(task(Task::RootDeletion)),
+        OrganisationsCancelDeletion => {
+            vec![(task(Task::RootDeletion), Undo), (Loss::DeletionCancellation(id), Make)]
+        }
         OrganisationsMove => make(task(Task::Move)),
         OrganisationsUpdate => make(task(Task::Settings("organisation"))),
         // A role that takes the place of a built-in one may have fewer permissions.
@@ -171,6 +175,7 @@ pub(super) fn effects(
         AccessRequestsRemindAndExpire
         | InvitationsExpire
         | InvitationsRemind
+        | OrganisationsDelete
         | UsersDispose
         | UsersSignOut => Vec::new(),
         // These take no right away, or only by a consequence that has its own record.
@@ -242,6 +247,7 @@ pub(super) fn effects(
         | OrganisationsGet
         | OrganisationsGetPath
         | OrganisationsList
+        | OrganisationsPreviewDeletion
         | OrganisationsPreviewMove
         | PermissionsBatchCheck
         | PermissionsCheck

@@ -212,7 +212,7 @@ impl Plan {
 fn is_repeated_once(loss: &Loss) -> bool {
     use Loss::{Deactivation, Disabling, Scope, Suspension, Validity};
     matches!(loss, Suspension(_) | Deactivation { .. } | Disabling(_) | Scope(..) | Validity { .. })
-        || matches!(loss, Loss::Task(Task::Secret(_) | Task::Move, _))
+        || matches!(loss, Loss::Task(Task::Secret(_) | Task::Move | Task::RootDeletion, _))
 }
 
 /// The records of the identity service arrive late and in any order, so their time counts instead of their place.

@@ -9,6 +9,10 @@ use std::{
 use api::identity::v1::{
     service_account_service_server::ServiceAccountService, user_service_server::UserService, *,
 };
+use api::operations::v1::{
+    PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
+    PurgeOrganisationsResponse, purge_service_server::PurgeService,
+};
 use kernel::{Clock, Uuid};
 use service::{ACCESS_TOKEN_SECONDS, Claims, Signer};
 use tonic::{Request, Response, Status};
@@ -28,8 +32,10 @@ pub(super) struct Accounts {
     pub answers_batches: Arc<AtomicBool>,
     /// `None` at first, so that no full sync runs behind the back of a test.
     pub directories: Arc<Mutex<Option<Vec<DirectoryState>>>>,
-    /// The user whom `GetUser` fails to read.
+    /// The user whom `GetUser` fails to read, or the organisation whose purge fails.
     pub failing_id: Arc<Mutex<Uuid>>,
+    /// The identifiers of all purges so far.
+    pub purged: Arc<Mutex<Vec<String>>>,
 }
 
 impl Accounts {
@@ -155,7 +161,37 @@ impl copy_service_server::CopyService for Accounts {
     }
 }
 
+/// It also stands in for the notification service. Each organisation needs a second batch.
+impl PurgeService for Accounts {
+    async fn purge_organisations(
+        &self,
+        request: Request<PurgeOrganisationsRequest>,
+    ) -> Result<Response<PurgeOrganisationsResponse>, Status> {
+        let PurgeOrganisationsRequest { organisation_ids, application_ids } = request.into_inner();
+        if organisation_ids.contains(&self.failing_id.lock().unwrap().to_string()) {
+            return Err(Status::internal("in this test"));
+        }
+        let mut purged = self.purged.lock().unwrap();
+        let has_more = organisation_ids.iter().any(|id| !purged.contains(id));
+        purged.extend([organisation_ids, application_ids].concat());
+        Ok(Response::new(PurgeOrganisationsResponse { has_more }))
+    }
+
+    async fn purge_account(
+        &self,
+        request: Request<PurgeAccountRequest>,
+    ) -> Result<Response<PurgeAccountResponse>, Status> {
+        self.purged.lock().unwrap().push(request.into_inner().user_id);
+        Ok(Response::new(PurgeAccountResponse {}))
+    }
+}
+
 impl super::TestService {
+    /// Counts the calls that have asked another service to purge this identifier.
+    pub(crate) fn purges(&self, id: &str) -> usize {
+        self.accounts.purged.lock().unwrap().iter().filter(|it| *it == id).count()
+    }
+
     /// Returns a function that brings back the users and service accounts as they are now.
     pub(crate) fn back_up_accounts(&self) -> impl FnOnce() {
         let users = self.accounts.users.lock().unwrap().clone();

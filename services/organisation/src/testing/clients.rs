@@ -11,6 +11,7 @@ use api::organisation::v1::{
     onboarding_service_client::OnboardingServiceClient,
     organisation_service_client::OrganisationServiceClient,
     permission_service_client::PermissionServiceClient, role_service_client::RoleServiceClient,
+    root_deletion_service_client::RootDeletionServiceClient,
 };
 use testkit::Connection;
 
@@ -32,6 +33,10 @@ impl Account {
 
     pub(crate) fn roles(&self) -> RoleServiceClient<Connection> {
         RoleServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn root_deletions(&self) -> RootDeletionServiceClient<Connection> {
+        RootDeletionServiceClient::new(self.connection.clone())
     }
 
     pub(crate) fn permissions(&self) -> PermissionServiceClient<Connection> {

@@ -97,6 +97,24 @@ pub(crate) async fn about_subtree(change: &Change<'_>, organisation: Uuid) -> Re
     publish(change, with_access(inside), None, Some(organisation)).await
 }
 
+/// Tells the platform's applications for customers that a root was deleted.
+pub(crate) async fn about_deletion(change: &Change<'_>, root: Uuid) -> Result<(), DbErr> {
+    let called = application::Entity::find()
+        .filter(Column::OrganisationId.eq(PLATFORM))
+        .filter(Column::ForOrganisationsBelow.eq(true))
+        .filter(Column::AccessUrl.ne(""));
+    for application in called.all(change.connection()).await? {
+        let data = AccessChanged {
+            application_id: application.id.to_string(),
+            organisation_id: root.to_string(),
+            is_organisation_deleted: true,
+            ..Default::default()
+        };
+        change.publish([Event::required(api::events::APPLICATION_CALLBACK, root, &data)]).await?;
+    }
+    Ok(())
+}
+
 fn with_access(condition: Expr) -> Expr {
     let held = application_access::Entity::find().select_only().column(Access::ApplicationId);
     Column::Id.in_subquery(held.filter(condition).into_query())
@@ -135,6 +153,7 @@ fn event(application: Uuid, user: Option<Uuid>, customer: Option<Uuid>) -> Event
         application_id: application.to_string(),
         user_id: user.map(|id| id.to_string()).unwrap_or_default(),
         is_removed: false,
+        is_organisation_deleted: false,
         organisation_id: customer.map(|id| id.to_string()).unwrap_or_default(),
     };
     // The outbox sends the events of one subject one at a time, so each customer gets its own. Under the customer's

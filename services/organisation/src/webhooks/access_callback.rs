@@ -93,6 +93,9 @@ async fn deliver(
     if event.is_removed {
         data["removed"] = true.into();
     }
+    if event.is_organisation_deleted {
+        data["organisation_deleted"] = true.into();
+    }
     let timestamp = api::timestamp(message.time).to_string();
     let body = json!({ "type": access::TYPE, "timestamp": timestamp, "data": data });
     let customer = parse_id(&event.organisation_id).ok();

@@ -40,6 +40,15 @@ pub(crate) async fn restore(tx: &db::Connection, top: Uuid, now: Time) -> Result
     Ok(Outdated::UsedInSubtree(top))
 }
 
+/// Deletes an organisation to which nothing refers, with its ancestors and its search words.
+pub(crate) async fn delete(tx: &db::Connection, row: &Model) -> Result<Outdated, DbErr> {
+    feed_queue::add_organisations(tx, Column::Id.eq(row.id)).await?;
+    let path = ancestor::Entity::delete_many().filter(ancestor::Column::OrganisationId.eq(row.id));
+    path.exec(tx).await?;
+    Entity::delete_by_id(row.id).exec(tx).await?;
+    Ok(if row.id == row.root_id { Outdated::DeletedRoot(row.id) } else { Outdated::None })
+}
+
 impl Update<Entity> {
     /// Runs an update of one locked organisation's settings. Returns `None` if it changes no row.
     pub(crate) async fn exec_settings(

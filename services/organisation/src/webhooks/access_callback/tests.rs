@@ -11,6 +11,7 @@ use serde_json::Value;
 use testkit::{DeadLetters, HttpRequest, HttpSink, TestInfra, eventually};
 
 use crate::{
+    root_deletions::tests::{finish, schedule},
     testing::{Account, TestService, reason, violations},
     webhooks::callback,
 };
@@ -21,6 +22,7 @@ testkit::on_both_databases!(
     the_end_of_a_membership_calls_the_application,
     the_host_of_the_access_url_stays_a_callback_host,
     a_removed_application_learns_that_nobody_has_access,
+    applications_hear_of_the_deletion_of_a_root,
 );
 
 /// An application with an access URL, to which Ada has access at a trust.
@@ -303,5 +305,30 @@ async fn the_host_of_the_access_url_stays_a_callback_host(test_infra: TestInfra)
     );
     for path in ["access_url", "callback_hosts"] {
         scene.update(path, Application::default()).await.unwrap();
+    }
+}
+
+async fn applications_hear_of_the_deletion_of_a_root(test_infra: TestInfra) {
+    let Scene { fixture, application, sink, .. } = Scene::set(test_infra).await;
+    let request = CreateApplicationRequest {
+        organisation_id: kernel::Uuid::nil().to_string(),
+        display_name: "Portal".to_owned(),
+        callback_hosts: application.callback_hosts,
+        access_url: application.access_url,
+        for_organisations_below: Some(true),
+        ..Default::default()
+    };
+    let created = fixture.operator().applications().create_application(request).await;
+    let portal = created.unwrap().into_inner().application.unwrap().id;
+    let root = application.organisation_id;
+    schedule(&fixture, &root).await;
+    finish(&fixture).await;
+    for data in [
+        serde_json::json!({ "application_id": application.id, "removed": true }),
+        serde_json::json!({ "application_id": portal, "organisation_id": root, "organisation_deleted": true }),
+    ] {
+        let has_data =
+            |got: &HttpRequest| serde_json::from_str::<Value>(&got.body).unwrap()["data"] == data;
+        eventually("the last call", async || sink.got().iter().any(has_data).then_some(())).await;
     }
 }

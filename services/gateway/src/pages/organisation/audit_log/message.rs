@@ -47,6 +47,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         InvitationsAccept | MembersCreate | MembersEnd | MembersProposeName | MembersRemove | MembersRestore
         | MembersRequestPhone | MembersResume | MembersSuspend | MembersUpdate => kind == "membership",
         OrganisationsArchive | OrganisationsCreate | OrganisationsLoseLastOwner | OrganisationsMove
+        | OrganisationsCancelDeletion | OrganisationsDelete | OrganisationsScheduleDeletion
         | OrganisationsRestore | OrganisationsUpdate | PlatformRestore | UsersExport => kind == "organisation",
         RolesCreate | RolesDelete | RolesUpdate => kind == "role",
         SendersDelete | SendersUpdate => kind == "sender",
@@ -65,8 +66,8 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         | GroupsFind | GroupsRemoveMember | InvitationImportsGet | InvitationImportsList | InvitationImportsListRows
         | InvitationsGet | InvitationsGetMail | InvitationsList | InvitationsListOwn | MembersCountManagers
         | MembersGet | MembersGetMail | MembersList | MembersListOwn | MembersSignInPolicy | OrganisationsGet
-        | OrganisationsGetPath | OrganisationsList | OrganisationsPreviewMove | PermissionsBatchCheck
-        | PermissionsCheck | PermissionsExplain | PermissionsListPermitted | PermissionsListSubject
+        | OrganisationsGetPath | OrganisationsList | OrganisationsPreviewDeletion | OrganisationsPreviewMove
+        | PermissionsBatchCheck | PermissionsCheck | PermissionsExplain | PermissionsListPermitted | PermissionsListSubject
         | ResourceKeysList | RolesGet | RolesList | RolesListPermissions | UsersFindUnused => false,
     }
 }
@@ -192,8 +193,9 @@ mod tests {
         let kinds = "access_request application application_access directory group group_mapping invitation \
                      invitation_import membership organisation role sender service_account template user";
         // Timers, events and commands have these actions, and no RPC does.
-        let never_refused = "access_requests.remind_and_expire directories.create directories.delete \
+        let never_refused = "access_requests.remind_and_expire audit.prune directories.create directories.delete \
                              directories.update invitations.expire invitations.remind invitations.renew members.end \
+                             organisations.delete \
                              organisations.lose_last_owner platform. senders. service_accounts. templates. users.";
         for &action in AuditAction::ALL {
             let is_change = kinds.split(' ').any(|kind| is_own_target(action, kind));

@@ -1,0 +1,66 @@
+use api::organisation::v1::{RootDeletion, RootDeletionState};
+use kernel::{Duration, Time};
+use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
+
+use super::organisation;
+
+/// Time between scheduling the deletion of a root and its first batch.
+pub(crate) const DELETED_ROOT_RETENTION: Duration = Duration::days(7);
+
+/// The deletion of a root. Cancelling it deletes the row.
+#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "root_deletions")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub organisation_id: Uuid,
+    /// The root's version. It changes if release 0.3.0, which knows no deletions, restores the root.
+    pub root_version: i32,
+    pub erases_accounts: bool,
+    pub created_at: DateTimeUtc,
+    pub due_at: DateTimeUtc,
+    /// The start of the latest batch. `None` while the deletion can be cancelled.
+    pub attempted_at: Option<DateTimeUtc>,
+    pub finished_at: Option<DateTimeUtc>,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+impl Model {
+    pub(crate) fn to_proto(&self) -> RootDeletion {
+        let state = match (self.attempted_at, self.finished_at) {
+            (None, _) => RootDeletionState::Scheduled,
+            (_, None) => RootDeletionState::Running,
+            _ => RootDeletionState::Done,
+        };
+        RootDeletion {
+            organisation_id: self.organisation_id.to_string(),
+            state: state.into(),
+            due_at: Some(api::timestamp(self.due_at)),
+            erase_accounts: self.erases_accounts,
+        }
+    }
+}
+
+/// Returns true if the deletion of an organisation's root is scheduled or running.
+///
+/// Only the writes that an archived organisation allows need to ask.
+pub(crate) async fn covers(connection: &db::Connection, id: Uuid) -> Result<bool, DbErr> {
+    let root = organisation::Entity::find_by_id(id)
+        .filter(organisation::Column::ArchivedBy.is_not_null())
+        .select_only()
+        .column(organisation::Column::RootId);
+    let deletion = Entity::find().filter(Column::OrganisationId.in_subquery(root.into_query()));
+    Ok(deletion.one(connection).await?.is_some())
+}
+
+/// Gives each deletion that has not started its full waiting time again.
+pub(crate) async fn postpone_all(tx: &db::Connection, now: Time) -> Result<(), DbErr> {
+    let update = Entity::update_many()
+        .col_expr(Column::DueAt, Expr::value(now + DELETED_ROOT_RETENTION))
+        .filter(Column::FinishedAt.is_null())
+        .filter(Column::AttemptedAt.is_null());
+    update.exec(tx).await.map(drop)
+}

@@ -1,0 +1,124 @@
+//! Deletes the rows of a locked organisation that has none below it. A function that returns true must be repeated.
+
+use api::organisation::v1::{ApplicationChanged, OrganisationChanged};
+use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use service::Event;
+
+use crate::{
+    audit::write::Record,
+    change::Change,
+    consequences::{self, Cause},
+    entity::{
+        access_request, application, group_mapping, group_mapping_change, imported_membership,
+        imported_role, invitation, invitation_import, invitation_import_row, lapsed_membership,
+        logo, onboarding, organisation, ownerless_root, queued_mail, removal, role,
+    },
+    grants::withdrawal,
+    webhooks::failed_callback,
+    writers,
+};
+
+/// The invitations or roles that one transaction deletes.
+const BATCH: u64 = 200;
+
+/// Deletes a batch of an organisation's members, invitations and requests, and of the rows that lead to or from them.
+pub(super) async fn delete_people(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
+    let imports =
+        invitation_import::Entity::find().filter(invitation_import::Column::OrganisationId.eq(id));
+    let import_ids = imports.clone().select_only().column(invitation_import::Column::Id);
+    let import_rows = invitation_import_row::Entity::find()
+        .filter(invitation_import_row::Column::ImportId.in_subquery(import_ids.into_query()));
+    Ok(db::prune_batch(change, import_rows).await?
+        || db::prune_batch(change, imports).await?
+        || delete_of::<group_mapping::Entity>(change, id).await?
+        || delete_of::<group_mapping_change::Entity>(change, id).await?
+        || delete_of::<onboarding::Entity>(change, id).await?
+        || delete_invitations(change, id).await?
+        || withdrawal::purge(change, id).await?
+        || delete_of::<access_request::Entity>(change, id).await?
+        || delete_of::<removal::Entity>(change, id).await?
+        || delete_of::<lapsed_membership::Entity>(change, id).await?
+        || delete_of::<imported_membership::Entity>(change, id).await?
+        || delete_of::<ownerless_root::Entity>(change, id).await?)
+}
+
+async fn delete_of<E: EntityTrait>(tx: &db::Connection, organisation: Uuid) -> Result<bool, DbErr> {
+    let is_there = sea_orm::ExprTrait::eq(Expr::col("organisation_id"), organisation);
+    db::prune_batch(tx, E::find().filter(is_there)).await
+}
+
+async fn delete_invitations(change: &Change<'_>, organisation: Uuid) -> Result<bool, DbErr> {
+    let batch = invitation::Entity::find()
+        .filter(invitation::Column::OrganisationId.eq(organisation))
+        .select_only()
+        .column(invitation::Column::Id)
+        .limit(BATCH);
+    let ids: Vec<Uuid> = batch.into_tuple().all(change.connection()).await?;
+    if ids.is_empty() {
+        return Ok(false);
+    }
+    writers::invitations::delete(change, ids.clone()).await?;
+    let mails = queued_mail::Column::InvitationId.is_in(ids.clone());
+    queued_mail::Entity::delete_many().filter(mails).exec(change.connection()).await?;
+    let callbacks = failed_callback::Column::InvitationId.is_in(ids);
+    failed_callback::Entity::delete_many().filter(callbacks).exec(change.connection()).await?;
+    Ok(true)
+}
+
+/// Deletes a batch of an application's failed webhooks, and with the last one the application. Its key stays.
+pub(super) async fn delete_application(
+    change: &Change<'_>,
+    application: application::Model,
+    root: Uuid,
+) -> Result<(), DbErr> {
+    let id = application.id;
+    let failed =
+        failed_callback::Entity::find().filter(failed_callback::Column::ApplicationId.eq(id));
+    if !application::lock_for_removal(change, id).await?
+        || db::prune_batch(change, failed).await?
+        || delete_imported_roles(change, id).await?
+    {
+        return Ok(());
+    }
+    let event = ApplicationChanged {
+        application_id: id.to_string(),
+        organisation_id: application.organisation_id.to_string(),
+    };
+    // The last webhooks share the slots of the root, which a deleted organisation no longer leads to.
+    let removed = application::Model { organisation_id: root, ..application };
+    let difference = withdrawal::delete_all_access(change, id).await?;
+    consequences::apply(change, difference, Cause::ApplicationRemoval(&removed)).await?;
+    writers::applications::delete(change, id).await?;
+    change.publish([Event::optional(api::events::APPLICATION_REMOVED, id, &event)]).await
+}
+
+/// Deletes a batch of an empty organisation's roles or, if it has none, the organisation. Its key stays.
+pub(super) async fn delete_organisation(
+    change: &Change<'_>,
+    row: &organisation::Model,
+) -> Result<(), DbErr> {
+    let id = row.id;
+    let roles = role::Entity::find().filter(role::Column::OwnerId.eq(id)).limit(BATCH);
+    let roles = roles.all(change.connection()).await?;
+    for role in &roles {
+        consequences::notify(change, writers::roles::delete(change, role).await?).await?;
+    }
+    if !roles.is_empty() || delete_imported_roles(change, id).await? {
+        return Ok(());
+    }
+    if let Some(logo) = row.logo_id {
+        logo::Entity::delete_by_id(logo).exec(change.connection()).await?;
+    }
+    consequences::notify(change, writers::organisations::delete(change, row).await?).await?;
+    if id == row.root_id {
+        let event = OrganisationChanged { organisation_id: id.to_string() };
+        change.publish([Event::optional(api::events::ORGANISATION_DELETED, id, &event)]).await?;
+        change.record(Record::of("organisation", id, id)).await?;
+    }
+    Ok(())
+}
+
+async fn delete_imported_roles(tx: &db::Connection, owner: Uuid) -> Result<bool, DbErr> {
+    let rows = imported_role::Entity::find().filter(imported_role::Column::OwnerId.eq(owner));
+    db::prune_batch(tx, rows).await
+}
