@@ -9,7 +9,7 @@ use crate::{
     access_requests::remind_and_expire::remind_and_expire,
     audit::write::Record,
     consequences,
-    entity::{application, invitation, organisation::PLATFORM},
+    entity::{application, invitation, organisation::PLATFORM, root_deletion},
     invitations::{expire::expire, remind::remind},
     writers::Outdated,
 };
@@ -60,6 +60,8 @@ impl AfterRestore {
     pub async fn finish(&self, detail: Option<String>) -> Result<(), DbErr> {
         let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
         db::full_sync::request_after_restore(&change).await?;
+        // A deletion may have been cancelled after the backup.
+        root_deletion::postpone_all(&change, change.now).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);
         change.record(detail.into_iter().fold(record, Record::detail)).await?;
         change.commit_as_usher().await
@@ -74,13 +76,26 @@ mod tests {
     use super::*;
     use crate::{
         entity::queued_mail::{self, Kind},
+        root_deletions::{run::run, tests::schedule},
         testing::TestService,
     };
 
     testkit::on_both_databases!(
         due_notices_get_their_events_before_the_service_starts,
+        a_restore_gives_seven_more_days_to_cancel_a_deletion,
         a_full_sync_is_requested
     );
+
+    async fn a_restore_gives_seven_more_days_to_cancel_a_deletion(test_infra: TestInfra) {
+        let mut fixture = TestService::set(test_infra).await;
+        let (_, root) = fixture.root("ABC").await;
+        schedule(&fixture, &root).await;
+        fixture.halt().await;
+        fixture.pass(Duration::days(8));
+        AfterRestore(fixture.service.clone()).finish(None).await.unwrap();
+        fixture.pass(Duration::days(6));
+        assert!(!run(&fixture.service).await.unwrap());
+    }
 
     async fn a_full_sync_is_requested(test_infra: TestInfra) {
         let mut fixture = TestService::set(test_infra).await;
