@@ -3,6 +3,8 @@
 //! A caller who did not receive the response retries with the same identifier, and gets the first response. The
 //! identifier is stored in the transaction of the request's effect, so neither exists without the other.
 
+use std::ops::RangeInclusive;
+
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     ActiveValue::Set,
@@ -129,6 +131,51 @@ fn row(key: &Key, answer: Option<Vec<u8>>, now: Time) -> ActiveModel {
         answer: Set(answer),
         created_at: Set(now),
     }
+}
+
+/// Erases the responses of a period that have one of these texts as a field. No transaction may be open.
+///
+/// Their keys stay, so a retry is a [`RequestStatus::Conflict`], and cannot bring the data back.
+pub async fn erase(
+    database: &Database,
+    texts: &[String],
+    period: RangeInclusive<Time>,
+) -> Result<(), DbErr> {
+    let sql = match database.read().get_database_backend() {
+        sea_orm::DbBackend::Postgres => "position($1 in answer) > 0",
+        _ => "instr(answer, ?) > 0",
+    };
+    for texts in texts.chunks(100) {
+        let has_text = texts.iter().fold(sea_orm::Condition::any(), |any, text| {
+            // Protobuf puts the length first, in one byte if it is short. So no longer address matches.
+            let length = u8::try_from(text.len()).ok().filter(|it| *it < 128);
+            let field = Vec::from_iter(length.into_iter().chain(text.bytes()));
+            any.add(Expr::cust_with_exprs(sql, [Expr::value(field)]))
+        });
+        let batch = Entity::find()
+            .select_only()
+            .columns([Column::Caller, Column::RequestId])
+            .filter(Column::CreatedAt.between(*period.start(), *period.end()))
+            .filter(has_text)
+            .limit(BATCH_SIZE);
+        loop {
+            // The search can read a day's responses, so it holds no lock.
+            let keys: Vec<(Uuid, Uuid)> = batch.clone().into_tuple().all(database.read()).await?;
+            for (caller, request_id) in &keys {
+                Entity::update_many()
+                    .col_expr(Column::Fingerprint, Expr::value(Vec::<u8>::new()))
+                    .col_expr(Column::Answer, Expr::value(Vec::<u8>::new()))
+                    .filter(Column::Caller.eq(*caller))
+                    .filter(Column::RequestId.eq(*request_id))
+                    .exec(database.write())
+                    .await?;
+            }
+            if keys.len() < BATCH_SIZE as usize {
+                break;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Prunes requests that were executed before `until`, which must be at least [`KEY_RETENTION`] ago.
