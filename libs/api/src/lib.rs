@@ -90,6 +90,14 @@ pub mod events {
     ];
 }
 
+impl identity::v1::HeldAddress {
+    /// Returns the time in which the address was the person's.
+    pub fn period(&self) -> std::ops::RangeInclusive<chrono::DateTime<chrono::Utc>> {
+        let since = self.since.as_ref().and_then(time).unwrap_or_default();
+        since..=self.until.as_ref().and_then(time).unwrap_or_default()
+    }
+}
+
 /// Converts a time to a protobuf timestamp.
 pub fn timestamp(at: chrono::DateTime<chrono::Utc>) -> prost_types::Timestamp {
     prost_types::Timestamp {

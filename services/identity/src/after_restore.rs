@@ -13,7 +13,8 @@ use crate::{
     Identity, TABLES,
     email_changes::disputes,
     entity::{
-        client_session, device_login, remembered_browser, restore, service_account, session,
+        client_session, device_login, former_user, remembered_browser, restore, service_account,
+        session,
         ticket::{self, Purpose},
         user,
     },
@@ -79,6 +80,7 @@ pub async fn after_restore(
         counts.push((name, count));
     }
     if !is_dry_run {
+        former_user::repeat_erasures(identity.database.write()).await?;
         let row = restore::Model { id: identity.clock.new_id(), created_at: identity.clock.now() };
         let insert = restore::Entity::insert(row.into_active_model());
         insert.exec_without_returning(identity.database.write()).await?;

@@ -13,6 +13,7 @@ use crate::{
     entity::{directory, directory_domain, scim_user, user},
     error::Error,
     events::Actor,
+    permissions::require_organisation_service,
     scim_provisioning::people,
     users::suspension,
 };
@@ -112,16 +113,6 @@ pub(crate) async fn repeat_suspension(
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(RepeatSuspensionResponse { user: Some(user.into()) })
-}
-
-/// Refuses all other callers. Of Usher's own services, only this one invites users.
-fn require_organisation_service(caller: &Caller) -> Result<(), Error> {
-    for scope in ["users.read", "users.invite"] {
-        if !caller.is_own_service() || !caller.has_scope(scope) {
-            return Err(Error::ScopeMissing(scope));
-        }
-    }
-    Ok(())
 }
 
 #[cfg(test)]

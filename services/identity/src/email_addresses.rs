@@ -11,6 +11,7 @@ use sea_orm::{
 use crate::{
     Identity,
     entity::{
+        former_address,
         former_user::{RemovalReason, remove_user},
         user,
     },
@@ -47,6 +48,7 @@ pub(crate) async fn set_addresses(
     user: &user::Model,
     now: Time,
 ) -> Result<(), Error> {
+    former_address::record_lost(tx, user, now).await?;
     let changed = user::Entity::update_many()
         .col_expr(user::Column::Email, Expr::value(user.email.as_str()))
         .col_expr(user::Column::RecoveryEmail, Expr::value(user.recovery_email.as_str()))

@@ -6,6 +6,7 @@ pub(crate) mod directory;
 pub(crate) mod directory_conflict;
 pub(crate) mod directory_domain;
 pub(crate) mod factor;
+pub(crate) mod former_address;
 pub(crate) mod former_user;
 pub(crate) mod id_token_key;
 pub(crate) mod import_key;

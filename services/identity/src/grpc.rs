@@ -43,6 +43,8 @@ service::rpcs! {
         export_user_ids => copies::export_user_ids;
         export_directories => copies::export_directories;
         repeat_suspension => copies::repeat_suspension;
+        claim_erasure => users::erasure_queue::claim;
+        finish_erasure => users::erasure_queue::finish;
     }
 
     DeviceLoginService {
@@ -161,6 +163,7 @@ service::rpcs! {
         resume_user => users::resume::resume;
         get_account_mail => users::get_mail::get_mail;
         erase_user => users::erase::erase(network());
+        erase_invitee => users::erase_invitee::erase_invitee;
         decide_email_dispute => email_changes::decide_dispute::decide_dispute;
         dispose_unused_users => users::dispose_unused::dispose_unused;
         #[public] enrol_user => users::enrol::enrol(Device::of(device));

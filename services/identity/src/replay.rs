@@ -13,7 +13,7 @@ use crate::{
     device::network::ClientNetwork,
     directories,
     entity::{
-        directory, factor, scim_token, scim_user, service_account,
+        directory, factor, former_user, scim_token, scim_user, service_account,
         user::{self, Cause},
     },
     error::Error,
@@ -48,7 +48,8 @@ impl Replay {
 
     /// Erases a user whose memberships have ended.
     pub async fn erase(&self, id: Uuid) -> Result<bool, Status> {
-        let is_due = self.find::<user::Entity>(id).await?.is_some();
+        let is_due = self.find::<user::Entity>(id).await?.is_some()
+            || self.find::<former_user::Entity>(id).await?.is_some_and(|it| !it.is_erased);
         let request = EraseUserRequest { id: id.to_string(), password: String::new() };
         let change =
             users::erase::erase(&self.identity, &self.caller, ClientNetwork::PLATFORM, request);

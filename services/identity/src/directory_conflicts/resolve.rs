@@ -12,7 +12,7 @@ use crate::{
     email_addresses::{free_address, placeholder},
     entity::{
         directory_conflict::{Entity, Model},
-        scim_user, ticket,
+        former_address, scim_user, ticket,
         user::{self, Cause, Status},
     },
     error::Error,
@@ -256,6 +256,7 @@ impl Change<'_> {
     async fn save(&mut self, change: UserChange, field: &str) -> Result<(), Error> {
         let Self { identity, tx, caller, .. } = *self;
         self.account.updated_at = self.account.next_update(identity.clock.now());
+        former_address::record_lost(tx, &self.account, identity.clock.now()).await?;
         self.account.clone().into_active_model().reset_all().update(&**tx).await?;
         let mut fields = vec![field.to_owned()];
         if change == UserChange::Email && !self.is_same {

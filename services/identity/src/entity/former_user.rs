@@ -2,7 +2,7 @@ use api::identity::v1 as proto;
 use kernel::Time;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::{imported_person, user};
+use super::{former_address, imported_person, user};
 
 /// An account that was removed.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -14,6 +14,10 @@ pub(crate) struct Model {
     pub removed_at: DateTimeUtc,
     pub is_erased: bool,
     pub replaced_by: Option<Uuid>,
+    /// Set if the account was erased after its removal.
+    pub erased_at: Option<DateTimeUtc>,
+    /// The time at which the other services next clear the person's data. `None` if nothing is left to clear.
+    pub clear_at: Option<DateTimeUtc>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -38,16 +42,47 @@ pub(crate) async fn remove_user(
     reason: RemovalReason,
     now: Time,
 ) -> Result<(), DbErr> {
+    let is_erased = matches!(reason, RemovalReason::Erased);
+    if !is_erased {
+        former_address::delete_all(tx, user.id).await?;
+    }
     let former = Model {
         id: user.id,
         created_at: user.created_at,
         removed_at: now.max(user.updated_at),
-        is_erased: matches!(reason, RemovalReason::Erased),
+        is_erased,
+        erased_at: None,
+        clear_at: is_erased.then_some(now),
         replaced_by: if let RemovalReason::ReplacedBy(id) = reason { Some(id) } else { None },
     };
     Entity::insert(former.into_active_model()).exec_without_returning(&**tx).await?;
     imported_person::clear(tx, user.id).await?;
     user::Entity::delete_by_id(user.id).exec(&**tx).await.map(drop)
+}
+
+/// Queues the erasure of the matching accounts that were only removed so far, and returns them.
+pub(crate) async fn mark_erased(
+    tx: &db::Transaction,
+    which: Expr,
+    at: Time,
+) -> Result<Vec<Model>, DbErr> {
+    Entity::update_many()
+        .col_expr(Column::IsErased, Expr::value(true))
+        .col_expr(Column::ErasedAt, Expr::value(at))
+        .col_expr(Column::ClearAt, Expr::value(at))
+        .filter(which)
+        .filter(Column::IsErased.eq(false))
+        .exec_with_returning(&**tx)
+        .await
+}
+
+/// Queues all finished erasures again. Another service's backup may be older than this one's.
+pub(crate) async fn repeat_erasures(connection: &db::Connection) -> Result<(), DbErr> {
+    let finished = Entity::update_many()
+        .col_expr(Column::ClearAt, Expr::value(Time::UNIX_EPOCH))
+        .filter(Column::IsErased.eq(true))
+        .filter(Column::ClearAt.is_null());
+    finished.exec(connection).await.map(drop)
 }
 
 impl From<Model> for proto::User {

@@ -70,3 +70,28 @@ ALTER TABLE service_accounts ADD COLUMN workload_subject text NOT NULL DEFAULT '
 -- The settings that a file of `usher apply` keeps with a key. No row is rewritten.
 ALTER TABLE resource_keys ADD COLUMN secret_version integer NOT NULL DEFAULT 0;
 ALTER TABLE resource_keys ADD COLUMN is_protected boolean NOT NULL DEFAULT false;
+
+-- For the deletion of a root. Writes to each table wait while it is read once: about a second for a million rows.
+CREATE INDEX service_accounts_organisation ON service_accounts (organisation_id);
+CREATE INDEX client_sessions_organisation ON client_sessions (organisation_id) WHERE organisation_id IS NOT NULL;
+CREATE INDEX challenges_organisation ON challenges (organisation_id) WHERE organisation_id IS NOT NULL;
+CREATE INDEX sign_ins_application ON sign_ins (application_id) WHERE application_id IS NOT NULL;
+CREATE INDEX users_signed_up_with ON users (signed_up_with) WHERE signed_up_with IS NOT NULL;
+
+-- The queue of erasures. By the default, every account that an earlier release removes is looked at.
+-- Writes to each table wait while it is read once: about a second for a million rows.
+ALTER TABLE former_users ADD COLUMN erased_at timestamptz;
+ALTER TABLE former_users ADD COLUMN clear_at timestamptz DEFAULT '1970-01-01T00:00:00+00:00';
+CREATE INDEX former_users_due ON former_users (clear_at) WHERE clear_at IS NOT NULL;
+CREATE INDEX former_users_replaced_by ON former_users (replaced_by) WHERE replaced_by IS NOT NULL;
+CREATE INDEX challenges_address ON challenges (address) WHERE user_id IS NULL;
+CREATE INDEX device_logins_session ON device_logins (session_id);
+
+-- The addresses that accounts have given up. A row outlives its user until the erasure is complete.
+CREATE TABLE former_addresses (
+    user_id uuid NOT NULL,
+    held_until timestamptz NOT NULL,
+    email text NOT NULL,
+    PRIMARY KEY (user_id, held_until, email)
+);
+CREATE INDEX former_addresses_email ON former_addresses (email, held_until);

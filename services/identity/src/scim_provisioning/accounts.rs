@@ -16,7 +16,7 @@ use super::{Call, outcome::Refusal};
 use crate::{
     email_addresses::{free_address, is_placeholder},
     entity::{
-        directory_conflict,
+        directory_conflict, former_address,
         scim_user::{self, external_id_hash},
         ticket,
         user::{self, Cause, Status},
@@ -259,6 +259,7 @@ impl Update<'_> {
     ) -> Result<(), Refusal> {
         let Call { identity, directory, .. } = *self.call;
         account.updated_at = account.next_update(identity.clock.now());
+        former_address::record_lost(self.tx, account, identity.clock.now()).await?;
         account.clone().into_active_model().reset_all().update(&**self.tx).await?;
         let by = Some(Actor::Directory(directory));
         Ok(publish_as(identity, self.tx, change, account.id, vec![field.to_owned()], by).await?)

@@ -10,7 +10,9 @@ use super::UpstreamSession;
 use crate::{
     Identity,
     email_addresses::{free_address, set_addresses},
-    entity::{directory, directory_conflict, directory_domain, scim_user, ticket, user},
+    entity::{
+        directory, directory_conflict, directory_domain, former_address, scim_user, ticket, user,
+    },
     error::Error,
     events::{publish_fields, publish_names},
     passwords::hashing::random_hash,
@@ -107,6 +109,7 @@ impl FederatedLogin {
         user.updated_at = user.updated_at.max(now);
         if user.needs_directory() {
             user.remove_password(random_hash()?, now);
+            former_address::record_lost(tx, user, now).await?;
         }
         let saved = user.clone().into_active_model().reset_all().update(&**tx).await;
         if saved.as_ref().is_err_and(db::is_unique_violation) {

@@ -11,7 +11,7 @@ use crate::{
     device::network::ClientNetwork,
     domain::etag,
     entity::{
-        ticket,
+        former_address, ticket,
         user::{self, Column},
     },
     error::Error,
@@ -140,6 +140,7 @@ pub(crate) async fn update(
     }
     if after != before {
         after.updated_at = std::cmp::max(now, before.updated_at);
+        former_address::record_lost(&tx, &after, now).await?;
         user::Entity::update_many()
             .col_expr(Column::DisplayName, Expr::value(after.display_name.as_str()))
             .col_expr(Column::Locale, Expr::value(after.locale.as_str()))
