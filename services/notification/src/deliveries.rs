@@ -7,6 +7,7 @@ mod bounces;
 pub(crate) mod claim;
 mod claim_request;
 pub(crate) mod count;
+pub(crate) mod erase;
 pub(crate) mod extend;
 pub(crate) mod get;
 pub(crate) mod get_cause;

@@ -6,6 +6,7 @@ pub(crate) mod delivery;
 pub(crate) mod restore;
 pub(crate) mod sender;
 pub(crate) mod suppression;
+pub(crate) mod suppression_key;
 pub(crate) mod template;
 
 use sea_orm::{

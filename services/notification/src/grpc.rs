@@ -2,7 +2,7 @@
 //!
 //! The credential of a public RPC is the unsubscribe link, or the email provider's signature.
 
-use crate::{Notification, dead_letters, deliveries, senders, suppressions, templates};
+use crate::{Notification, dead_letters, deliveries, purge, senders, suppressions, templates};
 
 service::rpcs! {
     for Notification;
@@ -25,6 +25,7 @@ service::rpcs! {
         count_deliveries => deliveries::count::count_deliveries;
         list_own_deliveries => deliveries::list_own::list_own_deliveries;
         withdraw_delivery => deliveries::withdraw::withdraw_delivery;
+        erase_deliveries => deliveries::erase::erase_deliveries;
         get_delivery_cause => deliveries::get_cause::get_delivery_cause;
         report_bounce => deliveries::report_bounce::report_bounce;
         resend_delivery => deliveries::resend::resend_delivery;

@@ -46,8 +46,11 @@ use kernel::{Clock, MailDomain, SealKey, Uuid};
 use service::{Gauge, Infra, MAIL_QUEUES, Module, Peers, Timer};
 
 use crate::{
-    bounce_webhooks::WebhookReader, branding::BrandingCache, engine::Engine,
-    entity::sender::SenderSettings, instruments::Instruments,
+    bounce_webhooks::WebhookReader,
+    branding::BrandingCache,
+    engine::Engine,
+    entity::{sender::SenderSettings, suppression_key::SuppressionKey},
+    instruments::Instruments,
 };
 
 pub use deliveries::restore_hold::RestoreHold;
@@ -92,6 +95,7 @@ struct Notification {
     sender_domains: Vec<MailDomain>,
     /// The key that seals unsubscribe tokens, and nothing else.
     unsubscribe_key: SealKey,
+    suppression_key: SuppressionKey,
     /// The public address of the gateway.
     public_url: String,
     /// The domain in the `Message-ID` of every email.
@@ -104,7 +108,10 @@ struct Notification {
 
 impl Notification {
     async fn new(infra: &Infra, database: Database) -> anyhow::Result<Self> {
+        let secret = infra.seal_key("suppressions");
         Ok(Self {
+            suppression_key: SuppressionKey::load(database.write(), &secret, infra.clock.now())
+                .await?,
             restore_id: entity::restore::newest(database.read()).await?.map(|it| it.id),
             database,
             clock: infra.clock.clone(),

@@ -70,7 +70,8 @@ async fn claim_all(
     let now = notification.clock.now();
     let tx = notification.database.begin_for(mails.len()).await?;
     let recipients = mails.iter().map(|mail| mail.recipient.as_str());
-    let suppressed = suppression::find_reasons(&tx, recipients).await?;
+    let suppressed =
+        suppression::find_reasons(&tx, &notification.suppression_key, recipients).await?;
     let mut claims = Claims { notification, suppressed, now, changed: Vec::new() };
 
     let later_restore =

@@ -48,7 +48,9 @@ pub(crate) async fn resend_delivery(
     if let Some(first) = key.replay(&notification.database, notification.clock.now()).await? {
         return Ok(first);
     }
-    require_resendable(&row, suppression::find_reason(database, &row.recipient).await?, force)?;
+    let suppressed =
+        suppression::find_reason(database, &notification.suppression_key, &row.recipient).await?;
+    require_resendable(&row, suppressed, force)?;
     if find_superseded(notification, slice::from_ref(&row)).await.contains(&id) {
         return Err(Error::DeliverySuperseded);
     }
@@ -60,7 +62,9 @@ pub(crate) async fn resend_delivery(
         return Ok(first);
     }
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
-    require_resendable(&row, suppression::find_reason(&tx, &row.recipient).await?, force)?;
+    let suppressed =
+        suppression::find_reason(&tx, &notification.suppression_key, &row.recipient).await?;
+    require_resendable(&row, suppressed, force)?;
     requeue(&tx, notification, slice::from_mut(&mut row), |_| Reason::Resent).await?;
     let delivery = Some(to_api(row.clone(), sees_all));
     let response = key.commit(tx, ResendDeliveryResponse { delivery }).await?;

@@ -127,7 +127,12 @@ impl PageFacts {
         let recipients = rows.iter().map(|row| row.recipient.as_str());
         let invitations = rows.iter().filter_map(|row| row.invitation_id).collect();
         Ok(Self {
-            suppressed: suppression::find_reasons(database, recipients).await?,
+            suppressed: suppression::find_reasons(
+                database,
+                &notification.suppression_key,
+                recipients,
+            )
+            .await?,
             superseded: find_superseded(notification, rows).await,
             related: delivery::list_of_invitations(database, invitations).await?,
         })

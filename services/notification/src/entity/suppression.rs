@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use api::notification::v1::{Suppression, SuppressionReason};
 use db::{PageRequest, Transaction};
-use kernel::{EmailAddress, Time, Uuid};
+use kernel::{Time, Uuid};
 use sea_orm::{
     ActiveValue::Set,
     ExprTrait as _, QuerySelect as _, QueryTrait as _,
@@ -12,13 +12,14 @@ use sea_orm::{
     sea_query::{LockType, OnConflict},
 };
 
+use super::suppression_key::SuppressionKey;
 use crate::domain::{delivery::Reason as DeliveryReason, template::Template};
 
 /// An address that gets no email, or only no reminders.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "suppressions")]
 pub(crate) struct Model {
-    /// Normalised.
+    /// Normalised, or [hashed](SuppressionKey::hash) if its person was erased.
     #[sea_orm(primary_key, auto_increment = false)]
     pub email: String,
     /// A UUIDv7, so that pages are in order of creation.
@@ -57,28 +58,45 @@ pub(crate) async fn lock(tx: &Transaction, email: &str) -> Result<Option<Model>,
     Entity::find_by_id(email.to_owned()).lock(LockType::Update).one(&**tx).await
 }
 
+/// Returns the form under which a normalised address is on the list: itself, or else its hash.
+pub(crate) async fn listed_as(
+    connection: &db::Connection,
+    key: &SuppressionKey,
+    email: &str,
+) -> Result<String, DbErr> {
+    Ok(find(connection, email).await?.map_or_else(|| key.hash(email), |row| row.email))
+}
+
 /// Returns the reason why a normalised address is on the list.
 pub(crate) async fn find_reason(
     connection: &db::Connection,
+    key: &SuppressionKey,
     email: &str,
 ) -> Result<Option<Reason>, DbErr> {
-    Ok(find(connection, email).await?.map(|row| row.reason))
+    Ok(find_reasons(connection, key, std::iter::once(email)).await?.remove(email))
 }
 
-/// Returns those of the normalised addresses that are on the list, each with its reason.
+/// Returns those of the normalised addresses that are on the list, also as a hash, each with its reason.
 pub(crate) async fn find_reasons(
     connection: &db::Connection,
+    key: &SuppressionKey,
     emails: impl Iterator<Item = &str>,
 ) -> Result<HashMap<String, Reason>, DbErr> {
-    let rows =
-        db::by_keys::<Entity, _>(connection, &[Column::Email], emails).all(connection).await?;
-    Ok(rows.into_iter().map(|row| (row.email, row.reason)).collect())
+    let mut forms = HashMap::new();
+    for email in emails {
+        forms.extend([(email.to_owned(), email), (key.hash(email), email)]);
+    }
+    let rows = db::by_keys::<Entity, _>(connection, &[Column::Email], forms.keys().cloned());
+    let mut rows = rows.all(connection).await?;
+    // If both forms are listed, the stronger reason comes last, and wins.
+    rows.sort_by_key(|row| row.reason != Reason::Unsubscribed);
+    Ok(rows.into_iter().map(|row| (forms[&row.email].to_owned(), row.reason)).collect())
 }
 
 /// Returns a page of all suppressions, or the suppression of one address.
 pub(crate) async fn list(
     connection: &db::Connection,
-    email: Option<EmailAddress>,
+    email: Option<String>,
     page: &PageRequest,
 ) -> Result<Vec<Model>, DbErr> {
     let all =
@@ -150,10 +168,7 @@ pub(crate) async fn insert_recipient(
 }
 
 /// Takes an address off the list. Returns false if it was not there.
-pub(crate) async fn delete(
-    connection: &db::Connection,
-    email: &EmailAddress,
-) -> Result<bool, DbErr> {
+pub(crate) async fn delete(connection: &db::Connection, email: &str) -> Result<bool, DbErr> {
     let deleted = Entity::delete_by_id(email.to_string()).exec(connection).await?;
     Ok(deleted.rows_affected == 1)
 }

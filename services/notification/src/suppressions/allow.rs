@@ -36,7 +36,9 @@ pub(crate) async fn allow_mails(
             find_to_resend(notification, caller, id).await?.recipient
         }
     };
-    let Some(found) = suppression::find(notification.database.read(), &email).await? else {
+    let database = notification.database.read();
+    let listed = suppression::listed_as(database, &notification.suppression_key, &email).await?;
+    let Some(found) = suppression::find(database, &listed).await? else {
         return Ok(AllowMailsResponse {});
     };
     remaining_reason(&found, is_own)?;
@@ -48,8 +50,8 @@ pub(crate) async fn allow_mails(
 
     let tx = notification.database.begin().await?;
     // A complaint may have arrived in the meantime.
-    if let Some(found) = suppression::lock(&tx, &email).await? {
-        suppression::lift(&tx, &email, remaining_reason(&found, is_own)?).await?;
+    if let Some(found) = suppression::lock(&tx, &listed).await? {
+        suppression::lift(&tx, &listed, remaining_reason(&found, is_own)?).await?;
     }
     tx.commit().await?;
     Ok(AllowMailsResponse {})

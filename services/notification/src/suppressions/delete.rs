@@ -17,6 +17,9 @@ pub(crate) async fn delete_suppression(
     let DeleteSuppressionRequest { email } = request;
     let email = Fields::only("email", EmailAddress::parse(&email))?;
     rights::require_operator(notification, caller).await?;
-    let was_there = suppression::delete(notification.database.write(), &email).await?;
+    let mut was_there = false;
+    for form in [notification.suppression_key.hash(email.as_str()), email.into()] {
+        was_there |= suppression::delete(notification.database.write(), &form).await?;
+    }
     if was_there { Ok(DeleteSuppressionResponse {}) } else { Err(Error::SuppressionNotFound) }
 }

@@ -34,7 +34,17 @@ pub(crate) async fn list_suppressions(
         }
         is_operator => is_operator,
     };
-    let rows = suppression::list(notification.database.read(), email, &page).await?;
+    let database = notification.database.read();
+    let rows = match email {
+        Some(email) => {
+            let key = &notification.suppression_key;
+            let listed = suppression::listed_as(database, key, email.as_str()).await?;
+            let mut rows = suppression::list(database, Some(listed), &page).await?;
+            rows.iter_mut().for_each(|row| row.email = email.to_string());
+            rows
+        }
+        None => suppression::list(database, None, &page).await?,
+    };
     let mut page = page.cut(rows, |row| row.id);
     if !is_operator {
         page.rows.iter_mut().for_each(|row| row.note.clear());

@@ -12,7 +12,6 @@ use api::notification::v1::{
     delivery_service_client::DeliveryServiceClient,
 };
 use base64::prelude::*;
-use kernel::EmailAddress;
 use mail::{BounceWebhook, ReturnTag};
 use serde_json::{Value, json};
 use testkit::TestInfra;
@@ -64,7 +63,7 @@ impl TestService {
         let tx = self.notification.database.begin().await.unwrap();
         let suppressed =
             suppression::find(&tx, &delivery.recipient).await.unwrap().map(|it| it.reason);
-        suppression::delete(&tx, &EmailAddress::parse(&delivery.recipient).unwrap()).await.unwrap();
+        suppression::delete(&tx, &delivery.recipient).await.unwrap();
         tx.commit().await.unwrap();
         format!("{:?} {} {suppressed:?}", found.state(), found.reason)
     }

@@ -82,9 +82,7 @@ async fn a_bounce_hides_no_complaint_and_no_decision_of_an_operator(test_infra: 
     assert_eq!(super::remaining_reason(&row, true).unwrap(), None);
 
     let database = &fixture.notification.database;
-    suppression::delete(database.write(), &kernel::EmailAddress::parse(ADA).unwrap())
-        .await
-        .unwrap();
+    suppression::delete(database.write(), ADA).await.unwrap();
     suppress(&fixture, Reason::Complained).await;
     suppress(&fixture, Reason::Manual).await;
     let row = suppression::find(database.read(), ADA).await.unwrap().unwrap();
