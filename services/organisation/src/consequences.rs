@@ -37,6 +37,7 @@
 mod accounts;
 pub(crate) mod deferred;
 pub(crate) mod endings;
+pub(crate) mod erasure;
 mod reports;
 pub(crate) mod requests;
 pub(crate) mod settlement;

@@ -8,6 +8,7 @@
 
 pub(crate) mod deleted_directories;
 pub(crate) mod directories;
+pub(crate) mod erasures;
 pub(crate) mod full_sync;
 mod lost_suspensions;
 mod removed;

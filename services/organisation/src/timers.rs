@@ -24,6 +24,7 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         audit::seal::timer(service.clone()),
         consequences::deferred::timer(service.clone()),
         copies::deleted_directories::timer(service.clone()),
+        copies::erasures::timer(service.clone()),
         copies::full_sync::health(service.clone()),
         copies::full_sync::timer(service.clone()),
         copies::sign_ins::timer(service.clone()),

@@ -3,9 +3,9 @@
 use api::organisation::v1::InvitationSettled;
 use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
-    Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    ExprTrait as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
-    sea_query::{Expr, Func, LockType, SelectStatement},
+    sea_query::{Expr, LockType},
 };
 use service::Event;
 
@@ -15,8 +15,7 @@ use crate::{
     entity::{
         ancestor,
         invitation::{self, Column, Cover, Entity, Model, State},
-        invitation_import, invitation_import_row as import_row, invitation_word, organisation,
-        person,
+        organisation, person,
         queued_mail::Kind,
     },
     mail_queue,
@@ -144,82 +143,6 @@ pub(crate) async fn expire_due(
         expire(change, invitation).await?;
     }
     Ok(())
-}
-
-/// Deletes the names and addresses of an erased person in their invitations, and in uploaded files.
-///
-/// None of the invitations is pending.
-pub(crate) async fn erase_invitee(tx: &db::Transaction, invitee: Uuid) -> Result<(), DbErr> {
-    let columns = [
-        Column::Email,
-        Column::DisplayName,
-        Column::FirstName,
-        Column::LastName,
-        Column::Institution,
-        Column::Phone,
-        Column::PersonalMessage,
-    ];
-    let settled = |column: Column| {
-        Entity::find()
-            .select_only()
-            .column(column)
-            .filter(Column::InviteeId.eq(invitee))
-            .filter(Column::State.ne(State::Pending))
-            .into_query()
-    };
-    erase_import_rows(tx, settled).await?;
-    let mut update = Update::keeping_etag(Entity, Column::InviteeId.eq(invitee))
-        .set(Column::SearchName, Vec::<u8>::new())
-        .set(Column::LastNameKey, Vec::<u8>::new())
-        .filter(Column::State.ne(State::Pending));
-    for column in columns {
-        update = update.set(column, "");
-    }
-    update.exec(tx).await?;
-    // The rows are locked now, so no timer can index them again.
-    invitation_word::Entity::delete_many()
-        .filter(invitation_word::Column::InvitationId.in_subquery(settled(Column::Id)))
-        .exec(&**tx)
-        .await?;
-    Ok(())
-}
-
-/// Deletes the name and the address of an invitee in uploaded files. `invitations` selects a column of their
-/// invitations.
-///
-/// A row is found by its invitation or by its address, in the files of the organisations that have invited the
-/// person, and of those above them. A row that waits is refused later, because it has no address any more.
-async fn erase_import_rows(
-    tx: &db::Transaction,
-    invitations: impl Fn(Column) -> SelectStatement,
-) -> Result<(), DbErr> {
-    use import_row::Column::{Content, DisplayName, Email, ImportId, InvitationId, Message};
-    let of_organisation = invitation_import::Column::OrganisationId;
-    let with_ancestors = ancestor::Entity::find()
-        .select_only()
-        .column(ancestor::Column::AncestorId)
-        .filter(ancestor::Column::OrganisationId.in_subquery(invitations(Column::OrganisationId)))
-        .into_query();
-    let files = invitation_import::Entity::find()
-        .select_only()
-        .column(invitation_import::Column::Id)
-        .filter(of_organisation.in_subquery(with_ancestors))
-        .into_query();
-    let address = Func::lower(Expr::col(Email));
-    let is_about_them = Condition::any()
-        .add(InvitationId.in_subquery(invitations(Column::Id)))
-        .add(address.in_subquery(invitations(Column::Email)));
-    import_row::Entity::update_many()
-        .col_expr(Email, Expr::value(""))
-        .col_expr(DisplayName, Expr::value(""))
-        // The message of a wrong row can quote its cells.
-        .col_expr(Message, Expr::value(""))
-        .col_expr(Content, Expr::value(Vec::<u8>::new()))
-        .filter(ImportId.in_subquery(files))
-        .filter(is_about_them)
-        .exec(&**tx)
-        .await
-        .map(|_| ())
 }
 
 /// Gives the pending invitations of an account to the user who now has its address.

@@ -11,7 +11,7 @@ use super::{conflict_error, found, identity, repair_record, require_same_platfor
 use crate::{
     Organisations,
     change::Change,
-    consequences::{AccountEffect, endings, settlement},
+    consequences::{AccountEffect, endings, erasure},
     entity::{
         audit_record, former_subject, group_member,
         invitation::{self, Column, State},
@@ -55,9 +55,9 @@ pub(super) async fn end_user(
     endings::end_all(change, id).await?;
     former_subject::mark_erased(change, id, change.now).await?;
     if is_erased {
-        settlement::erase_invitee(change, id).await?;
+        erasure::erase_user(change, id, change.now).await?;
     }
-    Ok(())
+    pruned_locale::Entity::delete_by_id(id).exec(change.connection()).await.map(drop)
 }
 
 /// Records the state of a service account, on which its invitations depend. Returns true if anything has changed.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use api::organisation::v1::{ImportInvitationsRequest, Invitation, InvitationImport};
-use kernel::{Clock, Fields, Malformed, Uuid, misleads, visible};
+use kernel::{Clock, EmailAddress, Fields, Malformed, Uuid, misleads, visible};
 use prost::Message as _;
 use sheet::{InvalidRow, Row, RowError, Sheet, SheetError};
 
@@ -127,7 +127,7 @@ fn invitable(row: Row, defaults: &Invitation) -> Model {
     let Row { line, mut invitation, life, roles_to_confirm, application_roles, exclusion, .. } =
         row;
     let needs_confirmation = !roles_to_confirm.is_empty();
-    let email = invitation.email.clone();
+    let email = searchable(&invitation.email);
     if invitation.roles.is_empty() {
         invitation.roles.clone_from(&defaults.roles);
     }
@@ -178,7 +178,7 @@ fn refused(wrong: &InvalidRow) -> Model {
         cell("roles").map(|role| Invitation { roles: vec![role], ..Default::default() });
     Model {
         line: i32::try_from(wrong.line).unwrap_or(i32::MAX),
-        email: storable(&wrong.email, 254),
+        email: storable(&searchable(&wrong.email), 254),
         display_name: storable(&wrong.name, 200),
         content: ImportInvitationsRequest { invitation, ..Default::default() }.encode_to_vec(),
         organisation_name: cell("organisation").unwrap_or_default(),
@@ -214,6 +214,14 @@ fn empty(state: State) -> Model {
         reserved_role: String::new(),
         reserved_for: String::new(),
         time_zone: String::new(),
+    }
+}
+
+/// Normalises an address that is not ASCII. Otherwise the lower case of SQL would not find it for an erasure.
+fn searchable(email: &str) -> String {
+    match EmailAddress::parse(email) {
+        Ok(normalised) if !email.is_ascii() => normalised.into(),
+        _ => email.to_owned(),
     }
 }
 

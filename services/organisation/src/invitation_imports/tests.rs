@@ -13,7 +13,7 @@ use tonic_types::StatusExt as _;
 
 use super::run::{Batch, call_of_inviter, claim, run};
 use crate::{
-    consequences::settlement,
+    consequences::erasure,
     entity::{invitation, invitation_import, invitation_import_row},
     people,
     testing::{Account, TestService, reason, violations},
@@ -332,13 +332,20 @@ async fn an_erased_person_is_forgotten_in_all_files(test_infra: TestInfra) {
     let id = invited[0].invitation_id.clone();
     let request = AcceptInvitationRequest { id, ..Default::default() };
     ada.invitations().accept_invitation(request).await.unwrap();
+    fixture.pass(Duration::seconds(1));
     // Here the row has no invitation, because she is a member already.
-    let second = upload(&owner, &root, file).await.unwrap();
+    let second = upload(&owner, &root, file.replace("Ada@", "Ａda@")).await.unwrap();
     wait(&owner, &second.id, State::Finished).await;
+    let held = kernel::Time::UNIX_EPOCH..=fixture.now();
+    fixture.pass(Duration::seconds(1));
+    let of_successor = upload(&owner, &root, file).await.unwrap();
+    wait(&owner, &of_successor.id, State::Finished).await;
 
     let tx = fixture.service.database.begin().await.unwrap();
-    settlement::erase_invitee(&tx, ada.id).await.unwrap();
+    erasure::erase_user(&tx, ada.id, fixture.now()).await.unwrap();
+    erasure::erase_address(&tx, &ada.email, held).await.unwrap();
     tx.commit().await.unwrap();
+    assert_eq!(rows(&owner, &of_successor.id, &[]).await[0].display_name, "Ada");
     for import in [first, second] {
         let left = rows(&owner, &import.id, &[]).await;
         let left: Vec<_> = left.iter().map(|row| (&*row.email, &*row.display_name)).collect();

@@ -129,3 +129,26 @@ CREATE TABLE callback_rotations (
     earlier_secret bytea NOT NULL,
     earlier_expires_at timestamptz
 );
+
+-- What the rules still need to know of pruned audit records.
+CREATE TABLE audit_facts (
+    target_id uuid NOT NULL,
+    organisation_id uuid NOT NULL,
+    kind varchar(16) NOT NULL,
+    record_id uuid NOT NULL,
+    at timestamptz NOT NULL,
+    PRIMARY KEY (target_id, organisation_id, kind)
+);
+
+-- The languages of pruned invitations.
+CREATE TABLE pruned_locales (
+    user_id uuid NOT NULL PRIMARY KEY,
+    locale text NOT NULL
+);
+CREATE INDEX failed_callbacks_invitation ON failed_callbacks (invitation_id) WHERE invitation_id IS NOT NULL;
+
+-- For erasures. Writes to each table wait while its index is built: seconds for a million rows.
+CREATE INDEX invitations_address ON invitations (email);
+CREATE INDEX invitation_import_rows_address ON invitation_import_rows (lower(email));
+CREATE INDEX invitation_import_rows_invitation ON invitation_import_rows (invitation_id)
+    WHERE invitation_id IS NOT NULL;

@@ -43,8 +43,11 @@ async fn handle(
     }
     let (invitation, application) = find_invitation(service, id).await?;
     let failed = failed_callback::Entity::find_by_id(message.id).one(service.database.read());
-    if failed.await.map_err(retry)?.is_some_and(|it| it.application_id != application.id) {
-        // The invitation has moved. The managers of its earlier application must not reach the new one's webhook.
+    // The managers of a moved invitation's earlier application must not reach the new one's webhook.
+    let has_moved =
+        failed.await.map_err(retry)?.is_some_and(|it| it.application_id != application.id);
+    let is_erased = invitation.email.is_empty() && invitation.callback_url.is_empty();
+    if has_moved || is_erased {
         callback::mark_handled(service, &QUEUE, message.id).await.map_err(retry)?;
         return failed_callback::delete(service.database.write(), message.id).await.map_err(retry);
     }

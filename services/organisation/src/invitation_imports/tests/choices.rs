@@ -150,7 +150,7 @@ async fn an_erased_person_is_forgotten_in_the_file_of_an_organisation_above(test
     let request = AcceptInvitationRequest { id, ..Default::default() };
     ada.invitations().accept_invitation(request).await.unwrap();
     let tx = fixture.service.database.begin().await.unwrap();
-    settlement::erase_invitee(&tx, ada.id).await.unwrap();
+    erasure::erase_user(&tx, ada.id, fixture.now()).await.unwrap();
     tx.commit().await.unwrap();
     let row = rows(&owner, &import.id, &[]).await.remove(0);
     assert_eq!((&*row.email, &*row.display_name), ("", ""));

@@ -1,0 +1,103 @@
+use api::{
+    identity::v1::{Erasure, HeldAddress},
+    organisation::v1::{CreateAccessRequestRequest, RevokeInvitationRequest},
+};
+use kernel::Duration;
+use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use testkit::TestInfra;
+
+use super::clear;
+use crate::{
+    entity::{access_request, invitation},
+    invitations::tests::{accept, get},
+    testing::{TestService, reason},
+};
+
+testkit::on_both_databases!(
+    what_an_earlier_erasure_left_is_cleared,
+    only_invitations_from_the_time_of_an_address_count,
+);
+
+const ADA: &str = "ada@example.com";
+
+async fn what_an_earlier_erasure_left_is_cleared(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let database = &fixture.service.database;
+    let (owner, root) = fixture.root("ABC").await;
+    let id = fixture.invite(&owner, &root, ADA).await;
+    let ada = fixture.person(ADA);
+    let eve = fixture.member("eve@example.com", &root, &["user"]).await;
+    accept(&ada, &id).await.unwrap();
+    let request = CreateAccessRequestRequest {
+        organisation_id: root,
+        role: "admin".to_owned(),
+        reason: "Back from sick leave".to_owned(),
+        request_id: fixture.service.clock.new_id().to_string(),
+        ..Default::default()
+    };
+    for who in [&ada, &eve] {
+        who.access_requests().create_access_request(request.clone()).await.unwrap();
+    }
+    for sql in [
+        "UPDATE invitations SET email = '', source_id = 'hr-7', callback_url = 'https://a.example/7'",
+        "UPDATE access_requests SET decision_reason = 'Welcome back'",
+    ] {
+        database.write().execute_unprepared(sql).await.unwrap();
+    }
+    let erased_at = Some(api::timestamp(fixture.now()));
+    let erasure = Erasure { user_id: ada.id.to_string(), erased_at, ..Default::default() };
+    assert_eq!(clear(&fixture.service, &erasure).await.unwrap().unwrap().own, [id]);
+
+    for row in access_request::Entity::find().all(database.read()).await.unwrap() {
+        let is_erased = row.requester_id == ada.id;
+        assert_eq!([row.reason.is_empty(), row.decision_reason.is_empty()], [is_erased; 2]);
+    }
+    let retry = ada.access_requests().create_access_request(request.clone()).await;
+    assert_eq!(reason(retry), "REQUEST_ID_REUSED");
+    eve.access_requests().create_access_request(request).await.unwrap();
+
+    let stored = async || invitation::Entity::find().one(database.read()).await.unwrap().unwrap();
+    assert_eq!(stored().await.source_id, "hr-7", "the webhook may still be on its way");
+    fixture.pass(Duration::hours(2));
+    clear(&fixture.service, &erasure).await.unwrap();
+    let left = stored().await;
+    assert_eq!([left.source_id, left.callback_url], ["", ""]);
+}
+
+async fn only_invitations_from_the_time_of_an_address_count(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let mut invited = Vec::new();
+    for _ in 0..3 {
+        let since = Some(api::timestamp(fixture.now()));
+        let id = fixture.invite(&owner, &root, ADA).await;
+        let request = RevokeInvitationRequest { id: id.clone(), ..Default::default() };
+        owner.invitations().revoke_invitation(request).await.unwrap();
+        let held = HeldAddress {
+            email: ADA.to_owned(),
+            since,
+            until: Some(api::timestamp(fixture.now())),
+        };
+        invited.push((id, fixture.person(ADA).id.to_string(), held));
+        fixture.remove_account(ADA);
+        fixture.pass(Duration::seconds(1));
+    }
+    let (_, user_id, held) = invited[1].clone();
+    let by_address = Erasure {
+        user_id: fixture.service.clock.new_id().to_string(),
+        is_certain: true,
+        addresses: vec![held],
+        ..Default::default()
+    };
+    let found = clear(&fixture.service, &by_address).await.unwrap().unwrap();
+    assert_eq!(Vec::from_iter(found.earlier_users), [&*user_id]);
+
+    // An account that an earlier release has only removed as unused keeps its invitation.
+    for (is_certain, left) in [(false, [ADA; 3]), (true, [ADA, "", ADA])] {
+        let erasure = Erasure { user_id: user_id.clone(), is_certain, ..Default::default() };
+        clear(&fixture.service, &erasure).await.unwrap();
+        for ((id, ..), email) in invited.iter().zip(left) {
+            assert_eq!(get(&owner, id).await.email, email);
+        }
+    }
+}
