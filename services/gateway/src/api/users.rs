@@ -89,6 +89,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &["DIRECTORY_REQUIRED"])
             .refuses(429, &["TOO_MANY_ATTEMPTS"])
             .forward::<SendPasswordResetRequest>(),
+        Operation::post("/api/users/erase-invitee", 204)
+            .named("eraseInvitee", "Erase a person who was only invited")
+            .body(Field::all::<EraseInviteeRequest>(&[]))
+            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(409, &["LAST_OWNER"])
+            .forward::<EraseInviteeRequest>(),
         Operation::post("/api/users/dispose-unused", 200)
             .named("disposeUnusedUsers", "Remove the accounts that were never used")
             .body(Field::all::<DisposeUnusedUsersRequest>(&[]))

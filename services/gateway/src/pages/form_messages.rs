@@ -304,6 +304,12 @@ pub(super) const USER: &[Row] = &[
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
 ];
 
+/// Erasing a person by their address.
+pub(super) const ERASED_INVITEE: &[Row] = &[
+    ("email", "actions", "users-erase-used"),
+    ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+];
+
 /// Deciding who keeps an address.
 pub(super) const DISPUTE: &[Row] = &[
     ("EMAIL_TAKEN", "actions", "user-dispute-taken"),

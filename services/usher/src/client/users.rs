@@ -1,8 +1,9 @@
 //! The commands of `usher users` that call the running identity service.
 
 use api::identity::v1::{
-    GetUserRequest, ListUsersRequest, ResumeUserRequest, SuspendUserRequest, UnlockUserRequest,
-    User, UserStatus, user_service_client::UserServiceClient,
+    EraseInviteeRequest, EraseUserRequest, GetUserRequest, ListUsersRequest, ResumeUserRequest,
+    SuspendUserRequest, UnlockUserRequest, User, UserStatus,
+    user_service_client::UserServiceClient,
 };
 use clap::{Args, Subcommand};
 
@@ -37,6 +38,16 @@ pub enum SupportCommand {
     Resume(UserKey),
     /// Lift the lockouts of an account, after wrong passwords or MFA codes.
     Unlock(UserKey),
+    /// Erase a person's account and data in all organisations.
+    ///
+    /// An address erases a person who was only invited. An account that was used needs its ID.
+    Erase {
+        /// Confirm the erasure, which cannot be undone.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        user: UserKey,
+    },
 }
 
 /// Names one account.
@@ -53,7 +64,10 @@ impl SupportCommand {
     pub(crate) async fn run(&self, out: Out<'_>) -> anyhow::Result<()> {
         let options = match self {
             Self::Find { options, .. } => options,
-            Self::Suspend(user) | Self::Resume(user) | Self::Unlock(user) => &user.options,
+            Self::Suspend(user)
+            | Self::Resume(user)
+            | Self::Unlock(user)
+            | Self::Erase { user, .. } => &user.options,
         };
         let mut session = Session::of(options)?;
         let outcome = self.call(&mut session, options.output, out).await;
@@ -98,6 +112,18 @@ impl SupportCommand {
                     "the account stays suspended until its directory reactivates it"
                 );
                 user
+            }
+            Self::Erase { yes, user } => {
+                anyhow::ensure!(*yes, "an erasure cannot be undone; add --yes to confirm it");
+                if let Some(email) = lookup::address(&user.person)? {
+                    response(client.erase_invitee(EraseInviteeRequest { email }).await)?;
+                } else {
+                    let request =
+                        EraseUserRequest { id: user.person.clone(), ..Default::default() };
+                    response(client.erase_user(request).await)?;
+                }
+                let text = if output == Output::Json { "{}" } else { "The person is erased." };
+                return Ok(writeln!(out, "{text}")?);
             }
             Self::Unlock(user) => {
                 let id = user.id(session).await?;

@@ -342,3 +342,50 @@ async fn a_list_that_stops_says_so_and_all_shows_the_rest() {
         assert_eq!((table.lines().count() - 1, notice.is_empty()), (rows, rows == 101));
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_root_is_deleted_only_with_its_name() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let usher = Terminal(&platform, &owner);
+    let root = owner.create_organisation("Acme", None).await;
+    platform.member(&owner, &root, MARY, "user").await;
+    usher.id("organisations archive Acme").await;
+    assert!(usher.run("organisations delete Acme", 0).await.0.contains(MARY));
+    usher.refusal("organisations delete Acme --confirm Other").await;
+    usher.refusal("organisations show-deletion Acme").await;
+    usher.run("organisations delete Acme --confirm Acme", 0).await;
+    let deletion = usher.json("organisations show-deletion Acme").await;
+    assert!(deletion["status"] == "scheduled" && deletion["erase_accounts"] == false);
+    usher.run("organisations cancel-deletion Acme", 0).await;
+    usher.id("organisations restore Acme").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn only_the_platforms_staff_erase_people_by_address_or_id() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let usher = Terminal(&platform, &owner);
+    let root = owner.create_organisation("ABC", None).await;
+    let mary = platform.member(&owner, &root, MARY, "admin").await;
+    owner.invite(&root, "eve@example.com", "user").await;
+    let eve = json!({"email": "eve@example.com"});
+    assert_eq!(mary.post("/api/users/erase-invitee", &eve).await.reason(), "PERMISSION_MISSING");
+    assert!(usher.refusal("users erase eve@example.com").await.contains("--yes"));
+    usher.run("users erase eve@example.com --yes", 0).await;
+    owner.post("/api/users/erase-invitee", &eve).await.expect(204);
+
+    let browser = platform.anonymous();
+    let cookie = browser.sign_in_at_the_page(stories::OWNER, PASSWORD).await;
+    let search = "/platform/users?query=eve%40example.com";
+    assert!(browser.open_with_cookie(search, &cookie).await.contains("erase-invitee"));
+    let form = [("action", "erase-invitee")];
+    let page = browser.submit_with_cookie(&browser.url(search), &form, &cookie).await.page;
+    assert!(page.contains("The data is being deleted."), "{page}");
+
+    assert!(usher.refusal(&format!("users erase {MARY} --yes")).await.contains("by its ID"));
+    let id = mary.get("/api/me").await.expect(200)["id"].clone();
+    usher.run(&format!("users erase {} --yes", id.as_str().expect("an ID")), 0).await;
+    assert_eq!(usher.json(&format!("users find {MARY}")).await, json!([]));
+}

@@ -1,4 +1,6 @@
-use api::identity::v1::{GetUserRequest, ListUsersRequest, SuspensionCause, User, UserStatus};
+use api::identity::v1::{
+    EraseInviteeRequest, GetUserRequest, ListUsersRequest, SuspensionCause, User, UserStatus,
+};
 use askama::Template;
 use axum::{extract::State, response::Response};
 use service::Auth;
@@ -35,6 +37,13 @@ struct Users {
 }
 
 impl Users {
+    /// Returns true if the staff has searched all accounts for an address. Invitations outlive an unused account.
+    fn may_erase_invitee(&self) -> bool {
+        self.tabs.may(kernel::Permission::UsersManage)
+            && kernel::EmailAddress::parse(self.list.get("query")).is_ok()
+            && ["status", "sign_in"].into_iter().all(|it| self.list.get(it).is_empty())
+    }
+
     fn choices(&self) -> Choices {
         lists::choices(&CHOICES)
     }
@@ -131,7 +140,7 @@ async fn show(
 }
 
 /// `POST /platform/users` with the filter of the list: does `sign-out`, `suspend` or `resume` for the ticked people,
-/// and shows the list with an answer for each.
+/// and shows the list with an answer for each. `erase-invitee` erases the address that was searched for.
 ///
 /// Errors: 422 with the list if nobody is ticked.
 pub(super) async fn change(
@@ -140,9 +149,23 @@ pub(super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let list = read(parameters)?;
-    let each = for_each_ticked(&form, |id| answer(&gateway, &person, &form, id));
-    let done = FormResults::of(form.submit(each).await)?;
-    show(&gateway, &person, list, done).await
+    let outcome = if form.text("action") == "erase-invitee" {
+        form.submit(erase_invitee(&gateway, &person, list.get("query"))).await
+    } else {
+        form.submit(for_each_ticked(&form, |id| answer(&gateway, &person, &form, id))).await
+    };
+    show(&gateway, &person, list, FormResults::of(outcome)?).await
+}
+
+async fn erase_invitee(
+    gateway: &Gateway,
+    person: &Auth,
+    email: &str,
+) -> Result<Vec<Answer>, tonic::Status> {
+    let request = EraseInviteeRequest { email: email.to_owned() };
+    let outcome = gateway.users(person.clone()).erase_invitee(request).await;
+    let outcome = outcome.map(|_| translate("users-erase-done")).map_err(Problem::from);
+    Ok(vec![Answer::of(email, email, outcome, form_messages::ERASED_INVITEE)])
 }
 
 async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: String) -> Answer {

@@ -115,6 +115,14 @@ impl UserService for FakeServices {
         self.keep("ChangePassword", request)?;
         Ok(Response::new(identity::ChangePasswordResponse {}))
     }
+    async fn erase_invitee(
+        &self,
+        request: Request<identity::EraseInviteeRequest>,
+    ) -> Answer<identity::EraseInviteeResponse> {
+        self.keep("EraseInvitee", request)?;
+        Ok(Response::new(identity::EraseInviteeResponse::default()))
+    }
+
     async fn erase_user(
         &self,
         request: Request<identity::EraseUserRequest>,
