@@ -4,6 +4,7 @@
 
 mod authenticator;
 pub mod certificates;
+pub mod columns;
 mod costs;
 mod dead_letters;
 pub mod docs;

@@ -457,6 +457,12 @@ impl Platform {
         self.folder.path().to_owned()
     }
 
+    /// Returns the `database_url` of an embedded platform, or of one on PostgreSQL.
+    pub fn data_url(&self) -> String {
+        let on_sqlite = || format!("sqlite:{}", self.folder().display());
+        self.database.as_ref().map_or_else(on_sqlite, PostgresDatabase::url)
+    }
+
     /// Returns a client that has not signed in.
     pub fn anonymous(&self) -> Client {
         Client::anonymous(&self.http)
