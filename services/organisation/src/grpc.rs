@@ -61,6 +61,7 @@ service::rpcs! {
         export_audit_records => audit::export::export, AuditExport;
         find_audit_people => audit::find_people::find_people, AuditList;
         list_own_audit_records => audit::list_own::list_own, AuditList;
+        get_own_data => own_data::get, AuditList;
     }
 
     ChangeService {

@@ -26,6 +26,7 @@
 //! - `group_mappings`: which roles a group gives.
 //! - `memberships`: the members of organisations.
 //! - `invitations`, `invitation_imports`: Usher's main job, for one person or for a whole file.
+//! - `own_data`: the parts of a person's download that no list gives them.
 //! - `member_list`: members and invited people in one list.
 //! - `application_access`: the roles of members and invitees in applications.
 //! - `diagnoses`: why a person cannot get in.
@@ -77,6 +78,7 @@ mod migration;
 mod offers;
 mod onboarding;
 mod organisations;
+mod own_data;
 mod people;
 mod permissions;
 mod rate_limits;

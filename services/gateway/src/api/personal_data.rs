@@ -8,8 +8,8 @@ use api::{
     },
     notification::v1::ListOwnDeliveriesRequest,
     organisation::v1::{
-        ListOwnAccessRequestsRequest, ListOwnAuditRecordsRequest, ListOwnInvitationsRequest,
-        ListSubjectMembershipsRequest,
+        GetOwnDataRequest, GetOwnDataResponse, ListOwnAccessRequestsRequest,
+        ListOwnAuditRecordsRequest, ListOwnInvitationsRequest, ListSubjectMembershipsRequest,
     },
 };
 use axum::{
@@ -17,7 +17,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use service::Auth;
-use tonic::Status;
+use tonic::{Code, Status};
 
 use super::{
     call::{Call, Reply},
@@ -115,6 +115,20 @@ async fn collect(gateway: &Gateway, person: &Auth) -> Result<PersonalData, Statu
         Ok((page.deliveries, page.next_page_token))
     })
     .await?;
+    let request = ListOwnDeliveriesRequest { page_size: 1, ..Default::default() };
+    let suppressions =
+        gateway.deliveries(auth()).list_own_deliveries(request).await?.into_inner().suppressions;
+    let own = match gateway.audit(auth()).get_own_data(GetOwnDataRequest {}).await {
+        // The organisation service is not upgraded yet.
+        Err(status) if status.code() == Code::Unimplemented => GetOwnDataResponse {
+            truncated: ["earlier_invitations", "scim_groups", "former_subjects"]
+                .map(String::from)
+                .into(),
+            ..Default::default()
+        },
+        answer => answer?.into_inner(),
+    };
+    truncated.extend(own.truncated);
     Ok(PersonalData {
         exported_at: Some(api::timestamp(gateway.clock.now())),
         user: checked.user,
@@ -128,6 +142,13 @@ async fn collect(gateway: &Gateway, person: &Auth) -> Result<PersonalData, Statu
         emails,
         truncated,
         scim_records: checked.scim_records,
+        addresses: checked.addresses.into_iter().map(|it| it.email).collect(),
+        directory_subject: checked.directory_subject,
+        name_in_directory: checked.name_in_directory,
+        earlier_invitations: own.earlier_invitations,
+        scim_groups: own.scim_groups,
+        former_subjects: own.former_subjects,
+        suppressions,
     })
 }
 

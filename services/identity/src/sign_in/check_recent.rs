@@ -8,7 +8,7 @@ use super::{
 use crate::{
     Identity,
     domain::next_step::{Goal, Step},
-    entity::scim_user,
+    entity::{former_address, scim_user},
     error::Error,
     sessions::methods::Methods,
 };
@@ -33,6 +33,13 @@ pub(crate) async fn check_recent(
     if challenge.progress.methods == Methods::default() {
         return Err(Error::RecentSignInRequired);
     }
-    let scim_records = scim_user::records_of(identity.database.read(), challenge.user.id).await?;
-    Ok(CheckRecentSignInResponse { user: Some(challenge.user.into()), scim_records })
+    let database = identity.database.read();
+    let user = challenge.user;
+    Ok(CheckRecentSignInResponse {
+        scim_records: scim_user::records_of(database, user.id).await?,
+        addresses: former_address::periods_until(database, &user, identity.clock.now()).await?,
+        directory_subject: user.directory_subject.clone(),
+        name_in_directory: user.directory_name.clone(),
+        user: Some(user.into()),
+    })
 }

@@ -1,7 +1,10 @@
+use std::collections::BTreeSet;
+
 use api::{
     identity::v1::{CheckRecentSignInRequest, session_service_client::SessionServiceClient},
     notification::v1::{
         DeliveryState, ListOwnDeliveriesRequest, ListOwnDeliveriesResponse, OwnDelivery,
+        Suppression,
     },
 };
 use db::PageRequest;
@@ -12,11 +15,14 @@ use tonic::Code;
 
 use crate::{
     Notification,
-    entity::delivery::{self, Column},
+    entity::{
+        delivery::{self, Column},
+        suppression,
+    },
     error::Error,
 };
 
-/// Returns the emails to the caller's address and recovery address, the newest first.
+/// Returns the emails to the caller's present and former addresses, the newest first, and their suppressions.
 ///
 /// An address may have belonged to somebody else. So emails about other accounts are left out, and those from before
 /// the caller's account. Needs no permission, but a recent sign-in, which the identity service confirms.
@@ -31,8 +37,8 @@ pub(crate) async fn list_own_deliveries(
         PageRequest::parse_ordered(&mut fields, page_size, &page_token, "created_at desc", &[]);
     let Some(page) = page else { return Err(Error::Invalid(fields)) };
     let mut sessions = SessionServiceClient::new(notification.peers.identity(caller.auth()));
-    let user = match sessions.check_recent_sign_in(CheckRecentSignInRequest {}).await {
-        Ok(answer) => answer.into_inner().user.unwrap_or_default(),
+    let checked = match sessions.check_recent_sign_in(CheckRecentSignInRequest {}).await {
+        Ok(answer) => answer.into_inner(),
         Err(status) => {
             return Err(match status.code() {
                 Code::FailedPrecondition | Code::Unauthenticated => Error::RecentSignInRequired,
@@ -41,12 +47,24 @@ pub(crate) async fn list_own_deliveries(
         }
     };
 
+    let user = checked.user.unwrap_or_default();
+    let present = [user.email.as_str(), user.recovery_email.as_str()];
+    let held = checked.addresses;
+    let emails = BTreeSet::from_iter(held.iter().map(|it| it.email.as_str()).chain(present));
     let since = user.created_at.as_ref().and_then(api::time).unwrap_or_default();
-    // Emails about invitations and access requests name no account. Only the main address gets them.
-    let is_unnamed =
-        Condition::all().add(Column::UserId.is_null()).add(Column::Recipient.eq(&user.email));
+    // Emails about invitations and access requests name no account. An identity service of 0.3.0 sends no periods.
+    let fallback = held.is_empty().then(|| Column::Recipient.eq(&user.email));
+    let was_held = held.iter().fold(Condition::any().add_option(fallback), |any, it| {
+        let (start, end) = it.period().into_inner();
+        any.add(
+            Condition::all()
+                .add(Column::Recipient.eq(&it.email))
+                .add(Column::EventAt.between(start, end)),
+        )
+    });
+    let is_unnamed = Condition::all().add(Column::UserId.is_null()).add(was_held);
     let own = delivery::Entity::find()
-        .filter(Column::Recipient.is_in([&user.email, &user.recovery_email]))
+        .filter(Column::Recipient.is_in(emails.clone()))
         .filter(Condition::any().add(Column::UserId.eq(caller.subject)).add(is_unnamed))
         .filter(Column::CreatedAt.gte(since));
     let database = notification.database.read();
@@ -60,7 +78,19 @@ pub(crate) async fn list_own_deliveries(
         reason: row.reason,
         created_at: Some(api::timestamp(row.created_at)),
     });
+    let listed = suppression::Entity::find().filter(suppression::Column::Email.is_in(emails));
+    let mut listed = listed.all(database).await?;
+    listed.retain(|row| {
+        present.contains(&row.email.as_str())
+            || held.iter().any(|it| it.email == row.email && it.period().contains(&row.created_at))
+    });
+    let suppressions = listed.into_iter().map(|row| Suppression {
+        note: String::new(),
+        delivery_id: String::new(),
+        ..Suppression::from(row)
+    });
     Ok(ListOwnDeliveriesResponse {
+        suppressions: suppressions.collect(),
         deliveries: deliveries.collect(),
         next_page_token: page.next_page_token,
     })

@@ -1,5 +1,8 @@
 use api::{
-    identity::v1::{CheckRecentSignInRequest, session_service_client::SessionServiceClient},
+    identity::v1::{
+        CheckRecentSignInRequest, CheckRecentSignInResponse,
+        session_service_client::SessionServiceClient,
+    },
     organisation::v1::{ListOwnAuditRecordsRequest, ListOwnAuditRecordsResponse, OwnAuditRecord},
 };
 use db::PageRequest;
@@ -28,13 +31,7 @@ pub(crate) async fn list_own(
     let page =
         PageRequest::parse_ordered(&mut fields, page_size, &page_token, "created_at desc", &[]);
     let Some(page) = page else { return Err(Error::Invalid(fields)) };
-    let mut sessions = SessionServiceClient::new(service.peers.identity(call.auth()));
-    if let Err(status) = sessions.check_recent_sign_in(CheckRecentSignInRequest {}).await {
-        return Err(match status.code() {
-            Code::FailedPrecondition | Code::Unauthenticated => Error::RecentSignInRequired,
-            _ => Error::Peer(Box::new(status)),
-        });
-    }
+    require_recent_sign_in(service, call).await?;
 
     let own = audit_record::Entity::find().filter(is_about(service.database.read(), call.subject));
     let rows = page.apply(own, None::<Column>, Column::Id).all(service.database.read()).await?;
@@ -42,6 +39,19 @@ pub(crate) async fn list_own(
     Ok(ListOwnAuditRecordsResponse {
         records: page.rows.into_iter().map(|row| build_own(row, call.subject)).collect(),
         next_page_token: page.next_page_token,
+    })
+}
+
+/// Returns the caller's account if the identity service confirms a recent sign-in.
+pub(crate) async fn require_recent_sign_in(
+    service: &Organisations,
+    call: &Call,
+) -> Result<CheckRecentSignInResponse, Error> {
+    let mut sessions = SessionServiceClient::new(service.peers.identity(call.auth()));
+    let checked = sessions.check_recent_sign_in(CheckRecentSignInRequest {}).await;
+    checked.map(tonic::Response::into_inner).map_err(|status| match status.code() {
+        Code::FailedPrecondition | Code::Unauthenticated => Error::RecentSignInRequired,
+        _ => Error::Peer(Box::new(status)),
     })
 }
 

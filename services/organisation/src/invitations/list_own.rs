@@ -95,10 +95,10 @@ async fn can_be_resent(service: &Organisations, row: &invitation::Model) -> Resu
     }
 }
 
-type Row = (invitation::Model, Option<organisation::Model>);
+pub(crate) type Row = (invitation::Model, Option<organisation::Model>);
 
 /// Returns the names of inviters and applications, by their id.
-async fn find_names(
+pub(crate) async fn find_names(
     connection: &db::Connection,
     rows: &[Row],
 ) -> Result<HashMap<Uuid, String>, DbErr> {
@@ -116,7 +116,7 @@ async fn find_names(
     Ok(names)
 }
 
-fn build_own(
+pub(crate) fn build_own(
     (invitation, organisation): (Invitation, Option<organisation::Model>),
     names: &HashMap<Uuid, String>,
 ) -> OwnInvitation {

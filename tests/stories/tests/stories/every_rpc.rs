@@ -91,6 +91,7 @@ const ANY_TOKEN: &[&str] = &[
     "usher.notification.v1.DeliveryService/ListOwnDeliveries",
     "usher.organisation.v1.AccessRequestService/ListOwnAccessRequests",
     "usher.organisation.v1.ApplicationService/ListOwnApplications",
+    "usher.organisation.v1.AuditService/GetOwnData",
     "usher.organisation.v1.AuditService/ListOwnAuditRecords",
     "usher.organisation.v1.InvitationService/ListOwnInvitations",
     "usher.organisation.v1.OrganisationService/ListOrganisations",

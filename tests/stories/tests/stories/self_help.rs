@@ -5,7 +5,9 @@ use api::{
         ListDeliveriesRequest, ListOwnDeliveriesRequest,
         delivery_service_client::DeliveryServiceClient,
     },
-    organisation::v1::{ListOwnAuditRecordsRequest, audit_service_client::AuditServiceClient},
+    organisation::v1::{
+        GetOwnDataRequest, ListOwnAuditRecordsRequest, audit_service_client::AuditServiceClient,
+    },
 };
 use kernel::{Clock, Duration};
 use serde_json::{Value, json};
@@ -231,6 +233,8 @@ async fn every_service_keeps_the_download_for_a_recent_sign_in() {
     let request = with_token(ada.token(), ListOwnAuditRecordsRequest::default());
     let mut audit = AuditServiceClient::new(platform.organisation());
     let records = audit.list_own_audit_records(request).await.expect_err("a refusal");
+    let own = audit.get_own_data(with_token(ada.token(), GetOwnDataRequest {})).await;
+    assert_eq!(own.expect_err("a refusal").code(), records.code());
     let request = with_token(ada.token(), ListOwnDeliveriesRequest::default());
     let mut deliveries = DeliveryServiceClient::new(platform.notification());
     let emails = deliveries.list_own_deliveries(request).await.expect_err("a refusal");

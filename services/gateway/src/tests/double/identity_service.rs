@@ -214,7 +214,11 @@ impl SessionService for FakeServices {
         self.keep("CheckRecentSignIn", request)?;
         let user = Some(self.0.lock().unwrap().user.clone());
         let record = identity::ScimRecord { user_name: "ada".to_owned(), ..Default::default() };
-        Ok(Response::new(identity::CheckRecentSignInResponse { user, scim_records: vec![record] }))
+        Ok(Response::new(identity::CheckRecentSignInResponse {
+            user,
+            scim_records: vec![record],
+            ..Default::default()
+        }))
     }
 
     async fn list_sessions(
