@@ -12,6 +12,7 @@ mod idempotency;
 mod infra;
 mod mail_pace;
 mod peers;
+mod purge;
 pub mod rate_limits;
 mod resource_keys;
 mod server;
@@ -31,6 +32,7 @@ pub use idempotency::{RequestKey, RequestKeyError};
 pub use infra::{ENDED_SESSIONS_KNOWN, Infra, SESSIONS_RESTORED, ended_session, refused_sms};
 pub use mail_pace::{MailPace, max_waiting_mails};
 pub use peers::Peers;
+pub use purge::Purge;
 pub use resource_keys::{
     list_resource_keys, parse_adoption, parse_overlap, parse_resource_kind, parse_rotation,
 };

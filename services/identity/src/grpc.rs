@@ -10,7 +10,7 @@ use crate::{
     device::{Device, network::ClientNetwork},
     device_logins, directories, directory_conflicts, email_changes,
     error::Error,
-    factors, keys, links, openid, password_resets, resource_keys, scim_provisioning,
+    factors, keys, links, openid, password_resets, purge, resource_keys, scim_provisioning,
     service_accounts, sessions, sign_in, sign_in_history, sign_up, users, verifications,
 };
 
@@ -103,6 +103,11 @@ service::rpcs! {
         #[public] revoke_token => openid::revoke::revoke;
         #[public] check_logout => openid::check_logout::check_logout(optional_caller());
         #[public] list_id_token_keys => openid::list_keys::list_keys;
+    }
+
+    PurgeService {
+        purge_organisations => purge::purge_organisations;
+        purge_account => purge::purge_account;
     }
 
     ResourceKeyService {

@@ -35,6 +35,7 @@
 //! - `directory_conflicts`: people whose account is in doubt, and the decisions about them.
 //! - `resource_keys`: the keys of `usher apply`.
 //! - `copies`: the originals of the organisation service's copies.
+//! - `purge`: deletes the data of a deleted root.
 //! - `replay`: repeats the changes that a restore has undone.
 //! - `user_transfer`: `usher users import` and `export`.
 //! - `after_restore`: ends the sessions and links that a restore has revived.
@@ -70,6 +71,7 @@ mod owner;
 mod password_resets;
 mod passwords;
 mod permissions;
+mod purge;
 mod rate_limits;
 mod replay;
 mod resource_keys;

@@ -229,6 +229,10 @@ impl Caller {
         FactorServiceClient::new(self.0.clone())
     }
 
+    pub(crate) fn purge(&self) -> PurgeServiceClient<Connection> {
+        PurgeServiceClient::new(self.0.clone())
+    }
+
     pub(crate) fn copies(&self) -> CopyServiceClient<Connection> {
         CopyServiceClient::new(self.0.clone())
     }

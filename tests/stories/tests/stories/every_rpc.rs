@@ -480,6 +480,7 @@ async fn call(
     let (url, connect): (_, fn(&Platform) -> Channel) = match package.as_str() {
         "usher.identity.v1" => (identity, Platform::identity),
         "usher.organisation.v1" => (organisation, Platform::organisation),
+        _ if method.name() == "PurgeAccount" => (identity, Platform::identity),
         _ if method.parent_service().name() == "ResourceKeyService" => {
             (organisation, Platform::organisation)
         }

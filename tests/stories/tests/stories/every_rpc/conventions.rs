@@ -17,7 +17,7 @@ const LISTING: [&str; 2] = ["List", "Search"];
 const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authorise Begin Cancel Change Check \
     Claim Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
     Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
-    Propose Protect Read Receive Record Refresh Reject Remove Rename Render Renew Reopen Repeat Replay Report \
+    Propose Protect Purge Read Receive Record Refresh Reject Remove Rename Render Renew Reopen Repeat Replay Report \
     Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
     Unsubscribe Watch Withdraw";
 

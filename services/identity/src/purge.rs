@@ -1,0 +1,142 @@
+//! Deletes the data of a deleted root. The organisation service repeats each call until it succeeds.
+
+use api::{
+    identity::v1::{DeleteServiceAccountRequest, EraseUserRequest},
+    operations::v1::{
+        PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
+        PurgeOrganisationsResponse,
+    },
+};
+use kernel::{Fields, Time, parse_id};
+use sea_orm::{
+    Condition, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+};
+use service::{Caller, Purge};
+
+use crate::{
+    Identity,
+    device::network::ClientNetwork,
+    directories,
+    entity::{client_session, directory, service_account, sign_in, ticket, user},
+    error::Error,
+    permissions::require_organisation_service,
+    service_accounts, users,
+};
+
+/// The most service accounts, directories or users that one call changes.
+const BATCH_SIZE: u64 = 100;
+
+/// Deletes one batch of the data of organisations and applications.
+///
+/// It sends no logouts: archiving the root has signed its people out of the applications.
+pub(crate) async fn purge_organisations(
+    identity: &Identity,
+    caller: &Caller,
+    request: PurgeOrganisationsRequest,
+) -> Result<PurgeOrganisationsResponse, Error> {
+    let Purge { organisations, applications } = Purge::parse(request)?;
+    require_organisation_service(caller)?;
+
+    let database = identity.database.write();
+    let tickets = ticket::Column::OrganisationId.is_in(organisations.clone());
+    let for_organisation = client_session::Column::OrganisationId.is_in(organisations.clone());
+    let at_application = client_session::Column::ApplicationId.is_in(applications.clone());
+    let sign_ins = sign_in::Column::ApplicationId.is_in(applications.clone());
+    let client_sessions = client_session::Entity::find;
+    let has_more = delete_service_accounts(identity, &organisations).await?
+        || end_directory_searches(identity, &organisations).await?
+        || db::prune_batch(database, ticket::Entity::find().filter(tickets)).await?
+        || db::prune_batch(database, client_sessions().filter(for_organisation)).await?
+        || db::prune_batch(database, client_sessions().filter(at_application)).await?
+        || db::prune_batch(database, sign_in::Entity::find().filter(sign_ins)).await?
+        || clear_sign_ups(identity, applications).await?;
+    Ok(PurgeOrganisationsResponse { has_more })
+}
+
+/// Erases the account of a former member, unless it is used elsewhere by now. Event: `identity.user.changed.v1`.
+pub(crate) async fn purge_account(
+    identity: &Identity,
+    caller: &Caller,
+    request: PurgeAccountRequest,
+) -> Result<PurgeAccountResponse, Error> {
+    let PurgeAccountRequest { user_id } = request;
+    let id = Fields::only("user_id", parse_id(&user_id))?;
+    require_organisation_service(caller)?;
+
+    if users::disposal::find_unused(identity, [id]).await?.is_empty() {
+        return Ok(PurgeAccountResponse {});
+    }
+    let usher = Caller::usher(identity.clock.now());
+    let request = EraseUserRequest { id: user_id, ..Default::default() };
+    match users::erase::erase(identity, &usher, ClientNetwork::PLATFORM, request).await {
+        Ok(_) | Err(Error::UserNotFound | Error::PlatformOwner) => Ok(PurgeAccountResponse {}),
+        Err(error) => Err(error),
+    }
+}
+
+/// Deletes service accounts that are bound to the organisations. Returns true if there were any.
+async fn delete_service_accounts(
+    identity: &Identity,
+    organisations: &[Uuid],
+) -> Result<bool, Error> {
+    let accounts = service_account::Entity::find()
+        .filter(service_account::Column::OrganisationId.is_in(organisations.to_vec()))
+        .limit(BATCH_SIZE);
+    let accounts = accounts.all(identity.database.read()).await?;
+    let usher = Caller::usher(identity.clock.now());
+    for account in &accounts {
+        let request = DeleteServiceAccountRequest { id: account.id.to_string() };
+        service_accounts::delete::delete(identity, &usher, request).await?;
+    }
+    Ok(!accounts.is_empty())
+}
+
+/// Removes the organisations from directories that they may search. Returns true if there were any.
+async fn end_directory_searches(
+    identity: &Identity,
+    organisations: &[Uuid],
+) -> Result<bool, DbErr> {
+    if organisations.is_empty() {
+        return Ok(false);
+    }
+    let ids = Vec::from_iter(organisations.iter().map(Uuid::to_string));
+    let matches = ids.iter().map(|id| directory::Column::SearchOrganisations.contains(id.as_str()));
+    let searched = directory::Entity::find()
+        // The condition of the index.
+        .filter(Expr::cust("search_organisations <> ''"))
+        .filter(matches.fold(Condition::any(), Condition::add))
+        .limit(BATCH_SIZE);
+    let searched = searched.all(identity.database.read()).await?;
+    let usher = Caller::usher(identity.clock.now());
+    for found in &searched {
+        let tx = identity.database.begin().await?;
+        let Some(mut row) = directory::lock(&tx, found.id).await? else { continue };
+        let mut kept = Vec::from_iter(row.search_organisations.split(' ').map(str::to_owned));
+        kept.retain(|it| !ids.contains(it));
+        row.search_organisations = kept.join(" ");
+        row.version += 1;
+        row.clone().into_active_model().reset_all().update(&*tx).await?;
+        let domains = row.domains(&tx).await?;
+        let fields = vec!["search_organisation_ids".to_owned()];
+        directories::publish_change(identity, &tx, &usher, &row, &domains, fields).await?;
+        tx.commit().await?;
+    }
+    Ok(!searched.is_empty())
+}
+
+/// Clears the record that users have signed up with the applications. Returns true if there were any.
+async fn clear_sign_ups(identity: &Identity, applications: Vec<Uuid>) -> Result<bool, DbErr> {
+    let batch = user::Entity::find()
+        .select_only()
+        .column(user::Column::Id)
+        .filter(user::Column::SignedUpWith.is_in(applications))
+        .limit(BATCH_SIZE);
+    let clear = user::Entity::update_many()
+        .col_expr(user::Column::SignedUpWith, Expr::value(None::<Uuid>))
+        .col_expr(user::Column::SignedUpAt, Expr::value(None::<Time>))
+        .filter(user::Column::Id.in_subquery(batch.into_query()));
+    Ok(clear.exec(identity.database.write()).await?.rows_affected > 0)
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,82 @@
+use api::organisation::v1::UnusedUser;
+use testkit::TestInfra;
+
+use super::*;
+use crate::testing::{OWNER, STAFF, TestService, reason, violations};
+
+const SCOPES: &str = "users.read users.invite";
+
+testkit::on_both_databases!(
+    a_purge_deletes_in_batches_and_only_what_it_names,
+    a_purge_erases_only_an_account_that_is_still_unused,
+);
+
+async fn a_purge_deletes_in_batches_and_only_what_it_names(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let database = &fixture.database;
+    let now = fixture.test_infra.infra.clock.now();
+    let user_id = parse_id(&fixture.id_of(OWNER.0).await).unwrap();
+    // Each stands for an organisation, and for its application.
+    let gone = fixture.new_id();
+    let kept = fixture.new_id();
+    fixture.add_directories(1, |it| it.search_organisations = format!("{gone} {kept}")).await;
+    for (id, count) in [(gone, 1_001), (kept, 1)] {
+        let entry = sign_in::Model { user_id, application_id: Some(id), ..Default::default() };
+        let entries = (0..count).map(|_| sign_in::Model { id: fixture.new_id(), ..entry.clone() });
+        let link = ticket::Model {
+            organisation_id: Some(id),
+            ..ticket::Model::new(fixture.new_id(), ticket::Purpose::SignUp, String::new(), now)
+        };
+        let tx = database.begin().await.unwrap();
+        sign_in::add(&tx, entries.collect()).await.unwrap();
+        let link = ticket::Entity::insert(link.into_active_model());
+        link.exec_without_returning(&*tx).await.unwrap();
+        tx.commit().await.unwrap();
+    }
+    let sign_up =
+        user::Entity::update_many().col_expr(user::Column::SignedUpWith, Expr::value(gone));
+    sign_up.exec(database.write()).await.unwrap();
+
+    let purge = async |scopes: &str, id: Uuid| {
+        let request = PurgeOrganisationsRequest {
+            organisation_ids: vec![id.to_string()],
+            application_ids: vec![id.to_string()],
+        };
+        fixture.account(scopes).purge().purge_organisations(request).await
+    };
+    assert_eq!(reason(purge("users.read", gone).await), "SCOPE_MISSING");
+    assert_eq!(violations(purge(SCOPES, Uuid::nil()).await), ["organisation_ids"]);
+    // The directory, a full batch of sign-ins, the sign-up, the end, and a repeated call.
+    for has_more in [true, true, true, false, false] {
+        assert_eq!(purge(SCOPES, gone).await.unwrap().into_inner().has_more, has_more);
+    }
+    let sign_ins = sign_in::Entity::find().all(database.read()).await.unwrap();
+    assert_eq!(Vec::from_iter(sign_ins.iter().filter_map(|it| it.application_id)), [kept]);
+    let tickets = ticket::Entity::find().all(database.read()).await.unwrap();
+    assert_eq!(Vec::from_iter(tickets.iter().filter_map(|it| it.organisation_id)), [kept]);
+    let directory = directory::Entity::find().one(database.read()).await.unwrap().unwrap();
+    assert_eq!(directory.search_organisations, kept.to_string());
+}
+
+async fn a_purge_erases_only_an_account_that_is_still_unused(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let (_issuer, _) = fixture.with_directory(false).await;
+    let owner = fixture.id_of(OWNER.0).await;
+    let member = fixture.id_of(STAFF.0).await;
+    let purge = async |scopes: &str, id: &str| {
+        let request = PurgeAccountRequest { user_id: id.to_owned() };
+        reason(fixture.account(scopes).purge().purge_account(request).await)
+    };
+    let count = async || user::Entity::find().count(fixture.database.read()).await.unwrap();
+    assert_eq!(purge("users.read", &member).await, "SCOPE_MISSING");
+    assert_eq!(purge(SCOPES, &member).await, "OK");
+    assert_eq!(count().await, 2);
+
+    let unknown = fixture.new_id().to_string();
+    for (id, left) in [(&owner, 2), (&unknown, 2), (&member, 1), (&member, 1)] {
+        let unused = UnusedUser { user_id: id.clone(), ..Default::default() };
+        fixture.organisations().unused.insert(id.clone(), unused);
+        assert_eq!(purge(SCOPES, id).await, "OK");
+        assert_eq!(count().await, left);
+    }
+}
