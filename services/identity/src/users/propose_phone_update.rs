@@ -27,11 +27,13 @@ pub(crate) async fn propose_phone_update(
     if !caller.has_scope(SCOPE) {
         return Err(Error::ScopeMissing(SCOPE));
     }
-    let ProposePhoneUpdateRequest { user_id, organisation_display_name } = request;
+    let ProposePhoneUpdateRequest { user_id, organisation_display_name, organisation_id } = request;
     let mut fields = Fields::default();
     let id = fields.read("user_id", parse_id(&user_id));
     let name = DisplayName::parse(&organisation_display_name);
-    let (Some(id), Some(name)) = (id, fields.read("organisation_display_name", name)) else {
+    let name = fields.read("organisation_display_name", name);
+    let organisation_id = fields.read_optional("organisation_id", &organisation_id, parse_id);
+    let (Some(id), Some(name), Some(organisation_id)) = (id, name, organisation_id) else {
         return Err(Error::Invalid(fields));
     };
     let is_admitted = PHONE_REQUESTS_PER_PERSON.check(&identity.cache, id).await.is_ok();
@@ -42,6 +44,7 @@ pub(crate) async fn propose_phone_update(
     if let Some(user) = found.filter(|user| is_admitted && user.status == Status::Active) {
         let notice = ticket::Model {
             user_id: Some(id),
+            organisation_id,
             organisation_name: name.into(),
             // After a rollback, 0.3.0 would take an unused ticket for a proposed name.
             used_at: Some(now),

@@ -55,6 +55,7 @@ pub(crate) async fn request_phone(
     let mut names = organisation::names(database, &[organisation]).await?;
     let proposal = ProposePhoneUpdateRequest {
         user_id: subject.to_string(),
+        organisation_id: organisation.to_string(),
         organisation_display_name: names.remove(&organisation).unwrap_or_default(),
     };
     let of_peer = |status| Error::Peer(Box::new(status));

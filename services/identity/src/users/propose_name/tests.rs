@@ -104,6 +104,7 @@ async fn a_proposed_name_ends_with_its_time_or_the_address(test_infra: TestInfra
 async fn phone_requests_are_limited_and_end_with_the_address(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let request = ProposePhoneUpdateRequest {
+        organisation_id: fixture.new_id().to_string(),
         user_id: owner(&fixture).await.id.to_string(),
         organisation_display_name: "Hillside".to_owned(),
     };
