@@ -34,6 +34,10 @@ service::rpcs! {
         #[public] receive_bounce_webhook => deliveries::receive_webhook::receive_webhook;
     }
 
+    PurgeService {
+        purge_organisations => purge::purge_organisations;
+    }
+
     SenderService {
         get_sender => senders::get::get_sender;
         update_sender => senders::update::update_sender;

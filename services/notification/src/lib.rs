@@ -8,6 +8,7 @@
 //! - [`domain`]: rules without I/O. [`engine`]: fills templates.
 //! - [`bounce_webhooks`]: the signatures and formats of email providers.
 //! - [`entity`] and `migration/`: the tables.
+//! - [`purge`]: deletes the data of a deleted root.
 //! - [`rights`]: asks the organisation service for permissions and for the organisation tree.
 //! - [`idempotency`]: recognises retries by their `request_id`.
 //!
@@ -25,6 +26,7 @@ mod grpc;
 mod instruments;
 mod migration;
 mod period;
+mod purge;
 mod rate_limits;
 mod rights;
 mod senders;

@@ -15,6 +15,7 @@ use api::notification::v1::{
     suppression_service_client::SuppressionServiceClient,
     template_service_client::TemplateServiceClient,
 };
+use api::operations::v1::purge_service_client::PurgeServiceClient;
 use bus::{Handler, Queue};
 use kernel::{Duration, Uuid};
 use prost::Message as _;
@@ -356,6 +357,10 @@ impl Caller {
 
     pub(crate) fn dead_letters(&self) -> DeadLetterServiceClient<Connection> {
         DeadLetterServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn purge(&self) -> PurgeServiceClient<Connection> {
+        PurgeServiceClient::new(self.connection.clone())
     }
 
     pub(crate) fn senders(&self) -> SenderServiceClient<Connection> {

@@ -161,6 +161,11 @@ impl Caller {
             && !self.is_provisioning()
     }
 
+    /// Returns true for the organisation service: the only one of Usher's own services that invites.
+    pub fn is_organisation_service(&self) -> bool {
+        self.is_own_service() && self.has_scope("users.invite")
+    }
+
     /// Returns true if the caller is a person, and not an application that acts for them.
     pub fn is_person(&self) -> bool {
         self.acts_only_in.is_none() && matches!(self.kind, CallerKind::Person { .. })
