@@ -63,7 +63,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &["PERMISSION_MISSING", "SIGN_IN_POLICY_LOOSER", "RESOURCE_PROTECTED"])
             .refuses(409, &["SECOND_FACTOR_REQUIRED"])
             .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
+            .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED", "DELETION_SCHEDULED"])
             .handle(update),
         Operation::get("/api/organisations/{id}/move-preview", 200)
             .named(
@@ -92,6 +92,39 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &["ORGANISATION_ARCHIVED", "SECOND_FACTOR_REQUIRED"])
             .refuses(409, &["UPGRADE_IN_PROGRESS"])
             .forward::<MoveOrganisationRequest>(),
+        Operation::get("/api/organisations/{id}/deletion-preview", 200)
+            .named("previewRootDeletion", "Preview the deletion of an archived root")
+            .query(Field::all::<PreviewRootDeletionRequest>(&["organisation_id"]))
+            .answers::<PreviewRootDeletionResponse>()
+            .refuses(403, &["SCOPE_MISSING"])
+            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(409, &["ARCHIVED_ROOT_REQUIRED"])
+            .forward::<PreviewRootDeletionRequest>(),
+        Operation::post("/api/organisations/{id}/deletion", 201)
+            .named("createRootDeletion", "Schedule the deletion of an archived root")
+            .idempotent()
+            .body(Field::all::<CreateRootDeletionRequest>(&["organisation_id"]))
+            .required(&["display_name", "etag"])
+            .answers::<RootDeletion>()
+            .with_location("/api/organisations/{organisation_id}/deletion")
+            .refuses(403, &["SCOPE_MISSING"])
+            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(409, &["ARCHIVED_ROOT_REQUIRED", "DELETION_SCHEDULED", "ETAG_MISMATCH"])
+            .refuses(409, &["UPGRADE_IN_PROGRESS"])
+            .forward::<CreateRootDeletionRequest>(),
+        Operation::get("/api/organisations/{id}/deletion", 200)
+            .named("getRootDeletion", "Read the progress of a root's deletion")
+            .answers::<RootDeletion>()
+            .refuses(403, &["SCOPE_MISSING"])
+            .refuses(404, &["DELETION_NOT_FOUND"])
+            .forward::<GetRootDeletionRequest>(),
+        Operation::delete("/api/organisations/{id}/deletion", 204)
+            .named("cancelRootDeletion", "Cancel a root's deletion that has not started")
+            .idempotent()
+            .refuses(403, &["SCOPE_MISSING"])
+            .refuses(404, &["DELETION_NOT_FOUND"])
+            .refuses(409, &["DELETION_STARTED"])
+            .forward::<CancelRootDeletionRequest>(),
     ]
 }
 

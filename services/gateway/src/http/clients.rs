@@ -33,6 +33,7 @@ use api::{
         membership_service_client::MembershipServiceClient,
         organisation_service_client::OrganisationServiceClient,
         permission_service_client::PermissionServiceClient, role_service_client::RoleServiceClient,
+        root_deletion_service_client::RootDeletionServiceClient,
     },
 };
 use ipnet::IpNet;
@@ -154,6 +155,10 @@ impl Gateway {
 
     pub fn organisations(&self, auth: Auth) -> OrganisationServiceClient<Peer> {
         OrganisationServiceClient::new(self.peers.organisation(auth))
+    }
+
+    pub fn root_deletions(&self, auth: Auth) -> RootDeletionServiceClient<Peer> {
+        RootDeletionServiceClient::new(self.peers.organisation(auth))
     }
 
     pub fn memberships(&self, auth: Auth) -> MembershipServiceClient<Peer> {

@@ -23,6 +23,16 @@ pub(super) const ORGANISATION: &[Row] = &[
     ("ORGANISATION_ARCHIVED", "actions", "settings-archived-above"),
     ("RESOURCE_PROTECTED", "actions", "settings-protected"),
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+    ("DELETION_SCHEDULED", "actions", "root-delete-blocks"),
+    ("DELETION_STARTED", "actions", "root-delete-started"),
+    ("DELETION_NOT_FOUND", "actions", "root-delete-none"),
+];
+
+/// The deletion of a root.
+pub(super) const ROOT_DELETION: &[Row] = &[
+    ("display_name", "display_name", "root-delete-wrong-name"),
+    ("ETAG_MISMATCH", "preview", "root-delete-changed"),
+    ("UPGRADE_IN_PROGRESS", "preview", "root-delete-upgrade"),
 ];
 
 /// The logo of an organisation.

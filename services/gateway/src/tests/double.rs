@@ -48,6 +48,7 @@ use api::{
         onboarding_service_server::OnboardingServiceServer,
         organisation_service_server::OrganisationServiceServer,
         permission_service_server::PermissionServiceServer, role_service_server::RoleServiceServer,
+        root_deletion_service_server::RootDeletionServiceServer,
     },
 };
 use axum::Router;
@@ -243,6 +244,7 @@ impl Double {
             .add_service(InvitationImportServiceServer::new(world.clone()))
             .add_service(OrganisationServiceServer::new(world.clone()))
             .add_service(MembershipServiceServer::new(world.clone()))
+            .add_service(RootDeletionServiceServer::new(world.clone()))
             .add_service(RoleServiceServer::new(world.clone()))
             .add_service(PermissionServiceServer::new(world.clone()))
             .add_service(AccessRequestServiceServer::new(world.clone()))

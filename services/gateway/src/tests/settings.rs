@@ -41,6 +41,16 @@ async fn the_settings_show_only_what_the_person_may_change() {
 }
 
 #[tokio::test]
+async fn a_deletion_preview_names_directories_and_left_accounts() {
+    let double = Double::start().await;
+    let page = browse_signed_in(&double.gateway, &format!("{SETTINGS}/delete")).await;
+    page.is_page(StatusCode::OK);
+    for shown in [">Staff<", "left@example.com", "name=\"erase_accounts\" value=\"true\">"] {
+        page.says(shown);
+    }
+}
+
+#[tokio::test]
 async fn the_second_of_two_editors_sees_what_has_changed_and_keeps_their_text() {
     let double = Double::start().await;
     double.permissions_are(&["organisations.read", "organisations.update"]);

@@ -3,6 +3,7 @@
 
 mod branding;
 mod colleagues;
+mod delete;
 mod help;
 mod invitations;
 mod mail;
@@ -14,7 +15,8 @@ mod sender;
 mod sign_in;
 
 use api::organisation::v1::{
-    ArchiveOrganisationRequest, Organisation, RestoreOrganisationRequest, UpdateOrganisationRequest,
+    ArchiveOrganisationRequest, CancelRootDeletionRequest, Organisation,
+    RestoreOrganisationRequest, UpdateOrganisationRequest,
 };
 use askama::Template;
 use axum::{
@@ -57,6 +59,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/settings/mails/{template}", get_post(mail::show, mail::change))
         .route("/organisations/{id}/settings/sender", get_post(sender::show, sender::change))
         .route("/organisations/{id}/settings/move", get_post(move_to::show, move_to::move_to))
+        .route("/organisations/{id}/settings/delete", get_post(delete::show, delete::schedule))
 }
 
 #[derive(Template)]
@@ -101,8 +104,8 @@ async fn show(
     Ok(page(StatusCode::OK, settings))
 }
 
-/// `POST /organisations/{id}/settings`: renames, archives or restores the organisation, or changes its external
-/// identifier, and leads back to the page (303).
+/// `POST /organisations/{id}/settings`: renames, archives or restores the organisation, cancels its deletion, or
+/// changes its external identifier, and leads back to the page (303).
 ///
 /// Errors: 422 with the page, the typed text and the reason.
 async fn change(
@@ -155,6 +158,10 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
         "archive" => {
             let request = ArchiveOrganisationRequest { id, request_id };
             organisations.archive_organisation(request).await?;
+        }
+        "cancel-deletion" => {
+            let request = CancelRootDeletionRequest { organisation_id: id, request_id };
+            gateway.root_deletions(person.clone()).cancel_root_deletion(request).await?;
         }
         "restore" => {
             let request = RestoreOrganisationRequest { id, request_id };

@@ -7,7 +7,7 @@ use api::organisation::v1::{
     invitation_import_service_server::InvitationImportService,
     membership_service_server::MembershipService, onboarding_service_server::OnboardingService,
     organisation_service_server::OrganisationService, permission_service_server::PermissionService,
-    role_service_server::RoleService, *,
+    role_service_server::RoleService, root_deletion_service_server::RootDeletionService, *,
 };
 use tonic::{Request, Response, Status, codegen::BoxStream};
 
@@ -84,6 +84,29 @@ fn failed_callback(id: &str) -> FailedCallback {
 fn next() -> String {
     "next".to_owned()
 }
+
+fn root_deletion() -> Option<RootDeletion> {
+    Some(RootDeletion {
+        organisation_id: "o1".to_owned(),
+        state: RootDeletionState::Scheduled.into(),
+        ..Default::default()
+    })
+}
+
+answering!(RootDeletionService {
+    preview_root_deletion(PreviewRootDeletionRequest) -> PreviewRootDeletionResponse =
+        PreviewRootDeletionResponse {
+            directories: vec![ProvisioningDirectory { id: "d1".to_owned(), display_name: "Staff".to_owned() }],
+            accounts: vec![OrphanedAccount { email: "left@example.com".to_owned(), ..Default::default() }],
+            account_count: 1,
+            ..Default::default()
+        };
+    create_root_deletion(CreateRootDeletionRequest) -> CreateRootDeletionResponse =
+        CreateRootDeletionResponse { root_deletion: root_deletion() };
+    get_root_deletion(GetRootDeletionRequest) -> GetRootDeletionResponse =
+        GetRootDeletionResponse { root_deletion: root_deletion() };
+    cancel_root_deletion(CancelRootDeletionRequest) -> CancelRootDeletionResponse = CancelRootDeletionResponse {};
+});
 
 answering!(OrganisationService as services {
     create_organisation(CreateOrganisationRequest) -> CreateOrganisationResponse =
