@@ -130,7 +130,7 @@ enum Command {
         #[command(flatten)]
         command: ExplainCommand,
     },
-    /// List, create, rename and archive organisations.
+    /// List, create, rename, archive and delete organisations.
     Organisations {
         #[command(flatten)]
         options: client::Options,

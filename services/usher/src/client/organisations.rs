@@ -1,4 +1,6 @@
-//! `usher organisations`: lists, creates, changes and archives organisations.
+//! `usher organisations`: lists, creates, changes, archives and deletes organisations.
+
+mod deletion;
 
 use api::organisation::v1::{
     ArchiveOrganisationRequest, CreateOrganisationRequest, GetOrganisationRequest,
@@ -69,6 +71,8 @@ pub enum OrganisationsCommand {
         /// Name, external ID or ID of the organisation.
         organisation: String,
     },
+    #[command(flatten)]
+    Deletion(deletion::DeletionCommand),
 }
 
 impl OrganisationsCommand {
@@ -139,6 +143,7 @@ impl OrganisationsCommand {
                 let request = RestoreOrganisationRequest { id, ..Default::default() };
                 response(client.restore_organisation(request).await)?.organisation
             }
+            Self::Deletion(command) => return command.call(session, output, out).await,
         };
         print_one(organisation.unwrap_or_default(), print, output, out)
     }
