@@ -228,7 +228,10 @@ impl Remote {
         let is_unfinished = self.check_person(entry, current.as_ref(), problems).await?;
         let name = entry.name.clone();
         let Some(current) = current else {
-            self.check_new(file, entry, problems).await?;
+            match self.has_lasting_key(entry) {
+                true => problems.at(entry, "", super::skipped::DELETED),
+                false => self.check_new(file, entry, problems).await?,
+            }
             let shown = entry.settings.iter().filter(|it| !it.name.is_empty() && it.path != "id");
             let changes = shown
                 .filter(|it| !it.is_of_key())

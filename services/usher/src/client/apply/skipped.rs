@@ -14,6 +14,9 @@ use super::{
 };
 use crate::client::plain;
 
+/// The reason why an entry whose key has outlived its resource cannot be applied.
+pub(super) const DELETED: &str = "it was deleted with its root; remove it from the file";
+
 impl Remote {
     /// Returns the reasons for skipping entries, by their names.
     pub async fn skipped(&mut self, file: &File) -> anyhow::Result<BTreeMap<String, String>> {
@@ -58,9 +61,20 @@ impl Remote {
         }
     }
 
+    /// Returns true if the entry is an organisation or an application, and its key is in use or left by a deleted root.
+    pub fn has_lasting_key(&self, entry: &Entry) -> bool {
+        matches!(entry.kind, Kind::Organisation | Kind::Application)
+            && self.id(entry.kind, entry.key()).is_some()
+    }
+
     async fn own_reason(&mut self, entry: &Entry) -> anyhow::Result<Option<&'static str>> {
         let bound = self.id(entry.kind, entry.key());
-        let given = entry.text(entry.kind.id_field()).and_then(|it| parse_id(it).ok());
+        if self.has_lasting_key(entry) && self.read(entry).await?.is_none() {
+            // From here on it counts as missing, so that no step names its identifier.
+            self.ids.retain(|_, id| Some(&*id) != bound.as_ref());
+            return Ok(Some(DELETED));
+        }
+        let given = entry.given_id();
         let given = given.filter(|id| !kernel::is_reserved_id(*id)).map(|id| id.to_string());
         let given = given.filter(|id| self.key_of(id).is_none());
         if entry.kind == Kind::Organisation {

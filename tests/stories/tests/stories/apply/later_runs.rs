@@ -177,3 +177,47 @@ async fn mappings_and_service_accounts_name_a_platform_application() {
     let shop = platform.owner().await.get(&path).await.expect(200);
     assert_eq!(shop["organisation_id"], kernel::Uuid::nil().to_string());
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_pruned_invitation_is_not_made_again() {
+    use sea_orm::ConnectionTrait as _;
+    let platform = embedded().await;
+    let pipeline = Pipeline::new(&platform, super::FILE);
+    pipeline.expect(0, &[]).await;
+    let url = db::DatabaseUrl::parse(&platform.data_url()).unwrap();
+    let database = db::Database::connect(&url, "organisation", 1).await.unwrap();
+    database.write().execute_unprepared("DELETE FROM invitations").await.unwrap();
+    let plan = pipeline.expect(0, &[]).await;
+    assert!(plan.contains("was pruned") && plan.contains("Plan: 0 to create"), "{plan}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_deleted_root_is_not_created_again() {
+    let mut settings = service::RawSettings::default();
+    settings.set("provisioning_secret", super::PROVISIONING.1);
+    let clock = stories::running_clock();
+    let platform = stories::Platform::embedded(settings, Some(clock.clone())).await;
+    let file =
+        with(&[MAPPING, BILLING].concat(), "service_accounts.billing", "organisation = 'acme'");
+    let pipeline = Pipeline::new(&platform, &file);
+    let acme = format!("/api/organisations/{}", pipeline.ids().await["organisations.acme"]);
+    let owner = platform.owner().await;
+    owner.patch(&acme, &json!({ "archived": true })).await.expect(200);
+    let preview = owner.get(&format!("{acme}/deletion-preview")).await.expect(200);
+    assert_eq!(preview["directories"][0]["display_name"], "Staff");
+    let deletion = format!("{acme}/deletion");
+    let body = json!({ "display_name": "Acme", "etag": preview["etag"] });
+    owner.post(&deletion, &body).await.expect(201);
+    clock.advance(kernel::Duration::days(7));
+    let owner = platform.owner().await;
+    testkit::eventually("the deletion is done", async || {
+        (owner.get(&deletion).await.expect(200)["status"] == "done").then_some(())
+    })
+    .await;
+
+    assert!(pipeline.expect(1, &[]).await.contains("it was deleted with its root"));
+    let plan = pipeline.expect(0, &["--keep-going"]).await;
+    assert!(plan.contains("service_accounts.billing is skipped"), "{plan}");
+}
