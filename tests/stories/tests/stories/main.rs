@@ -37,6 +37,7 @@ mod platform_application;
 mod postgres;
 mod refusals;
 mod restore;
+mod root_deletion;
 mod scim;
 mod second_factors;
 mod self_help;
