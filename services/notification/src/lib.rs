@@ -93,6 +93,7 @@ struct Notification {
     bounce_webhook: WebhookReader,
     /// The waiting times between delayed attempts.
     retry_steps: RetrySteps,
+    delivery_retention: kernel::Duration,
     /// The domains that sender addresses may have.
     sender_domains: Vec<MailDomain>,
     /// The key that seals unsubscribe tokens, and nothing else.
@@ -124,6 +125,7 @@ impl Notification {
             instruments: Instruments::new(),
             bounce_webhook: WebhookReader::new(&infra.settings),
             retry_steps: infra.settings.retry_steps.clone(),
+            delivery_retention: infra.settings.delivery_retention,
             sender_domains: infra.settings.mail_sender_domains.clone(),
             unsubscribe_key: infra.seal_key("unsubscribe"),
             public_url: infra.settings.public_url.clone(),

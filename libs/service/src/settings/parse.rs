@@ -87,6 +87,12 @@ pub(super) fn parse_retention(text: &str) -> Result<kernel::Duration, ()> {
     kernel::parse_duration(text).filter(|it| allowed.contains(it)).ok_or(())
 }
 
+/// Returns a parser for a retention of up to a century. `min_days` must cover what retries, rules and charts read.
+pub(super) fn parse_retention_from(min_days: i64) -> impl Fn(&str) -> Result<kernel::Duration, ()> {
+    let allowed = kernel::Duration::days(min_days)..=kernel::Duration::days(36_500);
+    move |text| kernel::parse_duration(text).filter(|it| allowed.contains(it)).ok_or(())
+}
+
 /// Parses how long before expiry a reminder is sent: at most 30 days, or `0` for no reminder.
 pub(super) fn parse_reminder(text: &str) -> Result<kernel::Duration, ()> {
     let reminder =

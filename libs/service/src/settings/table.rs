@@ -265,6 +265,18 @@ settings! {
     sign_in_retention: kernel::Duration = |it| it.parse(parse_retention);
         plain("a duration such as 90d, from 1d to 730d", "90d", &[Identity]),
         "Retention of the sign-in history";
+    delivery_retention: kernel::Duration = |it| it.parse(parse_retention_from(30));
+        plain("a duration from 30d to 36500d", "180d", &[Notification]),
+        "Retention of the delivery record of an email";
+    invitation_retention: Option<kernel::Duration> = |it| it.optional(parse_retention_from(90));
+        plain("a duration from 90d to 36500d", "", &[Organisation]),
+        "Retention of a settled invitation. Without it, all are kept";
+    access_request_retention: Option<kernel::Duration> = |it| it.optional(parse_retention_from(30));
+        plain("a duration from 30d to 36500d", "", &[Organisation]),
+        "Retention of a settled access request. Without it, all are kept";
+    audit_retention: Option<kernel::Duration> = |it| it.optional(parse_retention_from(90));
+        plain("a duration from 90d to 36500d", "", &[Organisation]),
+        "Retention of an audit record. Without it, all are kept";
     rpc_timeout: Duration = |it| it.parse(parse_timeout);
         plain("a duration from 1s to 60s such as 10s", "10s", ALL),
         "Timeout of a call. A caller's shorter deadline takes precedence";
