@@ -51,6 +51,7 @@ actions! {
     ApplicationsWithdrawAccess = "applications.withdraw_access",
     AuditExport = "audit.export",
     AuditList = "audit.list",
+    AuditPrune = "audit.prune",
     ChangesList = "changes.list",
     DirectoriesCreate = "directories.create",
     DirectoriesDelete = "directories.delete",

@@ -1250,6 +1250,7 @@ history-members-request-phone = { $who } hat { $whom } gebeten, die Telefonnumme
 history-members-end = Die Mitgliedschaft von { $whom } ist wie geplant beendet.
 history-invitations-create = { $who } hat { $whom } als { $roles } eingeladen.
 history-invitations-import = { $who } hat { $whom } als { $roles } mit einer Liste eingeladen.
+history-audit-prune = { $who } hat die Einträge gelöscht, deren Aufbewahrungsfrist abgelaufen war.
 history-accounts-told = { $who } hat geprüft, welche Personen einer Liste ein Konto haben.
 history-invitation-imports-create = { $who } hat eine Datei mit Personen hochgeladen, die eingeladen werden sollen.
 history-invitation-imports-start = { $who } hat begonnen, Personen aus einer Datei einzuladen.

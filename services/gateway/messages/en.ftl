@@ -1250,6 +1250,7 @@ history-members-request-phone = { $who } asked { $whom } to update their phone n
 history-members-end = The membership of { $whom } ended, as planned.
 history-invitations-create = { $who } invited { $whom } as { $roles }.
 history-invitations-import = { $who } invited { $whom } as { $roles }, with a list.
+history-audit-prune = { $who } deleted the records whose retention had ended.
 history-accounts-told = { $who } checked which people of a list have an account.
 history-invitation-imports-create = { $who } uploaded a file with people to invite.
 history-invitation-imports-start = { $who } started to invite people from a file.

@@ -5,13 +5,19 @@
 //! somebody has rewritten all of it. To detect that, an operator stores its [`Head`] elsewhere and compares
 //! it later.
 //!
+//! Pruning removes the oldest records, and appends one that names the last of them. A chain may begin only there.
+//!
 //! The chain is verified outside the service, by `usher audit verify`, with the records from
 //! `ExportAuditRecords`. That is why this module is public and does not use the database.
 
 use std::fmt;
 
-use api::organisation::v1::AuditRecord;
+use api::organisation::v1::{ActorKind, AuditRecord};
+use kernel::AuditAction;
 use prost::Message as _;
+
+/// The start of the detail in which a pruning record has the [`Head`] of the last removed record.
+pub(crate) const PRUNED_DETAIL: &str = "last_removed=";
 
 /// A SHA-256 hash.
 pub type Hash = [u8; 32];
@@ -47,6 +53,8 @@ pub enum Fault {
     Detached,
     /// The chain is consistent, but the record is not the one that the operator has stored.
     Rewritten,
+    /// The record that the operator has stored is pruned, so it proves nothing about the chain.
+    Pruned,
 }
 
 /// Calculates the hash of a record: the SHA-256 of its protobuf encoding without the field `hash`.
@@ -67,13 +75,17 @@ pub fn hash(record: &AuditRecord) -> Hash {
 pub struct Verifier {
     head: Head,
     noted: Option<Head>,
+    /// The place before the first record.
+    start: Head,
+    /// The latest place that a pruning record names, up to `start`.
+    pruned: Head,
 }
 
 impl Verifier {
     /// Creates a verifier that also checks the chain against a head that was stored earlier.
     #[must_use]
     pub fn expecting(noted: Head) -> Self {
-        Self { head: Head::default(), noted: Some(noted) }
+        Self { noted: Some(noted), ..Self::default() }
     }
 
     /// Verifies the next record.
@@ -82,7 +94,16 @@ impl Verifier {
     ///
     /// Returns the sequence and the fault of a record that breaks the chain.
     pub fn next(&mut self, record: &AuditRecord) -> Result<(), ChainError> {
-        let sequence = self.head.sequence + 1;
+        if self.head.sequence == 0
+            && record.sequence > 1
+            && let Ok(hash) = Hash::try_from(record.previous_hash.as_slice())
+            && hash != Hash::default()
+        {
+            // The record that justifies this beginning comes later, so `finish` decides.
+            self.start = Head { sequence: record.sequence - 1, hash };
+            self.head = self.start;
+        }
+        let sequence = self.head.sequence.saturating_add(1);
         let broken = |fault| Err(ChainError { sequence, fault });
         let hash = hash(record);
         if record.sequence != sequence {
@@ -101,7 +122,16 @@ impl Verifier {
         if self.noted.is_some_and(|noted| noted.sequence == sequence && noted.hash != hash) {
             return broken(Fault::Rewritten);
         }
+        if let Some(pruned) = last_removed(record).filter(|it| it.sequence <= self.start.sequence) {
+            self.pruned = pruned;
+        }
         Ok(())
+    }
+
+    /// The number of records before the first one. [`Self::finish`] checks that they were pruned.
+    #[must_use]
+    pub fn skipped(&self) -> i64 {
+        self.start.sequence
     }
 
     /// The place of the last verified record.
@@ -114,14 +144,33 @@ impl Verifier {
     ///
     /// # Errors
     ///
-    /// Returns [`Fault::Missing`] if the chain ends before the head that was stored earlier.
+    /// No pruning record names the beginning, or the chain does not contain the head that was stored earlier.
     pub fn finish(self) -> Result<Head, ChainError> {
-        let noted = self.noted.map_or(0, |noted| noted.sequence);
-        if noted > self.head.sequence {
-            return Err(ChainError { sequence: self.head.sequence + 1, fault: Fault::Missing });
+        let Self { head, noted, start, pruned } = self;
+        let broken = |sequence, fault| Err(ChainError { sequence, fault });
+        if pruned != start {
+            let has_gap = pruned.sequence < start.sequence;
+            return broken(
+                pruned.sequence + 1,
+                if has_gap { Fault::Missing } else { Fault::Detached },
+            );
         }
-        Ok(self.head)
+        match noted.filter(|it| it.sequence > 0 && *it != start).map(|it| it.sequence) {
+            Some(noted) if noted > head.sequence => broken(head.sequence + 1, Fault::Missing),
+            Some(noted) if noted == start.sequence => broken(noted, Fault::Rewritten),
+            Some(noted) if noted < start.sequence => broken(noted, Fault::Pruned),
+            _ => Ok(head),
+        }
     }
+}
+
+/// Returns the place that a pruning record names. `None` for any other record.
+fn last_removed(record: &AuditRecord) -> Option<Head> {
+    if record.action != AuditAction::AuditPrune.as_str() || record.actor_kind() != ActorKind::Usher
+    {
+        return None;
+    }
+    record.details.first()?.strip_prefix(PRUNED_DETAIL)?.parse().ok()
 }
 
 impl fmt::Display for Head {
@@ -136,6 +185,7 @@ impl fmt::Display for ChainError {
             Fault::Missing => "is missing",
             Fault::Changed => "was changed after it got its hash",
             Fault::Detached => "does not continue the record before it",
+            Fault::Pruned => "was noted down, but is pruned: pass a newer head",
             Fault::Rewritten => {
                 "is not the one that was noted down: it or a record before it was rewritten"
             }
@@ -175,8 +225,6 @@ pub fn from_hexadecimal(text: &str) -> Option<Vec<u8>> {
 
 #[cfg(test)]
 mod tests {
-    use api::organisation::v1::ActorKind;
-
     use super::*;
 
     fn chain(length: i64) -> Vec<AuditRecord> {
@@ -270,6 +318,30 @@ mod tests {
         let mut other = noted;
         other.hash[0] ^= 1;
         assert_eq!(verify(&records, Some(other)), Err((7, Fault::Rewritten)));
+    }
+
+    #[test]
+    fn a_chain_begins_only_where_a_pruning_record_says() {
+        let with = |action: &str, removed: Head| {
+            let mut records = chain(9);
+            records[8].action = action.to_owned();
+            records[8].set_actor_kind(ActorKind::Usher);
+            records[8].details = vec![format!("last_removed={removed}")];
+            records[8].hash = hash(&records[8]).to_vec();
+            records
+        };
+        let third = head_of(&chain(3)[2]);
+        let forged = Head { hash: [1; 32], ..third };
+        let records = with("audit.prune", third);
+        for noted in [None, Some(third), Some(head_of(&records[5]))] {
+            assert_eq!(verify(&records[3..], noted), Ok(head_of(&records[8])));
+        }
+        assert_eq!(verify(&records[4..], None), Err((4, Fault::Missing)));
+        assert_eq!(verify(&records[2..], None), Err((1, Fault::Missing)));
+        assert_eq!(verify(&with("audit.list", third)[3..], None), Err((1, Fault::Missing)));
+        assert_eq!(verify(&with("audit.prune", forged)[3..], None), Err((4, Fault::Detached)));
+        assert_eq!(verify(&records[3..], Some(forged)), Err((3, Fault::Rewritten)));
+        assert_eq!(verify(&records[3..], Some(head_of(&records[1]))), Err((2, Fault::Pruned)));
     }
 
     #[test]

@@ -192,6 +192,7 @@ pub(super) fn effects(
         | InvitationsCorrectEmail
         | InvitationsCreate
         | InvitationsDecline
+        | AuditPrune
         | InvitationsImport
         | InvitationsReplaceOwner
         | InvitationsTakeOver

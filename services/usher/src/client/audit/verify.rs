@@ -73,12 +73,15 @@ impl Verification {
     }
 
     fn show(&self) {
-        self.progress.set_message(format!("{} records verified", self.verifier.head().sequence));
+        let count = self.verifier.head().sequence - self.verifier.skipped();
+        self.progress.set_message(format!("{count} records verified"));
     }
 
-    fn end(self) -> Result<Head, ChainError> {
+    /// Returns the head, and the number of pruned records.
+    fn end(self) -> Result<(Head, i64), ChainError> {
         self.progress.finish_and_clear();
-        self.verifier.finish()
+        let pruned = self.verifier.skipped();
+        Ok((self.verifier.finish()?, pruned))
     }
 }
 
@@ -87,15 +90,22 @@ impl Verification {
 /// # Errors
 ///
 /// A record is wrong or missing.
-fn report(verified: Result<Head, ChainError>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
+fn report(
+    verified: Result<(Head, i64), ChainError>,
+    output: Output,
+    out: Out<'_>,
+) -> anyhow::Result<()> {
     match (&verified, output) {
-        (Ok(head), Output::Table) => {
-            writeln!(out, "The audit log is intact: {} records.", head.sequence)?;
+        (Ok((head, pruned)), Output::Table) => {
+            writeln!(out, "The audit log is intact: {} records.", head.sequence - pruned)?;
+            if *pruned > 0 {
+                writeln!(out, "Records 1 to {pruned} were pruned.")?;
+            }
             writeln!(out, "Store its head for the next verification: {head}")?;
         }
-        (Ok(head), Output::Json) => {
+        (Ok((head, pruned)), Output::Json) => {
             let head = json!({ "sequence": head.sequence, "hash": hexadecimal(&head.hash) });
-            json(out, &json!({ "verified": true, "head": head }))?;
+            json(out, &json!({ "verified": true, "head": head, "pruned": pruned }))?;
         }
         (Err(_), Output::Table) => {}
         (Err(broken), Output::Json) => {
@@ -154,6 +164,17 @@ mod tests {
         assert_eq!(verify(chain(3), Some(head), Output::Table).1, Ok(()));
         let cut = verify(chain(2), Some(head), Output::Table).1;
         assert_eq!(cut, Err("the audit log is not intact: record 3 is missing".to_owned()));
+    }
+
+    #[test]
+    fn pruned_records_are_counted_apart() {
+        let mut records = chain(5);
+        records[4].action = "audit.prune".to_owned();
+        records[4].set_actor_kind(api::organisation::v1::ActorKind::Usher);
+        records[4].details = vec![format!("last_removed=2:{}", hexadecimal(&records[1].hash))];
+        records[4].hash = hash(&records[4]).to_vec();
+        let (printed, _) = verify(records.split_off(2), None, Output::Table);
+        assert!(printed.contains("3 records.\nRecords 1 to 2 were pruned."), "{printed}");
     }
 
     #[test]

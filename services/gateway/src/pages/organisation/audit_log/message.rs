@@ -35,6 +35,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         | ApplicationsRotateCallbackSecret | ApplicationsRotateClientSecret
         | ApplicationsUpdate => kind == "application",
         ApplicationsGrantAccess | ApplicationsWithdrawAccess => kind == "application_access",
+        AuditPrune => kind == "organisation",
         DirectoriesCreate | DirectoriesDelete | DirectoriesUpdate => kind == "directory",
         GroupsCreate | GroupsDelete | GroupsUpdate => kind == "group",
         GroupMappingsCreate | GroupMappingsDelete | GroupMappingsUndo
