@@ -9,6 +9,7 @@ pub(crate) mod find_people;
 pub(crate) mod list;
 pub(crate) mod list_own;
 mod names;
+pub(crate) mod prune;
 pub(crate) mod seal;
 #[cfg(test)]
 mod tests;

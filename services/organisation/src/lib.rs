@@ -13,6 +13,7 @@
 //! - `feed`: the change feed, for services that keep a copy.
 //! - `application_lookup`, `webhooks`: who may see an application, and the requests that it gets.
 //! - `mail_queue`: the emails about invitations that wait for their turn.
+//! - `retention`: prunes old invitations, access requests and audit records.
 //! - `approvals`: opens and settles access requests, and finds their approvers.
 //! - `consequences`: all that follows from a change of rights, and the order of locks.
 //! - `people`: copies of the identity service's accounts.

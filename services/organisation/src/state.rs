@@ -34,6 +34,9 @@ pub(crate) struct Organisations {
     pub request_periods: RequestPeriods,
     /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
     pub reminder: Duration,
+    pub invitation_retention: Option<Duration>,
+    pub access_request_retention: Option<Duration>,
+    pub audit_retention: Option<Duration>,
     pub limits: InvitationLimits,
     pub mail_queue: mail_queue::MailQueue,
     /// The time limit for one batch of rows in an import.
@@ -70,6 +73,9 @@ impl Organisations {
                 expiry: Duration::days(infra.settings.access_request_expiry_days),
             },
             reminder: infra.settings.invitation_reminder,
+            invitation_retention: infra.settings.invitation_retention,
+            access_request_retention: infra.settings.access_request_retention,
+            audit_retention: infra.settings.audit_retention,
             limits: InvitationLimits::of(&infra.settings),
             mail_queue: mail_queue::MailQueue::new(&infra.bus),
             rpc_timeout: infra.settings.rpc_timeout,

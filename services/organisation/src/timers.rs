@@ -42,6 +42,7 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         measure("organisation.group-metrics", |it| Box::pin(groups::metrics::measure(it))),
         measure("organisation.webhook-metrics", |it| Box::pin(webhooks::health::measure(it))),
         invitation_imports::expire::timer(service.clone()),
+        retention::timer(service.clone()),
         prune("feed", |it, now| Box::pin(feed_entry::prune(it, now))),
         prune("removals", |it, now| Box::pin(removal::prune(it, now))),
         prune("removed-applications", |it, now| Box::pin(removed_application::prune(it, now))),

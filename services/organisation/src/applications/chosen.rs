@@ -1,13 +1,20 @@
 //! The client ID and the secrets that the operator can choose for a new application.
 
-use api::organisation::v1::CreateApplicationRequest;
+use api::{
+    identity::v1::{
+        GetServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
+    },
+    organisation::v1::CreateApplicationRequest,
+};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_id};
+use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_client_id, parse_id};
 use sea_orm::entity::prelude::*;
+use tonic::Code;
 
 use crate::{
+    Organisations,
     call::Call,
-    entity::{application, audit_record, organisation, person},
+    entity::{application, audit_fact, audit_record, organisation, person},
     error::Error,
     resource_keys::require_operator,
 };
@@ -48,14 +55,15 @@ impl Chosen {
         now: Time,
     ) -> Result<bool, Error> {
         let has_secret = self.client_secret.is_some() || self.callback_secret.is_some();
-        if self.client_id.is_some() || has_secret {
+        if self.id.is_some() || has_secret {
             require_operator(connection, call, now).await?;
         }
-        let Some(id) = self.client_id else { return Ok(true) };
-        // The audit log is never pruned, so it also knows what earlier releases have removed.
+        let Some(id) = self.id else { return Ok(true) };
+        // The audit log also knows what earlier releases have removed.
         let records = audit_record::Entity::find().filter(audit_record::Column::TargetId.eq(id));
         Ok(!kernel::is_reserved_id(id)
             && records.one(connection).await?.is_none()
+            && audit_fact::about([id]).one(connection).await?.is_none()
             && application::Entity::find_by_id(id).one(connection).await?.is_none()
             && organisation::Entity::find_by_id(id).one(connection).await?.is_none()
             && person::Entity::find_by_id(id).one(connection).await?.is_none())

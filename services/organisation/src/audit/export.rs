@@ -1,9 +1,9 @@
-use api::organisation::v1::{ExportAuditRecordsRequest, ExportAuditRecordsResponse};
+use api::organisation::v1::{AuditFilter, ExportAuditRecordsRequest, ExportAuditRecordsResponse};
 use db::DbErr;
 use futures::stream;
 use kernel::{Fields, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
-use tonic::codegen::BoxStream;
+use tonic::{Status, codegen::BoxStream};
 
 use super::{filter::Filter, names};
 use crate::{
@@ -11,7 +11,7 @@ use crate::{
     call::Call,
     entity::{
         audit_chain,
-        audit_record::{Column, Entity, Model},
+        audit_record::{self, Column, Entity, Model},
         membership,
     },
     error::Error,
@@ -33,17 +33,26 @@ pub(crate) async fn export(
     request: ExportAuditRecordsRequest,
 ) -> Result<BoxStream<ExportAuditRecordsResponse>, Error> {
     let ExportAuditRecordsRequest { filter } = request;
+    let is_whole = filter.as_ref().is_none_or(|it| *it == AuditFilter::default());
     let mut fields = Fields::default();
     let filter = Filter::parse(&mut fields, filter);
     let filter = filter.ok_or(Error::Invalid(fields))?;
     let database = service.database.read();
     filter.require(&service.rights(call, database, filter.place()).await?)?;
+    // In this order, the export includes the pruning record that names its beginning.
+    let after = audit_record::count_pruned(database).await?;
     let head = audit_chain::Entity::find_by_id(1).one(database).await?;
     let end = head.map_or(0, |head| head.sequence);
     let (service, subject) = (service.clone(), call.subject);
-    let export = Export { service, subject, filter, after: 0, end };
-    Ok(Box::pin(stream::try_unfold(export, |mut export| async move {
-        Ok(export.next().await?.map(|answer| (answer, export)))
+    let export = Export { service, subject, filter, after, end };
+    Ok(Box::pin(stream::try_unfold(export, move |mut export| async move {
+        let after = export.after;
+        let answer = export.next().await?;
+        // The gap would look like tampering.
+        if is_whole && after < end && export.is_pruned_beyond(after).await? {
+            return Err(Status::aborted("the audit log was pruned meanwhile: try again"));
+        }
+        Ok(answer.map(|answer| (answer, export)))
     })))
 }
 
@@ -74,6 +83,10 @@ impl Export {
             }
         }
         Ok(None)
+    }
+
+    async fn is_pruned_beyond(&self, sequence: i64) -> Result<bool, Error> {
+        Ok(audit_record::count_pruned(self.service.database.read()).await? > sequence)
     }
 
     async fn batch(&mut self) -> Result<Vec<Model>, DbErr> {

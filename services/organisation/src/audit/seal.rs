@@ -37,7 +37,23 @@ pub(crate) async fn seal(service: &Organisations) -> Result<bool, DbErr> {
     let tx = service.database.begin().await?;
     let chain = audit_chain::lock(&tx).await?;
     let rows = oldest_waiting(BATCH).all(&*tx).await?;
-    let (mut sequence, mut previous_hash) = (chain.sequence, chain.hash);
+    if rows.is_empty() {
+        return Ok(false);
+    }
+    let is_full = rows.len() as u64 == BATCH;
+    append(&tx, chain, rows).await?;
+    tx.commit().await?;
+    Ok(is_full)
+}
+
+/// Stores at least one record at the end of the locked chain.
+pub(super) async fn append(
+    tx: &db::Connection,
+    chain: audit_chain::Model,
+    rows: Vec<Model>,
+) -> Result<(), DbErr> {
+    let mut sequence = chain.sequence;
+    let mut previous_hash = chain.hash;
     let count = rows.len();
     let mut sealed = Vec::with_capacity(count);
     for row in rows {
@@ -47,26 +63,21 @@ pub(crate) async fn seal(service: &Organisations) -> Result<bool, DbErr> {
         row.hash = Some(previous_hash.clone());
         sealed.push(row.into_active_model());
     }
-    if count == 0 {
-        return Ok(false);
-    }
-    // One statement updates the whole batch. All rows exist, so each insert becomes an update of three
-    // columns.
+    // One statement writes the whole batch. For a row that exists, the insert becomes an update of three columns.
     let places = OnConflict::column(Column::Id)
         .update_columns([Column::Sequence, Column::PreviousHash, Column::Hash])
         .action_and_where(Expr::col((Entity, Column::Sequence)).is_null())
         .to_owned();
-    let written = Entity::insert_many(sealed).on_conflict(places).exec_without_returning(&*tx);
+    let written = Entity::insert_many(sealed).on_conflict(places).exec_without_returning(tx);
     let moved = Chains::update_many()
         .col_expr(Chain::Sequence, Expr::value(sequence))
         .col_expr(Chain::Hash, Expr::value(previous_hash))
         .filter(Chain::Sequence.eq(chain.sequence));
     let is_whole = usize::try_from(written.await?).is_ok_and(|written| written == count);
-    if !is_whole || moved.exec(&*tx).await?.rows_affected != 1 {
+    if !is_whole || moved.exec(tx).await?.rows_affected != 1 {
         return Err(DbErr::RecordNotUpdated);
     }
-    tx.commit().await?;
-    Ok(count == usize::try_from(BATCH).unwrap_or(usize::MAX))
+    Ok(())
 }
 
 fn oldest_waiting(limit: u64) -> Select<Entity> {

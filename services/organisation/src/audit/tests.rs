@@ -2,6 +2,7 @@
 
 mod chain;
 mod naming;
+mod pruning;
 mod reading;
 mod recording;
 

@@ -15,7 +15,7 @@ use crate::{
     entity::{
         audit_record, former_subject, group_member,
         invitation::{self, Column, State},
-        membership,
+        membership, pruned_locale,
         repair::{self, Kind},
     },
     grants::bookkeeping,

@@ -2,7 +2,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api::organisation::v1 as proto;
 use kernel::AuditAction;
-use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
+use sea_orm::{
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait, entity::prelude::*,
+    sea_query::UnionType,
+};
+
+use super::audit_fact::{self, Column as Fact, Kind};
 
 /// A record of the audit log: something that was done or refused. It names people only by identifier.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -80,6 +85,12 @@ impl Model {
     }
 }
 
+/// Returns the number of records before the first stored one.
+pub(crate) async fn count_pruned(connection: &db::Connection) -> Result<i64, DbErr> {
+    let first = Entity::find().filter(Column::Sequence.gt(0)).order_by_asc(Column::Sequence);
+    Ok(first.one(connection).await?.and_then(|it| it.sequence).map_or(0, |it| it - 1))
+}
+
 /// Returns the time at which an action was last done to a target in an organisation.
 pub(crate) async fn last_time(
     connection: &db::Connection,
@@ -98,7 +109,7 @@ pub(crate) async fn last_time(
 /// Returns those of the service accounts that are disabled or deleted.
 ///
 /// Only the audit log has this fact here, and every release writes it. The time of the event decides, because events
-/// can change places. Records are never deleted, and a full sync adds those of lost events.
+/// can change places. A full sync adds the records of lost events.
 pub(crate) async fn stopped_accounts(
     connection: &db::Connection,
     accounts: BTreeSet<Uuid>,
@@ -108,16 +119,25 @@ pub(crate) async fn stopped_accounts(
         return Ok(Vec::new());
     }
     let actions = [ServiceAccountsDelete, ServiceAccountsDisable, ServiceAccountsEnable];
-    let records = Entity::find()
+    let pruned = audit_fact::about(accounts.clone())
+        .filter(Fact::Kind.is_in([Kind::AccountStopped, Kind::AccountEnabled]))
+        .select_only()
+        .columns([Fact::At, Fact::RecordId, Fact::TargetId])
+        .expr(Fact::Kind.eq(Kind::AccountStopped));
+    let mut changes = Entity::find()
         .filter(Column::TargetId.is_in(accounts))
         .filter(Column::Action.is_in(actions.map(|it| it.as_str())))
         .filter(Column::TargetKind.eq("service_account"))
-        .order_by_asc(Column::At)
-        .order_by_asc(Column::Id);
-    let records = records.all(connection).await?.into_iter();
-    let mut latest = BTreeMap::from_iter(records.map(|it| (it.target_id, it.action)));
-    latest.retain(|_, action| action.as_str() != ServiceAccountsEnable.as_str());
-    Ok(latest.into_keys().flatten().collect())
+        .select_only()
+        .columns([Column::At, Column::Id, Column::TargetId])
+        .expr(Column::Action.ne(ServiceAccountsEnable.as_str()));
+    QueryTrait::query(&mut changes).union(UnionType::All, pruned.into_query());
+    let mut changes =
+        changes.into_tuple::<(DateTimeUtc, Uuid, Uuid, bool)>().all(connection).await?;
+    changes.sort_unstable();
+    let latest =
+        BTreeMap::from_iter(changes.into_iter().map(|(.., id, is_stopped)| (id, is_stopped)));
+    Ok(latest.into_iter().filter_map(|(id, is_stopped)| is_stopped.then_some(id)).collect())
 }
 
 /// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,
@@ -129,9 +149,10 @@ pub(crate) async fn has_changed_member(
     since: Uuid,
 ) -> Result<bool, DbErr> {
     let chain = super::organisation::chain(connection, organisation).await?;
+    let places = Vec::from_iter(chain.iter().map(|it| it.id).chain([organisation]));
     let is_ended = Column::Action
         .is_in([AuditAction::MembersRemove.as_str(), AuditAction::MembersSuspend.as_str()])
-        .and(Column::OrganisationId.is_in(chain.iter().map(|it| it.id).chain([organisation])));
+        .and(Column::OrganisationId.is_in(places.clone()));
     let is_set = Column::Action
         .is_in([AuditAction::MembersCreate.as_str(), AuditAction::MembersUpdate.as_str()])
         .and(Column::OrganisationId.eq(organisation));
@@ -140,5 +161,9 @@ pub(crate) async fn has_changed_member(
         .filter(Column::Id.gt(since))
         .filter(is_ended.or(is_set))
         .filter(Column::Refusal.eq(""));
-    Ok(records.one(connection).await?.is_some())
+    let was_ended = Fact::Kind.eq(Kind::MemberEnded).and(Fact::OrganisationId.is_in(places));
+    let was_set = Fact::Kind.eq(Kind::MemberSet).and(Fact::OrganisationId.eq(organisation));
+    let pruned =
+        audit_fact::about([person]).filter(Fact::RecordId.gt(since)).filter(was_ended.or(was_set));
+    Ok(records.one(connection).await?.is_some() || pruned.one(connection).await?.is_some())
 }

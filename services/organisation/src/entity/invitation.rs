@@ -12,7 +12,7 @@ use sea_orm::{
     sea_query::{LockBehavior, LockType},
 };
 
-use super::{queued_mail, role};
+use super::{pruned_locale, queued_mail, role};
 use crate::domain::{rights::GrantorKind, validity::Validity};
 
 pub(crate) use cover::{Cover, find_covered, has_offered_roles};
@@ -264,7 +264,10 @@ pub(crate) async fn language_of(
         .filter(Column::State.eq(State::Accepted))
         .filter(Column::Locale.ne(""))
         .order_by_desc(Column::Id);
-    accepted.into_tuple().one(connection).await
+    if let Some(locale) = accepted.into_tuple::<String>().one(connection).await? {
+        return Ok(Some(locale));
+    }
+    Ok(pruned_locale::Entity::find_by_id(invitee).one(connection).await?.map(|it| it.locale))
 }
 
 /// How many invitations a timer handles in one transaction.

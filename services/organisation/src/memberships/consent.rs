@@ -119,7 +119,7 @@ impl Addition<'_> {
             && !self.has_left(connection, usable.application.organisation_id).await?)
     }
 
-    /// Returns true if the person has left an organisation, or one below it. The audit log knows that for ever.
+    /// Returns true if the person has left an organisation, or one below it. Audit records outlast a sign-up.
     async fn has_left(&self, connection: &db::Connection, top: Uuid) -> Result<bool, DbErr> {
         use audit_record::Column;
         let departures = audit_record::Entity::find()

@@ -8,12 +8,15 @@ use std::collections::HashMap;
 use anyhow::{Context as _, ensure};
 use api::organisation::v1::AuditRecord;
 use kernel::{Duration, Time, first_id, parse_id};
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::plan::{Plan, time_of};
 use crate::{
     audit::chain::{Head, Verifier},
-    entity::audit_record::{Column, Entity},
+    entity::{
+        audit_record::{self, Column, Entity},
+        directory,
+    },
 };
 
 /// Lost changes that `usher after-restore` reads from one audit export.
@@ -31,6 +34,10 @@ pub struct Export {
     pub ends_at: Time,
     /// The number of its records that the database lacks.
     pub lost: u64,
+    /// The number of records that the export or the database has pruned. They are not compared.
+    pruned: i64,
+    /// The hash of the last of them, according to the export.
+    pruned_hash: Vec<u8>,
     pub(super) plan: Plan,
 }
 
@@ -40,7 +47,11 @@ impl Export {
         database: &db::Connection,
         records: &mut dyn Iterator<Item = anyhow::Result<AuditRecord>>,
     ) -> anyhow::Result<Self> {
-        let mut export = Self::default();
+        let pruned = audit_record::count_pruned(database).await?;
+        let mut export = Self { pruned, ..Self::default() };
+        // The records of their creation may be pruned.
+        let directories = directory::Entity::find().select_only().column(directory::Column::Id);
+        export.plan.directories.extend(directories.into_tuple::<Uuid>().all(database).await?);
         let mut verifier = Verifier::default();
         loop {
             let batch = (&mut *records).take(BATCH).collect::<anyhow::Result<Vec<_>>>()?;
@@ -49,9 +60,10 @@ impl Export {
             }
             let verified = batch.iter().try_for_each(|record| verifier.next(record));
             verified.context("the export is filtered or damaged")?;
+            export.pruned = pruned.max(verifier.skipped());
             export.add(database, batch).await?;
         }
-        export.head = verifier.head();
+        export.head = verifier.finish().context("the export is filtered or damaged")?;
         export.require_to_continue(database).await?;
 
         let earliest = export.plan.entries.values().map(|it| it.at).min();
@@ -76,6 +88,12 @@ impl Export {
             rows.into_iter().map(|it| (it.id.to_string(), it)).collect();
         for record in batch {
             let sequence = record.sequence;
+            if sequence <= self.pruned {
+                continue;
+            }
+            if sequence == self.pruned + 1 {
+                self.pruned_hash.clone_from(&record.previous_hash);
+            }
             let row = stored.remove(&record.id);
             ensure!(row.is_some() || sequence > 1, "the export is of another installation");
             self.lost += u64::from(row.is_none());
@@ -96,9 +114,21 @@ impl Export {
     async fn require_to_continue(&self, database: &db::Connection) -> anyhow::Result<()> {
         ensure!(self.head.sequence > 0, "the export is empty");
         let last = self.plan.last_id;
-        let until_then = Entity::find().filter(Column::Id.lte(last)).count(database).await?;
+        let hash = || self.pruned_hash.clone();
+        let link =
+            Entity::find().filter(Column::Sequence.is_in([self.pruned, self.pruned + 1])).filter(
+                Condition::any().add(Column::Hash.eq(hash())).add(Column::PreviousHash.eq(hash())),
+            );
         ensure!(
-            until_then + self.lost == self.head.sequence.unsigned_abs(),
+            self.pruned == 0 || link.one(database).await?.is_some(),
+            "the export is of another installation, or the records between it and the backup are pruned"
+        );
+        let compared =
+            Condition::any().add(Column::Sequence.is_null()).add(Column::Sequence.gt(self.pruned));
+        let until_then =
+            Entity::find().filter(Column::Id.lte(last)).filter(compared).count(database).await?;
+        ensure!(
+            until_then + self.lost == self.head.sequence.abs_diff(self.pruned),
             "the export does not continue the backup's audit log: it lacks some of its records"
         );
         ensure!(

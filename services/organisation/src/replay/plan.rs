@@ -16,7 +16,7 @@ use crate::entity::invitation;
 pub(super) struct Plan {
     pub entries: BTreeMap<Loss, Entry>,
     /// All directories so far. A record does not tell them from service accounts.
-    directories: BTreeSet<Uuid>,
+    pub directories: BTreeSet<Uuid>,
     /// The newest identifier in the export. Records with a later one were written after the restore.
     pub last_id: Uuid,
 }

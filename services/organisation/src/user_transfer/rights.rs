@@ -16,7 +16,11 @@ use crate::{
     change::Change,
     consequences::{self, Cause},
     domain::role::{Role, Roles},
-    entity::{audit_record, imported_membership, membership, organisation::PLATFORM},
+    entity::{
+        audit_fact::{self, Column as Fact, Kind},
+        audit_record, imported_membership, membership,
+        organisation::PLATFORM,
+    },
     error::Error,
     grants::{Grant, Grantor, Holding, Member, MemberKey, NewMember},
 };
@@ -58,12 +62,19 @@ impl Rights {
         let unknown =
             keys.into_iter().filter(|it| !members.contains(it) && !imported.contains_key(it));
         let subjects = Vec::from_iter(unknown.map(|(subject, _)| subject));
+        let pruned =
+            by_keys::<audit_fact::Entity, _>(connection, &[Fact::TargetId], subjects.clone())
+                .filter(Fact::Kind.is_in([Kind::Member, Kind::MemberSet, Kind::MemberEnded]));
         let ended = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], subjects)
             .filter(Audit::TargetKind.eq("membership"))
             .filter(Audit::OrganisationId.is_not_null())
             .select_only()
             .columns([Audit::TargetId, Audit::OrganisationId]);
-        let ended = HashSet::from_iter(ended.into_tuple::<MemberKey>().all(connection).await?);
+        let mut ended =
+            HashSet::<_>::from_iter(ended.into_tuple::<MemberKey>().all(connection).await?);
+        ended.extend(
+            pruned.all(connection).await?.iter().map(|it| (it.target_id, it.organisation_id)),
+        );
         Ok(Self { members, ended, imported, ..Self::default() })
     }
 
@@ -130,6 +141,9 @@ impl Rights {
         let detail = format!("source={source}");
         let unchanged = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Unchanged);
         let unchanged = Vec::from_iter(unchanged.map(|(user, _)| *user));
+        let pruned =
+            by_keys::<audit_fact::Entity, _>(connection, &[Fact::TargetId], unchanged.clone())
+                .filter(Fact::Kind.eq(Kind::UserImported));
         let times = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], unchanged)
             .filter(Audit::Action.eq(AuditAction::UsersImport.as_str()))
             .filter(Audit::Details.eq(detail.as_str()))
@@ -137,7 +151,8 @@ impl Rights {
             .columns([Audit::TargetId, Audit::At])
             .order_by_asc(Audit::At);
         let times = times.into_tuple::<(Uuid, Time)>().all(connection).await?;
-        let latest: HashMap<_, _> = times.into_iter().collect();
+        let pruned = pruned.all(connection).await?.into_iter().map(|it| (it.target_id, it.at));
+        let latest: HashMap<_, _> = pruned.chain(times).collect();
         for (user, entry) in entries {
             if latest.get(user).is_none_or(|at| Some(*at) < entry.written_at) {
                 let record = Record::of("user", *user, PLATFORM);

@@ -53,6 +53,12 @@ pub(crate) async fn delete_provisional(tx: &db::Connection, ids: Vec<Uuid>) -> R
     Ok(())
 }
 
+/// Deletes locked invitations. Their resource keys stay, so that `usher apply` does not invite again.
+pub(crate) async fn delete(tx: &db::Connection, ids: Vec<Uuid>) -> Result<(), DbErr> {
+    feed_queue::add_invitations(tx, ids.clone()).await?;
+    Entity::delete_many().filter(Column::Id.is_in(ids)).exec(tx).await.map(drop)
+}
+
 impl Update<Entity> {
     /// Lets the values and the conditions read another table.
     pub(crate) fn join(mut self, table: TableRef) -> Self {

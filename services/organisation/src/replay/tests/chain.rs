@@ -1,18 +1,22 @@
 use api::organisation::v1::AuditRecord;
-use kernel::{AuditAction, Uuid};
+use kernel::{AuditAction, Duration, Uuid};
 use testkit::TestInfra;
 
 use super::{export, read};
 use crate::{
     audit::{
-        chain::hash,
+        chain::{hash, hexadecimal},
+        prune::prune,
         write::{Record, insert, usher_row},
     },
     entity::audit_record::Model,
     testing::TestService,
 };
 
-testkit::on_both_databases!(only_an_export_that_continues_the_backup_is_read);
+testkit::on_both_databases!(
+    only_an_export_that_continues_the_backup_is_read,
+    an_export_is_read_if_either_side_has_pruned
+);
 
 fn chain(rows: &[&Model]) -> Vec<AuditRecord> {
     let mut records: Vec<AuditRecord> = Vec::new();
@@ -64,4 +68,29 @@ async fn only_an_export_that_continues_the_backup_is_read(test_infra: TestInfra)
     assert_ne!(export(&fixture).await[1].hash, good[1].hash);
     expect(good, "2 lost").await;
     expect(export(&fixture).await, "newer than the restore").await;
+}
+
+async fn an_export_is_read_if_either_side_has_pruned(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.halt().await;
+    let row = |action, record| usher_row(&fixture.service, action, record, fixture.now());
+    let erasure = |id| Record::of("user", Uuid::from_u128(id), Uuid::nil());
+    let [first, second, lost] = &[1, 2, 3].map(|id| row(AuditAction::UsersErase, erasure(id)));
+    insert(fixture.service.database.write(), vec![first.clone(), second.clone()]).await.unwrap();
+    export(&fixture).await;
+    let whole = chain(&[first, second, lost]);
+    let without = |count: usize| {
+        let detail = format!("last_removed={count}:{}", hexadecimal(&whole[count - 1].hash));
+        let pruning = row(AuditAction::AuditPrune, Record::default().detail(detail));
+        chain(&[first, second, lost, &pruning]).split_off(count)
+    };
+    for count in [1, 2] {
+        assert_eq!(read(&fixture, &without(count), false).await.unwrap().export.lost, 2);
+    }
+    let gap = read(&fixture, &without(3), false).await.err().unwrap();
+    assert!(format!("{gap:#}").contains("are pruned"), "{gap:#}");
+
+    fixture.pass(Duration::days(1));
+    prune(&fixture.service, fixture.now()).await.unwrap();
+    assert_eq!(read(&fixture, &whole, false).await.unwrap().export.lost, 1);
 }
