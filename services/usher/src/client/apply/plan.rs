@@ -220,6 +220,20 @@ impl Remote {
         problems: &mut Problems,
     ) -> anyhow::Result<Step> {
         let current = self.read(entry).await?;
+        // The key of an invitation outlives it.
+        if current.is_none()
+            && matches!(entry.kind, Kind::Invitation | Kind::Person)
+            && let Some(id) = self.id(entry.kind, entry.key())
+        {
+            return Ok(Step {
+                name: entry.name.clone(),
+                action: Action::Unchanged,
+                id: Some(id),
+                changes: Vec::new(),
+                note: Some("the invitation was pruned, and is not sent again".to_owned()),
+                impact: None,
+            });
+        }
         if current.is_none() || entry.kind.update().is_some() {
             for roles in self.unknown_roles(file, entry).await? {
                 problems.at(entry, roles.path, roles.description);
