@@ -1340,6 +1340,7 @@ history-users-sign-out = { $who } hat { $whom } überall abgemeldet.
 history-users-unlock = { $who } hat die Anmeldesperre von { $whom } aufgehoben.
 history-users-send-password-reset = { $who } hat { $whom } einen Link für ein neues Passwort gesendet.
 history-users-import = { $who } hat { $whom } aus einem anderen System importiert.
+history-root-exported = { $who } hat die Personen von { $thing } exportiert.
 history-users-export = { $who } hat alle Personen exportiert.
 history-platform-restore = { $who } hat nach der Wiederherstellung einer Sicherung alle Sitzungen beendet.
 history-users-dispose = { $who } hat ein Konto entfernt, das nie benutzt wurde.

@@ -1340,6 +1340,7 @@ history-users-sign-out = { $who } signed { $whom } out everywhere.
 history-users-unlock = { $who } lifted the lockout of { $whom }.
 history-users-send-password-reset = { $who } sent { $whom } a password reset link.
 history-users-import = { $who } imported { $whom } from another system.
+history-root-exported = { $who } exported the people of { $thing }.
 history-users-export = { $who } exported all people.
 history-platform-restore = { $who } ended all sessions after a restore from a backup.
 history-users-dispose = { $who } removed an account that was never used.

@@ -1,44 +1,68 @@
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
+use anyhow::{Context as _, ensure};
 use db::{DbErr, by_keys, resource_keys};
 use kernel::{AuditAction, Uuid};
 use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
+    ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _, QueryOrder as _,
+    QuerySelect as _,
 };
 use service::Infra;
 use transfer::{Membership, Organisation, Person, Record, Role};
 
+use super::catalogue::Catalogue;
 use crate::{
     Organisations, TABLES, audit,
     domain::role::BuiltIn,
     entity::{
-        application, application_access, former_subject, lapsed_membership,
+        ancestor, application, application_access, former_subject, lapsed_membership,
         membership::{self, State},
         membership_role,
         organisation::{self, PLATFORM},
-        role,
+        role, root_deletion,
     },
     grants::MemberKey,
 };
 
 const PAGE: u64 = 500;
 
-/// Reads organisations, roles and rights. Archived organisations give no rights, and are left out.
+/// Reads organisations, roles and rights. Archived organisations are left out, unless archived with the chosen root.
 pub struct Exporter {
     service: Organisations,
     /// The key or the identifier of each organisation and application in the export.
     references: HashMap<Uuid, String>,
+    /// The only root to export. `None` for the whole platform.
+    root: Option<Uuid>,
+    /// The sources whose subjects the exported applications use.
+    subject_sources: HashSet<String>,
 }
 
 impl Exporter {
-    /// Prepares an export, and records it in the audit log.
-    pub async fn open(infra: &Infra, has_credentials: bool) -> anyhow::Result<Self> {
+    /// Prepares an export, and records it in the audit log. `root` is the key or the identifier of the only root.
+    pub async fn open(
+        infra: &Infra,
+        has_credentials: bool,
+        root: Option<&str>,
+    ) -> anyhow::Result<Self> {
         let service = Organisations::new(infra, infra.tables(&TABLES).await?)?;
+        let root = match root {
+            Some(reference) => Some(find_root(service.database.read(), reference).await?),
+            None => None,
+        };
         let change = service.begin_as_usher(AuditAction::UsersExport).await?;
-        let record = audit::write::Record::of("organisation", PLATFORM, PLATFORM);
+        let record = match root {
+            Some(id) => audit::write::Record::of("organisation", id, id).detail("scope=root"),
+            None => audit::write::Record::of("organisation", PLATFORM, PLATFORM),
+        };
         change.record(record.detail(format!("credentials={has_credentials}"))).await?;
         change.commit_as_usher().await?;
-        Ok(Self { service, references: [(PLATFORM, transfer::PLATFORM.to_owned())].into() })
+        let platform = root.is_none().then(|| (PLATFORM, transfer::PLATFORM.to_owned()));
+        Ok(Self {
+            service,
+            references: HashMap::from_iter(platform),
+            root,
+            subject_sources: HashSet::new(),
+        })
     }
 
     /// Writes the organisations, each after its parent, and then the roles. Call it before [`Self::add_rights`].
@@ -48,12 +72,19 @@ impl Exporter {
     ) -> anyhow::Result<()> {
         let database = self.service.database.clone();
         let connection = database.read();
+        let is_open = Condition::any()
+            .add(organisation::Column::ArchivedBy.is_null())
+            .add_option(self.root.map(|id| organisation::Column::ArchivedBy.eq(id)));
         for depth in 1.. {
             let mut after = Uuid::nil();
             loop {
                 let page = organisation::Entity::find()
                     .filter(organisation::Column::Depth.eq(depth))
-                    .filter(organisation::Column::ArchivedBy.is_null())
+                    .filter(ancestor::is_within(
+                        organisation::Column::Id,
+                        self.root.unwrap_or(PLATFORM),
+                    ))
+                    .filter(is_open.clone())
                     .filter(organisation::Column::Id.gt(after));
                 let page = page.order_by_asc(organisation::Column::Id).limit(PAGE);
                 let page = page.all(connection).await?;
@@ -67,11 +98,20 @@ impl Exporter {
         }
 
         let applications = application::Entity::find().select_only();
-        let applications =
-            applications.columns([application::Column::Id, application::Column::OrganisationId]);
-        let applications = applications.into_tuple::<(Uuid, Uuid)>().all(connection).await?;
-        let is_exported = |(id, owner)| self.references.contains_key(&owner).then_some(id);
-        let ids = Vec::from_iter(applications.into_iter().filter_map(is_exported));
+        let applications = applications.columns([
+            application::Column::Id,
+            application::Column::OrganisationId,
+            application::Column::SubjectSource,
+        ]);
+        let mut ids = Vec::new();
+        for (id, owner, source) in
+            applications.into_tuple::<(Uuid, Uuid, String)>().all(connection).await?
+        {
+            if self.references.contains_key(&owner) {
+                ids.push(id);
+                self.subject_sources.insert(source);
+            }
+        }
         for part in ids.chunks(PAGE as usize) {
             self.add_references(part.to_vec()).await?;
         }
@@ -121,6 +161,42 @@ impl Exporter {
             person.memberships.sort_by(|a, b| a.organisation.cmp(&b.organisation));
         }
         Ok(lines)
+    }
+
+    /// Keeps only the members of the chosen root, if there is one. Call it after [`Self::add_rights`].
+    ///
+    /// Returns how many of them also belong to another root or the platform. Their credentials would open those too,
+    /// so they are removed, as are the former subjects that no exported application uses.
+    pub async fn restrict_to_root(
+        &self,
+        people: &mut Vec<(Uuid, Person)>,
+    ) -> anyhow::Result<usize> {
+        let Some(root) = self.root else { return Ok(0) };
+        let connection = self.service.database.read();
+        let ids = Vec::from_iter(people.iter().map(|(id, _)| *id));
+        let subject = [membership::Column::SubjectId];
+        let rows = by_keys::<membership::Entity, _>(connection, &subject, ids)
+            .select_only()
+            .columns([membership::Column::SubjectId, membership::Column::OrganisationId])
+            .expr(ancestor::is_within(membership::Column::OrganisationId, root));
+        let mut members = HashSet::new();
+        let mut elsewhere = HashSet::new();
+        for (id, place, is_inside) in
+            rows.into_tuple::<(Uuid, Uuid, bool)>().all(connection).await?
+        {
+            if !is_inside {
+                elsewhere.insert(id);
+            } else if self.references.contains_key(&place) {
+                members.insert(id);
+            }
+        }
+        people.retain(|(id, _)| members.contains(id));
+        for (_, person) in people.iter_mut().filter(|(id, _)| elsewhere.contains(id)) {
+            person.password_hash.0.clear();
+            person.lost_factors.extend(person.totp.drain(..).map(|_| "totp".to_owned()));
+            person.former_subjects.retain(|source, _| self.subject_sources.contains(source));
+        }
+        Ok(members.intersection(&elsewhere).count())
     }
 
     /// Removes the memberships without a direct role, for which an import would grant the default role.
@@ -249,4 +325,16 @@ impl Exporter {
         self.references.extend(keys.await?.into_iter().map(|it| (it.resource_id, it.key)));
         Ok(())
     }
+}
+
+async fn find_root(connection: &db::Connection, reference: &str) -> anyhow::Result<Uuid> {
+    let none = Catalogue::default();
+    let catalogue = Catalogue::read(connection, &none, [reference].into(), HashSet::new()).await?;
+    let found = catalogue.find_chain(reference).and_then(<[_]>::first);
+    let found =
+        found.with_context(|| format!("no organisation has the key or ID {reference:?}"))?;
+    ensure!(found.depth == 1, "the organisation {reference:?} is not a root");
+    let deletion = root_deletion::Entity::find_by_id(found.id).one(connection).await?;
+    ensure!(deletion.is_none_or(|it| it.attempted_at.is_none()), "{reference:?} is partly deleted");
+    Ok(found.id)
 }

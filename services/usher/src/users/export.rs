@@ -21,12 +21,15 @@ pub struct ExportOptions {
     /// Include password hashes and TOTP secrets.
     #[arg(long)]
     credentials: bool,
+    /// Only this root, which may be archived. People who also belong elsewhere are exported without credentials.
+    #[arg(long, value_name = "KEY_OR_ID")]
+    organisation: Option<String>,
     #[command(flatten)]
     databases: Databases,
 }
 
 pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
-    let ExportOptions { file, credentials, databases } = options;
+    let ExportOptions { file, credentials, organisation: root, databases } = options;
     let name = || file.display().to_string();
     ensure!(file.symlink_metadata().is_err(), "{} exists", name());
     let infra = databases.open(None).await?;
@@ -39,18 +42,20 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
         serde_json::to_writer(&mut out, &record)?;
         anyhow::Ok(out.write_all(b"\n")?)
     };
-    let mut rights = organisation::Exporter::open(&infra, credentials).await?;
+    let mut rights = organisation::Exporter::open(&infra, credentials, root.as_deref()).await?;
     rights.catalogue(&mut write).await?;
     let mut count = 0;
+    let mut shared = 0;
     loop {
         let mut people = accounts.next_page().await?;
         if people.is_empty() {
             break;
         }
-        count += people.len();
         for omission in rights.add_rights(&mut people).await? {
             println!("Left out with a membership that rests on groups: {omission}");
         }
+        shared += rights.restrict_to_root(&mut people).await?;
+        count += people.len();
         let mut lines = people.into_iter().flat_map(|(_, person)| lines_of(person));
         lines.try_for_each(|line| write(Record::Person(Box::new(line))))?;
     }
@@ -58,6 +63,11 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
     written.as_file().sync_all().with_context(name)?;
     written.persist_noclobber(&file).with_context(name)?;
     println!("Exported {count} people to {}.", name());
+    if credentials && root.is_some() {
+        println!(
+            "People without credentials, as they also belong to another root or the platform: {shared}"
+        );
+    }
     Ok(())
 }
 

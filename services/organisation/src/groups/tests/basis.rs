@@ -221,7 +221,7 @@ async fn the_export_names_the_suspensions_and_the_access_that_it_leaves_out(test
     }
     trust.leave(&group, &bob).await;
 
-    let mut exporter = Exporter::open(&trust.fixture.test_infra.infra, false).await.unwrap();
+    let mut exporter = Exporter::open(&trust.fixture.test_infra.infra, false, None).await.unwrap();
     exporter.catalogue(|_| Ok(())).await.unwrap();
     let mut people = [&ada, &bob, &eve]
         .map(|it| (it.id, transfer::Person { email: it.email.clone(), ..Default::default() }));

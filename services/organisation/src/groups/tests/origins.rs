@@ -69,7 +69,7 @@ async fn only_a_directly_granted_role_is_exported_and_outlives_the_group(test_in
     assert_eq!(trust.held(&ada).await, "admin* user app:chief* app:user");
     assert_eq!(trust.held(&bob).await, "admin* user* app:chief* app:user*");
 
-    let mut exporter = Exporter::open(&trust.fixture.test_infra.infra, false).await.unwrap();
+    let mut exporter = Exporter::open(&trust.fixture.test_infra.infra, false, None).await.unwrap();
     exporter.catalogue(|_| Ok(())).await.unwrap();
     let mut people = [ada.id, bob.id].map(|id| (id, transfer::Person::default()));
     exporter.add_rights(&mut people).await.unwrap();

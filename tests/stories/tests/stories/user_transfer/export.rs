@@ -89,3 +89,63 @@ fn comparable(mut lines: Vec<Value>) -> Vec<Value> {
     lines.sort_by_key(Value::to_string);
     lines
 }
+
+super::at_both_sites!(
+    #[long]
+    one_root_is_exported_without_anything_of_other_tenants
+);
+
+async fn one_root_is_exported_without_anything_of_other_tenants(from: Site) {
+    let member = |subject: &str, name: &str, places: &[&str]| {
+        let role = |place: &str| if place == "@platform" { "auditor" } else { "owner" };
+        let all = places.iter().map(|it| json!({ "organisation": it, "roles": [role(it)] }));
+        let further = json!({ "totp": [{ "secret": TOTP }], "memberships": Vec::from_iter(all) });
+        person(subject, name, further)
+    };
+    let root = "0b0c6f0e-8d0a-4d0f-9a53-0e7c1c1f6a02";
+    from.write(&[
+        json!({ "type": "organisation", "id": root, "key": "north", "display_name": "North" }),
+        json!({ "type": "organisation", "key": "school", "parent": "north", "display_name": "School" }),
+        json!({ "type": "role", "organisation": "acme", "key": "clerk", "permissions": ["organisations.read"] }),
+        member("1", "ada", &["north", "school"]),
+        member("acme-2", "bob", &["school", "acme"]),
+        member("3", "staff", &["north", "@platform"]),
+        member("4", "stranger", &["acme"]),
+        person("5", "olga", json!({ "memberships": [{ "organisation": "north", "roles": ["owner"] }] })),
+    ]);
+    assert!(from.run(&[]).await.contains(" 0 refused"));
+    let has_nothing_foreign = |text: &str| {
+        for word in ["acme", "wiki", "clerk", "stranger", "@platform", OWNER] {
+            assert!(!text.to_lowercase().contains(word), "{word}: {text}");
+        }
+    };
+
+    let olga = from.platform.anonymous();
+    let cookie = olga.sign_in_at_the_page("olga@example.com", PASSWORD).await;
+    let path = format!("/organisations/{root}/members.csv?below=yes");
+    let list = olga.open_with_cookie(&path, &cookie).await;
+    assert!(list.contains("bob@example.com") && !list.contains("saltsalt"), "{list}");
+    has_nothing_foreign(&list);
+
+    for wrong in ["", "school", "@platform"] {
+        let mut refused = from.start(&["export", "out.jsonl", "--organisation", wrong], &[]);
+        assert_eq!(refused.exit().await.code(), Some(1), "{wrong}");
+    }
+    from.owner
+        .patch(&format!("/api/organisations/{root}"), &json!({ "archived": true }))
+        .await
+        .expect(200);
+    let mut process =
+        from.start(&["export", "out.jsonl", "--organisation", "north", "--credentials"], &[]);
+    assert!(process.exit().await.success(), "{}", process.stderr());
+    let printed = process.stdout();
+    assert!(printed.contains("Exported 4 people") && printed.contains("platform: 2"), "{printed}");
+    let text = fs::read_to_string(from.path("out.jsonl")).unwrap();
+    has_nothing_foreign(&text);
+    assert_eq!(["password_hash", TOTP].map(|it| text.matches(it).count()), [2, 1], "{text}");
+
+    let to = Site::on_sqlite().await;
+    fs::write(to.path("in.jsonl"), text).unwrap();
+    let output = to.run(&["--source", "usher", "--allow-lost-factors"]).await;
+    assert!(output.contains(" 0 refused"), "{output}");
+}

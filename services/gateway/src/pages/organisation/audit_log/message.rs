@@ -139,6 +139,9 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("group", GroupsUpdate, _) if record.actor_kind() == ActorKind::Usher => {
             "history-group-erased"
         }
+        ("organisation", UsersExport, _) if detail(record, "scope") == "root" => {
+            "history-root-exported"
+        }
         ("organisation", InvitationsImport, _) => "history-accounts-told",
         ("organisation", OrganisationsMove, _)
             if detail(record, "to") == Uuid::nil().to_string() =>
