@@ -18,6 +18,7 @@
 //! PostgreSQL, create indexes without `CONCURRENTLY`, which cannot run in a transaction.
 
 mod backup;
+mod copy;
 mod encoding;
 mod format_0;
 mod in_use;
@@ -32,6 +33,7 @@ use std::pin::Pin;
 use sea_orm::DbErr;
 
 use crate::Engine;
+pub use copy::copy;
 pub use encoding::encoding_warning;
 pub use in_use::is_in_use;
 pub use older::{

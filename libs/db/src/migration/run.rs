@@ -168,7 +168,7 @@ async fn migrate_once(
     Ok(Migration { service, from: changed?, to: tables.newest(), kept })
 }
 
-/// Applies all missing steps in one transaction. Returns the format before.
+/// Migrates in one transaction. Returns the format before.
 async fn change(
     database: &Database,
     tables: &Tables,
@@ -177,36 +177,55 @@ async fn change(
     let engine = database.engine();
     let tx = database.begin().await?;
     if engine == Engine::Postgres {
-        let schema = tables.service;
-        lock_schema(&tx, schema, OTHER_MIGRATION_TIMEOUT).await?;
-        let prepare = format!(
-            "SET LOCAL statement_timeout = 0;
-             CREATE SCHEMA IF NOT EXISTS \"{schema}\";
-             SET LOCAL lock_timeout = '{}s'",
-            LOCK_TIMEOUT.as_secs()
-        );
-        tx.execute_unprepared(&prepare).await.map_err(login::explain)?;
+        prepare_schema(&tx, tables.service).await?;
     }
-    let from = Stored::read(&tx, engine, tables).await?.format();
-    match from {
-        None => create_first(&tx, engine, tables).await?,
-        Some(0) => {
-            format_0::move_old_tables(&tx, engine, tables).await?;
-            create_first(&tx, engine, tables).await?;
-            format_0::fill(&tx, engine, tables).await?;
-        }
-        Some(_) => {}
-    }
-    for format in from.unwrap_or(1).max(1) + 1..=tables.newest() {
-        let (sql, oldest_reader) = tables.step(format, engine);
-        run(&tx, &sql).await?;
-        stored::insert_step(&tx, format, &sql, version, oldest_reader).await?;
-    }
+    let from = apply_steps(&tx, engine, tables, version).await?;
     if engine == Engine::Sqlite {
         check_references(&tx).await?;
     }
     fault::point("before-migration-commit");
     tx.commit().await?;
+    Ok(from)
+}
+
+/// Locks a PostgreSQL schema, and creates it if it is missing.
+pub(super) async fn prepare_schema(
+    tx: &crate::Transaction,
+    schema: &str,
+) -> Result<(), MigrationError> {
+    lock_schema(tx, schema, OTHER_MIGRATION_TIMEOUT).await?;
+    let prepare = format!(
+        "SET LOCAL statement_timeout = 0;
+         CREATE SCHEMA IF NOT EXISTS \"{schema}\";
+         SET LOCAL lock_timeout = '{}s'",
+        LOCK_TIMEOUT.as_secs()
+    );
+    tx.execute_unprepared(&prepare).await.map_err(login::explain)?;
+    Ok(())
+}
+
+/// Applies all missing steps. Returns the format before.
+pub(super) async fn apply_steps(
+    tx: &crate::Transaction,
+    engine: Engine,
+    tables: &Tables,
+    version: &str,
+) -> Result<Option<i32>, MigrationError> {
+    let from = Stored::read(tx, engine, tables).await?.format();
+    match from {
+        None => create_first(tx, engine, tables).await?,
+        Some(0) => {
+            format_0::move_old_tables(tx, engine, tables).await?;
+            create_first(tx, engine, tables).await?;
+            format_0::fill(tx, engine, tables).await?;
+        }
+        Some(_) => {}
+    }
+    for format in from.unwrap_or(1).max(1) + 1..=tables.newest() {
+        let (sql, oldest_reader) = tables.step(format, engine);
+        run(tx, &sql).await?;
+        stored::insert_step(tx, format, &sql, version, oldest_reader).await?;
+    }
     Ok(from)
 }
 

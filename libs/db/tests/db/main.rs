@@ -1,5 +1,6 @@
 //! Tests of the database layer, on both engines.
 
+mod copy;
 mod event_log;
 mod failover;
 mod idempotency;
