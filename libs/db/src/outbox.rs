@@ -258,6 +258,12 @@ pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
     Ok(())
 }
 
+/// Makes all waiting events due for another bus, which neither releases the old claims nor continues their attempts.
+pub async fn hand_over(database: &Database) -> Result<(), DbErr> {
+    let update = "UPDATE outbox SET available_at = created_at, attempts = 0 WHERE dead IS NULL";
+    database.write().execute_unprepared(update).await.map(drop)
+}
+
 /// Makes the events due now whose leases end at exactly these times.
 pub async fn release_leases(database: &Database, ends: &[Time], now: Time) -> Result<(), DbErr> {
     Entity::update_many()

@@ -69,6 +69,10 @@ enum Command {
         /// startup.
         #[arg(long)]
         data_dir: Option<PathBuf>,
+        /// Copy the data folder of a stopped `usher up` into the empty PostgreSQL database in database_url, and compare
+        /// the result. The folder is not changed.
+        #[arg(long, value_name = "FOLDER", conflicts_with = "data_dir")]
+        from_data_dir: Option<PathBuf>,
         /// TOML settings file. Environment variables override it.
         #[arg(long, env = "USHER_CONFIG")]
         config: Option<PathBuf>,
@@ -287,7 +291,10 @@ impl Cli {
             Command::Up(options) => up::up(options).await,
             Command::Demo => demo::demo().await,
             Command::Serve { service, config } => serve::serve(service.into(), config).await,
-            Command::Migrate { dry_run, data_dir, config } => {
+            Command::Migrate { dry_run, from_data_dir: Some(folder), config, .. } => {
+                Box::pin(migrate::copy::copy(&folder, dry_run, config.as_deref())).await
+            }
+            Command::Migrate { dry_run, data_dir, from_data_dir: None, config } => {
                 migrate::migrate(dry_run, data_dir.as_deref(), config.as_deref()).await
             }
             Command::AfterRestore(options) => after_restore::run(options).await,

@@ -36,6 +36,15 @@ pub(crate) fn is_held_by_older(data_dir: &Path) -> bool {
         && matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock))
 }
 
+/// Keeps `usher up` from starting on a data folder while the returned file is open. Writes nothing.
+pub(crate) fn lock_to_read(data_dir: &Path) -> anyhow::Result<Option<File>> {
+    let Ok(file) = File::open(data_dir.join(NAME)) else { return Ok(None) };
+    if matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)) {
+        bail!("{} is in use: stop `usher up` first", data_dir.display());
+    }
+    Ok(Some(file))
+}
+
 /// The lock on a data folder.
 #[derive(Debug)]
 pub(crate) struct Lock(File);

@@ -1,5 +1,7 @@
 //! `usher migrate`: database schema migrations.
 
+pub(crate) mod copy;
+
 use std::{fs, path::Path, time::Duration};
 
 use anyhow::ensure;
@@ -10,7 +12,7 @@ use db::{
 use kernel::Clock;
 use service::{Infra, ProcessKind, RawSettings, Settings};
 
-use crate::VERSION;
+use crate::{VERSION, up::DEFAULT_DATA_DIR};
 
 /// The tables of every service.
 pub(crate) const TABLES: [Tables; 3] =
@@ -40,6 +42,7 @@ pub async fn migrate(
     let settings = Settings::parse(&raw, ProcessKind::Migrate)?;
     let url = settings.database_url.clone();
     url.warnings().iter().for_each(|warning| eprintln!("usher: {warning}"));
+    copy::warn_of_unused_data(Path::new(DEFAULT_DATA_DIR), &url).await;
     if is_dry_run {
         for tables in TABLES {
             println!("{}", plan(&url, &tables).await?);

@@ -22,13 +22,16 @@ use crate::{
     client::{Applier, apply_example, default_to_example_owner, write_example},
     example,
     lock::{self, lock},
+    migrate::copy::warn_of_unused_data,
 };
+
+pub(crate) const DEFAULT_DATA_DIR: &str = "usher-data";
 
 /// The options of `usher up`.
 #[derive(Args)]
 pub struct UpOptions {
     /// Data folder. It is created if it does not exist.
-    #[arg(long, default_value = "usher-data")]
+    #[arg(long, default_value = DEFAULT_DATA_DIR)]
     pub(crate) data_dir: PathBuf,
     /// Listen address of the web pages and the REST API.
     #[arg(long, default_value = "127.0.0.1:8080")]
@@ -96,6 +99,7 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let grpc = [0, 1, 2].map(|offset| SocketAddr::from(([127, 0, 0, 1], port(offset))));
     let addresses = Addresses { http, grpc, management };
     let prepared = all_in_one::prepare(data_dir, addresses, raw).await?;
+    warn_of_unused_data(data_dir, &prepared.settings.database_url).await;
     let telemetry = Telemetry::start(&prepared.settings)?;
     let stop = service::stop_on_signal()?;
     let settings = prepared.settings.clone();

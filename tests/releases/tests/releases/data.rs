@@ -63,8 +63,34 @@ async fn people_go_on_with_postgres_data_of_c31d241() {
     people_go_on("c31d241/postgres").await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
+async fn people_go_on_after_a_copy_of_8089864_to_postgres() {
+    people_go_on_after_a_copy("8089864/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
+async fn people_go_on_after_a_copy_of_c31d241_to_postgres() {
+    people_go_on_after_a_copy("c31d241/sqlite").await;
+}
+
+async fn people_go_on_after_a_copy(data: &str) {
+    let mut loaded = Data::load(data).await;
+    loaded.url = loaded.database.insert(Servers::of_this_run().empty_postgres().await).url();
+    let folder = loaded.folder.path();
+    let read = || SERVICES.map(|it| fs::read(folder.join(format!("{it}.db"))).expect("a file"));
+    let before = read();
+    loaded.migrate(&["--from-data-dir", folder.to_str().expect("a path")], "").await;
+    assert!(read() == before, "the source has changed");
+    Box::pin(people_go_on_with(data, loaded)).await;
+}
+
 async fn people_go_on(data: &str) {
-    let loaded = Data::load(data).await;
+    Box::pin(people_go_on_with(data, Data::load(data).await)).await;
+}
+
+async fn people_go_on_with(data: &str, loaded: Data) {
     let issuer = loaded.issuer.clone();
     let database_url = loaded.url.clone();
     let (platform, notes) = loaded.open().await;

@@ -1,6 +1,7 @@
 //! PostgreSQL as companies run it: behind HAProxy or PgBouncer, with TLS, and in other encodings.
 
 mod encoding;
+mod from_data_dir;
 mod haproxy;
 mod pgbouncer;
 mod urls;
