@@ -97,6 +97,7 @@ pub use factors::reset_at_once::reset_factors_at_once;
 pub use migration::TABLES;
 pub use owner::create::Owner;
 pub use password_resets::recover::recover;
+pub use passwords::imported::{as_meteor, try_password};
 pub use replay::Replay;
 pub use service_accounts::issuers::check_workload_issuers;
 pub use user_transfer::{exporter::Exporter, importer::Importer};

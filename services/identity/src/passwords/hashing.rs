@@ -269,7 +269,7 @@ fn verify_imported(
     false
 }
 
-fn normalise(password: &SecretString) -> SecretString {
+pub(super) fn normalise(password: &SecretString) -> SecretString {
     normalise_password(password.expose_secret()).into()
 }
 

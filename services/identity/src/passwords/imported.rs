@@ -1,18 +1,20 @@
 //! Password hashes of other systems: Argon2, bcrypt, PBKDF2 and scrypt.
 //!
-//! Such a hash is stored as the other system wrote it, after a prefix, until the first sign-in replaces it. The import
+//! Such a hash is stored in its standard spelling, after a prefix, until the first sign-in replaces it. The import
 //! and each sign-in read it with the same parser, so the bounds in [`formats`] hold for both.
 
 use std::num::NonZeroU32;
 
 use argon2::{Argon2, password_hash::phc::Output};
-use ring::{digest, pbkdf2};
+use base64::{Engine as _, prelude::BASE64_STANDARD};
+use ring::{digest, hmac, pbkdf2};
 use secrecy::{ExposeSecret as _, SecretString};
 
-use super::hashing::{Memory, compute, is_outdated};
+use super::hashing::{Memory, compute, is_outdated, normalise};
 
 mod formats;
 mod scrypt_thread;
+mod spellings;
 #[cfg(test)]
 mod tests;
 
@@ -24,8 +26,38 @@ const PREFIX: &str = "imported:";
 /// A hash that Usher could have made today is stored as it is. Errors: a reason for the operator, which never quotes
 /// the hash.
 pub(crate) fn admit(text: &str) -> Result<String, &'static str> {
-    formats::parse(text)?;
-    Ok(if is_outdated(text) { format!("{PREFIX}{text}") } else { text.to_owned() })
+    let text = spellings::normalise(text)?;
+    formats::parse(&text)?;
+    Ok(if is_outdated(&text) { format!("{PREFIX}{text}") } else { text })
+}
+
+/// Marks a plain bcrypt hash as Meteor's, which is Django's `bcrypt_sha256`. Any other text stays as it is.
+pub fn as_meteor(text: &str) -> String {
+    if text.starts_with("$2") { format!("bcrypt_sha256${text}") } else { text.to_owned() }
+}
+
+/// Returns true if a password would sign in with this hash of an import file. Blocks while it hashes.
+///
+/// Errors: the reason why an import leaves the hash out.
+pub fn try_password(text: &str, password: &SecretString) -> Result<bool, &'static str> {
+    let hash = formats::parse(&spellings::normalise(text)?)?;
+    let memory = &mut Memory::new();
+    Ok(hash.matches(memory, password) || hash.matches(memory, &normalise(password)))
+}
+
+/// Fails if a running process of 0.3.0 cannot read one of these stored hashes. It would refuse the right password.
+pub(crate) async fn require_readable(
+    database: &db::Database,
+    stored: &[&str],
+) -> anyhow::Result<()> {
+    let is_new = |text: &str| text.starts_with("$wp$") || text.starts_with("$bcrypt-sha256$");
+    if stored.iter().any(|it| is_new(exported(it))) {
+        anyhow::ensure!(
+            !db::migration::has_process_without_log(database).await?,
+            "Usher 0.3.0 is running, and cannot read $wp$ and $bcrypt-sha256$ hashes: finish the upgrade first"
+        );
+    }
+    Ok(())
 }
 
 /// Returns a value of `users.password_hash` as an export writes it, and as [`admit`] reads it.
@@ -35,27 +67,50 @@ pub(crate) fn exported(stored: &str) -> &str {
 
 /// A hash of another system, whose parameters are within their bounds.
 pub(super) enum ImportedHash {
-    Argon2 {
-        argon2: Argon2<'static>,
-        salt: Vec<u8>,
-        key: Output,
+    Argon2 { argon2: Argon2<'static>, salt: Vec<u8>, key: Output },
+    Bcrypt { text: String, input: BcryptInput },
+    Pbkdf2 { algorithm: pbkdf2::Algorithm, iterations: NonZeroU32, salt: Vec<u8>, key: Output },
+    Scrypt { params: scrypt::Params, salt: Vec<u8>, key: Output },
+}
+
+/// The value that a system passes to bcrypt, which reads only 72 bytes.
+pub(super) enum BcryptInput {
+    Password,
+    /// Django's `bcrypt_sha256`, and Meteor.
+    Sha256Hex,
+    /// Version 1 of passlib's `bcrypt_sha256`.
+    Sha256Base64,
+    /// Version 2 of passlib's `bcrypt_sha256`.
+    HmacSha256 {
+        salt: String,
     },
-    Bcrypt {
-        text: String,
-        /// True if the input is the password's SHA-256 in lower-case hex, as in Django's `bcrypt_sha256`.
-        is_prehashed: bool,
-    },
-    Pbkdf2 {
-        algorithm: pbkdf2::Algorithm,
-        iterations: NonZeroU32,
-        salt: Vec<u8>,
-        key: Output,
-    },
-    Scrypt {
-        params: scrypt::Params,
-        salt: Vec<u8>,
-        key: Output,
-    },
+    /// WordPress 6.8 and later.
+    WordPress,
+}
+
+impl BcryptInput {
+    /// Returns the values that the system may have made of this password.
+    fn candidates(&self, password: &str) -> Vec<String> {
+        let sha256 = digest::digest(&digest::SHA256, password.as_bytes());
+        let sign = |algorithm, key: &str, text: &str| {
+            let key = hmac::Key::new(algorithm, key.as_bytes());
+            BASE64_STANDARD.encode(hmac::sign(&key, text.as_bytes()))
+        };
+        match self {
+            Self::Password => vec![password.to_owned()],
+            Self::Sha256Hex => vec![sha256.as_ref().iter().map(|it| format!("{it:02x}")).collect()],
+            Self::Sha256Base64 => vec![BASE64_STANDARD.encode(sha256)],
+            Self::HmacSha256 { salt } => vec![sign(hmac::HMAC_SHA256, salt, password)],
+            // WordPress trims a password. Its own forms also escape quotes and backslashes, but plug-ins may not.
+            Self::WordPress => {
+                let plain = password.trim_ascii();
+                let escaped = plain.replace('\\', r"\\").replace('\'', r"\'").replace('"', "\\\"");
+                let mut forms = vec![escaped.as_str(), plain];
+                forms.dedup();
+                forms.into_iter().map(|it| sign(hmac::HMAC_SHA384, "wp-sha384", it)).collect()
+            }
+        }
+    }
 }
 
 impl ImportedHash {
@@ -81,13 +136,9 @@ impl ImportedHash {
                 compute(memory, argon2, password, salt, key.len()).is_ok_and(|it| it == *key)
             }
             // Only the first 72 bytes count, as they did when the hash was made.
-            Self::Bcrypt { text, is_prehashed: false } => {
-                bcrypt::verify(bytes, text).unwrap_or(false)
-            }
-            Self::Bcrypt { text, is_prehashed: true } => {
-                let digest = digest::digest(&digest::SHA256, bytes);
-                let hex: String = digest.as_ref().iter().map(|it| format!("{it:02x}")).collect();
-                bcrypt::verify(hex, text).unwrap_or(false)
+            Self::Bcrypt { text, input } => {
+                let candidates = input.candidates(password.expose_secret());
+                candidates.iter().any(|it| bcrypt::verify(it, text).unwrap_or(false))
             }
             Self::Pbkdf2 { algorithm, iterations, salt, key } => {
                 pbkdf2::verify(*algorithm, *iterations, salt, bytes, key.as_bytes()).is_ok()

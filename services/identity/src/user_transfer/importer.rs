@@ -14,6 +14,7 @@ use crate::{
     Identity, TABLES,
     entity::{imported_person, user},
     error::Error,
+    passwords::imported::require_readable,
 };
 
 /// Finds or creates the accounts of imported people. It sends no email.
@@ -62,6 +63,9 @@ impl Importer {
                 Err(reason) => entry.outcome = Outcome::Refused(reason),
             }
         }
+        let passwords: Vec<_> =
+            lines.iter().filter_map(|(.., row)| row.as_ref()?.password_hash.as_deref()).collect();
+        require_readable(&self.identity.database, &passwords).await?;
         let subjects = lines.iter().flat_map(|(entry, ..)| entry.person.subjects(&self.source));
         let ids = subjects.filter_map(|(_, subject)| subject_as_id(subject)).collect();
         let hashes = lines.iter().map(|(_, hash, _)| hash.clone()).collect();

@@ -12,7 +12,7 @@ use base64::{
 };
 use ring::pbkdf2::{PBKDF2_HMAC_SHA1, PBKDF2_HMAC_SHA256, PBKDF2_HMAC_SHA512};
 
-use super::ImportedHash;
+use super::{BcryptInput, ImportedHash};
 
 /// Size of an imported password hash.
 const MAX_TEXT_BYTES: usize = 512;
@@ -38,7 +38,7 @@ const MAX_SCRYPT_BLOCK_SIZE: u32 = 32;
 const MAX_SCRYPT_WORK: u64 = 1 << 22;
 
 const UNKNOWN: &str = "the hash has an unknown format";
-const MALFORMED: &str = "the hash is malformed";
+pub(super) const MALFORMED: &str = "the hash is malformed";
 const WEAK: &str = "MD5 and plain SHA hashes are too weak";
 const UNUSABLE: &str = "the hash marks an account without a password";
 const TOO_LONG: &str = "the hash is too long";
@@ -52,7 +52,7 @@ const BASE64: GeneralPurpose = GeneralPurpose::new(
     GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );
 
-type Parsed<T> = Result<T, &'static str>;
+pub(super) type Parsed<T> = Result<T, &'static str>;
 
 /// The hash function in PBKDF2's HMAC.
 #[derive(Clone, Copy)]
@@ -79,7 +79,9 @@ pub(super) fn parse(text: &str) -> Parsed<ImportedHash> {
         ["" | "argon2", name @ ("argon2id" | "argon2i" | "argon2d"), ref rest @ ..] => {
             argon2(name, rest)
         }
-        ["", "2a" | "2b" | "2y", ..] => bcrypt(text, false),
+        ["", "2a" | "2b" | "2y", ..] => bcrypt(text, BcryptInput::Password),
+        ["", "wp", "2a" | "2b" | "2y", ..] => bcrypt(&text["$wp".len()..], BcryptInput::WordPress),
+        ["", "bcrypt-sha256", params, salt, key] => passlib_bcrypt(params, salt, key),
         ["", "pbkdf2" | "pbkdf2-sha1", ref rest @ ..] => phc_pbkdf2(Digest::Sha1, rest),
         ["", "pbkdf2-sha256", ref rest @ ..] => phc_pbkdf2(Digest::Sha256, rest),
         ["", "pbkdf2-sha512", ref rest @ ..] => phc_pbkdf2(Digest::Sha512, rest),
@@ -89,7 +91,9 @@ pub(super) fn parse(text: &str) -> Parsed<ImportedHash> {
         }
         // Django's formats, which use the salt as text.
         [name @ ("bcrypt" | "bcrypt_sha256"), "", "2a" | "2b" | "2y", ..] => {
-            bcrypt(&text[name.len() + 1..], name == "bcrypt_sha256")
+            let input =
+                if name == "bcrypt" { BcryptInput::Password } else { BcryptInput::Sha256Hex };
+            bcrypt(&text[name.len() + 1..], input)
         }
         ["pbkdf2_sha1", iterations, salt, key] => {
             pbkdf2(Digest::Sha1, number(iterations)?, salt.as_bytes(), &decode(key)?)
@@ -101,19 +105,34 @@ pub(super) fn parse(text: &str) -> Parsed<ImportedHash> {
             let n = Some(number(n)?).filter(|n| n.is_power_of_two()).ok_or(MALFORMED)?;
             scrypt(n.ilog2(), number(r)?, number(p)?, salt.as_bytes(), &decode(key)?)
         }
-        ["md5" | "sha1" | "unsalted_md5" | "unsalted_sha1", _, ..] | ["", "1" | "apr1", ..] => {
-            Err(WEAK)
+        ["md5" | "sha1" | "sha256" | "sha512" | "unsalted_md5" | "unsalted_sha1", _, ..]
+        | ["", "1" | "apr1", ..] => Err(WEAK),
+        ["", "P" | "H", ..] => Err("phpass hashes ($P$, $H$) are iterated MD5, and unsupported"),
+        ["" | "U", "S", ..] => Err("Drupal's hashes ($S$) are unsupported"),
+        ["", "5" | "6", ..] => Err("SHA-crypt hashes ($5$, $6$) are unsupported"),
+        ["", "y" | "gy" | "7", ..] => Err("yescrypt hashes ($y$, $7$) are unsupported"),
+        ["", "fbscrypt" | "firescrypt" | "firebase-scrypt", ..] => {
+            Err("Firebase's scrypt hashes are unsupported")
         }
+        _ if text.starts_with("{noop}") => Err("passwords in plain text are unsupported"),
         [_] if is_plain_digest(text) => Err(WEAK),
-        [_] => asp_net(&BASE64.decode(text).map_err(|_| UNKNOWN)?),
+        [_] => match BASE64.decode(text).map_or(Err(UNKNOWN), |bytes| asp_net(&bytes)) {
+            // 64 bytes in either alphabet of Base64.
+            Err(UNKNOWN) if text.len() == 88 && text.ends_with("==") => {
+                Err("Firebase's scrypt and other bare 64-byte hashes are unsupported")
+            }
+            parsed => parsed,
+        },
         _ => Err(UNKNOWN),
     }
 }
 
-/// True for a digest in hex, or in one of LDAP's schemes.
+/// True for a digest in hex, or in a scheme of LDAP or Spring.
 fn is_plain_digest(text: &str) -> bool {
     text.len() >= 32 && text.bytes().all(|it| it.is_ascii_hexdigit())
-        || ["{MD5", "{SMD5", "{SHA", "{SSHA"].iter().any(|scheme| text.starts_with(scheme))
+        || ["{MD5", "{SMD5", "{SHA", "{SSHA", "{MD4", "{sha", "{ldap"]
+            .iter()
+            .any(|scheme| text.starts_with(scheme))
 }
 
 fn argon2(name: &str, parts: &[&str]) -> Parsed<ImportedHash> {
@@ -140,12 +159,21 @@ fn argon2(name: &str, parts: &[&str]) -> Parsed<ImportedHash> {
     })
 }
 
-fn bcrypt(text: &str, is_prehashed: bool) -> Parsed<ImportedHash> {
+fn bcrypt(text: &str, input: BcryptInput) -> Parsed<ImportedHash> {
     match text.parse::<bcrypt::HashParts>().map_err(|_| MALFORMED)?.get_cost() {
         0..=3 => Err(MALFORMED),
-        4..=MAX_BCRYPT_COST => Ok(ImportedHash::Bcrypt { text: text.to_owned(), is_prehashed }),
+        4..=MAX_BCRYPT_COST => Ok(ImportedHash::Bcrypt { text: text.to_owned(), input }),
         _ => Err(TOO_MUCH_WORK),
     }
+}
+
+fn passlib_bcrypt(params: &str, salt: &str, key: &str) -> Parsed<ImportedHash> {
+    let (cost, input) = match params.rsplit_once([',', '=']) {
+        Some(("2a" | "2b", cost)) => (cost, BcryptInput::Sha256Base64),
+        Some(("v=2,t=2b,r", cost)) => (cost, BcryptInput::HmacSha256 { salt: salt.to_owned() }),
+        _ => return Err(MALFORMED),
+    };
+    bcrypt(&format!("$2b${:02}${salt}{key}", number(cost)?), input)
 }
 
 fn phc_pbkdf2(digest: Digest, parts: &[&str]) -> Parsed<ImportedHash> {
@@ -231,7 +259,7 @@ fn named_numbers<const N: usize>(list: &str, names: [&str; N]) -> Parsed<[u32; N
     Ok(numbers)
 }
 
-fn number(text: &str) -> Parsed<u32> {
+pub(super) fn number(text: &str) -> Parsed<u32> {
     text.parse().map_err(|_| MALFORMED)
 }
 
@@ -241,6 +269,6 @@ fn split_number(bytes: &[u8]) -> Parsed<(u32, &[u8])> {
     Ok((u32::from_be_bytes(*number), rest))
 }
 
-fn decode(text: &str) -> Parsed<Vec<u8>> {
+pub(super) fn decode(text: &str) -> Parsed<Vec<u8>> {
     BASE64.decode(text).map_err(|_| MALFORMED)
 }

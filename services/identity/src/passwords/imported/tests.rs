@@ -1,7 +1,7 @@
 use api::identity::v1::ChangePasswordRequest;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
-use sea_orm::{EntityTrait as _, sea_query::Expr};
+use sea_orm::{ConnectionTrait as _, EntityTrait as _, sea_query::Expr};
 use testkit::TestInfra;
 
 use super::*;
@@ -69,6 +69,77 @@ const VECTORS: &[(&str, &str)] = &[
     (DECOMPOSED, "bcrypt$$2b$04$eC3.pHX9gqo0YQpQkxISKuetl0pq.cAdqtz0umtx2Xrj6ShSROuyG"),
     (DECOMPOSED, "scrypt$16$OzTXAPKEGgezS8hZj2oe1P$8$5$6QODU15ZFzAuwH37fNZxOd0jDZCzDGycVu/VFppwQwt0i1T5ovqdrLGXoxXNk2cG9JqAGqmASRjtK+z7lU48hA=="),
 ];
+
+/// Passwords with hashes that 0.3.0 did not import.
+#[rustfmt::skip]
+const SPELLINGS: &[(&str, &str)] = &[
+    // Made by Spring Security 6.3.4.
+    (COMPOSED, "{bcrypt}$2a$04$oqOTcCovj4iXmVCUR/wou.eDgbbQQHpY/BsU18Mwxzht8lpM2OsXC"),
+    (COMPOSED, "{argon2}$argon2id$v=19$m=4096,t=3,p=1$bXKs3DnOVsZIlCc/qfDvDg$u7IYfryFUIbTKS+OHWul42jrAu0o5Vf6c17p+d7yNl0"),
+    (COMPOSED, "{argon2@SpringSecurity_v5_8}$argon2id$v=19$m=64,t=2,p=1$gfR0S9yE4GNk5fIoUnX1kg$3NsMju6JLI30rctXwOMy0DFOfxRUHt/TMy3doxTGOgo"),
+    (COMPOSED, "{pbkdf2}4499bdce77fa8da3689ef312f72346c73e409f9a6955ecbfb754fce4da30fa5a3efcfe5d0c28add6"),
+    (COMPOSED, "{pbkdf2@SpringSecurity_v5_8}fdf389c38b2fb3a1e1111806ce7083d4889be265380fc697bf9ec815c8df66cf55512b4f864d6852d4485ad014f9ba81"),
+    (COMPOSED, "{scrypt}$40801$QwaK2k+rK0VNCG39ArIAjZJV9pHyrEavW3AyThIHiMytv6AmCTH8RSRXGE1l7xhUHQWdkyGTuJelhBeFc6LXNg==$MtILQ096Q07sUNnKRGuIT6A3wPl5uilaaPgDQkc2LJ8="),
+    (COMPOSED, "{scrypt@SpringSecurity_v5_8}$a0203$CZmht3y4M81+jhHgJPHxcw==$n38ZTlyCd3De1V0fWeNKqvKqX2KGAHRTu2m+Tz3IHs0="),
+    // Made by Werkzeug 3.1.9, and by passlib. The last has OpenLDAP's label added.
+    (COMPOSED, "scrypt:16:8:2$gs0qQg9O2YCOtXdq$35d123a90df5ed97ec1249929433615143ac1f688f9e0f0063b501bc5e4086be0d9769c7ed5a906ce30d227dcb4bf37467fa5f96d241348cfa1d67590bf53a69"),
+    (COMPOSED, "pbkdf2:sha1:100$CA4jUNxBpK0vIrYf$69f088600ceb852246bd13d2371c37d41734006a"),
+    (COMPOSED, "pbkdf2:sha256:100$DbnvpZM8BOyBfZOB$60f51785820d676f2b12264644ba187b920e5ca1b8693b17c0f3f46414a91b55"),
+    (COMPOSED, "pbkdf2:sha512:100$jMvgFNqwBGBtIqoO$bf53440cc862c95a44f2caf07fac7fb4ee32abb46498b1e44130b843741b6b346f79b96493d3f9e5e68414ef3cbfde2639d69228d9b88368c0ef8e8b66ba94a4"),
+    (COMPOSED, "$pbkdf2$100$ImSMEWIM4Zzzfg9hLCXE.A$WP6/trTqjSJfz.G1MksKVZEMSmE"),
+    (COMPOSED, "$pbkdf2-sha256$100$6N0bI8RYi3Gu9d4bo5QyBg$0ZJTkb0/LE9.aVciexmatv70cEIdB6niYSC.HnUtF/E"),
+    (COMPOSED, "$pbkdf2-sha512$100$zTmHMKaUsvY.x3iP0VpLCQ$kl8MA4PsQLhuaABY1KE2UF7fZ2uQMBDCrlpsjtt4FQmRVvDYbOYOMRuAysKaTxoyKxNh3RaXpiXEJzDqrIum0Q"),
+    (COMPOSED, "{PBKDF2}100$rZXyfg.BMAbAWMtZi5GyNg$aaLTXEMYXnJRYLHmOvd9d.Lto/U"),
+    (COMPOSED, "{PBKDF2-SHA256}100$kVLqnXOOce59L.W8996b0w$5r7tVzfgYe9gSCz8tXRjSRWXeoYAkUZn9oJyxp/Z/sM"),
+    (COMPOSED, "{PBKDF2-SHA512}100$5tyb8x5jjBGitBaCcO49pw$UtRDCRK4l57T/BFdP/2IxLYoKP2YfxzMm/G/bURjI3r54ImDlCoR1yU4B1es.BS02jnNYFZQRI9LsnbxixWl6w"),
+    (COMPOSED, "$scrypt$ln=4,r=8,p=1$Quh9r7X2HiOkVGrN+b93Tg$Ry4r6T/C7Q7fUsyeP1OcgotJasMI+ApltCK844v50u4"),
+    (COMPOSED, "{CRYPT}$2b$04$Njd9JOtyUKHltqH60fIJ.OwPhuOEDs0rfX0I4Plf8P00AEDiNg2WG"),
+    (COMPOSED, "$bcrypt-sha256$v=2,t=2b,r=4$n.C5RoLnsJ/5FYuQMkJn4u$4WjOs6.vDtxdX57/p/.V2.bd7hcs.hy"),
+    (COMPOSED, "$bcrypt-sha256$2b,4$pUnWA4ZS99qkpvlETB.5oe$y5Nt8qsHyxWZZoCQEHqP8B1BG/D2fb6"),
+    (COMPOSED, "{PKCS5S2}7t0bQ+hdyzlnLMV4z/l/79A1f4rnP09ReY5buAtDRZ03s0XXi8ZqcnN61Kn5kyu8"),
+    (COMPOSED, "{ARGON2}$argon2id$v=19$m=64,t=2,p=1$RoiRUqp17h1jzBmj1PofIw$b0XORdzJry4BAKg7UENUv+Si54jiDwiEie63MF2bnYE"),
+    // Made by WordPress's recipe, not by WordPress. The second is of the trimmed and escaped password.
+    ("green kettle 42", "$wp$2y$05$nPBdSVk01lXgfy7tCI2DR.SaJWHgN96.kfc/m8TIm/HrZGNHTMFHa"),
+    ("it's ", "$wp$2y$04$0/uIx58DNa6ZLFtZGsNLT.bsJ3kYTSMY.Ib6up./4uHbHXdUrU5p."),
+];
+
+#[tokio::test]
+async fn each_spelling_signs_in_and_survives_an_export() {
+    for (password, text) in SPELLINGS {
+        let stored = admit(text).unwrap();
+        assert!(verify(password, &stored).await, "{text}");
+        assert_eq!(admit(exported(&stored)).unwrap(), stored);
+        // Spring's PBKDF2 has no cheap form.
+        if !text.starts_with("{pbkdf2") {
+            assert_eq!(try_password(text, &"wrong".into()), Ok(false), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_hash_of_meteor_matches_only_if_it_is_marked() {
+    let hash = "$2b$05$EUUGe3bQH45EZszqXx8qmebfLf1/PyldbHppLv8EHhIV43MjY6Puq";
+    let password = SecretString::from("green kettle 42");
+    assert_eq!(try_password(hash, &password), Ok(false));
+    assert_eq!(try_password(&as_meteor(&as_meteor(hash)), &password), Ok(true));
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn only_hashes_without_a_released_form_wait_for_the_upgrade() {
+    let server = testkit::servers::postgres().await;
+    let url = db::DatabaseUrl::parse(&server.url()).unwrap();
+    let database = db::Database::connect(&url, "identity", 2).await.unwrap();
+    require_readable(&database, &["imported:$wp$2y$"]).await.unwrap();
+    let older = database.begin().await.unwrap();
+    older.execute_unprepared("SET application_name = 'usher-identity 0.3.0'").await.unwrap();
+    for (_, text) in SPELLINGS {
+        let stored = admit(text).unwrap();
+        let released = ["$2", "$argon2", "$pbkdf2", "$scrypt$"];
+        let is_released = released.iter().any(|it| exported(&stored).starts_with(it));
+        assert_eq!(require_readable(&database, &[&stored]).await.is_ok(), is_released, "{text}");
+    }
+}
 
 /// The first hash of this password among the vectors, as it is stored.
 fn stored(password: &str) -> String {
@@ -177,6 +248,21 @@ fn each_bound_admits_its_last_value_and_refuses_the_next() {
         cases.push((phc(function, 8, 16), phc(function, 8, 15), "key"));
         cases.push((phc(function, 8, 64), phc(function, 8, 65), "key"));
     }
+    let key = "0".repeat(64);
+    let passlib = format!("$bcrypt-sha256$v=2,t=2b,r=#${}${}", ".".repeat(22), ".".repeat(31));
+    for (pattern, last, next, reason) in [
+        (format!("{{bcrypt}}{}", bcrypt("#")), "15", "16", "cost"),
+        (format!("$wp{}", bcrypt("#")), "15", "16", "cost"),
+        (format!("bcrypt_sha256${}", bcrypt("#")), "15", "16", "cost"),
+        (passlib, "15", "16", "cost"),
+        (format!("{{ARGON2}}{}", argon2("m=#,t=1,p=1")), "131072", "131073", "memory"),
+        (format!("{{scrypt}}{}", usual("#")), "110801", "120801", "memory"),
+        (format!("scrypt:#:8:1$saltsalt${key}"), "131072", "262144", "memory"),
+        (format!("pbkdf2:sha256:#$saltsalt${key}"), "10000000", "10000001", "cost"),
+        (usual("pbkdf2-sha256$#"), "10000000", "10000001", "cost"),
+    ] {
+        cases.push((pattern.replace('#', last), pattern.replace('#', next), reason));
+    }
     for (last, next, reason) in cases {
         assert_eq!(admit(&last).err(), None, "{last}");
         assert!(admit(&next).is_err_and(|it| it.contains(reason)), "{next}: {:?}", admit(&next));
@@ -190,6 +276,12 @@ fn other_texts_are_refused_with_their_reason() {
         ("md5$salt$67a1e09bb1f83f5007dc119c14d663aa", "MD5"),
         ("$1$salt$qJH7.N4xYta3aEG/dfqo/0", "MD5"),
         ("{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=", "plain SHA"),
+        ("$P$BrQ/S7QYkDix0MRoxlLMa3EeVV8yXd.", "phpass"),
+        ("{CRYPT}$6$salt$key", "SHA-crypt"),
+        ("$y$j9T$salt$key", "yescrypt"),
+        ("{noop}secret", "plain text"),
+        ("{pbkdf2}0011", "custom parameters"),
+        (&STANDARD.encode([7; 64]), "Firebase"),
         ("!Yx3Bq", "without a password"),
         ("", "unknown"),
         ("an old grey mare", "unknown"),
@@ -216,11 +308,11 @@ proptest! {
         removed in prop_oneof![0..4_usize, 0..200_usize],
         inserted in prop_oneof!["[$,=0-9A/é]{0,3}", "[0-9]{1,11}", ".{0,20}"],
     ) {
-        let text = vector.get(VECTORS).1;
+        let text = vector.get(&[VECTORS, SPELLINGS].concat()).1;
         let (start, end) = text.split_at(position.index(text.len()));
         let text = format!("{start}{inserted}{}", end.get(removed..).unwrap_or_default());
         if let Ok(stored) = admit(&text) {
-            prop_assert_eq!(exported(&stored), &text);
+            prop_assert_eq!(admit(exported(&stored)), Ok(stored.clone()));
             prop_assert!(ImportedHash::from_stored(&stored).unwrap().memory_kib() <= 128 * 1_024);
         }
     }
