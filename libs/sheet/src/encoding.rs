@@ -61,7 +61,8 @@ impl Encoding {
         best.map(|(encoding, _)| encoding).collect()
     }
 
-    pub(crate) fn decode(self, bytes: &[u8]) -> String {
+    /// Decodes a text.
+    pub fn decode(self, bytes: &[u8]) -> String {
         self.table().decode_without_bom_handling(bytes).0.into_owned()
     }
 

@@ -74,7 +74,7 @@ impl Header {
             if theirs.is_empty() {
                 continue;
             }
-            let mut indexes = find(&normalised_names, theirs)?;
+            let mut indexes = find_columns(&normalised_names, theirs)?;
             let meaning = Meaning { column: column.name, is_exact: true };
             indexes.iter().for_each(|index| meanings[*index] = Some(meaning));
             indexes.extend(header.index(ours));
@@ -244,8 +244,15 @@ impl Header {
     }
 }
 
+/// Parses the value of `--column` into our name and the file's.
+pub fn parse_column_choice(text: &str) -> Result<(String, String), String> {
+    let names = text.split_once('=').filter(|(ours, _)| !ours.is_empty());
+    let names = names.map(|(ours, theirs)| (ours.to_owned(), theirs.to_owned()));
+    names.ok_or_else(|| "expected NAME=HEADER, such as email=Mail".to_owned())
+}
+
 /// Returns the indexes of the columns with a name, or with a number such as `#3`. `names` are normalised.
-fn find(names: &[String], choice: &str) -> Result<Vec<usize>, SheetError> {
+pub fn find_columns(names: &[String], choice: &str) -> Result<Vec<usize>, SheetError> {
     let number = choice.strip_prefix('#').and_then(|it| it.parse::<usize>().ok());
     let name = normalised(choice);
     let fits = |index: &usize| number.map_or_else(|| names[*index] == name, |it| it == index + 1);

@@ -62,6 +62,11 @@ static NO: Vocabulary = Vocabulary::new(
 /// The bit of Active Directory's `userAccountControl` for a disabled account.
 const ACCOUNT_DISABLED: u32 = 2;
 
+/// True if a column with this header can mark people as disabled or former.
+pub fn names_status(header: &str) -> bool {
+    Marker::of(header, &[]).is_some()
+}
+
 /// The way in which a column marks a person.
 #[derive(Clone, Copy)]
 pub(crate) enum Marker {

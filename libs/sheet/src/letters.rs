@@ -19,6 +19,15 @@ enum ColumnKind {
     FreeText,
 }
 
+impl Encoding {
+    /// Detects the encoding of some rows, of which at least one is not in ASCII. `None` means UTF-8.
+    pub fn of_rows<'a>(rows: impl Iterator<Item = &'a [u8]>) -> Option<Self> {
+        let rows = rows.filter(|it| !it.is_ascii()).take(SAMPLE_ROWS);
+        let letters = Letters(vec![rows.map(<[u8]>::to_vec).collect()]);
+        (!letters.are_utf_8()).then(|| letters.encoding())
+    }
+}
+
 impl Letters {
     /// Takes a table that was read as Windows-1252, which keeps all bytes.
     pub fn of(table: Table) -> Self {

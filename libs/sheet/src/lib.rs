@@ -41,12 +41,14 @@ pub use columns::column_names;
 pub use directory::{ChosenApplication, Directory};
 pub use encoding::Encoding;
 pub use error::{Duplicate, InvalidRow, RowError, SheetError};
-pub use header::Heading;
-pub use meaning::names_addresses;
+pub use header::{Heading, find_columns, parse_column_choice};
+pub use inactive::names_status;
+pub use meaning::{known_column, names_addresses, normalised, words};
 pub use quoted::has_quoted_text;
+pub use records::SEPARATORS;
 pub use rows::{Exclusion, Row, Rows};
 pub use summary::{RoleCount, SkippedLine, Summary, write_lines};
-pub use text::Content;
+pub use text::{Content, unicode_encoding};
 
 use header::Header;
 use kernel::{Country, Time};

@@ -45,6 +45,11 @@ impl Meaning {
     }
 }
 
+/// Returns our name of a column whose whole header is known, such as `first_name` for `Vorname`.
+pub fn known_column(header: &str) -> Option<&'static str> {
+    Meaning::of(header).filter(|it| it.is_exact).map(|it| it.column)
+}
+
 fn by_words(text: &str) -> Option<&'static str> {
     let main = main_words(text);
     let phrases = (1..=2).flat_map(|length| main.windows(length)).map(<[_]>::concat);
@@ -108,12 +113,12 @@ pub(crate) fn is_in(list: &str, word: &str) -> bool {
 }
 
 /// Returns the letters and digits in lower case and without accents: `E-Mail` becomes `email`.
-pub(crate) fn normalised(text: &str) -> String {
+pub fn normalised(text: &str) -> String {
     words(text).concat()
 }
 
 /// Returns the words in lower case and without accents: `secondEmail2` has three.
-pub(crate) fn words(text: &str) -> Vec<String> {
+pub fn words(text: &str) -> Vec<String> {
     let mut spaced = String::new();
     for c in text.chars().take(HEADING_PREFIX_CHARS) {
         if (c.is_uppercase() || c.is_numeric()) && spaced.ends_with(char::is_lowercase) {

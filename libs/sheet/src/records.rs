@@ -9,7 +9,8 @@ use crate::{Cancellation, quoted::QuotedCell, text::Text};
 
 /// Columns of an import file, as in Excel. Each takes far more memory than the comma that makes it.
 pub(crate) const MAX_COLUMNS: usize = 16_384;
-pub(crate) const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
+/// The characters that can stand between cells, the most common first.
+pub const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
 
 /// The rows of a text, without the empty ones. They end early after a cancellation.
 #[derive(Clone)]

@@ -85,9 +85,7 @@ impl Text {
             // The older `.xls`, or a workbook with a password.
             [0xd0, 0xcf, 0x11, 0xe0, ..] => return Err(SheetError::Workbook),
             _ if !sheet.worksheet.is_empty() => return Err(SheetError::SheetMissing(Vec::new())),
-            [0xff, 0xfe, ..] | [_, 0, _, 0, ..] => UTF_16LE,
-            [0xfe, 0xff, ..] | [0, _, 0, _, ..] => UTF_16BE,
-            [0xef, 0xbb, 0xbf, ..] => UTF_8,
+            _ if let Some(unicode) = unicode_encoding(&bytes) => unicode,
             _ if str::from_utf8(&bytes).is_ok() => UTF_8,
             _ => {
                 let table = Table::find(&text(Encoding::Windows1252.decode(&bytes)), &[])?;
@@ -100,5 +98,15 @@ impl Text {
             }
         };
         Ok(text(unicode.decode_with_bom_removal(&bytes).0.into_owned()))
+    }
+}
+
+/// Returns the form of Unicode that the first bytes of a file show.
+pub fn unicode_encoding(start: &[u8]) -> Option<&'static encoding_rs::Encoding> {
+    match start {
+        [0xff, 0xfe, ..] | [_, 0, _, 0, ..] => Some(UTF_16LE),
+        [0xfe, 0xff, ..] | [0, _, 0, _, ..] => Some(UTF_16BE),
+        [0xef, 0xbb, 0xbf, ..] => Some(UTF_8),
+        _ => None,
     }
 }

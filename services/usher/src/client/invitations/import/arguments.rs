@@ -41,7 +41,7 @@ pub struct ImportArguments {
     results: Option<PathBuf>,
     /// Map a field to a column of your file by header or number, such as `email=Contact` or `email=#3`. `role=`
     /// ignores the roles. Repeatable.
-    #[arg(long, value_name = "NAME=HEADER", value_parser = parse_column_name)]
+    #[arg(long, value_name = "NAME=HEADER", value_parser = sheet::parse_column_choice)]
     column: Vec<(String, String)>,
     /// Encoding of a non-Unicode file: Windows-1252, Windows-1250 or MacRoman. Detected by default.
     #[arg(long, value_name = "NAME")]
@@ -133,11 +133,4 @@ impl ImportArguments {
             output,
         })
     }
-}
-
-/// Parses an option such as `email=Mail` into our name of a column and its name in the file.
-fn parse_column_name(text: &str) -> Result<(String, String), String> {
-    let names = text.split_once('=').filter(|(ours, _)| !ours.is_empty());
-    let names = names.map(|(ours, theirs)| (ours.to_owned(), theirs.to_owned()));
-    names.ok_or_else(|| "expected NAME=HEADER, such as email=Mail".to_owned())
 }
