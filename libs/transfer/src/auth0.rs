@@ -1,5 +1,7 @@
 //! Reads Auth0's export of profiles, and joins the password hashes from its support.
 
+mod duplicates;
+
 use std::{
     hash::{BuildHasher, RandomState},
     path::Path,
@@ -9,6 +11,7 @@ use kernel::{Time, full_name};
 use serde::Deserialize;
 use serde_json::Value;
 
+use self::duplicates::Duplicates;
 use crate::{
     Person, ReadError, Row, Secret, json,
     lines::Lines,
@@ -21,17 +24,25 @@ pub(crate) fn read(
     hashes: Option<&Path>,
     mut mapping: Mapping,
     emit: Emit,
-) -> Result<(), Stop> {
+) -> Result<Vec<String>, Stop> {
     let mut lines = Lines::open(path)?;
     let mut hashes = hashes.map(|path| Hashes::index(path, emit)).transpose()?;
-    while let Some(line) = lines.read()? {
-        let profile = json::parse::<Profile>(&line.bytes);
-        let login = match (&profile, &mut hashes) {
-            (Ok(profile), Some(hashes)) => hashes.take(profile)?,
-            _ => None,
-        };
-        let person = profile.and_then(|it| it.convert(login.unwrap_or_default(), &mut mapping));
-        emit(Row::of_person(place(path, line.number), person))?;
+    let mut warnings = Vec::new();
+    let duplicates = if path.is_file() {
+        Duplicates::find(path, &mut hashes)?
+    } else {
+        warnings.push(
+            "a pipe is read only once, so the first of two rows with one address wins".to_owned(),
+        );
+        Duplicates::default()
+    };
+    while let Some(line) = lines.read_json()? {
+        let person = read_profile(&line.bytes, &mut hashes)?.and_then(|(mut converted, rights)| {
+            duplicates.check(&mut converted.person)?;
+            mapping.apply(rights, &mut converted);
+            Ok(converted)
+        });
+        emit(Row::of_person(lines.place(&line), person))?;
     }
     // Only a profile tells whether a user is blocked or has MFA, so a hash alone makes no account.
     if let Some(Hashes { lines, mut entries, .. }) = hashes {
@@ -42,27 +53,62 @@ pub(crate) fn read(
             emit(Row::wrong(place, "no profile takes this password hash"))?;
         }
     }
-    Ok(())
+    Ok(warnings)
 }
 
+/// Converts a row, with its hash. The inner error is the row's own.
+fn read_profile(
+    bytes: &[u8],
+    hashes: &mut Option<Hashes>,
+) -> Result<Result<(Converted, Rights), String>, ReadError> {
+    let mut losses = Vec::new();
+    let profile = json::parse::<Profile>(bytes, &mut losses);
+    let login = match (&profile, hashes) {
+        (Ok(profile), Some(hashes)) => hashes.take(profile)?,
+        _ => None,
+    };
+    Ok(profile.and_then(|it| it.convert(login.unwrap_or_default(), losses)))
+}
+
+/// A user. The aliases are the names in the export extension.
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Profile {
+    #[serde(alias = "Id")]
     user_id: Option<String>,
+    #[serde(alias = "Email")]
     email: Option<String>,
+    #[serde(alias = "Email Verified")]
     email_verified: Option<bool>,
+    #[serde(alias = "Name")]
     name: Option<String>,
+    #[serde(alias = "Given Name")]
     given_name: Option<String>,
+    #[serde(alias = "Family Name")]
     family_name: Option<String>,
+    #[serde(alias = "Locale")]
     locale: Option<String>,
+    #[serde(alias = "Phone Number")]
     phone_number: Option<String>,
+    #[serde(alias = "Created At")]
     created_at: Option<Time>,
+    #[serde(alias = "Blocked")]
     blocked: Option<bool>,
+    #[serde(alias = "Multifactor")]
     multifactor: Option<Vec<Value>>,
     guardian_authenticators: Option<Vec<Value>>,
+    mfa_factors: Option<Vec<Value>>,
+    #[serde(alias = "Identities")]
     identities: Option<Vec<Identity>>,
+    #[serde(alias = "Roles")]
     roles: Option<Vec<String>>,
+    #[serde(alias = "Groups")]
     groups: Option<Vec<String>>,
+    /// Unlike `user_metadata`, users cannot change it.
+    #[serde(alias = "App Metadata")]
+    app_metadata: Value,
+    #[serde(rename = "app_metadata.roles")]
+    metadata_roles: Value,
 }
 
 #[derive(Default, Deserialize)]
@@ -74,17 +120,21 @@ struct Identity {
 }
 
 impl Profile {
-    fn convert(self, login: Login, mapping: &mut Mapping) -> Result<Converted, String> {
+    fn convert(self, login: Login, losses: Vec<String>) -> Result<(Converted, Rights), String> {
         let subject = self.user_id.ok_or("the profile has no user_id")?;
         let (login_email, is_login_verified) = login.email();
         let email = self.email.filter(|it| !it.is_empty()).unwrap_or(login_email.to_owned());
         let is_verified = is_login_verified && email.eq_ignore_ascii_case(login_email);
         // Auth0 fills `name` with the address.
         let name = self.name.filter(|it| !it.is_empty() && !it.eq_ignore_ascii_case(&email));
-        let factors = self.multifactor.into_iter().chain(self.guardian_authenticators);
+        let factors = self
+            .multifactor
+            .into_iter()
+            .chain(self.guardian_authenticators)
+            .chain(self.mfa_factors);
         let has_mfa = factors.flatten().any(|factor| factor["confirmed"] != false);
         let provider = subject.split_once('|').map(|(provider, _)| provider.to_owned());
-        let mut converted = Converted::new(Person {
+        let person = Person {
             subject,
             email,
             email_verified: self.email_verified.unwrap_or(is_verified),
@@ -101,7 +151,8 @@ impl Profile {
             password_hash: Secret(login.password_hash.unwrap_or_default()),
             lost_factors: has_mfa.then(|| "MFA at Auth0".to_owned()).into_iter().collect(),
             ..Person::default()
-        })?;
+        };
+        let mut converted = Converted::new(person, losses)?;
         let mut providers: Vec<_> =
             self.identities.into_iter().flatten().map(|it| it.provider).collect();
         providers.extend(provider);
@@ -114,10 +165,25 @@ impl Profile {
                 converted.losses.push("the password is lost: --hashes has none".to_owned());
             }
         }
-        let rights =
-            Rights::of_lists(self.roles.unwrap_or_default(), self.groups.unwrap_or_default());
-        mapping.apply(rights, &mut converted);
-        Ok(converted)
+        let mut roles = self.roles.unwrap_or_default();
+        let mut groups = self.groups.unwrap_or_default();
+        let mut names = |value: &Value| {
+            let list = json::as_list(value);
+            let names = Option::<Vec<String>>::deserialize(list.as_ref().unwrap_or(value));
+            if names.is_err() {
+                converted.losses.push(
+                    "roles or groups in app_metadata are left out: expected names".to_owned(),
+                );
+            }
+            names.ok().flatten().unwrap_or_default()
+        };
+        roles.extend(names(&self.metadata_roles));
+        // The second place is that of the Authorization extension.
+        for metadata in [&self.app_metadata, &self.app_metadata["authorization"]] {
+            roles.extend(names(&metadata["roles"]));
+            groups.extend(names(&metadata["groups"]));
+        }
+        Ok((converted, Rights::of_lists(roles, groups)))
     }
 }
 
@@ -173,8 +239,8 @@ impl<'a> Hashes<'a> {
         let mut lines = Lines::open(path)?;
         let hasher = RandomState::new();
         let mut entries = Vec::new();
-        while let Some(line) = lines.read()? {
-            let key = json::parse::<Login>(&line.bytes)
+        while let Some(line) = lines.read_json()? {
+            let key = json::parse::<Login>(&line.bytes, &mut Vec::new())
                 .and_then(|login| Ok(hasher.hash_one(login.id().ok_or("the row has no _id")?)));
             match key {
                 Ok(key) => entries.push(Entry {
@@ -183,7 +249,7 @@ impl<'a> Hashes<'a> {
                     line: u32::try_from(line.number).unwrap_or(u32::MAX),
                     is_taken: false,
                 }),
-                Err(reason) => emit(Row::wrong(place(path, line.number), reason))?,
+                Err(reason) => emit(Row::wrong(lines.place(&line), reason))?,
             }
         }
         // With the wrong file, everybody would be imported without a password.
@@ -203,8 +269,9 @@ impl<'a> Hashes<'a> {
             let start = self.entries.partition_point(|entry| entry.key < key);
             let end = self.entries.partition_point(|entry| entry.key <= key);
             for entry in &mut self.entries[start..end] {
-                let login: Login = json::parse(&self.lines.read_again(entry.offset)?)
-                    .map_err(|_| ReadError::in_file(self.lines.path, "the file has changed"))?;
+                let login: Login =
+                    json::parse(&self.lines.read_again(entry.offset)?, &mut Vec::new())
+                        .map_err(|_| ReadError::in_file(self.lines.path, "the file has changed"))?;
                 // Two connections can have the same `alt_id`. Only the address tells them apart.
                 let email = profile.email.as_deref();
                 let is_theirs = end - start == 1
@@ -220,93 +287,4 @@ impl<'a> Hashes<'a> {
 }
 
 #[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-    use crate::{
-        Format,
-        testing::{Folder, grants, outcomes, person},
-    };
-
-    fn read(profiles: &[Value], hashes: &[Value]) -> Result<Vec<Row>, String> {
-        let lines =
-            |values: &[Value]| values.iter().map(|it| it.to_string() + "\r\n").collect::<String>();
-        let folder = Folder::new();
-        folder.write("users", lines(profiles));
-        folder.write("hashes", format!("\u{feff}{}", lines(hashes)));
-        folder.write("mapping.toml", "rules = [{ if_role = 'boss', organisation = 'acme' }]");
-        folder.read(Format::Auth0, "users")
-    }
-
-    #[test]
-    fn hashes_join_by_their_identifier() {
-        let profiles = [
-            json!({"user_id": "auth0|euclid", "email": "a@x", "email_verified": true, "name": "a@x",
-                "given_name": "Ada", "family_name": "L", "blocked": true, "roles": ["boss"],
-                "created_at": "2024-01-02T03:04:05.000Z", "multifactor": []}),
-            json!({"user_id": "auth0|2", "email": null, "name": "Bo"}),
-            json!({"user_id": "github|9", "email": "c@x", "identities": [
-                {"provider": "github", "user_id": 9}, {"provider": "auth0", "user_id": "3"}]}),
-            json!({"user_id": "auth0|1", "email": "d@x"}),
-        ];
-        let hashes = [
-            json!({"_id": {"$oid": "3"}, "passwordHash": "C", "email": "other@x", "email_verified": true}),
-            json!({"_id": {"$oid": "2"}, "passwordHash": "B",
-                "identifiers": [{"type": "email", "value": "b@x", "verified": true}]}),
-            json!({"_id": {"$oid": "1"}, "alt_id": "euclid", "passwordHash": "A"}),
-        ];
-        let rows = read(&profiles, &hashes).unwrap();
-        let people: Vec<_> = rows.iter().map(person).collect();
-        let facts: Vec<_> =
-            people.iter().map(|it| (&*it.email, it.email_verified, &*it.password_hash.0)).collect();
-        assert_eq!(
-            facts,
-            [("a@x", true, "A"), ("b@x", true, "B"), ("c@x", false, "C"), ("d@x", false, "")]
-        );
-        assert_eq!([&people[0].display_name, &people[1].display_name], ["Ada L", "Bo"]);
-        assert!(people[0].suspended && people[0].created_at.is_some());
-        assert!(people[0].lost_factors.is_empty() && rows[0].losses.is_empty());
-        assert_eq!(grants(&rows[0]), "acme[]");
-        assert_eq!(rows[2].losses, [r#"the sign-in through "github" is lost"#]);
-        assert_eq!(rows[3].losses, ["the password is lost: --hashes has none"]);
-    }
-
-    #[test]
-    fn no_hash_vanishes_or_goes_to_another_person() {
-        let profiles = [json!({"user_id": "auth0|7", "email": "b@x"}), json!({"email": "c@x"})];
-        let hashes = [
-            json!({"alt_id": "7", "passwordHash": "A", "email": "a@x"}),
-            json!({"alt_id": "7", "passwordHash": "B", "email": "b@x"}),
-            json!({"alt_id": "8", "email_verified": "SECRET"}),
-            json!({"alt_id": "9", "passwordHash": "C"}),
-        ];
-        let rows = read(&profiles, &hashes).unwrap();
-        assert_eq!(
-            outcomes(&rows),
-            [
-                "hashes:3 email_verified: expected a boolean",
-                "users:1 auth0|7",
-                "users:2 the profile has no user_id",
-                "hashes:1 no profile takes this password hash",
-                "hashes:4 no profile takes this password hash",
-            ]
-        );
-        assert_eq!(person(&rows[1]).password_hash.0, "B");
-        assert!(read(&profiles, &profiles).unwrap_err().contains("has no password hashes"));
-    }
-
-    #[test]
-    fn mfa_is_a_lost_factor() {
-        let profile =
-            |field: &str, it: Value| json!({"user_id": "auth0|1", "email": "a@x", field: [it]});
-        let profiles = [
-            profile("multifactor", json!("guardian")),
-            profile("guardian_authenticators", json!({"type": "totp", "confirmed": true})),
-            profile("guardian_authenticators", json!({"type": "totp", "confirmed": false})),
-        ];
-        let rows = read(&profiles, &[json!({"alt_id": "1"})]).unwrap();
-        let lost: Vec<_> = rows.iter().map(|row| person(row).lost_factors.len()).collect();
-        assert_eq!(lost, [1, 1, 0]);
-    }
-}
+mod tests;

@@ -1,98 +1,70 @@
 //! Reads a table of people.
-//!
-//! Cells are split here, since the crate `csv` has no bound on a row, and lets a stray quote swallow later rows.
 
-use std::{collections::VecDeque, path::Path};
+mod header;
+mod table;
 
-use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime};
 use data_encoding::HEXLOWER_PERMISSIVE;
 use kernel::{Time, full_name};
 
+use self::{header::Header, table::Table};
 use crate::{
-    Person, ReadError, Row, Secret, Totp,
-    lines::{Line, Lines, MAX_ROW_BYTES, TOO_LONG, text},
+    Input, Person, Row, Secret, Totp,
     mapping::{Mapping, Rights},
-    read::{Converted, Emit, Stop, is_field_name, place},
+    read::{Converted, Emit, Stop, place},
+    values::{UNREADABLE_CREATION, parse_boolean, parse_flag, parse_time},
 };
 
-const COLUMNS: [&str; 16] = [
-    "subject",
-    "email",
-    "email_verified",
-    "display_name",
-    "first_name",
-    "last_name",
-    "password_hash",
-    "totp_secret",
-    "mfa_enabled",
-    "suspended",
-    "must_change_password",
-    "locale",
-    "phone",
-    "created_at",
-    "roles",
-    "groups",
-];
-
-pub(crate) fn read(path: &Path, mut mapping: Mapping, emit: Emit) -> Result<(), Stop> {
-    let mut table = Table { lines: Lines::open(path)?, unread: VecDeque::new() };
-    let line = table.line()?.ok_or_else(|| ReadError::in_file(path, "the file is empty"))?;
-    let header = table.row(&line, None)?.and_then(parse_header);
-    let header = header.map_err(|reason| ReadError::in_line(path, line.number, reason))?;
-    while let Some(line) = table.line()? {
-        let cells = table.row(&line, Some(header.len()))?;
-        let person = cells.and_then(|cells| Cells { header: &header, cells }.convert(&mut mapping));
-        emit(Row::of_person(place(path, line.number), person))?;
-    }
-    Ok(())
-}
-
-fn parse_header(cells: Vec<String>) -> Result<Vec<String>, String> {
-    let names: Vec<String> = cells.iter().map(|it| it.to_ascii_lowercase()).collect();
-    if !["subject", "email"].iter().all(|required| names.iter().any(|name| name == required)) {
-        return Err("expected a header with the columns subject and email, and commas".to_owned());
-    }
-    for (index, name) in names.iter().enumerate() {
-        if !COLUMNS.contains(&name.as_str()) {
-            let name = if is_field_name(name) { name.clone() } else { (index + 1).to_string() };
-            return Err(format!("column {name} is unknown: expected {}", COLUMNS.join(", ")));
+pub(crate) fn read(input: &Input, mut mapping: Mapping, emit: Emit) -> Result<Vec<String>, Stop> {
+    let mut warnings = Vec::new();
+    let mut table = Table::open(input)?;
+    let header = Header::find(&mut table, input, &mut warnings)?;
+    while let Some(line) = table.first_line()? {
+        let cells = table.row(&line, Some(header.names.len()))?;
+        // Some tools draw a rule below the header.
+        if cells.as_ref().is_ok_and(|cells| cells.iter().all(|it| it.trim_matches('-').is_empty()))
+        {
+            continue;
         }
-        if names[..index].contains(name) {
-            return Err(format!("column {name} appears twice"));
-        }
+        let person = cells.and_then(|cells| {
+            Cells { header: &header, cells, now: input.now }.convert(&mut mapping)
+        });
+        emit(Row::of_person(place(&input.path, line.number), person))?;
     }
-    Ok(names)
+    if let (Some(encoding), None) = (table.encoding, input.encoding) {
+        warnings
+            .push(format!("the file is read as {}: --encoding chooses another", encoding.name()));
+    }
+    Ok(warnings)
 }
 
 struct Cells<'a> {
-    header: &'a [String],
+    header: &'a Header,
     cells: Vec<String>,
+    now: Time,
 }
 
 impl Cells<'_> {
     fn convert(&self, mapping: &mut Mapping) -> Result<Converted, String> {
-        let hash = self.text("password_hash");
+        let hash = self.value("password_hash");
         let mut person = Person {
             subject: self.text("subject").to_owned(),
             email: self.text("email").to_owned(),
-            email_verified: self.boolean("email_verified")?.unwrap_or(false),
+            email_verified: self.is_verified()?,
             display_name: match self.text("display_name") {
                 "" => full_name(self.text("first_name"), self.text("last_name")),
                 name => name.to_owned(),
             },
-            locale: self.text("locale").to_owned(),
-            phone: self.text("phone").to_owned(),
-            created_at: match self.text("created_at") {
-                "" => None,
-                time => Some(parse_time(time).ok_or("created_at: expected an ISO 8601 time")?),
-            },
-            suspended: self.boolean("suspended")?.unwrap_or(false),
-            must_change_password: self.boolean("must_change_password")?.unwrap_or(false),
+            locale: self.value("locale").to_owned(),
+            time_zone: self.value("time_zone").to_owned(),
+            phone: self.value("phone").to_owned(),
+            created_at: parse_time(self.value("created_at")),
+            suspended: self.is_suspended()?,
+            must_change_password: self.flag("must_change_password")?,
             // Django marks an account without a password in this way.
             password_hash: Secret(if hash.starts_with('!') { "" } else { hash }.to_owned()),
             ..Person::default()
         };
-        match (self.boolean("mfa_enabled")?, self.text("totp_secret")) {
+        match (self.has_mfa()?, self.value("totp_secret")) {
             // ASP.NET keeps a key from the moment it shows the QR code.
             (Some(false), _) | (None, "") => {}
             (Some(true), "") => person.lost_factors.push("MFA without a TOTP secret".to_owned()),
@@ -104,275 +76,109 @@ impl Cells<'_> {
                 None => Totp { secret: Secret(secret.to_owned()), ..Totp::default() },
             }),
         }
-        let mut converted = Converted::new(person)?;
+        let mut losses = Vec::new();
+        if person.created_at.is_none() && !self.value("created_at").is_empty() {
+            losses.push(UNREADABLE_CREATION.to_owned());
+        }
+        // Such a number may have lost digits, so it cannot be restored.
+        if person.subject.contains(['.', '+']) && person.subject.parse::<f64>().is_ok() {
+            losses.push(
+                "the subject looks like a number that a spreadsheet has rewritten".to_owned(),
+            );
+        }
+        let mut converted = Converted::new(person, losses)?;
         mapping.apply(Rights::of_lists(self.list("roles"), self.list("groups")), &mut converted);
         Ok(converted)
     }
 
-    fn text(&self, column: &str) -> &str {
-        self.header.iter().position(|name| name == column).map_or("", |index| &self.cells[index])
-    }
-
-    fn boolean(&self, column: &str) -> Result<Option<bool>, String> {
-        // MySQL writes a `BIT` as one byte.
-        match self.text(column).to_ascii_lowercase().as_str() {
-            "" => Ok(None),
-            "true" | "t" | "1" | "yes" | "\u{1}" => Ok(Some(true)),
-            "false" | "f" | "0" | "no" | "\0" | "\\0" => Ok(Some(false)),
-            _ => Err(format!("{column}: expected true, false, t, f, 1 or 0")),
+    fn is_verified(&self) -> Result<bool, String> {
+        match self.value("email_verified") {
+            // Clerk lists the verified addresses.
+            list if list.contains('@') => Ok(list
+                .split(['|', ',', ';'])
+                .any(|it| it.trim().eq_ignore_ascii_case(self.text("email")))),
+            _ => self.flag("email_verified"),
         }
     }
 
-    fn list(&self, column: &str) -> Vec<String> {
-        let names = self.text(column).split(';').map(str::trim);
+    /// True if any column says so.
+    fn is_suspended(&self) -> Result<bool, String> {
+        let mut is_suspended = false;
+        for field in ["suspended", "active"] {
+            for (name, value) in self.values(field) {
+                is_suspended |= match value.to_ascii_lowercase().as_str() {
+                    "active" | "enabled" => false,
+                    "inactive" | "disabled" | "suspended" | "blocked" | "banned" | "locked"
+                    | "deleted" => true,
+                    _ => {
+                        self.holds(name, value).ok_or_else(|| no_flag(field))?
+                            == (field == "suspended")
+                    }
+                };
+            }
+        }
+        Ok(is_suspended)
+    }
+
+    /// Reads a status. In a column such as `banned_until`, a time is its end.
+    fn holds(&self, name: &str, value: &str) -> Option<bool> {
+        let is_end = |word: &String| ["until", "end", "ends", "expires"].contains(&word.as_str());
+        match value {
+            "" => Some(false),
+            "infinity" => Some(true),
+            _ => parse_boolean(value).or_else(|| match parse_time(value) {
+                Some(end) if sheet::words(name).iter().any(is_end) => Some(end > self.now),
+                _ => parse_flag(value),
+            }),
+        }
+    }
+
+    /// True if any column says so. In a column such as `two_factor_secret`, any other text does.
+    fn has_mfa(&self) -> Result<Option<bool>, String> {
+        let mut has_mfa = None;
+        for (name, value) in self.values("mfa_enabled").filter(|(_, value)| !value.is_empty()) {
+            let flag = parse_flag(value)
+                .or_else(|| (!sheet::normalised(name).ends_with("enabled")).then_some(true));
+            has_mfa = has_mfa.max(Some(flag.ok_or_else(|| no_flag("mfa_enabled"))?));
+        }
+        Ok(has_mfa)
+    }
+
+    fn text(&self, field: &str) -> &str {
+        self.header.columns(field).first().map_or("", |index| &self.cells[*index])
+    }
+
+    /// Returns the header and the cell of each column of a field. Unlike a name, a value is never the word `null`.
+    fn values(&self, field: &'static str) -> impl Iterator<Item = (&str, &str)> {
+        self.header.columns(field).iter().map(move |index| {
+            let cell = self.cells[*index].as_str();
+            (
+                self.header.names[*index].as_str(),
+                if cell.eq_ignore_ascii_case("null") { "" } else { cell },
+            )
+        })
+    }
+
+    fn value(&self, field: &'static str) -> &str {
+        self.values(field).next().map_or("", |(_, value)| value)
+    }
+
+    fn flag(&self, field: &'static str) -> Result<bool, String> {
+        match self.value(field) {
+            "" => Ok(false),
+            value => parse_flag(value).ok_or_else(|| no_flag(field)),
+        }
+    }
+
+    fn list(&self, field: &'static str) -> Vec<String> {
+        let names = self.values(field).flat_map(|(_, value)| value.split(';')).map(str::trim);
         names.filter(|name| !name.is_empty()).map(str::to_owned).collect()
     }
 }
 
-/// Parses a time as databases write it. Without an offset, it is UTC.
-fn parse_time(text: &str) -> Option<Time> {
-    let text = text.replacen('T', " ", 1);
-    let with_offset = DateTime::parse_from_str(&text, "%F %T%.f %#z").map(|time| time.naive_utc());
-    let time = with_offset
-        .or_else(|_| NaiveDateTime::parse_from_str(&text, "%F %T%.f"))
-        .or_else(|_| text.parse::<NaiveDate>().map(|date| date.and_time(NaiveTime::MIN)));
-    Some(time.ok()?.and_utc())
-}
-
-struct Table<'a> {
-    lines: Lines<'a>,
-    /// Lines that followed a stray quote, and are rows of their own.
-    unread: VecDeque<Line>,
-}
-
-impl Table<'_> {
-    fn line(&mut self) -> Result<Option<Line>, ReadError> {
-        self.unread.pop_front().map_or_else(|| self.lines.read(), |line| Ok(Some(line)))
-    }
-
-    /// Reads the row that begins with this line (RFC 4180).
-    ///
-    /// People choose their own names, so the lines of a well-formed cell must never be taken for rows. If the end
-    /// of a cell is out of sight, the reading ends.
-    fn row(
-        &mut self,
-        first: &Line,
-        columns: Option<usize>,
-    ) -> Result<Result<Vec<String>, String>, ReadError> {
-        let path = self.lines.path;
-        let endless =
-            || ReadError::in_line(path, first.number, "a quote is not closed within 1 MiB");
-        let mut size = first.bytes.len();
-        if size > MAX_ROW_BYTES {
-            let is_closed = first.quotes.is_multiple_of(2);
-            return if is_closed { Ok(Err(TOO_LONG.to_owned())) } else { Err(endless()) };
-        }
-        let mut splitter = Splitter::default();
-        splitter.feed(&first.bytes);
-        let mut later = Vec::new();
-        while splitter.state == State::Quoted && columns.is_some() {
-            let Some(line) = self.line()? else { break };
-            size += line.bytes.len() + 1;
-            if size > MAX_ROW_BYTES {
-                return Err(endless());
-            }
-            splitter.feed(b"\n");
-            splitter.feed(&line.bytes);
-            later.push(line);
-        }
-        let found = splitter.cells.len() + 1;
-        let reason = match (splitter.state, columns) {
-            // A row with too many cells is not read again, which could take quadratic time.
-            (State::Quoted | State::Broken, _) if later.is_empty() || Some(found) <= columns => {
-                "the row has a stray quote".to_owned()
-            }
-            (_, Some(columns)) if found != columns => {
-                let end = later.pop().map(|it| format!(", and ends in line {}", it.number));
-                later.clear();
-                format!(
-                    "expected {columns} cells, but the row has {found}{}",
-                    end.unwrap_or_default()
-                )
-            }
-            _ => {
-                splitter.end_cell();
-                return Ok(splitter
-                    .cells
-                    .iter()
-                    .map(|it| Ok(text(it)?.trim().to_owned()))
-                    .collect());
-            }
-        };
-        for line in later.into_iter().rev() {
-            self.unread.push_front(line);
-        }
-        Ok(Err(reason))
-    }
-}
-
-#[derive(Default)]
-struct Splitter {
-    cells: Vec<Vec<u8>>,
-    cell: Vec<u8>,
-    state: State,
-}
-
-#[derive(Clone, Copy, Default, PartialEq)]
-enum State {
-    #[default]
-    Plain,
-    Quoted,
-    /// Behind a quote that ends a cell, unless another follows.
-    Closed,
-    Broken,
-}
-
-impl Splitter {
-    fn feed(&mut self, bytes: &[u8]) {
-        for &byte in bytes {
-            match (self.state, byte) {
-                (State::Plain | State::Closed, b',') => self.end_cell(),
-                (State::Plain, b'"') if self.cell.is_empty() => self.state = State::Quoted,
-                (State::Quoted, b'"') => self.state = State::Closed,
-                (State::Closed, b'"') => {
-                    self.cell.push(byte);
-                    self.state = State::Quoted;
-                }
-                (State::Closed | State::Broken, _) => self.state = State::Broken,
-                (State::Plain | State::Quoted, _) => self.cell.push(byte),
-            }
-        }
-    }
-
-    fn end_cell(&mut self) {
-        if self.state == State::Plain && matches!(&self.cell[..], b"NULL" | b"\\N") {
-            self.cell.clear();
-        }
-        self.cells.push(std::mem::take(&mut self.cell));
-        self.state = State::Plain;
-    }
+fn no_flag(field: &str) -> String {
+    format!("{field}: expected true, false, t, f, 1 or 0")
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::{
-        Format,
-        testing::{outcomes, person, read_file},
-    };
-
-    fn rows(text: impl AsRef<[u8]>) -> Vec<Row> {
-        read_file(Format::Csv, text).unwrap()
-    }
-
-    #[test]
-    fn every_column_is_read() {
-        let cells = "7,a@x,t,,Ada,\"Love, \"\"lace\"\"\",$2b$x,JBSWY3DP,1,True,yes,de,+4930123,2024-01-02,,";
-        let rows = rows(format!("{}\n{cells}", COLUMNS.join(",").to_uppercase()));
-        let expected = Person {
-            subject: "7".into(),
-            email: "a@x".into(),
-            email_verified: true,
-            display_name: "Ada Love, \"lace\"".into(),
-            password_hash: Secret("$2b$x".into()),
-            totp: vec![Totp::new(b"Hello", String::new())],
-            suspended: true,
-            must_change_password: true,
-            locale: "de".into(),
-            phone: "+4930123".into(),
-            created_at: "2024-01-02T00:00:00Z".parse().ok(),
-            ..Person::default()
-        };
-        assert_eq!(person(&rows[0]), &expected);
-    }
-
-    #[test]
-    fn null_and_the_unusable_password_of_django_are_empty() {
-        let rows = rows(
-            "subject,email,email_verified,password_hash,last_name\n1,a@x,NULL,!abc,\\N\n2,b@x,f,NULL,\"NULL\"",
-        );
-        let bare = Person { subject: "1".into(), email: "a@x".into(), ..Person::default() };
-        assert_eq!(person(&rows[0]), &bare);
-        assert_eq!(person(&rows[1]).password_hash.0, "");
-        assert_eq!(person(&rows[1]).display_name, "NULL");
-    }
-
-    #[test]
-    fn a_totp_secret_counts_unless_mfa_is_off() {
-        let rows = rows(
-            "subject,email,mfa_enabled,totp_secret\n1,a@x,0,JBSWY3DP\n2,b@x,1,\n3,c@x,,hex:48656C6c6f\n4,d@x,1,hex:x",
-        );
-        assert!(person(&rows[0]).totp.is_empty() && person(&rows[0]).lost_factors.is_empty());
-        assert_eq!(person(&rows[1]).lost_factors, ["MFA without a TOTP secret"]);
-        assert_eq!(person(&rows[2]).totp[0].key().unwrap(), b"Hello");
-        assert_eq!(rows[3].record, Err("totp_secret: expected hex digits".into()));
-    }
-
-    #[test]
-    fn the_times_of_each_database_are_read() {
-        for text in [
-            "2024-01-02T03:04:05Z",
-            "2024-01-02 03:04:05",
-            "2024-01-02 04:04:05.000+01",
-            "2024-01-02 08:34:05+05:30",
-            "2024-01-02 03:04:05.0000000 +00:00",
-        ] {
-            assert_eq!(parse_time(text), "2024-01-02T03:04:05Z".parse().ok(), "{text}");
-        }
-    }
-
-    #[test]
-    fn a_wrong_row_is_named_by_its_line() {
-        let text = b"\xef\xbb\xbfsubject,email,suspended\r\n\r\n1,,0\n2,b@x,SECRET\n3,c@x\n4,\"d@x,0\n5,\xff,0\n6,\"f@x\",0\r\n";
-        assert_eq!(
-            outcomes(&rows(text)),
-            [
-                "users:3 the user has no email address",
-                "users:4 suspended: expected true, false, t, f, 1 or 0",
-                "users:5 expected 3 cells, but the row has 2",
-                "users:6 the row has a stray quote",
-                "users:7 the row is not valid UTF-8",
-                "users:8 6",
-            ]
-        );
-    }
-
-    #[test]
-    fn the_lines_of_a_name_are_never_rows() {
-        let file = |before: &str, after: &str| {
-            format!("subject,email,last_name\n1,a@x,\"{before}\n9,z@x,Z\n{after}\"\n2,b@x,B")
-        };
-        assert_eq!(outcomes(&rows(file("A", ""))), ["users:2 1", "users:5 2"]);
-        assert_eq!(
-            outcomes(&rows(file("A", "").replace("1,a@x", "1"))),
-            ["users:2 expected 3 cells, but the row has 2, and ends in line 4", "users:5 2"]
-        );
-        assert_eq!(outcomes(&rows(file("A", "").replace("a@x", "a@x,A")))[1..], ["users:5 2"]);
-        let long = "a".repeat(MAX_ROW_BYTES);
-        for file in [file(&long, ""), file("", &long)] {
-            let error = read_file(Format::Csv, file).unwrap_err();
-            assert!(error.ends_with(":2: a quote is not closed within 1 MiB"), "{error}");
-        }
-        assert_eq!(
-            outcomes(&rows(format!("subject,email\n1,\"{long}\"\n2,b@x"))),
-            ["users:2 the row is longer than 1 MiB", "users:3 2"]
-        );
-    }
-
-    #[test]
-    fn a_wrong_header_is_an_error_of_the_file() {
-        for (text, expected) in [
-            ("", "the file is empty"),
-            ("HIDDEN,a@x", "expected a header"),
-            ("subject,email,is_active", "column is_active is unknown"),
-            ("subject,email,$2b$HIDDEN", "column 3 is unknown"),
-            ("subject,email,Email", "column email appears twice"),
-        ] {
-            let error = read_file(Format::Csv, text).unwrap_err();
-            assert!(
-                error.contains(expected) && !error.to_uppercase().contains("HIDDEN"),
-                "{error}"
-            );
-        }
-    }
-}
+mod tests;

@@ -14,11 +14,13 @@ use std::{
 };
 
 use chrono::DateTime;
-use kernel::full_name;
+use kernel::{EmailAddress, Uuid, full_name};
+use ring::digest;
 use serde::{
     Deserialize,
     de::{IgnoredAny, MapAccess},
 };
+use serde_json::Value;
 
 use self::{
     credentials::Credential,
@@ -26,17 +28,14 @@ use self::{
     stream::{Item, RealmVisitor, Stream},
 };
 use crate::{
-    Person, ReadError, Record, Row, json,
+    Input, Person, ReadError, Record, Row, json,
     mapping::Mapping,
     read::{Converted, Emit, Stop, place, quoted},
 };
 
-pub(crate) fn read(
-    path: &Path,
-    name: Option<&str>,
-    mut mapping: Mapping,
-    emit: Emit,
-) -> Result<(), Stop> {
+pub(crate) fn read(input: &Input, mut mapping: Mapping, emit: Emit) -> Result<Vec<String>, Stop> {
+    let path = input.path.as_path();
+    let name = input.realm.as_deref();
     let (realm_file, user_files) =
         if path.is_dir() { find_files(path, name)? } else { (path.to_owned(), Vec::new()) };
     let mut search = Search { name, names: Vec::new(), found: None };
@@ -62,12 +61,34 @@ pub(crate) fn read(
         })?;
     }
     let inner = has_users.then_some((&realm_file, index));
-    for (path, index) in inner.into_iter().chain(user_files.iter().map(|path| (path, 0))) {
-        let mut users =
-            Users { path, realms_ahead: Some(index), realm: &realm, mapping: &mut mapping, emit };
-        stream::visit(path, &mut users)?;
+    let namespace = format!("{}\0{}", input.source, search.names[index]);
+    let mut users = Users {
+        path,
+        realms_ahead: None,
+        realm: &realm,
+        namespace: &namespace,
+        mapping: &mut mapping,
+        emit,
+        reads_deferred: false,
+        has_deferred: false,
+        with_username: 0,
+    };
+    for reads_deferred in [false, true] {
+        users.reads_deferred = reads_deferred;
+        for (path, index) in inner.into_iter().chain(user_files.iter().map(|path| (path, 0))) {
+            users.path = path.as_path();
+            users.realms_ahead = Some(index);
+            stream::visit(path, &mut users)?;
+        }
+        if !users.has_deferred {
+            break;
+        }
     }
-    Ok(())
+    let count = users.with_username;
+    let warning = format!(
+        "signing in by user name ends. People who must use their email address instead: {count}"
+    );
+    Ok(Vec::from_iter((count > 0).then_some(warning)))
 }
 
 /// Returns the file of a realm, and the files of its users in their order.
@@ -153,6 +174,13 @@ struct Users<'a> {
     realm: &'a Realm,
     mapping: &'a mut Mapping,
     emit: Emit<'a>,
+    /// The source and the name of the realm, within which user names are unique.
+    namespace: &'a str,
+    /// Users whose only address is their name come last, so that they never take it from one who has it as `email`.
+    reads_deferred: bool,
+    has_deferred: bool,
+    /// The number of users whose name is not their address.
+    with_username: usize,
 }
 
 impl RealmVisitor for Users<'_> {
@@ -174,12 +202,29 @@ impl RealmVisitor for Users<'_> {
             };
             // Each user is parsed from its own bytes, so that a wrong one does not end the list.
             map.next_value_seed(stream.list(|item: Item<IgnoredAny>| {
-                let user = json::parse::<User>(&item.bytes);
+                let mut losses = Vec::new();
+                let mut user = json::parse::<User>(&item.bytes, &mut losses);
                 if user.as_ref().is_ok_and(|user| user.service_account_client_id.is_some()) {
                     return Ok(());
                 }
+                let is_deferred = user.as_mut().is_ok_and(User::adopt_username_as_email);
+                self.has_deferred |= is_deferred;
+                if is_deferred != self.reads_deferred {
+                    return Ok(());
+                }
                 let place = format!("{} ({kind} {})", place(self.path, item.line), item.position);
-                let person = user.and_then(|user| user.convert(self.realm, self.mapping));
+                let person = user.and_then(|mut user| {
+                    let is_other = |email: &String| {
+                        !email.is_empty() && !email.eq_ignore_ascii_case(&user.username)
+                    };
+                    self.with_username +=
+                        usize::from(!user.username.is_empty() && user.email.iter().any(is_other));
+                    if user.id.is_empty() {
+                        user.id = user.derive_id(self.namespace).to_string();
+                        losses.push("the user has no id, and gets a new identifier".to_owned());
+                    }
+                    user.convert(self.realm, self.mapping, losses)
+                });
                 (self.emit)(Row::of_person(place, person))
             }))?;
         }
@@ -212,7 +257,8 @@ struct User {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Attributes {
-    locale: Vec<Option<String>>,
+    /// A list in exports, and often a string in files written by hand.
+    locale: Value,
 }
 
 #[derive(Default, Deserialize)]
@@ -222,10 +268,46 @@ struct FederatedIdentity {
 }
 
 impl User {
-    fn convert(self, realm: &Realm, mapping: &mut Mapping) -> Result<Converted, String> {
+    /// Takes the name as an unverified address if the user has no other. Returns true if it did.
+    fn adopt_username_as_email(&mut self) -> bool {
+        let is_needed = self.email.as_ref().is_none_or(|it| it.trim().is_empty());
+        if !is_needed || EmailAddress::parse(&self.username).is_err() {
+            return false;
+        }
+        self.email = Some(self.username.clone());
+        self.email_verified = false;
+        true
+    }
+
+    /// Returns a name-based UUID of version 8 (RFC 9562), which is the same in each run.
+    fn derive_id(&self, namespace: &str) -> Uuid {
+        let name =
+            self.email.as_ref().filter(|_| self.username.is_empty()).unwrap_or(&self.username);
+        let name = format!("{namespace}\0{}", name.to_lowercase());
+        let mut bytes = [0_u8; 16];
+        bytes.copy_from_slice(&digest::digest(&digest::SHA256, name.as_bytes()).as_ref()[..16]);
+        bytes[6] = (bytes[6] & 0x0f) | 0x80;
+        bytes[8] = (bytes[8] & 0x3f) | 0x80;
+        Uuid::from_bytes(bytes)
+    }
+
+    fn convert(
+        self,
+        realm: &Realm,
+        mapping: &mut Mapping,
+        mut losses: Vec<String>,
+    ) -> Result<Converted, String> {
         let rights = realm.rights(&self);
         let requires = |action: &str| self.required_actions.iter().any(|it| it == action);
-        let mut converted = Converted::new(Person {
+        let locale = match &self.attributes.locale {
+            Value::Array(list) => list.iter().find(|it| !it.is_null()),
+            Value::Null => None,
+            other => Some(other),
+        };
+        if locale.is_some_and(|it| !it.is_string()) {
+            losses.push("locale is left out: expected a string".to_owned());
+        }
+        let person = Person {
             subject: self.id,
             email: self.email.unwrap_or_default(),
             email_verified: self.email_verified,
@@ -233,12 +315,13 @@ impl User {
                 &self.first_name.unwrap_or_default(),
                 &self.last_name.unwrap_or_default(),
             ),
-            locale: self.attributes.locale.into_iter().flatten().next().unwrap_or_default(),
+            locale: locale.and_then(Value::as_str).unwrap_or_default().to_owned(),
             created_at: self.created_timestamp.and_then(DateTime::from_timestamp_millis),
             suspended: !self.enabled || realm.locks_out(&self.username),
             must_change_password: requires("UPDATE_PASSWORD"),
             ..Person::default()
-        })?;
+        };
+        let mut converted = Converted::new(person, losses)?;
         credentials::convert(&self.credentials, self.federation_link.is_some(), &mut converted);
         if requires("CONFIGURE_TOTP") {
             converted.losses.push("the duty to set up an authenticator app is lost".to_owned());

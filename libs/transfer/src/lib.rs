@@ -11,8 +11,10 @@ mod lines;
 mod mapping;
 mod read;
 mod record;
+mod source;
 #[cfg(test)]
 mod testing;
+mod values;
 
 pub use entry::{Account, Entry, MAX_MEMBERSHIPS, Outcome, parse_subject, subject_as_id};
 pub use read::{Format, Input, ReadError, Row, read};

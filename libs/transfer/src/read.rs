@@ -6,6 +6,9 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use kernel::Time;
+use sheet::Encoding;
+
 use crate::{Person, Record, auth0, csv, json, keycloak, lines::Lines, mapping::Mapping};
 
 /// The format of an export.
@@ -32,6 +35,14 @@ pub struct Input {
     pub mapping: Option<PathBuf>,
     /// The realm to read, if a Keycloak export has several.
     pub realm: Option<String>,
+    /// The name of the system that the people come from.
+    pub source: String,
+    /// Our name and the file's name of each chosen column of a table.
+    pub columns: Vec<(String, String)>,
+    /// The encoding of a table that is not in Unicode. Without it, the letters decide.
+    pub encoding: Option<Encoding>,
+    /// The current time, which tells whether a ban has ended.
+    pub now: Time,
 }
 
 /// One row of an export.
@@ -52,19 +63,25 @@ pub struct Row {
 #[error("{0}")]
 pub struct ReadError(String);
 
-/// Calls `each` for every row, until it breaks. A wrong row does not end the reading.
+/// Calls `each` for every row, until it breaks. A wrong row does not end the reading. Returns warnings about the file.
 ///
 /// Wrong options and mappings are found before the first row. A damaged file can fail after some rows.
-pub fn read(input: &Input, mut each: impl FnMut(Row) -> ControlFlow<()>) -> Result<(), ReadError> {
+pub fn read(
+    input: &Input,
+    mut each: impl FnMut(Row) -> ControlFlow<()>,
+) -> Result<Vec<String>, ReadError> {
     let mut emit = |row: Row| if each(row).is_break() { Err(Stop::Break) } else { Ok(()) };
     match dispatch(input, &mut emit) {
-        Ok(()) | Err(Stop::Break) => Ok(()),
+        Ok(warnings) => Ok(warnings),
+        Err(Stop::Break) => Ok(Vec::new()),
         Err(Stop::Error(error)) => Err(error),
     }
 }
 
-fn dispatch(input: &Input, emit: Emit) -> Result<(), Stop> {
+fn dispatch(input: &Input, emit: Emit) -> Result<Vec<String>, Stop> {
     let misfits = [
+        (!input.columns.is_empty() && input.format != Format::Csv, "--column needs --format csv"),
+        (input.encoding.is_some() && input.format != Format::Csv, "--encoding needs --format csv"),
         (input.hashes.is_some() && input.format != Format::Auth0, "--hashes needs --format auth0"),
         (
             input.realm.is_some() && input.format != Format::Keycloak,
@@ -83,16 +100,17 @@ fn dispatch(input: &Input, emit: Emit) -> Result<(), Stop> {
         None => Mapping::default(),
     };
     match input.format {
-        Format::Keycloak => keycloak::read(&input.path, input.realm.as_deref(), mapping, emit),
+        Format::Keycloak => keycloak::read(input, mapping, emit),
         Format::Auth0 => auth0::read(&input.path, input.hashes.as_deref(), mapping, emit),
-        Format::Csv => csv::read(&input.path, mapping, emit),
+        Format::Csv => csv::read(input, mapping, emit),
         Format::Usher => {
             let mut lines = Lines::open(&input.path)?;
-            while let Some(line) = lines.read()? {
-                let record = json::parse(&line.bytes);
-                emit(Row { place: place(&input.path, line.number), record, losses: Vec::new() })?;
+            while let Some(line) = lines.read_json()? {
+                let mut losses = Vec::new();
+                let record = json::parse(&line.bytes, &mut losses);
+                emit(Row { place: lines.place(&line), record, losses })?;
             }
-            Ok(())
+            Ok(Vec::new())
         }
     }
 }
@@ -130,11 +148,11 @@ pub(crate) struct Converted {
 
 impl Converted {
     /// Refuses a person without an address, whom our format would take for one who was imported before.
-    pub fn new(person: Person) -> Result<Self, String> {
+    pub fn new(person: Person, losses: Vec<String>) -> Result<Self, String> {
         if person.email.trim().is_empty() {
             return Err("the user has no email address".to_owned());
         }
-        Ok(Self { person, losses: Vec::new() })
+        Ok(Self { person, losses })
     }
 }
 

@@ -26,6 +26,10 @@ impl Folder {
             hashes: existing("hashes"),
             mapping: existing("mapping.toml"),
             realm: None,
+            source: "old".to_owned(),
+            columns: Vec::new(),
+            encoding: None,
+            now: "2026-01-01T00:00:00Z".parse().unwrap(),
         }
     }
 
@@ -40,7 +44,11 @@ pub fn read_all(input: &Input) -> Result<Vec<Row>, String> {
         rows.push(row);
         ControlFlow::Continue(())
     });
-    result.map(|()| rows).map_err(|error| error.to_string())
+    result.map(|_| rows).map_err(|error| error.to_string())
+}
+
+pub fn warnings(input: &Input) -> String {
+    crate::read(input, |_| ControlFlow::Continue(())).unwrap().join("\n")
 }
 
 /// Reads a file with the name `users`.

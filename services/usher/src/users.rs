@@ -2,6 +2,7 @@
 
 mod export;
 mod import;
+mod password_trial;
 mod report;
 
 use clap::Subcommand;
@@ -15,7 +16,7 @@ pub enum UsersCommand {
     Support(SupportCommand),
     /// Import people with their passwords, TOTP secrets, subjects and rights. No email is sent.
     ///
-    /// Each refused row and each loss is printed with its line, and the other rows are imported. The command exits with
+    /// Refused rows and losses are printed with their lines, and the other rows are imported. The command exits with
     /// 1 if a row was refused. You can stop it, and run it again: a second run adds what is new.
     Import(import::ImportOptions),
     /// Export organisations, roles, people and their rights as JSON Lines, in the format that `import` reads.

@@ -5,7 +5,7 @@ use base64::{
     prelude::{BASE64_STANDARD, BASE64_STANDARD_NO_PAD},
 };
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::{
     Secret, Totp,
@@ -21,13 +21,18 @@ pub(super) struct Credential {
     secret_data: Option<String>,
     /// JSON inside a string.
     credential_data: Option<String>,
+    // Old versions of Keycloak write a password in these fields instead.
+    hashed_salted_value: Value,
+    salt: Value,
+    algorithm: Value,
+    hash_iterations: Value,
 }
 
 /// `is_federated` is true for a user from LDAP, or another storage provider.
 pub(super) fn convert(credentials: &[Credential], is_federated: bool, converted: &mut Converted) {
     let Converted { person, losses } = converted;
-    let password =
-        credentials.iter().find(|it| it.r#type == "password" && it.secret_data.is_some());
+    let has_hash = |it: &Credential| it.secret_data.is_some() || it.hashed_salted_value.is_string();
+    let password = credentials.iter().find(|it| it.r#type == "password" && has_hash(it));
     match password.map(Credential::password_hash) {
         Some(Ok(hash)) => person.password_hash = Secret(hash),
         Some(Err(reason)) => losses.push(format!("the password is lost: {reason}")),
@@ -64,13 +69,24 @@ pub(super) fn convert(credentials: &[Credential], is_federated: bool, converted:
 }
 
 impl Credential {
-    /// Returns a PHC string.
+    /// Returns a PHC string, or a hash of bcrypt.
     fn password_hash(&self) -> Result<String, String> {
-        let secret = inner(self.secret_data.as_deref());
-        let data = inner(self.credential_data.as_deref());
+        let secret = match self.secret_data.as_deref() {
+            None => json!({ "value": self.hashed_salted_value, "salt": self.salt }),
+            text => inner(text),
+        };
+        let data = match self.credential_data.as_deref() {
+            None => json!({ "algorithm": self.algorithm, "hashIterations": self.hash_iterations }),
+            text => inner(text),
+        };
         let malformed = "its hash is malformed";
         let iterations = data["hashIterations"].as_u64().ok_or(malformed);
         let function = match data["algorithm"].as_str().ok_or(malformed)? {
+            // The plug-in keeps the cost and the salt inside the value.
+            "bcrypt" => {
+                let hash = secret["value"].as_str().filter(|it| !it.is_empty());
+                return Ok(hash.ok_or(malformed)?.to_owned());
+            }
             "pbkdf2" => format!("pbkdf2-sha1$i={}", iterations?),
             name @ ("pbkdf2-sha256" | "pbkdf2-sha512") => format!("{name}$i={}", iterations?),
             "argon2" => argon2(&data["additionalParameters"], iterations?).ok_or(malformed)?,

@@ -6,7 +6,6 @@
 use std::{
     cell::{Cell, RefCell},
     fmt,
-    fs::File,
     io::{self, BufReader, Read},
     marker::PhantomData,
     path::Path,
@@ -21,6 +20,7 @@ use crate::{
     ReadError, json,
     lines::{Lines, MAX_ROW_BYTES},
     read::Stop,
+    source::Source,
 };
 
 pub(super) trait RealmVisitor {
@@ -70,7 +70,7 @@ impl Stream {
 }
 
 struct Tap<'a> {
-    reader: BufReader<File>,
+    reader: BufReader<Source>,
     stream: &'a Stream,
 }
 

@@ -3,7 +3,7 @@ use serde_json::{Value, json};
 use crate::{
     Format, Input, Person, Record, Row,
     lines::MAX_ROW_BYTES,
-    testing::{Folder, grants, outcomes, person, read_all, read_file},
+    testing::{Folder, grants, outcomes, person, read_all, read_file, warnings},
 };
 
 fn user(name: &str, mut fields: Value) -> Value {
@@ -84,6 +84,22 @@ fn hashes_become_phc_strings() {
         let row = read_user(json!({"credentials": [old, password]}));
         assert_eq!(person(&row).password_hash.0.clone() + &row.losses.concat(), expected);
         assert!(person(&row).lost_factors.is_empty());
+    }
+}
+
+#[test]
+fn the_bcrypt_plug_in_and_old_exports_keep_their_hashes() {
+    let secret = json!({ "value": "$2y$05$hash", "salt": "" });
+    let plug_in =
+        credential("password", secret, json!({ "algorithm": "bcrypt", "hashIterations": -1 }));
+    let old = json!({
+        "type": "password", "algorithm": "pbkdf2-sha256", "hashIterations": 27500,
+        "hashedSaltedValue": "a2V5", "salt": "c2FsdA==",
+    });
+    for (password, hash) in [(plug_in, "$2y$05$hash"), (old, "$pbkdf2-sha256$i=27500$c2FsdA$a2V5")]
+    {
+        let row = read_user(json!({ "credentials": [password] }));
+        assert_eq!(person(&row).password_hash.0, hash);
     }
 }
 
@@ -301,4 +317,23 @@ fn a_damaged_file_is_an_error_that_quotes_nothing() {
         let error = read_file(Format::Keycloak, text).unwrap_err();
         assert!(error.contains(expected) && !error.contains("SECRET"), "{error}");
     }
+}
+
+#[test]
+fn a_user_name_stands_in_for_a_missing_address_and_id() {
+    let folder = Folder::new();
+    let users = json!([
+        {"username": "uma@example.com", "emailVerified": true, "enabled": "true", "credentials": null},
+        {"username": "bo", "email": "bo@example.com", "groups": "/staff", "attributes": {"locale": "de"}},
+    ]);
+    folder.write("users", json!({"realm": "r", "users": users}).to_string());
+    let input = folder.input(Format::Keycloak, "users");
+    let rows = read_all(&input).unwrap();
+    let [bo, uma] = [&rows[0], &rows[1]].map(person);
+    assert!(uma.email == "uma@example.com" && !uma.email_verified && !uma.suspended);
+    assert!(crate::subject_as_id(&bo.subject).is_some() && bo.subject != uma.subject);
+    assert_eq!(bo.locale, "de");
+    assert!(warnings(&input).ends_with("must use their email address instead: 1"));
+    assert_eq!(read_all(&input).unwrap(), rows);
+    assert_ne!(read_all(&Input { source: "other".into(), ..input }).unwrap(), rows);
 }

@@ -48,7 +48,11 @@ fn a_bom_line_ends_and_unreadable_lines_are_handled() {
 fn an_error_names_the_field_and_never_its_value() {
     for (fields, expected) in [
         (r#""type":"person","totp":"x, expected SECRET""#, "totp: expected a sequence"),
-        (r#""type":"person","created_at":"SECRET""#, "created_at: malformed value"),
+        (
+            r#""type":"person","memberships":[{"expires_at":"SECRET"}]"#,
+            "memberships: malformed value",
+        ),
+        (r#""type":"person","suspended":"SECRET""#, "suspended: expected a boolean"),
         (r#""type":"person","password":"SECRET""#, "unknown field `password`"),
         (r#""type":"person","totp":[{"key":"SECRET"}]"#, "totp: unknown field `key`"),
         (r#""type":"person","$2b$SECRET":1"#, "unknown field"),
@@ -65,7 +69,7 @@ fn an_error_names_the_field_and_never_its_value() {
 #[test]
 fn an_unreadable_file_and_an_option_of_another_format_are_errors() {
     assert!(read_file(Format::Auth0, b"\x1f\x8b\x08").unwrap_err().contains("gunzip"));
-    assert!(read_file(Format::Csv, b"\xff\xfes\0").unwrap_err().contains("UTF-16"));
+    assert!(read_file(Format::Csv, b"PK\x03\x04").unwrap_err().contains("save it as CSV"));
     let input = Folder::new().input(Format::Usher, "absent");
     for (input, expected) in [
         (input.clone(), "absent: "),
@@ -88,6 +92,28 @@ fn the_caller_can_stop_every_reader() {
             ControlFlow::Break(())
         });
         assert!(result.is_ok() && count == 1, "{format:?}");
+    }
+}
+
+#[test]
+fn a_harmless_value_is_read_or_left_out() {
+    let usual = r#"{"type":"person","subject":"1","email_verified":true,"created_at":"2024-01-02T03:04:05Z",
+        "memberships":[{"roles":["a"],"applications":{"wiki":["b"]}}]}"#;
+    let other = r#"{"type":"Person","subject":1,"email_verified":"true","created_at":1704164645,"display_name":null,
+        "suspended":0,"memberships":{"roles":"a","applications":{"wiki":"b"},"expires_at":null}}"#;
+    let unreadable = r#"{"type":"person","created_at":"SECRET","display_name":[],"locale":1,"phone":1,"time_zone":1}"#;
+    let rows = read_file(Format::Usher, format!("[{usual},{other},{unreadable}]")).unwrap();
+    assert_eq!(person(&rows[0]), person(&rows[1]));
+    assert!(rows[1].losses.is_empty());
+    assert_eq!(person(&rows[2]), &Person::default());
+    assert_eq!(rows[2].losses.len(), 5);
+    assert!(!rows[2].losses.concat().contains("SECRET"));
+}
+
+#[test]
+fn an_array_that_is_cut_off_is_an_error() {
+    for text in ["[{}", "[{},", r#"[{"name":"}]"#] {
+        assert!(read_file(Format::Auth0, text).unwrap_err().contains("ends inside"), "{text}");
     }
 }
 
@@ -118,6 +144,7 @@ proptest! {
             let mut bytes = splice(text, b"{}");
             let position = position.index(bytes.len());
             bytes.splice(position..=position, noise.clone());
+            let _ = read_file(format, [&b"["[..], &bytes[..]].concat());
             let _ = read_file(format, bytes);
         }
     }
@@ -163,7 +190,9 @@ proptest! {
             })),
         ];
         let lines = records.each_ref().map(|record| serde_json::to_string(record).unwrap());
-        let rows = read_file(Format::Usher, lines.join("\n")).unwrap();
-        prop_assert_eq!(rows.into_iter().map(|row| row.record).collect::<Vec<_>>(), records.map(Ok));
+        for text in [lines.join("\n"), lines.join("\r"), serde_json::to_string_pretty(&records).unwrap()] {
+            let rows = read_file(Format::Usher, text).unwrap();
+            prop_assert_eq!(rows.into_iter().map(|row| row.record).collect::<Vec<_>>(), records.clone().map(Ok));
+        }
     }
 }

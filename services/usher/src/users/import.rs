@@ -5,12 +5,12 @@ use std::{collections::HashSet, mem, ops::ControlFlow, path::PathBuf};
 use anyhow::{anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use db::DatabaseUrl;
-use kernel::parse_key;
+use kernel::{EmailAddress, parse_key};
 use service::Infra;
 use tokio::sync::mpsc;
 use transfer::{Entry, Input, Outcome, Record, Row};
 
-use super::report::Report;
+use super::{password_trial::PasswordTrial, report::Report};
 use crate::{direct::Databases, lock};
 
 /// People, or memberships, that `usher users import` stores in one transaction.
@@ -37,6 +37,22 @@ pub struct ImportOptions {
     /// Keycloak realm, if the export has several.
     #[arg(long, value_name = "NAME")]
     realm: Option<String>,
+    /// Map a field to a CSV column by header or number, such as `subject=uuid` or `email=#3`. `roles=` ignores the
+    /// roles, and `ignore=HEADER` a column. Repeatable.
+    #[arg(long, value_name = "NAME=HEADER", value_parser = sheet::parse_column_choice)]
+    column: Vec<(String, String)>,
+    /// Encoding of a non-Unicode CSV file: Windows-1252, Windows-1250 or MacRoman. Detected by default.
+    #[arg(long, value_name = "NAME")]
+    encoding: Option<sheet::Encoding>,
+    /// Read bcrypt hashes as Meteor's, which are made from the password's SHA-256.
+    #[arg(long)]
+    meteor: bool,
+    /// In a dry run, ask for this person's password, and verify it against the file's hash.
+    #[arg(long, value_name = "ADDRESS", requires = "dry_run", value_parser = EmailAddress::parse)]
+    try_password: Option<EmailAddress>,
+    /// Print every refusal and warning, instead of counting equal ones.
+    #[arg(long)]
+    all_messages: bool,
     /// Print what would be refused or lost, without changing anything.
     #[arg(long)]
     dry_run: bool,
@@ -53,14 +69,14 @@ enum Format {
     Usher,
     /// The output of `kc.sh export`.
     Keycloak,
-    /// Auth0's export of users, as JSON Lines.
+    /// Auth0's export of users, as JSON Lines or an array.
     Auth0,
     /// A table with a column of password hashes.
     Csv,
 }
 
 pub(super) async fn run(options: ImportOptions) -> anyhow::Result<()> {
-    let is_jsonl = options.file.extension().is_some_and(|it| it == "jsonl");
+    let is_jsonl = options.file.extension().is_some_and(|it| it.eq_ignore_ascii_case("jsonl"));
     let format = match options.format.or(is_jsonl.then_some(Format::Usher)) {
         Some(Format::Usher) => transfer::Format::Usher,
         Some(Format::Keycloak) => transfer::Format::Keycloak,
@@ -70,8 +86,20 @@ pub(super) async fn run(options: ImportOptions) -> anyhow::Result<()> {
     };
     let infra = options.databases.open(None).await?;
     let mut import = Import::open(&infra, &options).await?;
-    let ImportOptions { file, mapping, hashes, realm, dry_run, .. } = options;
-    let input = Input { format, path: file, hashes, mapping, realm };
+    let ImportOptions { file, mapping, hashes, realm, source, column, encoding, dry_run, .. } =
+        options;
+    let now = infra.clock.now();
+    let input = Input {
+        format,
+        path: file,
+        hashes,
+        mapping,
+        realm,
+        source,
+        columns: column,
+        encoding,
+        now,
+    };
     let (sender, rows) = mpsc::channel(MAX_BATCH);
     let reader = tokio::task::spawn_blocking(move || {
         transfer::read(&input, |row| match sender.blocking_send(row) {
@@ -83,13 +111,19 @@ pub(super) async fn run(options: ImportOptions) -> anyhow::Result<()> {
     // Even a closed output is a failure here, because the rest of the file is not imported.
     let stopped = |error| anyhow!("the import has stopped, and you can run it again: {error:#}");
     import.add_all(rows).await.map_err(stopped)?;
-    let Import { rights, report, .. } = import;
+    let Import { rights, report, trial, .. } = import;
     rights.finish().await.map_err(stopped)?;
     let read = reader.await?;
+    for warning in read.iter().flatten() {
+        eprintln!("warning: {warning}");
+    }
     if read.is_ok() || report.rows() > 0 {
         report.print_summary(dry_run)?;
     }
     read?;
+    if let Some(trial) = trial {
+        tokio::task::spawn_blocking(|| trial.verify()).await??;
+    }
     ensure!(report.refused == 0, "some rows are refused");
     Ok(())
 }
@@ -99,6 +133,8 @@ struct Import {
     accounts: identity::Importer,
     rights: organisation::Importer,
     report: Report,
+    trial: Option<PasswordTrial>,
+    has_meteor_hashes: bool,
     entries: Vec<Entry>,
     places: Vec<String>,
     subjects: HashSet<String>,
@@ -119,7 +155,9 @@ impl Import {
             accounts: identity::Importer::open(infra, source, *dry_run, *allow_lost_factors)
                 .await?,
             rights: organisation::Importer::open(infra, source, *dry_run).await?,
-            report: Report::default(),
+            report: Report::new(options.all_messages),
+            trial: options.try_password.clone().map(PasswordTrial::ask).transpose()?,
+            has_meteor_hashes: options.meteor,
             entries: Vec::new(),
             places: Vec::new(),
             subjects: HashSet::new(),
@@ -131,7 +169,10 @@ impl Import {
     async fn add_all(&mut self, mut rows: mpsc::Receiver<Row>) -> anyhow::Result<()> {
         while let Some(Row { place, record, mut losses }) = rows.recv().await {
             let (name, outcome) = match record {
-                Ok(Record::Person(person)) => {
+                Ok(Record::Person(mut person)) => {
+                    if self.has_meteor_hashes {
+                        person.password_hash.0 = identity::as_meteor(&person.password_hash.0);
+                    }
                     self.add(place, Entry { person: *person, losses, ..Entry::default() }).await?;
                     continue;
                 }
@@ -195,10 +236,11 @@ impl Import {
             if entry.person.email.is_empty() {
                 continue;
             }
-            if entry.outcome == Outcome::Created && !entry.person.email_verified {
-                self.report.unverified += 1;
-            }
             if entry.is_accepted() {
+                self.report.count_arrival(&entry);
+                if let Some(trial) = &mut self.trial {
+                    trial.observe(&entry.person);
+                }
                 self.refused.remove(&entry.person.subject);
             } else {
                 self.refused.insert(entry.person.subject);

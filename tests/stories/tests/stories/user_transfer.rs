@@ -2,6 +2,7 @@
 
 mod export;
 mod first_run;
+mod passwords;
 mod second_run;
 
 use std::{fs, path::PathBuf};
