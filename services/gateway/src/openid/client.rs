@@ -40,7 +40,7 @@ impl Client {
     }
 
     /// Reads the header of `client_secret_basic`. Both values are encoded as in a form first (RFC 6749,
-    /// section 2.3.1).
+    /// section 2.3.1). Many clients skip that, such as `curl -u`. No secret has a space, so its `+` stays a plus.
     fn read_basic(header: &HeaderValue) -> Option<Self> {
         let (scheme, pair) = header.to_str().ok()?.split_once(' ')?;
         if !scheme.eq_ignore_ascii_case("basic") {
@@ -48,13 +48,12 @@ impl Client {
         }
         let pair = String::from_utf8(STANDARD.decode(pair.trim()).ok()?).ok()?;
         let (id, secret) = pair.split_once(':')?;
-        Some(Self { id: decode(id)?, secret: decode(secret)? })
+        Some(Self { id: decode(&id.replace('+', " "))?, secret: decode(secret)? })
     }
 }
 
 fn decode(text: &str) -> Option<String> {
-    let text = text.replace('+', " ");
-    Some(percent_decode_str(&text).decode_utf8().ok()?.into_owned())
+    Some(percent_decode_str(text).decode_utf8().ok()?.into_owned())
 }
 
 #[cfg(test)]
@@ -78,6 +77,14 @@ mod tests {
         assert_eq!(read(&[&basic("a+1:s:%25")], "client_id=a+1"), ours);
         assert_eq!(read(&[], "client_id=a+1&client_secret=s%3A%25"), ours);
         assert_eq!(read(&[], "client_id=a"), Ok(("a".to_owned(), String::new())));
+    }
+
+    #[test]
+    fn a_plus_in_a_secret_may_be_encoded_or_not() {
+        for pair in ["a:s+/=", "a:s%2B%2F%3D"] {
+            let basic = format!("Basic {}", STANDARD.encode(pair));
+            assert_eq!(read(&[&basic], ""), Ok(("a".to_owned(), "s+/=".to_owned())));
+        }
     }
 
     #[test]

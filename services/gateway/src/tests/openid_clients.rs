@@ -71,12 +71,12 @@ async fn an_application_exchanges_a_code_for_tokens() {
                 &code_verifier=v";
     let request = Request::post("/oauth2/token")
         .header(CONTENT_TYPE, "application/x-www-form-urlencoded")
-        // The client a1 with the secret `s 1`.
+        // The client a1 with the secret `s+1`.
         .header("authorization", "Basic YTE6cysx");
     let basic = send(&double.gateway, request.body(Body::from(form)).unwrap()).await;
     let expected = IssueTokensRequest {
         client_id: "a1".to_owned(),
-        client_secret: "s 1".to_owned(),
+        client_secret: "s+1".to_owned(),
         grant_type: "authorization_code".to_owned(),
         code: "c1".to_owned(),
         redirect_uri: "https://a.example/".to_owned(),
@@ -84,7 +84,7 @@ async fn an_application_exchanges_a_code_for_tokens() {
         ..Default::default()
     };
     assert_eq!(double.last_request::<IssueTokensRequest>(), expected);
-    let form = format!("{form}&client_id=a1&client_secret=s+1");
+    let form = format!("{form}&client_id=a1&client_secret=s%2B1");
     let post = submit(&double.gateway, "/oauth2/token", &form).await;
     assert_eq!(double.last_request::<IssueTokensRequest>(), expected);
     for answer in [basic, post] {
