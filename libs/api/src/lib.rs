@@ -117,6 +117,13 @@ pub fn stamp(time: &chrono::DateTime<chrono::Utc>) -> String {
     time.format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()
 }
 
+impl organisation::v1::Application {
+    /// Returns the client ID, also in an answer of Usher 0.3.0, which lacks that field.
+    pub fn effective_client_id(&self) -> &str {
+        if self.client_id.is_empty() { &self.id } else { &self.client_id }
+    }
+}
+
 impl organisation::v1::SignInPolicy {
     /// Returns true if a phone number is required.
     pub fn requires_phone(&self) -> bool {

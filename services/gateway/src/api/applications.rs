@@ -41,6 +41,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::shared::<CreateApplicationRequest, Application>(&[
                 "organisation_id",
                 "public",
+                "client_id",
             ]))
             .body([Field::etag()])
             .answers::<Application>()

@@ -35,7 +35,7 @@ pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Appl
         deadline::within(OPTIONAL_CALL_TIMEOUT, service.authorise(to_request(&parameters)))
             .await?
             .ok()?;
-    let id = parameters.text("client_id").to_owned();
+    let id = parameters.application_id();
     let url = follow_appearance(gateway, &id).await;
     let answer = answer.into_inner();
     Some(Application {
@@ -52,7 +52,7 @@ pub(crate) async fn invitations_for(gateway: &Gateway, person: &Auth, next: &str
     let Some(parameters) = Parameters::of_path(next, PATH) else { return Vec::new() };
     let request = ListOwnInvitationsRequest {
         state: InvitationState::Pending.into(),
-        application_id: parameters.text("client_id").to_owned(),
+        application_id: parameters.application_id(),
         page_size: 100,
         ..Default::default()
     };

@@ -110,6 +110,7 @@ pub(super) async fn authorise(
     if let Some(client_error) = client_error {
         return Ok(reply.refuse("invalid_request", client_error));
     }
+    let application_id = parameters.application_id();
     let question = match answer.next.ok_or_else(Problem::internal)? {
         Next::Code(code) => return Ok(reply.send(&[("code", &code)])),
         Next::Error(AuthorisationError { error, description }) => {
@@ -130,9 +131,8 @@ pub(super) async fn authorise(
                 false => Vec::new(),
             };
             // Another invitation makes the person a member, but may not open this application.
-            let is_invited =
-                invitations.iter().any(|it| it.application_id == parameters.text("client_id"));
-            let refusal = Refusal::read(&gateway, &caller, parameters.text("client_id")).await;
+            let is_invited = invitations.iter().any(|it| it.application_id == application_id);
+            let refusal = Refusal::read(&gateway, &caller, &application_id).await;
             let heading = match (is_invited, refusal.is_withdrawn) {
                 (true, _) => "access-invitation",
                 (false, true) => "openid-access-withdrawn",
@@ -164,7 +164,7 @@ pub(super) async fn authorise(
             allow_redirects(page(StatusCode::OK, content))
         }
     };
-    follow_appearance(&gateway, parameters.text("client_id")).await;
+    follow_appearance(&gateway, &application_id).await;
     // The way back can be a form, too.
     Ok(if is_form { allow_redirects(question) } else { question })
 }
@@ -270,9 +270,7 @@ pub(crate) fn suggested_address(next: &str) -> Option<String> {
 pub(crate) fn demands_on_directory(next: &str) -> BeginDirectorySignInRequest {
     let Some(request) = Parameters::of_path(next, PATH) else { return Default::default() };
     BeginDirectorySignInRequest {
-        application_id: kernel::parse_id(request.text("client_id"))
-            .map(|id| id.to_string())
-            .unwrap_or_default(),
+        application_id: request.application_id(),
         prompt_login: prompts(&request, "login"),
         max_age: to_request(&request).max_age,
         ..Default::default()

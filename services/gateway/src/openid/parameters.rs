@@ -63,6 +63,11 @@ impl Parameters {
         self.0.iter().find(|(given, _)| given == name).map_or("", |(_, value)| value)
     }
 
+    /// Returns the identifier of the application that `client_id` names. Empty if that is malformed.
+    pub fn application_id(&self) -> String {
+        kernel::parse_client_id(self.text("client_id")).map(|id| id.to_string()).unwrap_or_default()
+    }
+
     /// Removes a parameter, and returns its value.
     pub fn take(&mut self, name: &str) -> String {
         let at = self.0.iter().position(|(given, _)| given == name);

@@ -64,6 +64,15 @@ pub(crate) fn of_name(name: &str) -> Select<Entity> {
     Entity::find().filter(Column::Name.eq(name))
 }
 
+/// Selects the account with this identifier or name.
+pub(crate) fn of_id_or_name(text: &str) -> Result<Select<Entity>, kernel::Malformed> {
+    match (kernel::parse_id(text), crate::domain::scope::parse_account_name(text)) {
+        (Ok(id), _) => Ok(Entity::find_by_id(id)),
+        (_, Ok(name)) => Ok(of_name(&name)),
+        (Err(expected), _) => Err(expected),
+    }
+}
+
 impl From<Model> for proto::ServiceAccount {
     fn from(account: Model) -> Self {
         Self {

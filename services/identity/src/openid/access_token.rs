@@ -1,6 +1,6 @@
 //! The access tokens of applications: opaque ones, and JWTs that an API can check by itself (RFC 9068).
 
-use kernel::{Sealed, Time, Uuid, parse_id};
+use kernel::{Sealed, Time, Uuid, parse_client_id, parse_id};
 use serde_json::json;
 use service::ACCESS_TOKEN_SECONDS;
 
@@ -53,8 +53,8 @@ pub(super) fn write(
         // The API may know the person from another source.
         claims["sub"] = json!(client_session::subject(session.user_id, &client.api_former_subject));
     }
-    claims["aud"] = json!(audience.to_string());
-    claims["client_id"] = json!(client.id.to_string());
+    claims["aud"] = json!(client.audience);
+    claims["client_id"] = json!(client.client_id());
     claims["jti"] = json!(identity.clock.new_id().to_string());
     claims["scope"] = json!(session.scope);
     claims["roles"] = json!(client.roles);
@@ -73,7 +73,7 @@ pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<Acce
     Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
         let (id, generation) = claims["grant"].as_str()?.split_once('.')?;
         let sealed = Sealed { id: parse_id(id).ok()?, generation: generation.parse().ok()? };
-        let audience = Some(parse_id(claims["aud"].as_str()?).ok()?);
+        let audience = Some(parse_client_id(claims["aud"].as_str()?).ok()?);
         Some(AccessToken { sealed, audience, subject: Some(claims["sub"].as_str()?.to_owned()) })
     }))
 }

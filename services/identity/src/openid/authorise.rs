@@ -49,8 +49,9 @@ pub(crate) async fn authorise(
         user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
         organisation_id: request.organisation_id.clone(),
     };
-    let client =
-        client::find(identity, client_request.clone()).await?.ok_or(Error::ApplicationNotFound)?;
+    let client = client::find_by_client_id(identity, client_request.clone())
+        .await?
+        .ok_or(Error::ApplicationNotFound)?;
     let (registered, is_public) = (&client.application.redirect_urls, client.application.public);
     if !redirect::is_registered(registered, &request.redirect_uri, is_public) {
         return Err(Error::RedirectNotRegistered);
@@ -162,7 +163,7 @@ async fn is_expected(
     // In the source of another application, the same former subject can be somebody else's.
     Ok(hint.map_or(!wanted.is_silent, |hint| {
         hint.subject == user.to_string()
-            || hint.subject == subject && hint.client_id == client.application.id
+            || hint.subject == subject && hint.client_id == client.client_id()
     }))
 }
 

@@ -48,7 +48,9 @@ pub(crate) async fn check_logout(
         return Ok(CheckLogoutResponse { confirmation_needed: true, ..Default::default() });
     }
     let client_request = GetClientRequest { client_id, ..Default::default() };
-    let client = client::find(identity, client_request).await?.ok_or(Error::ApplicationNotFound)?;
+    let client = client::find_by_client_id(identity, client_request)
+        .await?
+        .ok_or(Error::ApplicationNotFound)?;
     let (registered, is_public) = (&client.application.logout_urls, client.application.public);
     if !post_logout_redirect_uri.is_empty()
         && !redirect::is_registered(registered, &post_logout_redirect_uri, is_public)

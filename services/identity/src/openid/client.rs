@@ -35,6 +35,8 @@ pub(super) struct Client {
     pub former_subject: String,
     /// Their former subject in the source of the application in `api_application_id`. May be empty.
     pub api_former_subject: String,
+    /// The client ID of the application that JWT access tokens are for.
+    pub audience: String,
     is_authenticated: bool,
 }
 
@@ -61,6 +63,7 @@ pub(super) async fn find(
         root_id,
         former_subject,
         api_former_subject,
+        api_client_id,
     } = answer;
     let policy = sign_in_policy.unwrap_or_default().into();
     let application = application.unwrap_or_default();
@@ -74,6 +77,10 @@ pub(super) async fn find(
             entry.root_id.clone_from(&root_id);
         }
     }
+    let audience = match (&*api_client_id, &*application.api_application_id) {
+        ("", "") => application.effective_client_id().to_owned(),
+        ("", api) | (api, _) => api.to_owned(),
+    };
     Ok(Some(Client {
         id,
         root,
@@ -84,8 +91,20 @@ pub(super) async fn find(
         policy,
         former_subject,
         api_former_subject,
+        audience,
         is_authenticated: authenticated,
     }))
+}
+
+/// Reads the application that a client calls itself. A UUID does not stand in for a text, which its tokens would have.
+pub(super) async fn find_by_client_id(
+    identity: &Identity,
+    request: GetClientRequest,
+) -> Result<Option<Client>, Error> {
+    let client_id = parse_id(&request.client_id)
+        .map_or_else(|_| request.client_id.clone(), |id| id.to_string());
+    let client = find(identity, request).await?;
+    Ok(client.filter(|it| it.client_id() == client_id))
 }
 
 /// Reads the application of a sign-in, and the access that the person has to it now.
@@ -142,11 +161,16 @@ pub(super) async fn authenticate(
     identity: &Identity,
     request: GetClientRequest,
 ) -> Result<Client, Error> {
-    let client = find(identity, request).await?;
+    let client = find_by_client_id(identity, request).await?;
     client.filter(|client| client.is_authenticated).ok_or(Error::ClientInvalid)
 }
 
 impl Client {
+    /// Returns the name of the application in OpenID Connect.
+    pub(super) fn client_id(&self) -> &str {
+        self.application.effective_client_id()
+    }
+
     /// Returns the `sub` that a new sign-in would have. `user` must be the person whose access was read.
     pub(super) fn subject(&self, user: Uuid) -> String {
         client_session::subject(user, &self.former_subject)

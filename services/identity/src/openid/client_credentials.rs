@@ -7,8 +7,7 @@ use api::{
         application_service_client::ApplicationServiceClient,
     },
 };
-use kernel::{Uuid, parse_id};
-use sea_orm::EntityTrait as _;
+use kernel::{OWN_AUDIENCE, Uuid, parse_client_id, parse_id};
 use service::{ACCESS_TOKEN_SECONDS, Auth, Claims};
 
 use super::{
@@ -17,17 +16,11 @@ use super::{
 };
 use crate::{
     Identity,
-    domain::scope,
     entity::service_account,
     error::Error,
     rate_limits::TOKENS_PER_SERVICE_ACCOUNT,
     service_accounts::{hash, workload},
 };
-
-/// The audience by which a client names Usher's own API. No application has it, because their IDs are UUIDs.
-///
-/// A scope cannot name it: clients send any scope when they ask for the token of their only application.
-const OWN_API: &str = "usher";
 
 /// Issues an access token for one application to which a service account has access. An open application is no
 /// exception.
@@ -49,7 +42,7 @@ pub(super) async fn issue(
     if let Err(cache::RateLimited::Exceeded(retry_after)) = counted {
         return Err(Error::TooManyAttempts { retry_after });
     }
-    if audience == OWN_API {
+    if audience == OWN_AUDIENCE {
         if !resource.is_empty() || !organisation_id.is_empty() {
             let why = "a token for Usher's own API takes neither resource nor organisation";
             return Err(Error::TargetInvalid(why));
@@ -90,13 +83,11 @@ async fn authenticate(
     client_secret: String,
     assertion: &str,
 ) -> Result<service_account::Model, Error> {
-    let id = parse_id(&client_id).ok();
-    let query = match (id, scope::parse_account_name(&client_id)) {
-        (Some(id), _) => service_account::Entity::find_by_id(id),
-        (None, Ok(name)) => service_account::of_name(&name),
-        (None, Err(_)) => return Err(Error::ServiceClientInvalid),
+    let account = match service_account::of_id_or_name(&client_id) {
+        Ok(query) => query.one(identity.database.read()).await?,
+        Err(_) => None,
     };
-    match query.one(identity.database.read()).await? {
+    match account {
         account if client_secret.is_empty() && !assertion.is_empty() => {
             workload::authenticate(identity, account, assertion, Error::ClientAssertionInvalid)
                 .await
@@ -105,7 +96,7 @@ async fn authenticate(
             Ok(account)
         }
         // Other providers take the credentials of an application here, so its developer gets told.
-        None if id.is_some() => {
+        None if parse_client_id(&client_id).is_ok() => {
             let request = GetClientRequest { client_id, client_secret, ..Default::default() };
             Err(match client::authenticate(identity, request).await {
                 Ok(_) => Error::ClientUnauthorised,
@@ -134,12 +125,13 @@ fn issue_for_own_api(
 
 /// Parses the application that `resource` (RFC 8707) or `audience` names. `None` if both are missing.
 fn parse_application(resource: &str, audience: &str) -> Result<Option<Uuid>, Error> {
-    let parse = |text: &str, prefix: &str, expected| {
-        let id = text.strip_prefix(prefix).and_then(|id| parse_id(id).ok());
+    let require = |text: &str, id: Option<Uuid>, expected| {
         (!text.is_empty()).then(|| id.ok_or(Error::TargetInvalid(expected))).transpose()
     };
-    let resource = parse(resource, "urn:uuid:", "resource must be urn:uuid:APPLICATION_ID")?;
-    let audience = parse(audience, "", "audience must be usher or the ID of an application")?;
+    let id = resource.strip_prefix("urn:uuid:").and_then(|id| parse_id(id).ok());
+    let resource = require(resource, id, "resource must be urn:uuid:APPLICATION_ID")?;
+    let id = parse_client_id(audience).ok();
+    let audience = require(audience, id, "audience must be usher or an application's client ID")?;
     if resource.zip(audience).is_some_and(|(resource, audience)| resource != audience) {
         return Err(Error::TargetInvalid("resource and audience name different applications"));
     }

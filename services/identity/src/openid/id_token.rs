@@ -26,7 +26,7 @@ pub(super) fn write(
     user: user::Model,
 ) -> Result<String, Error> {
     let mut token = jwt::claims_of(identity, session);
-    token["aud"] = json!(client.id.to_string());
+    token["aud"] = json!(client.client_id());
     if session.generation == 1 && !session.nonce.is_empty() {
         token["nonce"] = json!(session.nonce);
     }

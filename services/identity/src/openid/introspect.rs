@@ -5,7 +5,7 @@ use api::{
     },
     organisation::v1::GetClientRequest,
 };
-use kernel::{Duration, parse_id};
+use kernel::{Duration, parse_client_id};
 use prost_types::Timestamp;
 use service::{ACCESS_TOKEN_SECONDS, Caller};
 
@@ -31,18 +31,18 @@ pub(crate) async fn introspect(
     request: IntrospectTokenRequest,
 ) -> Result<IntrospectTokenResponse, Error> {
     let IntrospectTokenRequest { client_id, client_secret, token } = request;
+    let id = parse_client_id(&client_id).ok();
     let access = access_token::read(identity, &token).await?;
     if access.is_none()
         && let Some(token) = service_token::find_valid(identity, &token).await?
-        && parse_id(&client_id) == Ok(token.aud)
+        && parse_client_id(&token.aud).is_ok_and(|audience| Some(audience) == id)
     {
-        return introspect_service_token(identity, client_secret, token).await;
+        return introspect_service_token(identity, client_id, client_secret, token).await;
     }
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
     let subject = access.as_ref().and_then(|it| it.subject.clone());
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
-    let id = parse_id(&client_id).ok();
     let is_own = |it: &Grant| Some(audience.unwrap_or(it.session.application_id)) == id;
     let grant = Grant::find(identity, sealed).await?.filter(|it| it.user.is_some() && is_own(it));
     // Usually the caller has got the token itself. Then one call also reads the person's access.
@@ -97,7 +97,7 @@ pub(crate) async fn introspect(
         answer.has_more_organisations = has_more;
     }
     if audience.is_some() {
-        answer.client_id = holder.id.to_string();
+        answer.client_id = holder.client_id().to_owned();
         answer.roles = holder.roles;
         answer.organisation_id =
             session.organisation_id.map(|id| id.to_string()).unwrap_or_default();
@@ -118,12 +118,13 @@ pub(crate) async fn introspect_batch(
 /// Answers the application in a service account's token with the access that the account has now.
 async fn introspect_service_token(
     identity: &Identity,
+    client_id: String,
     client_secret: String,
     token: ServiceToken,
 ) -> Result<IntrospectTokenResponse, Error> {
     let organisation_id = token.organisation_id.map(|id| id.to_string()).unwrap_or_default();
     let request = GetClientRequest {
-        client_id: token.aud.to_string(),
+        client_id,
         client_secret,
         user_id: token.sub.to_string(),
         organisation_id: organisation_id.clone(),

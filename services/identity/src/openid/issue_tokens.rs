@@ -3,7 +3,7 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use kernel::{Duration, Fields, Malformed, Sealed, parse_id, sha256};
+use kernel::{Duration, Fields, Malformed, Sealed, parse_client_id, sha256};
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
 use super::{
@@ -66,7 +66,7 @@ pub(crate) async fn issue_tokens(
         }
     };
     let grant = Grant::find(identity, sealed).await?;
-    let grant = grant.filter(|it| parse_id(&client_id) == Ok(it.session.application_id));
+    let grant = grant.filter(|it| parse_client_id(&client_id) == Ok(it.session.application_id));
     let of_grant = grant.as_ref().map(|it| client::request_of(&it.session)).unwrap_or_default();
     let client_request = GetClientRequest { client_id, client_secret, ..of_grant };
     let mut client = client::authenticate(identity, client_request).await?;

@@ -18,6 +18,7 @@ pub(crate) struct LogoutTarget {
     pub url: Url,
     /// The root of the application's organisation.
     pub root: Uuid,
+    client_id: String,
     algorithm: Algorithm,
 }
 
@@ -29,7 +30,12 @@ pub(crate) async fn find_target(
     let request = GetClientRequest { client_id: application.to_string(), ..Default::default() };
     let Some(client) = client::find(identity, request).await? else { return Ok(None) };
     let url = Url::parse(&client.application.backchannel_logout_url).ok();
-    Ok(url.map(|url| LogoutTarget { url, root: client.root, algorithm: client.algorithm() }))
+    Ok(url.map(|url| LogoutTarget {
+        url,
+        root: client.root,
+        client_id: client.client_id().to_owned(),
+        algorithm: client.algorithm(),
+    }))
 }
 
 /// Writes and signs a logout token (OpenID Connect Back-Channel Logout, section 2.4).
@@ -39,13 +45,13 @@ pub(crate) async fn write(
     logout: ApplicationLogoutDue,
 ) -> Result<String, Error> {
     let subject = find_subject(identity, &logout).await?;
-    let ApplicationLogoutDue { session_id, user_id: _, application_id } = logout;
+    let ApplicationLogoutDue { session_id, user_id: _, application_id: _ } = logout;
     let key = keys::signing(identity, target.algorithm).await?;
     let now = identity.clock.now().timestamp();
     let claims = json!({
         "iss": identity.public_url,
         "sub": subject,
-        "aud": application_id,
+        "aud": target.client_id,
         "iat": now,
         "exp": now + LOGOUT_TOKEN_LIFETIME.num_seconds(),
         "jti": identity.clock.new_id().to_string(),

@@ -21,7 +21,7 @@ const KIND: &str = "service";
 #[derive(Deserialize)]
 pub(super) struct ServiceToken {
     pub sub: Uuid,
-    pub aud: Uuid,
+    pub aud: String,
     pub iat: i64,
     pub exp: i64,
     pub organisation_id: Option<Uuid>,
@@ -42,7 +42,7 @@ pub(super) fn write(
         "iss": identity.public_url,
         "sub": account.id,
         "client_id": account.id,
-        "aud": client.id,
+        "aud": client.client_id(),
         "iat": now,
         "exp": now + ACCESS_TOKEN_SECONDS,
         "jti": identity.clock.new_id(),

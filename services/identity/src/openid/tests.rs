@@ -4,6 +4,7 @@ mod authorise;
 mod back_channel;
 mod batches;
 mod client_credentials;
+mod client_id;
 mod former_subjects;
 mod keys;
 mod logout;

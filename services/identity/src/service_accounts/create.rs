@@ -1,6 +1,9 @@
-use api::identity::v1::{
-    CreateServiceAccountRequest, CreateServiceAccountResponse, ServiceAccountChange,
-    ServiceAccountChanged,
+use api::{
+    identity::v1::{
+        CreateServiceAccountRequest, CreateServiceAccountResponse, ServiceAccountChange,
+        ServiceAccountChanged,
+    },
+    organisation::v1::{GetClientRequest, application_service_client::ApplicationServiceClient},
 };
 use kernel::{Fields, Malformed, parse_chosen_secret, parse_id, parse_key};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
@@ -42,12 +45,20 @@ pub(crate) async fn create(
     let key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
     let secret = fields.read_optional("secret", &secret, parse_chosen_secret).flatten();
     workload::check_binding(identity, &mut fields, &workload_issuer, &workload_subject);
+    // The operator gets all wrong fields in one answer.
+    let authorised = require_operator(identity, caller).await;
+    if let Some(name) = &name
+        && authorised.is_ok()
+        && is_client_id(identity, name).await?
+    {
+        fields.reject("name", "an application has this name as its client ID");
+    }
     let (Some(name), Some(organisation_id), true) =
         (name, organisation, fields.violations().is_empty())
     else {
         return Err(Error::Invalid(fields));
     };
-    require_operator(identity, caller).await?;
+    authorised?;
     if let Some(id) = organisation_id {
         organisation_path(identity, id).await.map_err(|error| match error {
             Error::Peer(status) if status.code() == Code::NotFound => {
@@ -92,4 +103,16 @@ pub(crate) async fn create(
     publish_event(identity, &tx, account.id, &event).await?;
     tx.commit().await?;
     Ok(CreateServiceAccountResponse { service_account: Some(account.into()), secret })
+}
+
+/// Returns true if an application has this client ID. The token endpoint takes an account's name in the same parameter.
+async fn is_client_id(identity: &Identity, name: &str) -> Result<bool, Error> {
+    let auth = identity.own_auth("clients.read")?;
+    let mut applications = ApplicationServiceClient::new(identity.peers.organisation(auth));
+    let request = GetClientRequest { client_id: name.to_owned(), ..Default::default() };
+    match applications.get_client(request).await {
+        Ok(_) => Ok(true),
+        Err(status) if status.code() == Code::NotFound => Ok(false),
+        Err(status) => Err(Error::Peer(Box::new(status))),
+    }
 }

@@ -72,7 +72,9 @@ pub(crate) struct FakeClient {
 impl Organisations {
     fn client(&self, request: GetClientRequest) -> Option<GetClientResponse> {
         let GetClientRequest { client_id, client_secret, user_id, organisation_id } = request;
+        let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
         let client = self.clients.get(&client_id)?.clone();
+        let api = self.clients.get(&client.application.api_application_id);
         let is_asked_for = |access: &ClientAccess| {
             let is_there = organisation_id.is_empty() || organisation_id == access.organisation_id;
             is_there && !user_id.is_empty()
@@ -83,6 +85,7 @@ impl Organisations {
         };
         Some(GetClientResponse {
             former_subject: former(&client_id),
+            api_client_id: api.map(|it| it.application.client_id.clone()).unwrap_or_default(),
             api_former_subject: former(&client.application.api_application_id),
             sign_in_policy: Some(self.sign_in_policy),
             application: Some(client.application),

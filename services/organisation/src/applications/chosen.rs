@@ -21,11 +21,14 @@ use crate::{
 
 /// The rule for a client ID. The tokens and webhooks of a removed application must not pass for those of a new one.
 pub(super) const NEVER_USED: Malformed =
-    Malformed("a UUID that Usher has never used, not even for a removed application");
+    Malformed("a client ID that Usher has never used, not even for a removed application");
 
 /// The chosen values. Each is `None` if Usher generates it.
 pub(super) struct Chosen {
-    pub client_id: Option<Uuid>,
+    /// The identifier that follows from the client ID.
+    pub id: Option<Uuid>,
+    /// The client ID, unless it is a UUID.
+    pub client_id: Option<String>,
     pub client_secret: Option<String>,
     pub callback_secret: Option<[u8; 32]>,
 }
@@ -36,14 +39,41 @@ impl Chosen {
         if request.public && !client_secret.is_empty() {
             fields.reject("client_secret", "a public application has no client secret");
         }
+        let id = fields.read_optional("client_id", client_id, parse_client_id).flatten();
         Self {
-            client_id: fields.read_optional("client_id", client_id, parse_id).flatten(),
+            id,
+            client_id: (id.is_some() && parse_id(client_id).is_err()).then(|| client_id.clone()),
             client_secret: fields
                 .read_optional("client_secret", client_secret, parse_chosen_secret)
                 .flatten(),
             callback_secret: fields
                 .read_optional("callback_secret", callback_secret, parse_callback_secret)
                 .flatten(),
+        }
+    }
+
+    /// Returns true if a service account has the client ID as its name. Only the operator learns that.
+    ///
+    /// This is a remote call. A concurrent creation can escape it, but opens nothing: each grant type accepts only
+    /// accounts or only applications, and tokens name an account by its UUID.
+    pub(super) async fn names_service_account(
+        &self,
+        service: &Organisations,
+        call: &Call,
+    ) -> Result<bool, Error> {
+        let Some(name) = self.client_id.clone() else { return Ok(false) };
+        match require_operator(service.database.read(), call, service.clock.now()).await {
+            Err(Error::ScopeMissing(_)) => return Ok(false),
+            other => other?,
+        }
+        let auth = service.peers.own().await.map_err(|status| Error::Peer(Box::new(status)))?;
+        let mut accounts = ServiceAccountServiceClient::new(service.peers.identity(auth));
+        match accounts.get_service_account(GetServiceAccountRequest { id: name }).await {
+            Ok(_) => Ok(true),
+            Err(status) if matches!(status.code(), Code::NotFound | Code::InvalidArgument) => {
+                Ok(false)
+            }
+            Err(status) => Err(Error::Peer(Box::new(status))),
         }
     }
 

@@ -47,6 +47,9 @@ pub(crate) async fn create(
     let public = request.public;
     let resource_key = resource_keys::read(&mut fields, &request.resource_key);
     let chosen = Chosen::read(&mut fields, &request);
+    if chosen.names_service_account(service, call).await? {
+        fields.reject("client_id", "a service account has this name");
+    }
     let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
     check_access_host(&mut fields, "access_url", &settings.row, None);
     let (Some(organisation), Some(key), []) =
@@ -75,17 +78,22 @@ pub(crate) async fn create(
         return Err(Fields::rejected("api_application_id", OWN_API).into());
     }
     let now = change.now;
-    let id = chosen.client_id.unwrap_or_else(|| service.clock.new_id());
+    let id = chosen.id.unwrap_or_else(|| service.clock.new_id());
     let kind = resource_keys::APPLICATION;
     resource_keys::claim(&change, call, kind, resource_key.as_deref(), id).await?;
     if !chosen.is_available(&change, call, now).await? {
         return Err(Fields::rejected("client_id", NEVER_USED).into());
+    }
+    // Usher 0.3.0 would not know the client, and would write the UUID into its tokens.
+    if chosen.client_id.is_some() && db::migration::sees_process_without_log(&change).await? {
+        return Err(Error::UpgradeInProgress);
     }
     let pad = service.callback_key.secret(Sealed { id, generation: 1 });
     let encrypted = chosen.callback_secret.map(|secret| xor(pad, &secret).to_vec());
     let default = default_role_row(service.clock.new_id(), id, &key, now);
     let created = application::ActiveModel {
         id: Set(id),
+        chosen_client_id: Set(chosen.client_id),
         organisation_id: Set(organisation),
         default_role_id: Set(default.id),
         secret_generation: Set(1),

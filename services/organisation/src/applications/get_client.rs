@@ -4,7 +4,7 @@ use api::organisation::v1::{
     BatchGetClientsRequest, BatchGetClientsResponse, ClientAccess, GetClientRequest,
     GetClientResponse,
 };
-use kernel::{Fields, Time, parse_id};
+use kernel::{Fields, Time, parse_client_id, parse_id};
 use sea_orm::{
     ExprTrait as _, FromQueryResult, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -127,7 +127,7 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
         return Err(Error::Invalid(fields));
     };
     // Anybody can write these two into the address of a sign-in. A malformed identifier is an unknown one.
-    let application = parse_id(&client_id).map_err(|_| unknown_client())?;
+    let application = parse_client_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
     Ok(ClientQuery { application, secret: client_secret, user, only_at })
@@ -144,36 +144,47 @@ struct Client {
     root_id: String,
     /// The `subject_source` of the application that JWT access tokens are for, if that is named.
     api_source: String,
+    /// Its `chosen_client_id`. May be empty.
+    api_client_id: String,
 }
 
 async fn find_clients(
     connection: &db::Connection,
     ids: impl IntoIterator<Item = Uuid>,
 ) -> Result<HashMap<Uuid, Client>, DbErr> {
-    use application::Column::{ApiApplicationId, Id, SubjectSource};
+    use application::Column::{ApiApplicationId, ChosenClientId, Id, SubjectSource};
     #[derive(FromQueryResult)]
     struct Row {
         #[sea_orm(nested)]
         application: application::Model,
         api_source: Option<String>,
+        api_client_id: Option<String>,
     }
-    let api_source = Query::select()
-        .column(("api", SubjectSource))
-        .from_as(application::Entity, "api")
-        .and_where(Expr::col(("api", Id)).eq(ApiApplicationId.into_expr()))
-        .take();
+    let of_api = |column: application::Column| {
+        Query::select()
+            .column(("api", column))
+            .from_as(application::Entity, "api")
+            .and_where(Expr::col(("api", Id)).eq(ApiApplicationId.into_expr()))
+            .take()
+    };
     let rows = db::by_keys::<application::Entity, _>(connection, &[Id], ids)
-        .column_as(Expr::from(api_source), "api_source")
+        .column_as(Expr::from(of_api(SubjectSource)), "api_source")
+        .column_as(Expr::from(of_api(ChosenClientId)), "api_client_id")
         .find_also_related(role::Entity)
         .find_also_related(organisation::Entity)
         .into_model::<Row, role::Model, organisation::Model>();
     let mut clients = HashMap::new();
-    for (Row { mut application, api_source }, default_role, owner) in rows.all(connection).await? {
+    for (row, default_role, owner) in rows.all(connection).await? {
+        let Row { mut application, api_source, api_client_id } = row;
+        let api_client_id = api_client_id.unwrap_or_default();
         let api_source = api_source.unwrap_or_default();
         let root_id = owner.as_ref().map(|owner| owner.root_id.to_string()).unwrap_or_default();
         // Nobody signs in to an application whose organisation is archived.
         application.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
-        clients.insert(application.id, Client { application, default_role, root_id, api_source });
+        clients.insert(
+            application.id,
+            Client { application, default_role, root_id, api_source, api_client_id },
+        );
     }
     Ok(clients)
 }
@@ -187,6 +198,7 @@ impl Client {
             authenticated: application.accepts_client_secret(secret, now),
             application: Some(application.into_proto(default_role.unwrap_or_default(), now)),
             root_id: self.root_id.clone(),
+            api_client_id: self.api_client_id.clone(),
             ..Default::default()
         }
     }

@@ -2,6 +2,7 @@
 
 mod access;
 mod below;
+mod client_id;
 mod former_subjects;
 mod gifts;
 mod organisations_claim;

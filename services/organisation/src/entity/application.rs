@@ -19,6 +19,8 @@ use super::{ancestor, organisation, role};
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
+    /// The client ID, unless it is `id`. [`kernel::parse_client_id`] derives `id` from it.
+    pub chosen_client_id: Option<String>,
     pub organisation_id: Uuid,
     pub display_name: String,
     /// Absolute URLs, one on each line.
@@ -115,7 +117,7 @@ impl Related<organisation::Entity> for Entity {
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// The words of the name in the column `indexed_name`.
+/// The words of the name in the column `indexed_name`, and of `chosen_client_id`.
 pub(crate) const WORDS: Words = Words { table: "application_words", owner: "application_id" };
 
 impl Model {
@@ -239,6 +241,7 @@ impl Model {
         let registration = self.registration();
         proto::Application {
             id: self.id.to_string(),
+            client_id: self.chosen_client_id.unwrap_or_else(|| self.id.to_string()),
             organisation_id: self.organisation_id.to_string(),
             display_name: self.display_name,
             redirect_urls: self.redirect_urls.lines().map(str::to_owned).collect(),

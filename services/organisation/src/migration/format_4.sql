@@ -112,6 +112,9 @@ CREATE INDEX organisations_password_accounts ON organisations (password_accounts
 -- The claim `organisations` in people's access tokens. No row is rewritten.
 ALTER TABLE applications ADD COLUMN has_organisations_claim boolean NOT NULL DEFAULT false;
 
+-- A client ID that is no UUID. The primary key is derived from it, so it needs no index. No row is rewritten.
+ALTER TABLE applications ADD COLUMN chosen_client_id text;
+
 -- The application's roles that the role column of an import names. No row is rewritten.
 ALTER TABLE invitation_import_rows ADD COLUMN application_role_names text NOT NULL DEFAULT '';
 

@@ -252,7 +252,8 @@ impl ServiceAccountService for Accounts {
         request: Request<GetServiceAccountRequest>,
     ) -> Result<Response<GetServiceAccountResponse>, Status> {
         let GetServiceAccountRequest { id } = request.into_inner();
-        let account = self.services.lock().unwrap().get(&id).cloned();
+        let is_named = |it: &&ServiceAccount| it.id == id || it.name == id;
+        let account = self.services.lock().unwrap().values().find(is_named).cloned();
         let account = account.ok_or_else(|| Status::not_found("no such service account"))?;
         Ok(Response::new(GetServiceAccountResponse { service_account: Some(account) }))
     }

@@ -44,6 +44,7 @@ pub(crate) fn application_row(
         has_id_token_claims: false,
         has_jwt_access_tokens: false,
         has_organisations_claim: false,
+        chosen_client_id: None,
         api_application_id: None,
         subject_source: String::new(),
         has_registration: false,

@@ -22,7 +22,8 @@ pub(crate) async fn insert(
 
 /// Replaces the words by which a search finds a locked application.
 pub(crate) async fn write_words(tx: &db::Connection, row: &Model) -> Result<(), DbErr> {
-    WORDS.replace(tx, row.id, &row.display_name).await?;
+    let client_id = row.chosen_client_id.as_deref().unwrap_or_default();
+    WORDS.replace(tx, row.id, &format!("{client_id} {}", row.display_name)).await?;
     let update = Entity::update_many().col_expr("indexed_name", Expr::col(Column::DisplayName));
     update.filter(Column::Id.eq(row.id)).exec(tx).await.map(drop)
 }

@@ -1,0 +1,60 @@
+use sea_orm::ConnectionTrait as _;
+use testkit::TestInfra;
+
+use super::*;
+use crate::testing::{reason, violations};
+
+testkit::on_both_databases!(only_the_operator_chooses_a_text_client_id_and_only_once);
+
+fn named(root: &str, client_id: &str) -> CreateApplicationRequest {
+    CreateApplicationRequest { client_id: client_id.to_owned(), ..new(root) }
+}
+
+async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (tenant, root) = fixture.root("ABC").await;
+    fixture.account_for(&root, "nightly", "");
+    let mut operator = fixture.provisioning().applications();
+    let api = operator.create_application(named(&root, "shop-api")).await.unwrap();
+    let api = api.into_inner().application.unwrap();
+    let web =
+        CreateApplicationRequest { api_application_id: api.id.clone(), ..named(&root, "shop-web") };
+    operator.create_application(web).await.unwrap();
+
+    let request = GetClientRequest { client_id: "shop-web".to_owned(), ..Default::default() };
+    let mut identity = fixture.account("identity", "clients.read").applications();
+    let found = identity.get_client(request).await.unwrap().into_inner();
+    assert_eq!(found.application.unwrap().client_id, "shop-web");
+    assert_eq!(found.api_client_id, "shop-api");
+    let search = ListApplicationsRequest { query: "shop-api".to_owned(), ..Default::default() };
+    let found = tenant.applications().list_applications(search).await.unwrap().into_inner();
+    assert_eq!(Vec::from_iter(found.applications.iter().map(|it| &it.id)), [&api.id]);
+
+    let removal = RemoveApplicationRequest { id: api.id.clone(), ..Default::default() };
+    tenant.applications().remove_application(removal).await.unwrap();
+    for taken in ["shop-web", "shop-api", "nightly", "usher", &api.id] {
+        let refused = operator.create_application(named(&root, taken)).await;
+        assert_eq!(violations(refused), ["client_id"], "{taken}");
+    }
+    for text in ["shop-web", "shop-api", "nightly", "unused"] {
+        let refused = tenant.applications().create_application(named(&root, text)).await;
+        assert_eq!(reason(refused), "SCOPE_MISSING", "{text}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_text_client_id_waits_for_the_upgrade_on_postgres() {
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let (_, root) = fixture.root("ABC").await;
+    let mut operator = fixture.provisioning().applications();
+    let released = fixture.service.database.begin().await.unwrap();
+    let rename = "SET LOCAL application_name = 'usher-identity 0.3.0'";
+    released.execute_unprepared(rename).await.unwrap();
+    let refused = operator.create_application(named(&root, "shop-web")).await;
+    assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
+    let uuid = "7d1f3c9e-52b4-4c8a-9e06-3a5b8f21d470";
+    operator.create_application(named(&root, uuid)).await.unwrap();
+    released.commit().await.unwrap();
+    operator.create_application(named(&root, "shop-web")).await.unwrap();
+}
