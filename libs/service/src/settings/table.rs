@@ -349,8 +349,8 @@ settings! {
     keycloak_role_client: Uuid = |it| it.needed(parse_id, Uuid::nil());
         plain("the UUID of a client in the realm, not its client ID", "", &[Keycloak]),
         "Client whose roles are named by the keys of the application's roles";
-    keycloak_application: Uuid = |it| it.needed(parse_id, Uuid::nil());
-        plain("the ID of an application in Usher", "", &[Keycloak]),
+    keycloak_application: Uuid = |it| it.needed(kernel::parse_client_id, Uuid::nil());
+        plain("the client ID of an application in Usher", "", &[Keycloak]),
         "Application whose users are synchronised to Keycloak";
     keycloak_callback_secret: SecretString = |it| it.needed(parse_secret, SecretString::default());
         secret("whsec_…", "", &[Keycloak]),

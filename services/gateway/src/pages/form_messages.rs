@@ -251,6 +251,7 @@ pub(super) const APPLICATION: &[Row] = &[
     ("UPGRADE_IN_PROGRESS", "display_name", "application-upgrade"),
     ("ETAG_MISMATCH", "changed", "application-changed"),
     ("REGISTRATION_RESERVED", "registration", "problem-forbidden"),
+    ("client_id", "client_id", "application-client-wrong"),
     ("subject_source", "subject_source", "application-subject-source-wrong"),
 ];
 

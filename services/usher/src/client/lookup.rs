@@ -124,7 +124,7 @@ async fn applications(
     });
     let mut matches = Candidates::new();
     for (it, name) in found.await? {
-        if fold(&it.display_name) == fold(text) {
+        if it.client_id == text || fold(&it.display_name) == fold(text) {
             let place = if name.is_empty() { it.organisation_id } else { name };
             matches.insert(it.id, format!("{}  {place}", it.display_name));
         }

@@ -322,12 +322,12 @@ impl ApplicationForm {
 }
 
 /// Returns the client ID in the `aud` of an application's JWT access tokens.
-fn audience(application: &Application) -> &str {
-    if application.api_application_id.is_empty() {
-        &application.id
-    } else {
-        &application.api_application_id
+fn audience<'a>(application: &'a Application, others: &'a [Application]) -> &'a str {
+    let id = application.api_application_id.as_str();
+    if id.is_empty() || id == application.id {
+        return application.effective_client_id();
     }
+    others.iter().find(|it| it.id == id).map_or(id, Application::effective_client_id)
 }
 
 /// Says why a URL is refused.

@@ -32,7 +32,9 @@ pub(super) fn many(found: Vec<Application>, output: Output, out: Out<'_>) -> any
         return Ok(json_list(out, &found)?);
     }
     let mut table = Table::new(["CLIENT ID", "NAME", "ORGANISATION", "PUBLIC", "OPEN"]);
-    for Application { id, display_name, organisation_id, public, open, .. } in &found {
+    for application in &found {
+        let Application { display_name, organisation_id, public, open, .. } = application;
+        let id = application.effective_client_id();
         table.row([id, display_name, organisation_id, yes_or_no(*public), yes_or_no(*open)]);
     }
     Ok(table.print(out)?)
@@ -56,8 +58,10 @@ pub(super) fn one(
         ApplicationRegistration::Directory => "directory",
         ApplicationRegistration::Nobody | ApplicationRegistration::Unspecified => "nobody",
     };
+    let client_id = application.effective_client_id().to_owned();
     let values = [
-        ("client ID", application.id),
+        ("ID", if application.id == client_id { String::new() } else { application.id }),
+        ("client ID", client_id),
         ("name", application.display_name),
         ("organisation", application.organisation_id),
         ("redirect URLs", application.redirect_urls.join(" ")),

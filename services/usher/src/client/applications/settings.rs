@@ -71,6 +71,9 @@ pub struct NewApplication {
     /// Display name of the application.
     #[arg(long)]
     name: String,
+    /// Client ID to keep, such as shop-web. Only a platform owner can choose it, and it never changes.
+    #[arg(long, value_name = "TEXT")]
+    client_id: Option<String>,
     #[command(flatten)]
     settings: Settings,
     /// Register a public client: a browser or native app, which cannot keep a secret.
@@ -126,6 +129,7 @@ impl NewApplication {
         CreateApplicationRequest {
             organisation_id: self.organisation,
             display_name: self.name,
+            client_id: self.client_id.unwrap_or_default(),
             redirect_urls: settings.redirect_url,
             logout_urls: settings.logout_url,
             initiate_login_url: settings.initiate_login_url.unwrap_or_default(),

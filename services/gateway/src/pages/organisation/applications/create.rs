@@ -14,7 +14,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     translate_with,
-    web::{FormErrors, SignedIn, Submitted, page},
+    web::{FormErrors, SignedIn, Submitted, page, request_context::user},
 };
 
 #[derive(Template)]
@@ -24,11 +24,18 @@ struct New {
     typed: ApplicationForm,
     /// True if the application can keep no secret. Nobody can change this later.
     public: bool,
+    /// Empty if Usher generates it.
+    client_id: String,
     /// The applications that can be its API.
     others: Vec<Application>,
     /// Sent with the form, so that a second click creates no second application.
     request_id: String,
     errors: FormErrors,
+}
+
+/// Returns true if the form asks for a client ID.
+fn offers_client_id() -> bool {
+    user().is_some_and(|user| user.is_platform_owner)
 }
 
 /// The page that shows new secrets of an application. Nobody can see them again.
@@ -40,6 +47,8 @@ pub(super) struct Secrets {
     pub heading: String,
     pub tabs: Tabs,
     pub application: Application,
+    /// The applications that can be its API.
+    pub others: Vec<Application>,
     pub issuer: String,
     pub client_secret: String,
     pub callback_secret: String,
@@ -65,7 +74,9 @@ pub(super) async fn show(
         ..ApplicationForm::default()
     };
     let errors = FormErrors::default();
-    Ok(page(StatusCode::OK, New { tabs, typed, public: false, others, request_id, errors }))
+    let client_id = String::new();
+    let content = New { tabs, typed, public: false, client_id, others, request_id, errors };
+    Ok(page(StatusCode::OK, content))
 }
 
 /// `POST /organisations/{id}/applications/new`: creates an application, and shows its secrets.
@@ -77,9 +88,12 @@ pub(super) async fn create(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = ApplicationForm::read(&form);
+    let client_id = form.text("client_id").trim().to_owned();
     let public = !form.text("public").is_empty();
     let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
+    let others = list_possible_apis(&gateway, &person, &id).await?;
     let request = CreateApplicationRequest {
+        client_id: client_id.clone(),
         organisation_id: id.clone(),
         display_name: typed.display_name.clone(),
         redirect_urls: lines(&typed.redirect_urls),
@@ -120,6 +134,7 @@ pub(super) async fn create(
                     ),
                     tabs,
                     application,
+                    others,
                     issuer: gateway.public_url.to_string(),
                     client_secret,
                     callback_secret,
@@ -133,6 +148,5 @@ pub(super) async fn create(
     })?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    let others = list_possible_apis(&gateway, &person, &id).await?;
-    Ok(page(errors.status(), New { tabs, typed, public, others, request_id, errors }))
+    Ok(page(errors.status(), New { tabs, typed, public, client_id, others, request_id, errors }))
 }

@@ -315,6 +315,7 @@ async fn make_secret(
     // The secret is shown only once, so everything else for its page is read before.
     let ApplicationTabs { tabs, application, .. } =
         ApplicationTabs::read(gateway, person, &organisation, &id, "").await?;
+    let others = list_possible_apis(gateway, person, &organisation).await?;
     let mut service = gateway.applications(person.clone());
     let request_id = form.text("request_id").to_owned();
     let (heading, client_secret, callback_secret) = if form.text("action") == "client-secret" {
@@ -328,7 +329,8 @@ async fn make_secret(
         (translate("application-secret-title"), String::new(), secret)
     };
     let issuer = gateway.public_url.to_string();
-    let content = Secrets { heading, tabs, application, issuer, client_secret, callback_secret };
+    let content =
+        Secrets { heading, tabs, application, others, issuer, client_secret, callback_secret };
     Ok(page(StatusCode::OK, content))
 }
 
