@@ -161,6 +161,9 @@ impl Applier {
         output: Output,
         out: Out<'_>,
     ) -> anyhow::Result<Plan> {
+        for warning in check::find_joined_urls(file) {
+            eprintln!("usher: warning: {warning}");
+        }
         let remote = &mut self.0;
         let mut plan = remote.plan(file, keeps_going).await.map_err(|error| file.explain(error))?;
         if !plan.problems.is_empty() {

@@ -7,9 +7,10 @@ use kernel::{EmailAddress, MailDomain};
 use prost_reflect::Value;
 
 use super::{
-    file::{Entry, File, Given, Problems},
+    file::{Entry, File, Given, Problems, Setting},
     key_settings::check_rotation,
     kind::{Kind, PLATFORM},
+    value::first_line,
 };
 
 /// The fields of the platform that can be changed.
@@ -24,7 +25,14 @@ pub(super) fn check_file(file: &File, problems: &mut Problems) {
         check_place(file, entry, problems);
         check_rotation(entry, problems);
         for (path, value) in unique_values(file, entry) {
-            match seen.entry((entry.kind.key_kind(), path, value)) {
+            let namespace = match (entry.kind, path) {
+                // The token endpoint takes both in one parameter.
+                (Kind::Application, "client_id") | (Kind::ServiceAccount, "name") => {
+                    (None, "client_id")
+                }
+                _ => (entry.kind.key_kind(), path),
+            };
+            match seen.entry((namespace, value)) {
                 btree_map::Entry::Vacant(new) => drop(new.insert(entry)),
                 btree_map::Entry::Occupied(first) => {
                     problems.at(entry, path, format!("is the same as in {}", first.get().name));
@@ -32,6 +40,22 @@ pub(super) fn check_file(file: &File, problems: &mut Problems) {
             }
         }
     }
+}
+
+/// Returns a warning for each field in which a comma joins two URLs. Together they are one valid URL, so it is no error.
+pub(super) fn find_joined_urls(file: &File) -> Vec<String> {
+    let is_url = |text: &str| text.contains(":/") && url::Url::parse(text).is_ok();
+    let mut warnings = Vec::new();
+    for entry in &file.entries {
+        let urls = entry.settings.iter().filter(|it| it.path.contains("_url"));
+        for Setting { path, name, line, .. } in urls {
+            if entry.texts(path).iter().any(|text| text.split(',').skip(1).any(is_url)) {
+                let place = format!("{}:{line}: {}.{name}", file.path.display(), entry.name);
+                warnings.push(format!("{place}: URLs that are joined by a comma count as one URL"));
+            }
+        }
+    }
+    warnings
 }
 
 fn check_references(file: &File, entry: &Entry, problems: &mut Problems) {
@@ -52,7 +76,8 @@ fn check_references(file: &File, entry: &Entry, problems: &mut Problems) {
             } else if !is_platform && file.find(kind, key).is_none() {
                 let known = file.entries.iter().filter(|it| it.kind == kind).take(100);
                 let known: Vec<_> = known.map(|it| it.key().to_owned()).collect();
-                let text = format!("{}.{key} {}", kind.section(), describe_unknown(key, &known));
+                let advice = describe_unknown(key, &known);
+                let text = format!("{}.{} {advice}", kind.section(), first_line(key));
                 problems.at(entry, &setting.path, text);
             }
         }
@@ -149,7 +174,7 @@ fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
     let mut add = |path: &'static str, scope: &str, value: Option<&str>| {
         values.extend(value.map(|value| (path, format!("{scope} {value}"))));
     };
-    let id = entry.text(entry.kind.id_field()).map(str::to_lowercase);
+    let id = entry.given_id().map(|id| id.to_string());
     add(entry.kind.id_field(), "", id.as_deref());
     match entry.kind {
         Kind::Organisation => {
@@ -157,6 +182,9 @@ fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
             add("external_id", root, entry.text("external_id"));
         }
         Kind::Role | Kind::ApplicationRole => add("", "", Some(&entry.name.to_lowercase())),
+        Kind::Application => {
+            add("client_id", "", entry.text("client_id").filter(|it| Some(*it) != id.as_deref()))
+        }
         Kind::ServiceAccount => add("name", "", entry.text("name").or(Some(entry.key()))),
         Kind::Directory => {
             add("issuer", "", entry.text("issuer"));

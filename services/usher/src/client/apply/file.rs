@@ -7,7 +7,7 @@ use std::{
 
 use anyhow::{anyhow, bail};
 use api::descriptors::describe_unknown;
-use kernel::{parse_id, parse_key};
+use kernel::{Uuid, parse_client_id, parse_id, parse_key};
 use prost_reflect::Value;
 use secrecy::SecretString;
 use toml::de::{DeTable, DeValue};
@@ -17,7 +17,7 @@ use super::{
     kind::{Kind, PLATFORM},
     mappings::{Applications, add_default_roles},
     remote::describe,
-    value::{Source, Variables, list, read_at_most},
+    value::{Source, Variables, read_at_most},
 };
 use crate::client::plain;
 
@@ -55,6 +55,8 @@ pub(super) struct Setting {
     pub name: String,
     pub line: usize,
     pub given: Given,
+    /// The numbers that the items of a list have in the file, where empty ones count too.
+    pub item_numbers: Vec<usize>,
 }
 
 pub(super) enum Given {
@@ -131,6 +133,11 @@ impl Entry {
 
     pub fn text(&self, path: &str) -> Option<&str> {
         self.texts(path).pop()
+    }
+
+    /// Returns the identifier that follows from `id`, or from an application's `client_id`.
+    pub fn given_id(&self) -> Option<Uuid> {
+        parse_client_id(self.text(self.kind.id_field())?).ok()
     }
 }
 
@@ -266,7 +273,13 @@ impl Reader<'_> {
                     }
                     None => Given::Value(Value::String(key.clone())),
                 };
-                Setting { path: (*path).to_owned(), name: String::new(), line, given }
+                Setting {
+                    path: (*path).to_owned(),
+                    name: String::new(),
+                    line,
+                    given,
+                    item_numbers: Vec::new(),
+                }
             });
             let settings = place.collect();
             let mut entry = Entry { kind, name, keys, line, settings };
@@ -314,8 +327,9 @@ impl Reader<'_> {
                 continue;
             }
             let path = format!("{prefix}{}", field.proto);
+            let item_numbers = self.source.item_numbers(value);
             match self.read_given(&field.form, value) {
-                Ok(given) => entry.settings.push(Setting { path, name, line, given }),
+                Ok(given) => entry.settings.push(Setting { path, name, line, given, item_numbers }),
                 Err(text) => self.problems.add(line, &whole_name, text),
             }
         }
@@ -327,7 +341,7 @@ impl Reader<'_> {
             Form::Value(ref field) => Given::Value(source.value(field, value)?),
             Form::Reference { kind, is_list } => {
                 let mut keys = if is_list {
-                    list(value, |it| source.text(it))?
+                    source.list(value, true, |it| source.text(it))?
                 } else {
                     vec![source.text(value)?]
                 };

@@ -20,7 +20,7 @@ use super::{
     message::{get, put, text},
     remote::{Remote, has_code, has_reason},
     request::REFUSALS,
-    value::{Source, list},
+    value::Source,
 };
 
 const NOT_COUNTED: &str = "its people cannot be counted before the earlier steps are done";
@@ -47,7 +47,7 @@ impl Source<'_> {
                 if name != "roles" {
                     return Err(EXPECTED.to_owned());
                 }
-                roles = list(value.get_ref(), |it| self.text(it))?;
+                roles = self.list(value.get_ref(), false, |it| self.text(it))?;
             }
             let key: &str = key.get_ref();
             all.insert(key.to_owned(), roles);

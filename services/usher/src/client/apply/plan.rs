@@ -5,7 +5,6 @@ use std::{
     io,
 };
 
-use kernel::parse_id;
 use prost_reflect::{DynamicMessage, Value};
 use serde::Serialize;
 use serde_json::json;
@@ -193,7 +192,7 @@ impl Remote {
         problems: &mut Problems,
     ) -> anyhow::Result<bool> {
         let path = entry.kind.id_field();
-        let Some(Ok(id)) = entry.text(path).map(parse_id) else { return Ok(false) };
+        let Some(id) = entry.given_id() else { return Ok(false) };
         let id = id.to_string();
         let problem = match (self.id(entry.kind, entry.key()), self.key_of(&id).map(str::to_owned))
         {

@@ -13,6 +13,7 @@ use super::{
     kind::{Kind, PLATFORM},
     message::text,
     remote::Remote,
+    value::first_line,
 };
 
 /// The roles of a root that does not exist yet.
@@ -185,7 +186,9 @@ impl Remote {
             let is_unknown = |key: &&str| !known.iter().any(|it| it.eq_ignore_ascii_case(key));
             let unknown = keys.into_iter().filter(is_unknown);
             let unknown: Vec<_> = unknown
-                .map(|key| format!("the role {key} {}", describe_unknown(key, &known)))
+                .map(|key| {
+                    format!("the role {} {}", first_line(key), describe_unknown(key, &known))
+                })
                 .collect();
             if !unknown.is_empty() {
                 found.push(UnknownRoles { path, description: unknown.join("; "), may_be_deleted });

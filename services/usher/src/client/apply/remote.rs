@@ -125,7 +125,7 @@ impl Remote {
         let request = AdoptResourceRequest {
             kind: entry.kind.key_kind().unwrap_or_default().to_owned(),
             key: entry.key().to_owned(),
-            resource_id: entry.text(entry.kind.id_field()).unwrap_or_default().to_owned(),
+            resource_id: entry.given_id().map(|id| id.to_string()).unwrap_or_default(),
         };
         self.keys(entry.kind).await?.adopt_resource(request).await?;
         Ok(())

@@ -153,7 +153,9 @@ impl Problems {
             let description = &violation.description;
             match path.split_once('[').and_then(|(path, it)| Some((path, it.split_once(']')?.0))) {
                 Some((list, index)) => {
-                    let number = index.parse::<usize>().unwrap_or_default() + 1;
+                    let index = index.parse::<usize>().unwrap_or_default();
+                    let number = entry.setting(list).and_then(|it| it.item_numbers.get(index));
+                    let number = number.copied().unwrap_or(index + 1);
                     let line = entry.setting(list).map_or(entry.line, |it| it.line);
                     self.add(line, &format!("{}.{list}, item {number}", entry.name), description);
                 }
@@ -162,7 +164,7 @@ impl Problems {
                 }
                 None if entry.kind == Kind::Application
                     && path == "client_id"
-                    && entry.text(path).is_some_and(|it| kernel::parse_id(it).is_ok()) =>
+                    && entry.given_id().is_some() =>
                 {
                     let advice =
                         "choose a new one, or skip a removed application with --keep-going";

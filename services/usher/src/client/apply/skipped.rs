@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use kernel::parse_id;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 

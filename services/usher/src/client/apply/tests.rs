@@ -4,7 +4,7 @@ use proptest::prelude::*;
 use testkit::docs::assert_generated;
 
 use super::{
-    check::check_file,
+    check::{check_file, find_joined_urls},
     file::{File, Given},
     kind::Kind,
     schema::schema,
@@ -63,6 +63,59 @@ redirect_urls = "https://shop.example/"
             "f.toml:9: applications.shop.redirect_urls: expected a list in brackets",
             "f.toml:10: aplications: is not known here: did you mean applications?",
         ]
+    );
+}
+
+const SHOP: &str = "[organisations.a]\n[applications.shop]\norganisation = 'a'\n";
+
+#[test]
+fn empty_items_are_left_out_unless_that_lifts_a_restriction() {
+    let lists = "scopes = ['${NONE:-}', 'email']\nlogout_urls = ['${NONE:-}']";
+    let file = parse(&format!("{SHOP}{lists}")).unwrap();
+    assert!(file.problems.is_empty());
+    let shop = file.find(Kind::Application, "shop").unwrap();
+    assert_eq!(shop.texts("scopes"), ["email"]);
+    assert_eq!(shop.setting("scopes").unwrap().item_numbers, [2]);
+    assert!(shop.texts("logout_urls").is_empty());
+    for list in [
+        "scopes",
+        "[organisations.b]\ninvitation_policy.allowed_domains",
+        "[organisations.b]\ninvitation_policy.required_fields",
+        "[invitations.ada]\nroles",
+        "[group_mappings.staff]\napplications.shop.roles",
+    ] {
+        let is_refused = |items: &str| {
+            errors(&format!("{SHOP}{list} = [{items}]")).concat().contains("all items are empty")
+        };
+        assert!(is_refused("'${NONE:-}'") && !is_refused(""), "{list}");
+    }
+}
+
+#[test]
+fn urls_joined_by_a_comma_get_a_warning_that_quotes_nothing() {
+    let warning = "f.toml:4: applications.shop.redirect_urls: URLs that are joined by a comma count as one URL";
+    for (rest, expected) in
+        [("https://b.example", warning), (" com.shop:/back", warning), ("b:c", "")]
+    {
+        let file = parse(&format!("{SHOP}redirect_urls = ['https://a.example/a,{rest}']")).unwrap();
+        assert_eq!(find_joined_urls(&file).concat(), expected);
+    }
+}
+
+#[test]
+fn an_error_quotes_at_most_one_line() {
+    for field in ["registration", "api_application", "client_secret.file"] {
+        let found = errors(&format!(r#"{SHOP}{field} = "first\nsecond""#)).concat();
+        assert!(found.contains("first…") && !found.contains("second"), "{found}");
+    }
+}
+
+#[test]
+fn a_client_id_cannot_be_the_name_of_an_account_in_the_file() {
+    let found = errors(&format!("{SHOP}client_id = 'till'\n[service_accounts.till]"));
+    assert_eq!(
+        found,
+        ["f.toml:5: service_accounts.till.name: is the same as in applications.shop"]
     );
 }
 

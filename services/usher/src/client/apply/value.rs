@@ -24,9 +24,37 @@ impl Source<'_> {
     /// Reads the value of a field of the proto.
     pub fn value(&self, field: &FieldDescriptor, value: &DeValue<'_>) -> Result<Value, String> {
         match field.is_list() {
-            true => list(value, |item| self.scalar(field, item)).map(Value::List),
+            true => self
+                .list(value, may_become_empty(field), |item| self.scalar(field, item))
+                .map(Value::List),
             false => self.scalar(field, value),
         }
+    }
+
+    /// Reads a list without its empty items.
+    pub fn list<T>(
+        &self,
+        value: &DeValue<'_>,
+        may_become_empty: bool,
+        read: impl Fn(&DeValue<'_>) -> Result<T, String>,
+    ) -> Result<Vec<T>, String> {
+        let items = value.as_array().ok_or("expected a list in brackets")?;
+        let kept: Vec<_> = items.iter().filter(|it| !self.is_empty_text(it.get_ref())).collect();
+        if kept.is_empty() && !items.is_empty() && !may_become_empty {
+            return Err("all items are empty, and an empty list could allow more".to_owned());
+        }
+        kept.into_iter().map(|item| read(item.get_ref())).collect()
+    }
+
+    /// Returns the numbers, from 1, of the items that [`Self::list`] keeps.
+    pub fn item_numbers(&self, value: &DeValue<'_>) -> Vec<usize> {
+        let Some(items) = value.as_array() else { return Vec::new() };
+        let kept = (1..).zip(items.iter()).filter(|(_, it)| !self.is_empty_text(it.get_ref()));
+        kept.map(|(number, _)| number).collect()
+    }
+
+    fn is_empty_text(&self, value: &DeValue<'_>) -> bool {
+        self.text(value).is_ok_and(|it| it.is_empty())
     }
 
     fn scalar(&self, field: &FieldDescriptor, value: &DeValue<'_>) -> Result<Value, String> {
@@ -51,7 +79,7 @@ impl Source<'_> {
                 found.map(|it| Value::EnumNumber(it.number())).ok_or_else(|| {
                     let words: Vec<_> =
                         values.values().filter_map(|it| names::of_value(&it)).collect();
-                    format!("{text:?} {}", describe_unknown(&text, &words))
+                    format!("{:?} {}", first_line(&text), describe_unknown(&text, &words))
                 })
             }
             Type::Message(message) if message.name() == "Timestamp" => {
@@ -144,22 +172,28 @@ impl Source<'_> {
     }
 }
 
-/// Reads a list.
-pub(super) fn list<T>(
-    value: &DeValue<'_>,
-    read: impl Fn(&DeValue<'_>) -> Result<T, String>,
-) -> Result<Vec<T>, String> {
-    let items = value.as_array().ok_or("expected a list in brackets")?;
-    items.iter().map(|item| read(item.get_ref())).collect()
+/// Returns true if a list allows nothing when it is empty. The others then allow everything, or a default.
+fn may_become_empty(field: &FieldDescriptor) -> bool {
+    match field.name() {
+        "redirect_urls" | "logout_urls" | "callback_hosts" | "permissions" => true,
+        "scopes" => field.parent_message().name() == "CreateServiceAccountRequest",
+        _ => false,
+    }
+}
+
+/// Returns the part of a value that an error may quote. The wrong variable can hold a whole private key.
+pub(super) fn first_line(text: &str) -> String {
+    text.split_once(['\r', '\n']).map_or_else(|| text.to_owned(), |(line, _)| format!("{line}…"))
 }
 
 /// Reads a file that has at most this many bytes.
 pub(super) fn read_at_most(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read = std::fs::File::open(path).and_then(|it| it.take(limit + 1).read_to_end(&mut bytes));
+    let path = first_line(&path.to_string_lossy());
     match read {
         Ok(length) if length as u64 <= limit => Ok(bytes),
-        Ok(_) => Err(format!("{}: expected at most {limit} bytes", path.display())),
-        Err(error) => Err(format!("{}: {error}", path.display())),
+        Ok(_) => Err(format!("{path}: expected at most {limit} bytes")),
+        Err(error) => Err(format!("{path}: {error}")),
     }
 }

@@ -11,7 +11,7 @@ use super::*;
 use crate::application::{Application, Library, claims};
 
 /// The client ID and the secret of the wiki. Keycloak and Usher both have them.
-const WIKI: &str = "5b0c6f0e-8d0a-4d0f-9a53-0e7c1c1f6a01";
+const WIKI: &str = "staff-wiki";
 const WIKI_SECRET: &str = "secret-of-the-wiki-0123456789abcdef";
 const PROVISIONING: (&str, &str) =
     ("USHER_PROVISIONING_SECRET", "secret-of-the-provisioning-account");
@@ -202,7 +202,8 @@ async fn set_up(platform: &Platform, wiki_url: &str) -> String {
     ];
     let output = Process::run(&["apply", file.to_str().expect("a path")], &variables, "").await;
     assert!(output.status.success(), "{output:?}");
-    let wiki = platform.owner().await.get(&format!("/api/applications/{WIKI}")).await.expect(200);
+    let id = kernel::parse_client_id(WIKI).expect("a client ID");
+    let wiki = platform.owner().await.get(&format!("/api/applications/{id}")).await.expect(200);
     wiki["organisation_id"].as_str().expect("an id").to_owned()
 }
 
