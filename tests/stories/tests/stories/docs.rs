@@ -5,6 +5,7 @@ mod change_feed;
 mod example;
 mod limits;
 mod links;
+mod personal_data;
 mod reference;
 mod testing;
 mod tutorial;

@@ -33,6 +33,7 @@ mod operators;
 mod pace;
 mod page_costs;
 mod person;
+mod personal_data;
 mod platform_application;
 mod postgres;
 mod refusals;

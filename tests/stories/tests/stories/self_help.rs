@@ -41,17 +41,28 @@ fn text(value: &Value) -> &str {
 
 /// Sets up an authenticator app for Ada. Returns its secret, and her recovery codes.
 pub async fn add_app(platform: &Platform, ada: &Client) -> (String, Vec<String>) {
-    let begun = ada.post("/api/factor-challenges", &json!({ "goal": "add_factor" })).await;
+    add_named_app(platform, ada, ADA, "").await
+}
+
+/// Sets up an authenticator app with a name. Returns its secret and the recovery codes.
+pub async fn add_named_app(
+    platform: &Platform,
+    person: &Client,
+    email: &str,
+    name: &str,
+) -> (String, Vec<String>) {
+    let begun = person.post("/api/factor-challenges", &json!({ "goal": "add_factor" })).await;
     let token = begun.expect(200)["token"].clone();
     let step = async |path: &str, code: Option<String>| {
         let mut body = json!({ "challenge_token": token });
         if let Some(code) = code {
             body["code"] = code.into();
+            body["display_name"] = name.into();
         }
-        ada.post(&format!("/api/factor-challenges/{path}"), &body).await.expect(200)
+        person.post(&format!("/api/factor-challenges/{path}"), &body).await.expect(200)
     };
     step("send-code", None).await;
-    let asked = step("answer", Some(platform.nth_code_to(ADA, 1).await)).await;
+    let asked = step("answer", Some(platform.nth_code_to(email, 1).await)).await;
     let app = Totp::from_url(text(&asked["app_url"])).expect("an app");
     let now = platform.clock.clone().map_or(Clock::System, Clock::Manual).now();
     let done = step("answer", Some(app.generate(now.timestamp().unsigned_abs()).to_string())).await;

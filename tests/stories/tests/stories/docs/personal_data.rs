@@ -1,0 +1,41 @@
+//! Generates the reference page about personal data from the services' declarations.
+
+use testkit::docs::assert_generated;
+
+use super::GENERATED;
+use crate::personal_data::declaration::{Handling, entries};
+
+const INTRODUCTION: &str = "\
+The tables list the columns that hold personal data, whether [*Download my data*](../admin/account-recovery.md#download-personal-data) \
+has them, and what [erasure](../admin/erasure.md) does within two hours. A period such as `audit_retention` is a [setting](settings.md).
+
+Other rows name a person only by their account's identifier, with times, states, roles and languages. These can outlive \
+an erasure. A suppression stays as a keyed hash, so that the address still gets no email. Conflicts and refused SCIM \
+requests under a former address stay for their period, because they may concern its next holder.
+
+Erasure does not reach backups, sent emails or the copies that applications keep. Nor does it search texts about \
+something else: a message to another invitee, a template, a reply-to address, a key of `usher apply`, or the name of \
+an organisation, group or file.
+";
+
+#[test]
+fn the_reference_lists_the_personal_data() {
+    let mut page = format!("# Personal data\n\n{GENERATED}\n\n{INTRODUCTION}");
+    for entries in entries().chunk_by(|one, next| one.service == next.service) {
+        let title = entries[0].service.map_or("Every".to_owned(), |it| format!("The {it}"));
+        page += &format!("\n## {title} service\n\n");
+        page +=
+            "| Table | Columns | Whose | Kept | Download | Erasure |\n|---|---|---|---|---|---|\n";
+        for entry in entries {
+            let Some(Handling { whose, kept, download, erasure }) = &entry.handling else {
+                continue;
+            };
+            let table = &entry.table;
+            let columns = entry.columns.join("`, `");
+            page += &format!(
+                "| `{table}` | `{columns}` | {whose} | {kept} | {download} | {erasure} |\n"
+            );
+        }
+    }
+    assert_generated("reference/personal-data.md", &page);
+}

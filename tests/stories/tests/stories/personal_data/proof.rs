@@ -1,0 +1,185 @@
+//! Plants a marker in every personal column, and looks for the markers in the download and after erasure.
+
+use std::{
+    cell::Cell,
+    time::{Duration, Instant},
+};
+
+use regex::Regex;
+use serde_json::json;
+use stories::PASSWORD;
+use testkit::{columns::Dump, eventually};
+
+use super::{
+    declaration::{entries, personal},
+    routes::{BOUNCED, ENROLLED, MARKERS, PROVISIONED, Site},
+};
+use crate::openid::scene::{ADA, Scene};
+
+/// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
+const OPAQUE: [&str; 20] = [
+    "identity.challenges.state",
+    "identity.device_logins.ip_address",
+    "identity.directory_conflicts.claimant_hash",
+    "identity.factors.data",
+    "identity.imported_people.account_hash",
+    "identity.imported_people.email_hash",
+    "identity.imported_people.subject_hash",
+    "identity.scim_users.email_hash",
+    "identity.scim_users.external_id_hash",
+    "identity.scim_users.user_name_hash",
+    "identity.sign_ins.application_name",
+    "identity.users.leaver_external_id_hash",
+    "identity.users.locale",
+    "identity.users.password_hash",
+    "organisation.audit_records.actor_id",
+    "organisation.audit_records.details",
+    "organisation.audit_records.target_id",
+    "organisation.group_members.user_id",
+    "organisation.invitation_import_rows.message",
+    "organisation.memberships.subject_id",
+];
+
+testkit::on_both_databases!(
+    with super::Site::on_sqlite, super::Site::on_postgres;
+    #[long] markers_are_in_the_download_and_nowhere_after_erasure,
+    #[long] the_download_has_nothing_of_the_previous_holder,
+);
+
+async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
+    let url = site.scene.platform.data_url();
+    let before = Dump::read(&url).await;
+    let marked = async || find_marked(&before, &Dump::read(&url).await);
+
+    let provisioned = Box::pin(site.provisioned_person()).await;
+    let enrolled = Box::pin(site.enrolled_person()).await;
+    let mut faults = lasting_faults(async || {
+        let dump = Dump::read(&url).await;
+        let by_rest = enrolled.get("/api/me/data").await.expect(200).to_string();
+        let button = enrolled.url("/account/data");
+        let by_page = enrolled.submit_with_cookie(&button, &[], &site.scene.cookie).await.page;
+        assert!(by_page.contains("Night shift") && !by_page.contains("Day shift"), "{by_page}");
+        assert!(by_rest.contains(r#""reason":"manual""#), "no suppression in {by_rest}");
+        for (file, other) in [(&by_rest, PROVISIONED), (&by_page, ENROLLED)] {
+            assert!(
+                ![other, ADA, "$argon2", "PlantedNote", "PlantedCallback"]
+                    .into_iter()
+                    .any(|it| file.contains(it)),
+                "{file}"
+            );
+        }
+        missing_in_download(&dump, &format!("{by_rest}{by_page}"))
+    })
+    .await;
+
+    provisioned.staff.scim.set_active(&provisioned.id, false).await;
+    let disputed = Box::pin(site.disputed_person()).await;
+    Box::pin(site.bounced_invitee()).await;
+    faults.extend(lasting_faults(async || differences_to_declaration(&marked().await)).await);
+
+    site.scene.platform.wait_for_deliveries().await;
+    enrolled.post("/api/me/erase", &json!({ "password": PASSWORD })).await.expect(204);
+    site.erase(&provisioned.id).await;
+    site.erase(&disputed).await;
+    site.scene
+        .owner
+        .post("/api/users/erase-invitee", &json!({ "email": BOUNCED }))
+        .await
+        .expect(204);
+    faults.extend(find_remains(&site, &before).await);
+    assert!(faults.is_empty(), "{faults:#?}");
+    let after = Dump::read(&url).await;
+    assert!(after.find(&[ADA]).is_superset(&before.find(&[ADA])), "a bystander's data is gone");
+
+    // This route takes days, in which retention would have removed other markers.
+    let disposed = Box::pin(site.disposed_invitee()).await;
+    assert!(marked().await.iter().any(|it| it == "organisation.invitations.email"));
+    site.erase(&disposed).await;
+    assert_eq!(find_remains(&site, &before).await, [""; 0]);
+}
+
+/// The next holder of an address gets nothing that was sent to the previous one.
+async fn the_download_has_nothing_of_the_previous_holder(site: Site) {
+    let Scene { platform, owner, .. } = &site.scene;
+    site.confirm_address(ADA, "moved@example.com", false).await;
+    // Releases up to 0.3.0 do not record when an address was given up.
+    site.execute("identity", "DELETE FROM former_addresses").await;
+    let club = owner.create_organisation("Chess Club", None).await;
+    owner.invite(&club, ADA, "user").await;
+    let link = eventually("the next holder's link", async || {
+        let mails = platform.texts_mailed_to(ADA).await;
+        let mail = mails.iter().find(|it| it.contains("Chess Club"))?;
+        mail.split_whitespace().find(|it| it.starts_with("http")).map(String::from)
+    })
+    .await;
+    assert_eq!(owner.enrol(&link, "Ada King", PASSWORD).await.0, 200);
+    let next = platform.anonymous().sign_in(ADA, PASSWORD).await;
+    assert_eq!(next.get("/api/me/data").await.expect(200)["earlier_invitations"], json!([]));
+}
+
+/// Lets the erasures finish, and reports the columns that should have been cleared.
+async fn find_remains(site: &Site, before: &Dump) -> Vec<String> {
+    let platform = &site.scene.platform;
+    let staying = personal(|it| it.erasure != "Cleared");
+    let start = Instant::now();
+    let hours = Cell::new(0);
+    lasting_faults(async || {
+        // The last pass comes after two hours. Less than a day goes by, so that retention does not do the work.
+        if hours.get() < start.elapsed().as_secs().min(20) {
+            hours.set(hours.get() + 1);
+            platform.clock.as_ref().expect("a clock").advance(kernel::Duration::hours(1));
+        }
+        let marked = find_marked(before, &Dump::read(&platform.data_url()).await);
+        let names = marked.into_iter().filter(|it| !staying.contains(it));
+        Vec::from_iter(names.map(|name| format!("{name} outlives the erasure")))
+    })
+    .await
+}
+
+/// Returns the columns that hold a marker.
+fn find_marked(before: &Dump, now: &Dump) -> Vec<String> {
+    let has_grown =
+        |name: &&str| !now.columns[*name].values.is_subset(&before.columns[*name].values);
+    OPAQUE.into_iter().filter(has_grown).map(String::from).chain(now.find(&MARKERS)).collect()
+}
+
+/// Reports personal columns without a marker, and other columns with one.
+fn differences_to_declaration(marked: &[String]) -> Vec<String> {
+    let declared = personal(|_| true);
+    let undeclared = marked.iter().filter(|it| !declared.contains(it));
+    let mut faults =
+        Vec::from_iter(undeclared.map(|it| format!("{it} is not declared as personal")));
+    for entry in entries().iter().filter(|it| it.handling.is_some()) {
+        for names in entry.columns.iter().map(|it| entry.names_of(it)) {
+            if !names.iter().any(|it| marked.contains(it)) {
+                faults.push(format!("no route plants a marker in {}", names.join(" or ")));
+            }
+        }
+    }
+    faults
+}
+
+/// Reports the markers of exported columns that the downloaded files lack.
+fn missing_in_download(dump: &Dump, files: &str) -> Vec<String> {
+    let marker = Regex::new(&format!("({})[a-z]*", MARKERS.map(regex::escape).join("|"))).unwrap();
+    let files = files.to_lowercase();
+    let mut faults = Vec::new();
+    for name in personal(|it| it.download == "Yes") {
+        for value in &dump.columns[&name].values {
+            let text = String::from_utf8_lossy(value).to_lowercase();
+            let missing =
+                marker.find_iter(&text).map(|it| it.as_str()).filter(|it| !files.contains(*it));
+            faults.extend(missing.map(|it| format!("the download lacks {it} of {name}")));
+        }
+    }
+    faults
+}
+
+/// Waits until a check finds no fault, because the services follow each other by events. Returns those that last.
+async fn lasting_faults(check: impl AsyncFn() -> Vec<String>) -> Vec<String> {
+    let deadline = Instant::now() + Duration::from_secs(30);
+    eventually("the check ends", async || {
+        Some(check().await).filter(|faults| faults.is_empty() || Instant::now() > deadline)
+    })
+    .await
+}

@@ -1,0 +1,313 @@
+//! The routes by which personal data enters Usher. Each value has a marker.
+
+use std::fs;
+
+use api::{
+    identity::v1::{
+        ApproveDeviceLoginRequest, CreateSessionRequest, Device, ReplaceEmailRequest,
+        StartDeviceLoginRequest, challenge_service_client::ChallengeServiceClient,
+        device_login_service_client::DeviceLoginServiceClient,
+        session_service_client::SessionServiceClient,
+    },
+    notification::v1::{
+        CreateSuppressionRequest, suppression_service_client::SuppressionServiceClient,
+    },
+    organisation::v1::MappedApplication,
+};
+use kernel::{Clock, Duration, ManualClock};
+use sea_orm::ConnectionTrait as _;
+use serde_json::{Value, json};
+use service::RawSettings;
+use stories::{Client, PASSWORD, Platform, Process, Provisioning, ScimClient};
+use testkit::{HttpSink, Reply, SmtpSink, eventually, with_token};
+
+use crate::{
+    directories::sign_in_by_sso,
+    openid::scene::{Application, Scene, send, text},
+    self_help::add_named_app,
+};
+
+/// The beginning of every marked word, then two phone numbers, an IP address and a time zone.
+pub const MARKERS: [&str; 5] = ["planted", "2079460123", "2079460456", IP, "chatham"];
+pub const ENROLLED: &str = "plantedenrolled@example.com";
+pub const PROVISIONED: &str = "plantedprovisioned@staff.example";
+pub const BOUNCED: &str = "plantedbounced@example.com";
+const IP: &str = "203.0.113.77";
+
+/// A platform without markers. Its member Ada is a bystander.
+pub struct Site {
+    pub scene: Scene,
+    wiki: Application,
+    callback_url: String,
+    _webhooks: HttpSink,
+}
+
+/// A SCIM user and their directory.
+pub struct Provisioned {
+    pub id: String,
+    pub staff: Provisioning,
+}
+
+impl Site {
+    pub async fn on_sqlite() -> Self {
+        Self::on(Platform::embedded).await
+    }
+
+    pub async fn on_postgres() -> Self {
+        Self::on(Platform::embedded_on_postgres).await
+    }
+
+    async fn on(start: impl AsyncFnOnce(RawSettings, Option<ManualClock>) -> Platform) -> Self {
+        let sink = SmtpSink::start().await;
+        sink.reply_to(BOUNCED, Reply::Line("550 5.1.1 PlantedReply has no mailbox"), 1);
+        let mut raw = RawSettings::default();
+        raw.set("smtp_url", format!("smtp://{}", sink.address()));
+        raw.set("trusted_proxies", "127.0.0.1");
+        // `usher users import` has the system's clock.
+        let mut platform = start(raw, Some(ManualClock::running_from(Clock::System.now()))).await;
+        platform.sink = Some(sink);
+        let scene = Scene::on(platform).await;
+        let (webhooks, callback_url) = HttpSink::start(&["200 OK"]).await;
+        let wiki =
+            json!({ "subject_source": "old", "callback_hosts": [callback_url.split('/').nth(2)] });
+        let wiki = scene.register(wiki).await;
+        Self { scene, wiki, callback_url, _webhooks: webhooks }
+    }
+
+    /// Invites a person in vain, imports and provisions them, and signs them in by SSO in the scene's browser.
+    pub async fn provisioned_person(&mut self) -> Provisioned {
+        let earlier = self.invite(PROVISIONED, "Earlier").await;
+        self.scene.platform.link_mailed_to(PROVISIONED).await;
+        self.scene.owner.set_state(&earlier, "revoked").await.expect(200);
+        self.import(json!({
+            "type": "person", "subject": "PlantedSubject", "display_name": "PlantedImported",
+            "email": PROVISIONED, "email_verified": true,
+        }))
+        .await;
+
+        let staff = Provisioning::at(&self.scene.platform).await;
+        let mut user = json!({
+            "schemas": [ScimClient::USER], "userName": PROVISIONED, "externalId": "PlantedExternal",
+            "displayName": "PlantedGiven PlantedFamily",
+            "emails": [{ "value": PROVISIONED, "type": "work", "primary": true }],
+        });
+        let id = staff.scim.create("/Users", &user).await;
+        staff.scim.create_group("Night shift", &[&id]).await;
+        staff.scim.create_group("Day shift", &[]).await;
+        let mut mapping = staff.draft("Night shift", &self.scene.trust, "user");
+        mapping.applications.push(MappedApplication {
+            application_id: self.wiki.id.clone(),
+            roles: vec!["editor".to_owned()],
+        });
+        staff.create_mapping(mapping).await;
+        staff.expect_roles(&self.scene.trust, &id, &["user"]).await;
+        self.scene.cookie = sign_in_by_sso(&self.scene, &staff.issuer, PROVISIONED).await.0;
+        self.scene.sign_in(&self.wiki, "scope=openid").await;
+
+        // A second user with the same address is a conflict.
+        user["userName"] = json!("plantedduplicate@staff.example");
+        user["externalId"] = json!("PlantedClaimant");
+        staff.scim.post("/Users", &user).await.expect(409);
+        self.upload(PROVISIONED).await;
+        Provisioned { id, staff }
+    }
+
+    /// Enrols a person, who then uses all that an account offers. Returns their client.
+    pub async fn enrolled_person(&self) -> Client {
+        let Scene { platform, owner, school, .. } = &self.scene;
+        let first = "plantedformer@example.com";
+        platform.member(owner, school, first, "user").await;
+        self.confirm_address(first, ENROLLED, false).await;
+        self.confirm_address(ENROLLED, "plantedrecovery@example.com", true).await;
+        let profile = json!({
+            "display_name": "Plántedown PlantedName", "phone": "+442079460123", "locale": "de",
+            "time_zone": "Pacific/Chatham", "password": PASSWORD,
+        });
+        owner.sign_in(ENROLLED, PASSWORD).await.patch("/api/me", &profile).await.expect(200);
+        self.use_devices().await;
+
+        let person = owner.sign_in(ENROLLED, PASSWORD).await;
+        let request =
+            json!({ "organisation_id": school, "role": "approver", "reason": "PlantedReason" });
+        let request = self.create(&person, "/api/access-requests", &request).await;
+        let decision = json!({ "status": "rejected", "reason": "PlantedDecision" });
+        owner.patch(&format!("/api/access-requests/{request}"), &decision).await.expect(200);
+        add_named_app(platform, &person, ENROLLED, "PlantedFactor").await;
+        self.invite(ENROLLED, "Pending").await;
+        self.upload(ENROLLED).await;
+
+        let portal =
+            owner.with_token(&platform.service_token("portal", &["verifications.create"]).await);
+        portal.post("/api/verification-codes", &json!({ "email": ENROLLED })).await.expect(200);
+        platform.nth_code_to(ENROLLED, 2).await;
+        let suppression = CreateSuppressionRequest {
+            email: ENROLLED.to_owned(),
+            note: "PlantedNote".to_owned(),
+            request_id: Clock::System.new_id().to_string(),
+        };
+        let mut suppressions = SuppressionServiceClient::new(platform.notification());
+        suppressions.create_suppression(with_token(owner.token(), suppression)).await.unwrap();
+        person
+    }
+
+    /// Enrols a person whose address is changed, replaced and disputed. Returns their identifier.
+    pub async fn disputed_person(&self) -> String {
+        let Scene { platform, owner, school, .. } = &self.scene;
+        let first = "planteddisputed@example.com";
+        let person = platform.member(owner, school, first, "user").await;
+        let id = text(&person.get("/api/me").await.expect(200)["id"]);
+        self.confirm_address(first, "plantedchanged@example.com", false).await;
+        let replacement = ReplaceEmailRequest {
+            user_id: id.clone(),
+            email: "plantedreplacement@example.com".to_owned(),
+            password: PASSWORD.to_owned(),
+        };
+        let mut challenges = ChallengeServiceClient::new(platform.identity());
+        challenges.replace_email(with_token(owner.token(), replacement)).await.unwrap();
+        let undo = eventually("the link that undoes the change", async || {
+            let mails = platform.texts_mailed_to(first).await.join(" ");
+            mails.split_whitespace().find(|it| it.contains("/undo-address/")).map(String::from)
+        })
+        .await;
+        person.submit_with_cookie(&undo, &[], "").await;
+
+        // These two columns copy others of their row, after an SMS code and after the deletion of a directory.
+        let copy = "UPDATE users SET confirmed_phone = '+442079460123', given_up_email = email
+            WHERE former_email <> ''";
+        self.execute("identity", copy).await;
+        // Retention leaves such a row only after days.
+        let pruned = "INSERT INTO pruned_locales (user_id, locale)
+            SELECT invitee_id, 'planted' FROM invitations WHERE email = 'planteddisputed@example.com'";
+        self.execute("organisation", pruned).await;
+        id
+    }
+
+    /// Runs a statement on the database of a service.
+    pub async fn execute(&self, service: &str, sql: &str) {
+        let url = db::DatabaseUrl::parse(&self.scene.platform.data_url()).unwrap();
+        let database = db::Database::connect(&url, service, 1).await.unwrap();
+        database.write().execute_unprepared(sql).await.unwrap();
+        database.close().await;
+    }
+
+    /// Invites a person whose mail server refuses the email.
+    pub async fn bounced_invitee(&self) {
+        self.invite(BOUNCED, "Bounced").await;
+        self.upload(BOUNCED).await;
+    }
+
+    /// Invites a person, and lets time pass until their unused account is removed. Returns its identifier.
+    pub async fn disposed_invitee(&mut self) -> String {
+        self.scene.owner = self.scene.platform.owner().await;
+        let email = "planteddisposed@example.com";
+        let invitation = self.invite(email, "Disposed").await;
+        let Scene { platform, owner, .. } = &self.scene;
+        platform.link_mailed_to(email).await;
+        owner.set_state(&invitation, "revoked").await.expect(200);
+        let search = format!("/api/users?query={email}");
+        let id = text(&owner.get(&search).await.expect(200)["users"][0]["id"]);
+        let owner = eventually("the unused account is removed", async || {
+            platform.clock.as_ref().expect("a clock").advance(Duration::hours(25));
+            let owner = platform.owner().await;
+            owner.post("/api/users/dispose-unused", &json!({})).await.expect(200);
+            let found = owner.get(&search).await.expect(200);
+            (found["users"] == json!([])).then_some(owner)
+        })
+        .await;
+        self.scene.owner = owner;
+        id
+    }
+
+    pub async fn erase(&self, id: &str) {
+        self.scene.owner.delete(&format!("/api/users/{id}")).await.expect(204);
+    }
+
+    /// Invites a person to the trust with every field. `label` makes the markers unique.
+    async fn invite(&self, email: &str, label: &str) -> String {
+        let mut invitation = json!({
+            "organisation_id": self.scene.trust, "email": email, "role": "user", "phone": "+442079460456",
+            "application_id": self.wiki.id, "callback_url": format!("{}/PlantedCallback", self.callback_url),
+        });
+        for field in [
+            "display_name",
+            "first_name",
+            "last_name",
+            "institution",
+            "personal_message",
+            "source_id",
+        ] {
+            invitation[field] = json!(format!("Planted{label}{field}"));
+        }
+        self.create(&self.scene.owner, "/api/organisation-invitations", &invitation).await
+    }
+
+    /// Creates a resource with an idempotency key, so that the answer is stored. Returns its identifier.
+    async fn create(&self, caller: &Client, path: &str, body: &Value) -> String {
+        let request = self.scene.http.post(caller.url(path)).bearer_auth(caller.token()).json(body);
+        let reply =
+            send(request.header("idempotency-key", Clock::System.new_id().to_string())).await;
+        assert_eq!(reply.status, 201, "{reply:?}");
+        text(&serde_json::from_str::<Value>(&reply.body).unwrap()["id"])
+    }
+
+    /// Uploads a list with a valid and a malformed row about a person, and does not start it.
+    async fn upload(&self, email: &str) {
+        let Scene { owner, school, .. } = &self.scene;
+        let upper = email.to_uppercase();
+        let content = format!(
+            "email,display_name,membership_expires_at\n{email},PlantedRow,\n{upper},PlantedRow,PlantedCell\n"
+        );
+        let path = format!("/api/organisations/{school}/invitation-imports");
+        let id = self.create(owner, &path, &json!({ "content": content })).await;
+        eventually("the list is checked", async || {
+            let import = owner.get(&format!("/api/invitation-imports/{id}")).await.expect(200);
+            (import["status"] != "checking").then_some(())
+        })
+        .await;
+    }
+
+    async fn import(&self, person: Value) {
+        let folder = self.scene.platform.folder();
+        fs::write(folder.join("in.jsonl"), format!("{person}\n")).unwrap();
+        let url = self.scene.platform.data_url();
+        let arguments = ["users", "import", "in.jsonl", "--source", "old", "--data-dir", "."];
+        let mut process =
+            Process::start(&folder, "users", &arguments, &[("USHER_DATABASE_URL", url.as_str())]);
+        assert!(process.exit().await.success(), "{}{}", process.stdout(), process.stderr());
+    }
+
+    pub async fn confirm_address(&self, present: &str, new: &str, is_recovery: bool) {
+        let person = self.scene.platform.anonymous().sign_in(present, PASSWORD).await;
+        let cookie = person.sign_in_at_the_page(present, PASSWORD).await;
+        let change = json!({ "email": new, "password": PASSWORD, "recovery": is_recovery });
+        person.post("/api/me/email", &change).await.expect(204);
+        let link = self.scene.platform.link_mailed_to(new).await;
+        let confirmed = person.submit_with_cookie(&link, &[], &cookie).await;
+        assert!(confirmed.status < 400, "{}", confirmed.page);
+    }
+
+    /// Signs in from a marked network, and in a marked browser that approves a device login.
+    async fn use_devices(&self) {
+        let Scene { platform, owner, http, .. } = &self.scene;
+        let credentials = json!({ "email": ENROLLED, "password": PASSWORD });
+        let request = http.post(owner.url("/api/sessions")).header("x-forwarded-for", IP);
+        assert_eq!(send(request.json(&credentials)).await.status, 201);
+
+        let request = CreateSessionRequest {
+            email: ENROLLED.to_owned(),
+            password: PASSWORD.to_owned(),
+            device: Some(Device {
+                name: "PlantedBrowser".to_owned(),
+                is_browser: true,
+                ..Default::default()
+            }),
+        };
+        let session = SessionServiceClient::new(platform.identity()).create_session(request).await;
+        let token = session.unwrap().into_inner().tokens.unwrap().access_token;
+        let mut logins = DeviceLoginServiceClient::new(platform.identity());
+        let start = StartDeviceLoginRequest { device_name: "PlantedTerminal".to_owned() };
+        let user_code = logins.start_device_login(start).await.unwrap().into_inner().user_code;
+        let approval = with_token(&token, ApproveDeviceLoginRequest { user_code });
+        logins.approve_device_login(approval).await.unwrap();
+    }
+}
