@@ -293,7 +293,7 @@ fn sqlite(
         .acquire_timeout(Duration::from_secs(60))
         .test_before_acquire(false)
         .sqlx_logging(false)
-        // In sqlx 0.9.0, the check for old connections can loop for ever.
+        // A connection to a file needs no renewal.
         .idle_timeout(None)
         .max_lifetime(None);
     Ok(options)

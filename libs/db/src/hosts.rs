@@ -117,8 +117,6 @@ fn is_transient(error: &sqlx::Error) -> bool {
             error.kind(),
             ConnectionRefused | ConnectionReset | ConnectionAborted | BrokenPipe | UnexpectedEof
         ),
-        // sqlx takes the end of the connection for a zero byte.
-        sqlx::Error::Protocol(text) => text.contains("SSLRequest: 0x00"),
         sqlx::Error::Database(error) => error.is_transient_in_connect_phase(),
         _ => false,
     }

@@ -257,7 +257,7 @@ impl Servers {
         let Ports { amqp, amqps, management, redis, rediss, .. } = self.ports;
         [
             ("USHER_TEST_POSTGRES_URL", self.postgres("postgres")),
-            // sqlx would use TLS wherever it can, and a connection with TLS takes 40 ms longer.
+            // sqlx would use TLS wherever it can, and each connection would cost a handshake.
             ("PGSSLMODE", "disable".to_owned()),
             ("USHER_TEST_RABBITMQ_URL", format!("amqp://guest:guest@127.0.0.1:{amqp}")),
             ("USHER_TEST_RABBITMQ_TLS_URL", format!("amqps://guest:guest@127.0.0.1:{amqps}")),

@@ -8,6 +8,21 @@ fn options(url: &str) -> Vec<PgConnectOptions> {
     PostgresUrl::parse(url).unwrap().options().unwrap()
 }
 
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn each_connection_reads_the_certificate_files_again() {
+    let server = testkit::servers::postgres().await;
+    let folder = tempfile::tempdir().unwrap();
+    let [.., ca] = testkit::certificates::SECOND.write(folder.path());
+    let url = format!("{}?sslmode=verify-full&sslrootcert={}", server.url(), ca.display());
+    let url = PostgresUrl::parse(&url).unwrap();
+    let shared = url.options().unwrap().remove(0);
+    let connect = async || url.with_tls(shared.clone()).await.unwrap().connect().await;
+    assert!(connect().await.is_err());
+    testkit::certificates::FIRST.write(folder.path());
+    assert!(connect().await.is_ok());
+}
+
 #[test]
 fn only_parameters_that_mislead_get_a_warning() {
     for (query, expected) in [
@@ -90,7 +105,7 @@ proptest! {
         }
     }
 
-    /// Releases up to 0.3.0 passed the URL to sqlx.
+    /// Releases up to 0.3.0 passed the URL to sqlx 0.9.0, where `hostaddr` meant `host`.
     #[test]
     fn the_spellings_of_sqlx_keep_their_meaning(
         base in "postgres://(u(:[a-z@+:%]{0,2}x)?@)?(db|10[.]0[.]0[.]1)(:543[0-9])?(/[a-z+]{0,3})?",
@@ -98,7 +113,7 @@ proptest! {
             (ssl-?(cert|key)|ssl-ca|ssl-root-cert|options|options\\[a\\]|host|user|password)=[a-z+=]{1,4}&){0,5}",
     ) {
         let url = format!("{base}?{query}");
-        let released: PgConnectOptions = url.parse().unwrap();
+        let released: PgConnectOptions = url.replace("hostaddr=", "host=").parse().unwrap();
         prop_assert_eq!(format!("{:?}", options(&url)), format!("{:?}", [released]));
     }
 

@@ -26,8 +26,11 @@ impl PostgresUrl {
         if options.get_socket().is_some() || options.get_host().starts_with('/') {
             return Ok(options.ssl_mode(PgSslMode::Disable));
         }
-        match (self.get_or_variable("sslrootcert").as_deref(), options.get_ssl_mode()) {
-            (Some("system"), mode) => {
+        // sqlx keeps the certificates of the first connection, until a TLS option is set.
+        let mode = options.get_ssl_mode();
+        options = options.ssl_mode(mode);
+        match (self.get_or_variable("sslrootcert").as_deref(), mode) {
+            (Some("system"), _) => {
                 if self.get_or_variable("sslmode").is_some()
                     && !matches!(mode, PgSslMode::VerifyFull)
                 {
