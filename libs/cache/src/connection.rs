@@ -94,6 +94,10 @@ impl Connection {
 
 /// Connects to one server.
 pub(crate) async fn open(client: &Client) -> RedisResult<MultiplexedConnection> {
+    // Nagle's algorithm would hold a command back until Redis has acknowledged the previous one.
+    let server = client.get_connection_info().clone();
+    let tcp = server.tcp_settings().clone().set_nodelay(true);
+    let client = Client::open(server.set_tcp_settings(tcp))?;
     let config = AsyncConnectionConfig::new()
         .set_connection_timeout(Some(RESPONSE_TIMEOUT))
         .set_response_timeout(Some(RESPONSE_TIMEOUT));
