@@ -8,6 +8,7 @@ mod limit;
 mod list_request;
 mod listings;
 mod pace;
+mod peers;
 mod plain;
 mod plans;
 mod population;
@@ -21,7 +22,6 @@ mod test_service;
 mod timing;
 mod tokens;
 mod user_import;
-mod user_info;
 
 /// `cargo xtask` prints this text, too.
 const HELP: &str = include_str!("../help.txt");
@@ -50,7 +50,7 @@ async fn main() -> anyhow::Result<()> {
         ["import", "--people", number] => return user_import::measure(number.parse()?).await,
         ["scim"] => return scim::measure(10_000).await,
         ["scim", "--people", number] => return scim::measure(number.parse()?).await,
-        ["userinfo"] => return user_info::measure().await,
+        ["peers", options @ ..] => return peers::measure(options).await,
         ["scale", "--members", number] | ["--members", number] => number.parse()?,
         _ => {
             print!("{HELP}");

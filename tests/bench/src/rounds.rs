@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
-use futures::future::try_join_all;
 use tokio::time::{Instant, interval};
 
 /// Prints the head of the table whose rows [`compare`] prints.
@@ -45,21 +44,6 @@ pub async fn compare<const N: usize>(
         );
     }
     Ok(())
-}
-
-/// Lets each of the numbered callers call again and again for two seconds. Returns the number of calls in a second.
-pub async fn rate(callers: usize, call: impl AsyncFn(usize) -> Result<()>) -> Result<f64> {
-    let begun = Instant::now();
-    let repeat = async |caller: usize| {
-        let mut count = 0_u32;
-        while begun.elapsed() < Duration::from_secs(2) {
-            call(caller).await?;
-            count += 1;
-        }
-        anyhow::Ok(count)
-    };
-    let counts = try_join_all((0..callers).map(repeat)).await?;
-    Ok(f64::from(counts.iter().sum::<u32>()) / begun.elapsed().as_secs_f64())
 }
 
 /// Waits until `count` reaches the goal. Returns the count and the time.

@@ -199,7 +199,12 @@ fn spawn(command: &mut Command) -> Child {
 }
 
 /// Returns the path of `usher`, which the build puts into the same folder as this test.
+///
+/// `cargo xtask bench --program` chooses another one.
 pub fn binary() -> PathBuf {
+    if let Some(program) = std::env::var_os("USHER_TEST_PROGRAM") {
+        return program.into();
+    }
     let mut path = std::env::current_exe().expect("this test's path");
     path.pop();
     if path.ends_with("deps") {

@@ -65,7 +65,7 @@ pub fn run(program: Option<&str>, interruption: &Interruption) -> Result<ExitCod
 /// A server or the trial cannot be started, or the user interrupted.
 pub fn trial(interruption: &Interruption) -> Result<ExitCode> {
     let arguments = ["cluster", "--rate", "5"];
-    program::run("faults", "dev", &program::WORKSPACE, &arguments, interruption)
+    program::run("faults", "dev", &program::WORKSPACE, &arguments, None, interruption)
 }
 
 fn text(path: &Path) -> Result<&str> {

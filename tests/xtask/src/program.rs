@@ -1,12 +1,12 @@
 //! `cargo xtask bench` and `cargo xtask faults`: each runs a program of this workspace with private servers.
 
 use std::{
-    env,
-    path::Path,
+    env, fs,
+    path::{Path, PathBuf},
     process::{Command, ExitCode},
 };
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use rustix::process::Signal;
 
 use crate::{
@@ -38,10 +38,16 @@ pub fn bench(
     may_use_apt: bool,
     interruption: &Interruption,
 ) -> Result<ExitCode> {
-    ensure_known(arguments, BENCH_HELP)?;
-    tools("bench", arguments)?.provide(may_use_apt)?;
+    let mut arguments = arguments.to_vec();
+    let usher = take_program(&mut arguments)?;
+    ensure_known(&arguments, BENCH_HELP)?;
+    tools("bench", &arguments)?.provide(may_use_apt)?;
+    if usher.is_some() {
+        let selection = [&WORKSPACE[..], &["--bins"]].concat();
+        return run("bench", "dev", &selection, &arguments, usher, interruption);
+    }
     let packages = ["--package", "bench", "--package", "usher"];
-    run("bench", "release", &packages, arguments, interruption)
+    run("bench", "release", &packages, &arguments, None, interruption)
 }
 
 /// Runs the long fault tests, with private servers.
@@ -60,7 +66,19 @@ pub fn faults(
     ensure_known(arguments, FAULTS_HELP)?;
     tools("faults", arguments)?.provide(may_use_apt)?;
     let packages = ["--package", "faults", "--package", "usher"];
-    run("faults", "faults", &packages, arguments, interruption)
+    run("faults", "faults", &packages, arguments, None, interruption)
+}
+
+/// Removes `--program PATH` from the arguments, and returns the absolute path.
+fn take_program(arguments: &mut Vec<&str>) -> Result<Option<PathBuf>> {
+    let Some(at) = arguments.iter().position(|it| *it == "--program") else { return Ok(None) };
+    let path = arguments.get(at + 1).and_then(|it| fs::canonicalize(it).ok());
+    let path = path.context("--program needs the path of a program `usher`")?;
+    arguments.drain(at..at + 2);
+    // The other measurements would time the benchmark's own unoptimised code.
+    let is_supported = matches!(arguments[..], ["peers" | "import" | "pace", ..]);
+    ensure!(is_supported, "only `peers`, `import` and `pace` take --program");
+    Ok(Some(path))
 }
 
 /// Refuses names that the help does not list. It lists each at the beginning of a line, after two spaces.
@@ -84,6 +102,12 @@ fn tools(program: &str, arguments: &[&str]) -> Result<Tools> {
     if arguments.contains(&"checks") {
         names.push("h2load");
     }
+    if arguments.contains(&"peers") {
+        names.push("wrk");
+        if !arguments.contains(&"--alone") {
+            names.extend(["Keycloak", "better-auth"]);
+        }
+    }
     if arguments.contains(&"patroni") || (program == "faults" && is_default) {
         names.push("Patroni");
     }
@@ -94,11 +118,14 @@ fn tools(program: &str, arguments: &[&str]) -> Result<Tools> {
 }
 
 /// Builds the targets that `selection` chooses, and runs one of their programs with private servers.
+///
+/// `usher` replaces the `usher` of that build.
 pub(crate) fn run(
     program: &'static str,
     profile: &str,
     selection: &[&str],
     arguments: &[&str],
+    usher: Option<PathBuf>,
     interruption: &Interruption,
 ) -> Result<ExitCode> {
     let variables = tools(program, arguments)?.provide(false)?;
@@ -116,6 +143,7 @@ pub(crate) fn run(
     let folder = if profile == "dev" { "debug" } else { profile };
     let mut running = Command::new(target.join(folder).join(program));
     running.args(arguments).envs(servers.environment()).envs(variables);
+    running.envs(usher.map(|path| ("USHER_TEST_PROGRAM", path)));
     let ended =
         step(program, || Group::start(program, &mut running, Signal::TERM)?.wait(interruption));
     let stopped = step("stopping the servers", || servers.stop());
@@ -138,6 +166,16 @@ mod tests {
     }
 
     #[test]
+    fn a_built_program_is_refused_where_debug_code_would_be_timed() -> Result<()> {
+        let mut arguments = vec!["peers", "--program", "/", "--alone"];
+        assert_eq!(take_program(&mut arguments)?, Some(PathBuf::from("/")));
+        assert_eq!(arguments, ["peers", "--alone"]);
+        assert!(take_program(&mut vec!["checks", "--program", "/"]).is_err());
+        assert!(take_program(&mut vec!["peers", "--program"]).is_err());
+        Ok(())
+    }
+
+    #[test]
     fn an_unknown_name_is_refused_before_the_build() {
         for known in [&["--members", "20000"][..], &["scale"], &["delivery"], &["sign-in"]] {
             ensure_known(known, BENCH_HELP).unwrap();
@@ -146,7 +184,7 @@ mod tests {
         let error = ensure_known(&["signin"], BENCH_HELP).unwrap_err().to_string();
         assert_eq!(
             error,
-            "`signin` is none of these: scale, invitations, checks, delivery, sign-in, tokens, userinfo, import, scim, pace"
+            "`signin` is none of these: scale, invitations, checks, delivery, sign-in, tokens, peers, import, scim, pace"
         );
     }
 }

@@ -45,7 +45,8 @@ pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
         fs::copy(sources.join("deploy/chart/values.yaml"), draft.path().join("values.yaml"))?;
         arguments.push("interface");
     }
-    let code = program::run("releases", "dev", &program::WORKSPACE, &arguments, interruption)?;
+    let code =
+        program::run("releases", "dev", &program::WORKSPACE, &arguments, None, interruption)?;
     if code == ExitCode::SUCCESS {
         fs::rename(draft.keep(), folder)?;
     }

@@ -5,7 +5,7 @@ mod source;
 use std::{collections::BTreeSet, ffi::OsString, process::ExitCode};
 
 use anyhow::{Context, Result};
-use source::Source::{self, Keycloak, Npm, OnPath, PyPi};
+use source::Source::{self, Keycloak, NodeModules, Npm, OnPath, PyPi};
 
 use crate::{
     programs::{
@@ -77,6 +77,11 @@ const TOOLS: &[Tool] = &[
     Tool::new("OpenSSL", Scope::NoTests, &[OPENSSL]),
     Tool::new("Patroni", Scope::NoTests, &[PATRONI]),
     Tool::new("h2load", Scope::NoTests, &[H2LOAD]),
+    Tool::new("wrk", Scope::NoTests, &[Program::new("wrk").debian("wrk")]),
+    Tool::new("better-auth", Scope::NoTests, &[NPM]).with(&[(
+        "USHER_TEST_BETTER_AUTH",
+        NodeModules("better-auth", "1.7.30", &["pg@8.23.1", "nodemailer@11.4.1"]),
+    )]),
 ];
 
 /// Runs `cargo xtask tools`: installs the tools of the main suite.

@@ -20,6 +20,8 @@ pub enum Source {
     OnPath(Program),
     /// A package of npm, its version, and a file in it.
     Npm(&'static str, &'static str, &'static str),
+    /// A package of npm, its version, and further packages, all in one folder `node_modules`.
+    NodeModules(&'static str, &'static str, &'static [&'static str]),
     /// A package of PyPI, its version, and further requirements, all in one folder.
     PyPi(&'static str, &'static str, &'static [&'static str]),
     /// The zip file of this version of Keycloak, from Maven Central.
@@ -31,13 +33,16 @@ impl Source {
     pub fn provide(self) -> Result<PathBuf> {
         match self {
             Self::OnPath(program) => program.path(),
-            Self::Npm(name, version, file) => download(name, version, |folder| {
+            Self::Npm(name, version, file) => {
+                Ok(Self::NodeModules(name, version, &[]).provide()?.join(name).join(file))
+            }
+            Self::NodeModules(name, version, packages) => download(name, version, |folder| {
                 let mut npm = Command::new(NPM.path()?);
                 npm.args(["install", "--no-save", "--no-package-lock", "--ignore-scripts"]);
                 npm.args(["--no-audit", "--no-fund", "--loglevel=error", "--prefix"]).arg(folder);
-                complete(npm.arg(format!("{name}@{version}")))
+                complete(npm.arg(format!("{name}@{version}")).args(packages))
             })
-            .map(|folder| folder.join("node_modules").join(name).join(file)),
+            .map(|folder| folder.join("node_modules")),
             Self::PyPi(name, version, requirements) => download(name, version, |folder| {
                 let mut pip = Command::new(PIP.path()?);
                 // This pip may belong to another Python than the one that the tests start.

@@ -1,0 +1,148 @@
+//! Keycloak in production mode, as one node with local caches.
+
+use std::{
+    env, fs,
+    path::Path,
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context as _, Result, ensure};
+use reqwest::Url;
+use serde_json::{Value, json};
+use stories::{PASSWORD, Process, free_address};
+use tempfile::TempDir;
+use testkit::servers::{PostgresDatabase, Servers};
+
+use super::{
+    PEOPLE, SECRET, SET_UP_TIMEOUT, WARM_UP_CONNECTIONS, Workload, load::Provider,
+    processes::wait_for,
+};
+
+const CLIENT: &str = "shop";
+
+pub(super) struct Keycloak {
+    pub process: Process,
+    /// The time of a start that neither builds nor migrates.
+    pub start_time: Duration,
+    pub provider: Provider,
+    _folder: TempDir,
+    _database: PostgresDatabase,
+}
+
+impl Keycloak {
+    /// Starts Keycloak, signs its people in, and gives Java two minutes of load to compile its code.
+    pub async fn start() -> Result<Self> {
+        eprintln!("bench: starting Keycloak");
+        let folder = tempfile::tempdir()?;
+        let zip = env::var("USHER_TEST_KEYCLOAK").context("USHER_TEST_KEYCLOAK")?;
+        let mut jar =
+            Process::start_program(Path::new("jar"), folder.path(), "jar", &["xf", &zip], &[]);
+        ensure!(jar.exit().await.success(), "{}", jar.stderr());
+        let mut unpacked = fs::read_dir(&folder)?.flatten().map(|it| it.path());
+        let home = unpacked.find(|it| it.is_dir()).context("Keycloak's folder")?;
+        fs::create_dir_all(home.join("data/import"))?;
+        fs::write(home.join("data/import/bench-realm.json"), realm().to_string())?;
+
+        let database = Servers::of_this_run().empty_postgres().await;
+        let url = Url::parse(&database.url())?;
+        let (_, server) = url.as_str().split_once('@').context("a user of PostgreSQL")?;
+        let jdbc = format!("jdbc:postgresql://{server}?sslmode=disable");
+        let address = free_address();
+        let (host, port) = address.split_once(':').context("a port")?;
+        let no_bus = format!("unix:path={}/no-bus", home.display());
+        let settings = [
+            ("KC_DB", "postgres"),
+            ("KC_DB_URL", jdbc.as_str()),
+            ("KC_DB_USERNAME", url.username()),
+            ("KC_CACHE", "local"),
+            ("KC_HTTP_ENABLED", "true"),
+            ("KC_HTTP_HOST", host),
+            ("KC_HTTP_PORT", port),
+            ("KC_HOSTNAME_STRICT", "false"),
+            // Keycloak would look for SSSD on the machine's D-Bus.
+            ("DBUS_SYSTEM_BUS_ADDRESS", no_bus.as_str()),
+        ];
+        let start = |option: &str| {
+            let arguments = ["bin/kc.sh", "start", option];
+            Process::start_program(Path::new("bash"), &home, "keycloak", &arguments, &settings)
+        };
+        let http = testkit::http::client();
+        let issuer = format!("http://{address}/realms/bench");
+        let mut first = start("--import-realm");
+        wait_for(&mut first, &http, &issuer).await?;
+        first.terminate();
+        first.exit().await;
+        let begun = Instant::now();
+        let mut process = start("--optimized");
+        wait_for(&mut process, &http, &issuer).await?;
+        let start_time = begun.elapsed();
+
+        eprintln!("bench: warming Keycloak up");
+        let provider = sign_in(&format!("{issuer}/protocol/openid-connect")).await?;
+        for workload in [Workload::UserInfo, Workload::Introspection].repeat(3) {
+            provider.load(workload)?.run(WARM_UP_CONNECTIONS, 20).await?;
+        }
+        Ok(Self { process, start_time, provider, _folder: folder, _database: database })
+    }
+}
+
+async fn sign_in(base: &str) -> Result<Provider> {
+    let http = testkit::http::builder().timeout(SET_UP_TIMEOUT).build()?;
+    let mut tokens = Vec::new();
+    for number in 0..PEOPLE {
+        let name = format!("p{number}");
+        let form = [
+            ("grant_type", "password"),
+            ("username", name.as_str()),
+            ("password", PASSWORD),
+            ("scope", "openid profile email"),
+        ];
+        let request = http.post(format!("{base}/token")).basic_auth(CLIENT, Some(SECRET));
+        let answer: Value = request.form(&form).send().await?.json().await?;
+        tokens
+            .push(answer["access_token"].as_str().with_context(|| answer.to_string())?.to_owned());
+    }
+    Ok(Provider {
+        http,
+        user_info_url: format!("{base}/userinfo"),
+        introspection_url: format!("{base}/token/introspect"),
+        client_id: CLIENT.to_owned(),
+        client_secret: SECRET.to_owned(),
+        tokens,
+    })
+}
+
+fn realm() -> Value {
+    let users = Vec::from_iter((0..PEOPLE).map(|number| {
+        json!({
+            "username": format!("p{number}"),
+            "email": format!("p{number}@example.com"),
+            "emailVerified": true,
+            "enabled": true,
+            "firstName": "Ada",
+            "lastName": "Lovelace",
+            "credentials": [{ "type": "password", "value": PASSWORD }],
+        })
+    }));
+    // A client may introspect only the tokens whose audience it is.
+    let audience = json!({
+        "name": "audience",
+        "protocol": "openid-connect",
+        "protocolMapper": "oidc-audience-mapper",
+        "config": { "included.client.audience": CLIENT, "access.token.claim": "true" },
+    });
+    let client = json!({
+        "clientId": CLIENT,
+        "secret": SECRET,
+        "directAccessGrantsEnabled": true,
+        "defaultClientScopes": ["basic", "profile", "email", "roles"],
+        "protocolMappers": [audience],
+    });
+    json!({
+        "realm": "bench",
+        "enabled": true,
+        "accessTokenLifespan": 1800,
+        "users": users,
+        "clients": [client],
+    })
+}

@@ -1,0 +1,112 @@
+//! Usher as five processes.
+
+use std::{
+    env,
+    time::{Duration, Instant},
+};
+
+use anyhow::{Context as _, Result, ensure};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use kernel::Clock;
+use reqwest::Client;
+use serde_json::json;
+use stories::{PASSWORD, Platform};
+use testkit::{SmtpSink, servers::Servers};
+
+use super::{
+    PEOPLE, Workload,
+    load::{Load, Provider},
+    processes::wait_for,
+};
+use crate::{application::Application, invitations::SETTINGS};
+
+pub(super) struct Usher {
+    platform: Platform,
+    http: Client,
+    provider: Option<Provider>,
+}
+
+impl Usher {
+    /// Starts the services. Settings in the environment of this process override the others.
+    pub async fn start() -> Self {
+        let is_setting =
+            |name: &str| name.starts_with("USHER_") && !name.starts_with("USHER_TEST_");
+        let overrides = Vec::from_iter(env::vars().filter(|(name, _)| is_setting(name)));
+        // The pool has its default size, where tests take a smaller one.
+        let mut settings =
+            vec![("USHER_DATABASE_POOL", "16"), ("USHER_UNLIMITED_NETWORKS", "127.0.0.0/8")];
+        settings.extend_from_slice(&SETTINGS);
+        settings.extend(overrides.iter().map(|(name, value)| (name.as_str(), value.as_str())));
+        let platform = Platform::on(&Servers::of_this_run(), &settings).await;
+        Self { platform, http: testkit::http::client(), provider: None }
+    }
+
+    /// Stops all services, and returns the time from their new start until all are ready.
+    pub async fn restart(&mut self) -> Result<Duration> {
+        let processes = &mut self.platform.processes;
+        processes.iter().for_each(|(_, process)| process.terminate());
+        for (_, process) in processes.iter_mut() {
+            process.exit().await;
+        }
+        let begun = Instant::now();
+        processes.iter_mut().for_each(|(_, process)| process.start_again());
+        for ((_, process), (_, url)) in processes.iter_mut().zip(&self.platform.management) {
+            wait_for(process, &self.http, &format!("{url}/readyz")).await?;
+        }
+        Ok(begun.elapsed())
+    }
+
+    /// Enrols ordinary members, and signs them in to an application.
+    pub async fn add_people(&mut self) -> Result<()> {
+        let platform = &self.platform;
+        let owner = platform.owner().await;
+        let visitor = platform.anonymous();
+        let root = owner.create_organisation("ABC Holdings", None).await;
+        let application = Application::create(platform, &owner, &root, "RS256").await?;
+        let access = format!("/api/organisations/{root}/applications/{}/access", application.id);
+        let add = async |number: usize| {
+            let email = format!("p{number}@example.com");
+            owner.invite(&root, &email, "user").await;
+            let link = platform.link_mailed_to(&email).await;
+            let (status, page) = visitor.enrol(&link, "Ada Lovelace", PASSWORD).await;
+            ensure!(status == 200, "{page}");
+            let person = visitor.sign_in(&email, PASSWORD).await;
+            let me = person.get("/api/me").await.expect(200);
+            let user = me["id"].as_str().context("an identifier")?;
+            owner.put(&format!("{access}/{user}"), &json!({})).await.expect(200);
+            anyhow::Ok(application.sign_in(person.token()).await?.access_token)
+        };
+        let tokens: Vec<String> =
+            stream::iter(0..PEOPLE).map(add).buffered(4).try_collect().await?;
+        self.provider = Some(Provider {
+            http: self.http.clone(),
+            user_info_url: visitor.url("/oauth2/userinfo"),
+            introspection_url: visitor.url("/oauth2/introspect"),
+            client_id: application.id,
+            client_secret: application.secret,
+            tokens,
+        });
+        Ok(())
+    }
+
+    /// Returns the load of one turn. Invitations go to a new organisation.
+    pub async fn load(&self, workload: Workload) -> Result<Load> {
+        if workload != Workload::Invitations {
+            return self.provider.as_ref().context("people with tokens")?.load(workload);
+        }
+        let owner = self.platform.owner().await;
+        let name = Clock::System.new_id().simple().to_string();
+        let id = owner.create_organisation(&name, None).await;
+        let url = owner.url(&format!("/api/organisation-invitations?organisation_id={id}"));
+        let body = json!({ "email": format!("p########-{name}@example.com"), "role": "user" });
+        Load::new([self.http.post(url).bearer_auth(owner.token()).json(&body)], 201, "\"pending\"")
+    }
+
+    pub fn sink(&self) -> Result<&SmtpSink> {
+        self.platform.sink.as_ref().context("a mail server")
+    }
+
+    pub fn processes(&self) -> Vec<(&'static str, u32)> {
+        self.platform.processes.iter().map(|(name, process)| (*name, process.id())).collect()
+    }
+}
