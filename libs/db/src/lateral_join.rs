@@ -36,24 +36,34 @@ pub fn key_table<K: IntoValueTuple + Ord>(
     connection: &crate::Connection,
     keys: impl IntoIterator<Item = K>,
 ) -> Option<TableRef> {
-    let mut keys: Vec<_> = BTreeSet::from_iter(keys).into_iter().map(K::into_value_tuple).collect();
-    let first = keys.first()?.clone();
+    let keys = BTreeSet::from_iter(keys);
     if connection.get_database_backend() != DbBackend::Postgres {
+        let mut keys: Vec<_> = keys.into_iter().map(K::into_value_tuple).collect();
+        let first = keys.first()?.clone();
         // Nulls, which match no row, fill it up to a power of two. So a statement has few forms.
         let nulls = first.into_iter().map(|value| value.as_null()).collect();
         keys.resize(keys.len().next_power_of_two(), ValueTuple::Many(nulls));
         return Some(TableRef::ValuesList(keys, "keys".into()));
     }
-    let mut keys: Vec<_> = keys.into_iter().map(ValueTuple::into_iter).collect();
     let mut table = Query::select();
-    for (number, value) in (1..).zip(first) {
-        let values = keys.iter_mut().filter_map(Iterator::next).collect();
-        let array = Value::Array(value.array_type(), Some(Box::new(values)));
+    for (number, array) in (1..).zip(key_arrays(keys)?) {
         // The subquery hides the length. Otherwise PostgreSQL would replan the statement for each short array.
         let column = Expr::cust_with_values("unnest((SELECT $1))", [array]);
         table.expr_as(column, format!("column{number}"));
     }
     Some(TableRef::SubQuery(Box::new(table), "keys".into()))
+}
+
+/// Returns an array for each column of the keys. `None` if there is no key.
+pub(crate) fn key_arrays<K: IntoValueTuple>(keys: BTreeSet<K>) -> Option<Vec<Value>> {
+    let keys: Vec<_> = keys.into_iter().map(K::into_value_tuple).collect();
+    let first = keys.first()?.clone();
+    let mut keys: Vec<_> = keys.into_iter().map(ValueTuple::into_iter).collect();
+    let arrays = first.into_iter().map(|value| {
+        let values = keys.iter_mut().filter_map(Iterator::next).collect();
+        Value::Array(value.array_type(), Some(Box::new(values)))
+    });
+    Some(arrays.collect())
 }
 
 /// Joins a table by its whole key, with one index lookup for each row of the query.

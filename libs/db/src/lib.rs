@@ -7,6 +7,7 @@
 //! a schema named after it on PostgreSQL, a file named after it on SQLite.
 
 pub mod attempts;
+mod cached_query;
 pub mod catch_up;
 mod connect;
 mod connection;
@@ -31,6 +32,7 @@ pub mod sent_events;
 mod transaction;
 mod words;
 
+pub use cached_query::CachedQuery;
 pub use connect::{Database, DatabaseUrl, Engine};
 pub use connection::Connection;
 pub use count::{count, last_24_hours, period_of};
