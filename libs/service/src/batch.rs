@@ -30,6 +30,8 @@ pub trait Batched: Clone + Send + 'static {
     type Answer: Send + 'static;
     /// The number of calls in a full batch.
     const BATCH_SIZE: usize = MAX_REQUESTS;
+    /// The number of batches in flight at which the next one waits.
+    const CONCURRENCY: usize = 1;
 
     /// Runs one call.
     fn run_one(self, context: &Self::Context) -> impl Future<Output = Self::Answer> + Send;
@@ -50,8 +52,10 @@ pub struct Batches<T: Batched>(Arc<Mutex<Queue<T>>>);
 
 struct Queue<T: Batched> {
     waiting: VecDeque<(T, Waiter<T::Answer>)>,
-    /// True while a task starts the batches.
-    is_running: bool,
+    /// True while a task is about to take the waiting calls.
+    is_gathering: bool,
+    /// The batches in flight, the oldest first. Each closes its channel when it ends.
+    running: VecDeque<oneshot::Sender<()>>,
 }
 
 struct Waiter<A> {
@@ -65,7 +69,9 @@ pub const BATCH_WAIT: Duration = Duration::from_millis(100);
 
 impl<T: Batched> Default for Batches<T> {
     fn default() -> Self {
-        Self(Arc::new(Mutex::new(Queue { waiting: VecDeque::new(), is_running: false })))
+        let queue =
+            Queue { waiting: VecDeque::new(), is_gathering: false, running: VecDeque::new() };
+        Self(Arc::new(Mutex::new(queue)))
     }
 }
 
@@ -76,12 +82,12 @@ impl<T: Batched> Batches<T> {
     pub async fn run(&self, call: T, context: &T::Context) -> T::Answer {
         let (answer, answered) = oneshot::channel();
         let waiter = Waiter { answer, deadline: deadline::current(), span: Span::current() };
-        let was_running = {
+        let was_gathering = {
             let mut queue = self.lock();
             queue.waiting.push_back((call.clone(), waiter));
-            std::mem::replace(&mut queue.is_running, true)
+            std::mem::replace(&mut queue.is_gathering, true)
         };
-        if !was_running {
+        if !was_gathering {
             tokio::spawn(self.clone().start_batches(Arc::new(context.clone())));
         }
         match answered.await {
@@ -90,18 +96,29 @@ impl<T: Batched> Batches<T> {
         }
     }
 
-    /// Starts one batch after the other, until no call waits. A full batch does not hold up the next one.
+    /// Waits for its turn, and runs all waiting calls. A full batch does not hold up the next one.
     async fn start_batches(self, context: Arc<T::Context>) {
+        let (running, _until_done) = oneshot::channel();
+        if let Some(mut oldest) = self.take_turn(running) {
+            let _ = timeout(BATCH_WAIT, oldest.closed()).await;
+        }
         loop {
             // Calls that have reached the process join the batch. Otherwise the first of them would go alone.
             yield_now().await;
             let Some(batch) = self.next_batch() else { return };
-            let is_full = batch.len() == T::BATCH_SIZE;
-            let running = tokio::spawn(execute(batch, context.clone()));
-            if !is_full {
-                let _ = timeout(BATCH_WAIT, running).await;
+            if batch.len() < T::BATCH_SIZE {
+                return execute(batch, context).await;
             }
+            tokio::spawn(execute(batch, context.clone()));
         }
+    }
+
+    /// Counts a batch as in flight. Returns the one that must end first, if there are too many.
+    fn take_turn(&self, batch: oneshot::Sender<()>) -> Option<oneshot::Sender<()>> {
+        let mut queue = self.lock();
+        queue.running.retain(|it| !it.is_closed());
+        queue.running.push_back(batch);
+        if queue.running.len() > T::CONCURRENCY { queue.running.pop_front() } else { None }
     }
 
     fn next_batch(&self) -> Option<Vec<(T, Waiter<T::Answer>)>> {
@@ -109,8 +126,8 @@ impl<T: Batched> Batches<T> {
         let waiting = std::iter::from_fn(|| queue.waiting.pop_front());
         let waiting = waiting.filter(|(_, waiter)| !waiter.answer.is_closed());
         let batch: Vec<_> = waiting.take(T::BATCH_SIZE).collect();
-        queue.is_running = !batch.is_empty();
-        queue.is_running.then_some(batch)
+        queue.is_gathering = batch.len() == T::BATCH_SIZE;
+        (!batch.is_empty()).then_some(batch)
     }
 
     fn lock(&self) -> MutexGuard<'_, Queue<T>> {
@@ -123,10 +140,11 @@ async fn execute<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T:
     let (calls, waiters): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
     let span = waiters.first().map_or_else(Span::none, |first| first.span.clone());
     let deadlines: Option<Vec<_>> = waiters.iter().map(|waiter| waiter.deadline).collect();
+    // Boxed, because each wrapper below would hold and move a copy of the larger future.
     let work = async {
         match <[T; 1]>::try_from(calls) {
-            Ok([call]) => vec![Some(call.run_one(&context).await)],
-            Err(calls) => T::run_batch(calls, &context).await.unwrap_or_else(|error| {
+            Ok([call]) => vec![Some(call.run_one(&context).boxed().await)],
+            Err(calls) => T::run_batch(calls, &context).boxed().await.unwrap_or_else(|error| {
                 tracing::info!(%error, "a batch failed, so its calls run one by one");
                 Vec::new()
             }),
@@ -149,7 +167,7 @@ async fn execute<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T:
 pub async fn with_half_deadline<T>(step: impl Future<Output = T>) -> anyhow::Result<T> {
     const STEP_LIMIT: Duration = Duration::from_secs(10);
     let time = deadline::remaining().map_or(STEP_LIMIT, |left| STEP_LIMIT.min(left / 2));
-    deadline::within(time, step).await.context("no answer in time")
+    deadline::within(time, Box::pin(step)).await.context("no answer in time")
 }
 
 /// Requests in one call of a batch RPC.

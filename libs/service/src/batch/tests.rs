@@ -156,3 +156,35 @@ async fn a_batch_lasts_until_the_last_deadline_of_its_calls() {
     gate.permits.add_permits(1);
     assert_eq!(call(4, 1).await, Some(8));
 }
+
+#[tokio::test(start_paused = true)]
+async fn calls_gather_only_while_enough_batches_are_in_flight() {
+    #[derive(Clone)]
+    struct Read(Double);
+
+    impl Batched for Read {
+        type Context = Gate;
+        type Answer = u32;
+        const CONCURRENCY: usize = 2;
+
+        async fn run_one(self, gate: &Gate) -> u32 {
+            self.0.run_one(gate).await
+        }
+
+        async fn run_batch(calls: Vec<Self>, gate: &Gate) -> anyhow::Result<Vec<Option<u32>>> {
+            let calls: Vec<_> = calls.into_iter().map(|it| it.0).collect();
+            Double::run_batch(calls, gate).await
+        }
+    }
+
+    let gate = Gate::letting_pass(0);
+    let batches = Batches::default();
+    let mut calls = [1, 2, 3, 4].map(|it| Box::pin(batches.run(Read(Double(it)), &gate)));
+    for call in &mut calls {
+        assert!(timeout(BATCH_WAIT / 10, call).await.is_err());
+    }
+    assert_eq!(gate.batches(), [[1], [2]]);
+    gate.permits.add_permits(3);
+    assert_eq!(join_all(calls).await, [2, 4, 6, 8]);
+    assert_eq!(gate.batches()[2], [3, 4]);
+}

@@ -14,6 +14,9 @@ use service::{
 };
 use tonic::Status;
 
+/// Batches of one kind in flight. With only one, the services and the database would take turns at being idle.
+const CONCURRENT_BATCHES: usize = 2;
+
 /// One call of userinfo.
 #[derive(Clone)]
 pub(crate) struct UserInfoCall(pub GetUserInfoRequest);
@@ -21,6 +24,7 @@ pub(crate) struct UserInfoCall(pub GetUserInfoRequest);
 impl Batched for UserInfoCall {
     type Context = Peers;
     type Answer = Result<GetUserInfoResponse, Status>;
+    const CONCURRENCY: usize = CONCURRENT_BATCHES;
 
     async fn run_one(self, peers: &Peers) -> Self::Answer {
         let mut client = OpenIdServiceClient::new(peers.identity(Auth::Anonymous));
@@ -50,6 +54,7 @@ pub(crate) struct IntrospectionCall(pub IntrospectTokenRequest);
 impl Batched for IntrospectionCall {
     type Context = Peers;
     type Answer = Result<IntrospectTokenResponse, Status>;
+    const CONCURRENCY: usize = CONCURRENT_BATCHES;
 
     async fn run_one(self, peers: &Peers) -> Self::Answer {
         let mut client = OpenIdServiceClient::new(peers.identity(Auth::Anonymous));
