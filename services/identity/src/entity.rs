@@ -11,6 +11,7 @@ pub(crate) mod former_user;
 pub(crate) mod id_token_key;
 pub(crate) mod import_key;
 pub(crate) mod imported_person;
+pub(crate) mod profile;
 pub(crate) mod remembered_browser;
 pub(crate) mod resource_key;
 pub(crate) mod restore;

@@ -42,6 +42,7 @@ mod organisations_claim;
 mod parameters;
 pub(crate) mod revoke;
 mod service_token;
+mod terms;
 
 use std::sync::Arc;
 
@@ -58,6 +59,7 @@ pub(crate) struct Provider {
     /// Encrypts the private keys of ID tokens.
     private_keys: SealKey,
     known_keys: Arc<Mutex<keys::KnownKeys>>,
+    terms: terms::TermsCache,
     grants: Batches<grant::GrantQuery>,
     clients: Batches<client_query::ClientQuery>,
 }
@@ -70,6 +72,7 @@ impl Provider {
             refresh_tokens: infra.seal_key("client-refresh-token"),
             private_keys: infra.seal_key("id-token-keys"),
             known_keys: Arc::default(),
+            terms: Default::default(),
             grants: Batches::default(),
             clients: Batches::default(),
         }

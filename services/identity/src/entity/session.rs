@@ -67,11 +67,6 @@ impl Model {
     pub(crate) fn limit(&self, time: Time) -> Time {
         self.ends_at.map_or(time, |end| std::cmp::min(end, time))
     }
-
-    /// Returns true if the session has not ended.
-    pub(crate) fn is_open(&self, now: Time) -> bool {
-        self.revoked_at.is_none() && self.expires_at > now
-    }
 }
 
 /// Selects the sessions that have not ended.

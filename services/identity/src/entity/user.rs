@@ -121,7 +121,7 @@ impl Model {
 
     /// Returns true if the person has entered a code that was sent to their present number.
     pub(crate) fn is_phone_confirmed(&self) -> bool {
-        !self.phone.is_empty() && self.phone == self.confirmed_phone
+        super::profile::is_confirmed(&self.phone, &self.confirmed_phone)
     }
 
     /// Returns true if the person has a passkey or an authenticator app. Then every session needs one.

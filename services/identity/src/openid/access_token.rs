@@ -5,12 +5,17 @@ use serde_json::json;
 use service::ACCESS_TOKEN_SECONDS;
 
 use super::{
-    client::Client, grant::Grant, jwt, keys::Key, organisations_claim::OrganisationsClaim,
+    client::{self, Client},
+    grant::Grant,
+    jwt,
+    keys::Key,
+    organisations_claim::OrganisationsClaim,
+    terms::GrantTerms,
 };
 use crate::{
     Identity,
     domain::client_scope::API,
-    entity::{client_session, user},
+    entity::{client_session, profile::Profile},
     error::Error,
 };
 
@@ -80,17 +85,35 @@ pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<Acce
 
 /// Finds the sign-in and the person that a valid access token belongs to, with one query.
 ///
+/// If `needs_access` says so, it also reads the person's access, usually at the same time.
+///
 /// Errors: [`Error::TokenInvalid`] for all other texts.
 pub(super) async fn find_valid(
     identity: &Identity,
     token: &str,
-) -> Result<(client_session::Model, user::Model), Error> {
+    needs_access: fn(GrantTerms) -> bool,
+) -> Result<(client_session::Model, Profile, Option<Client>), Error> {
     let sealed = read(identity, token).await?.map(|token| token.sealed);
-    let grant = Grant::find(identity, sealed).await?;
-    match grant.filter(|grant| identity.clock.now() < grant.access_expires_at()) {
-        Some(Grant { session, user: Some(user), .. }) => Ok((session, user)),
-        _ => Err(Error::TokenInvalid),
-    }
+    let find_grant = async {
+        let grant = Grant::find(identity, sealed).await?;
+        match grant.filter(|grant| identity.clock.now() < grant.access_expires_at()) {
+            Some(Grant { session, user: Some(user), .. }) => Ok((session, user)),
+            _ => Err(Error::TokenInvalid),
+        }
+    };
+    let find_client = move |terms: Option<GrantTerms>| async move {
+        match terms {
+            Some(terms) if needs_access(terms) => client::find_of(identity, terms).await.map(Some),
+            _ => Ok(None),
+        }
+    };
+    let expected = identity.openid.terms.get(sealed);
+    // An invalid token is refused at once, even if the organisation service fails or hangs.
+    let early = async { Ok::<_, Error>(find_client(expected).await) };
+    let ((session, user), early) = tokio::try_join!(find_grant, early)?;
+    let terms = Some(GrantTerms::of(&session));
+    let client = if terms == expected { early? } else { find_client(terms).await? };
+    Ok((session, user, client))
 }
 
 /// Returns the generation of an access token that is issued now.

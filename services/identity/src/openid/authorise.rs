@@ -48,6 +48,7 @@ pub(crate) async fn authorise(
         client_secret: String::new(),
         user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
         organisation_id: request.organisation_id.clone(),
+        access_only: false,
     };
     let client = client::find_by_client_id(identity, client_request.clone())
         .await?

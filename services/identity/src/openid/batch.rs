@@ -8,6 +8,8 @@ use tokio::time::timeout;
 
 use crate::error::Error;
 
+/// Batches of one lookup in flight: as many as a gateway sends, so that a batch does not wait a second time.
+pub(super) const CONCURRENT_BATCHES: usize = 4;
 const NEEDED: &str = "sessions.forward";
 /// Time that a batch waits for a request. Some need no organisation service, so it must not hold them up for long.
 const SLOW_REQUEST_WAIT: Duration = Duration::from_secs(1);

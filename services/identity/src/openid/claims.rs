@@ -3,7 +3,10 @@ use serde_json::Value;
 
 use crate::{
     domain::client_scope::has,
-    entity::{client_session, user},
+    entity::{
+        client_session,
+        profile::{Profile, is_confirmed},
+    },
 };
 
 /// The claims that an application can ask for by name, and the scopes that each belongs to.
@@ -83,7 +86,7 @@ pub(super) fn contain(scope: &str, claims: &str, claim: &str) -> bool {
 /// Returns the claims about a person that these scopes and single claims contain, except the roles and the
 /// organisations.
 pub(super) fn of_person(
-    user: user::Model,
+    user: Profile,
     session: &client_session::Model,
     scope: &str,
     claims: &str,
@@ -96,7 +99,8 @@ pub(super) fn of_person(
         && session.has_scope("email");
     GetUserInfoResponse {
         sub: session.subject(),
-        phone_number_verified: may_know("phone_number") && user.is_phone_confirmed(),
+        phone_number_verified: may_know("phone_number")
+            && is_confirmed(&user.phone, &user.confirmed_phone),
         name: text("name", user.display_name),
         locale: text("locale", user.locale),
         updated_at: may_know("updated_at").then(|| api::timestamp(user.updated_at)),

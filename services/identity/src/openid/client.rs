@@ -8,7 +8,7 @@ use api::{
 use kernel::{Uuid, parse_id};
 use tonic::Code;
 
-use super::{claims, client_query::ClientQuery};
+use super::{claims, client_query::ClientQuery, terms::GrantTerms};
 use crate::{
     Identity,
     domain::client_scope,
@@ -107,27 +107,14 @@ pub(super) async fn find_by_client_id(
     Ok(client.filter(|it| it.client_id() == client_id))
 }
 
-/// Reads the application of a sign-in, and the access that the person has to it now.
+/// Reads the access that the person of a sign-in has now. The client has only the fields of `access_only`.
 ///
 /// If the sign-in is for one organisation, only the access for that organisation counts. This is a remote call, so
 /// no transaction may be open.
 ///
 /// Errors: [`Error::TokenInvalid`] if the application no longer exists.
-pub(super) async fn find_of(
-    identity: &Identity,
-    session: &client_session::Model,
-) -> Result<Client, Error> {
-    find(identity, request_of(session)).await?.ok_or(Error::TokenInvalid)
-}
-
-/// Returns the request for the application of a sign-in, and for the person's access to it.
-pub(super) fn request_of(session: &client_session::Model) -> GetClientRequest {
-    GetClientRequest {
-        client_id: session.application_id.to_string(),
-        client_secret: String::new(),
-        user_id: session.user_id.to_string(),
-        organisation_id: session.organisation_id.map(|id| id.to_string()).unwrap_or_default(),
-    }
+pub(super) async fn find_of(identity: &Identity, terms: GrantTerms) -> Result<Client, Error> {
+    find(identity, terms.request()).await?.ok_or(Error::TokenInvalid)
 }
 
 /// Returns an application that lets everybody create an account.

@@ -173,6 +173,7 @@ async fn find_access(
         client_secret: String::new(),
         user_id: account.id.to_string(),
         organisation_id: organisation.to_owned(),
+        access_only: false,
     };
     let why = match organisation {
         "" => "the service account has no access to this application",

@@ -11,6 +11,8 @@ use service::{
 };
 use tonic::Status;
 
+use super::batch::CONCURRENT_BATCHES;
+
 /// A lookup of an application, and of one person's access to it.
 #[derive(Clone)]
 pub(super) struct ClientQuery {
@@ -21,6 +23,7 @@ pub(super) struct ClientQuery {
 impl Batched for ClientQuery {
     type Context = Peers;
     type Answer = Result<GetClientResponse, Status>;
+    const CONCURRENCY: usize = CONCURRENT_BATCHES;
 
     async fn run_one(self, peers: &Peers) -> Self::Answer {
         let mut applications = ApplicationServiceClient::new(peers.organisation(self.auth));

@@ -1,7 +1,7 @@
 use api::identity::v1::{ExchangeAccessTokenRequest, ExchangeAccessTokenResponse};
 use service::{Caller, Claims};
 
-use super::{access_token, client};
+use super::access_token;
 use crate::{Identity, domain::client_scope::API, error::Error, sessions::methods::Methods};
 
 /// The scope that only the gateway has.
@@ -24,15 +24,16 @@ pub(crate) async fn exchange_access_token(
         return Err(Error::ScopeMissing(NEEDED));
     }
     let ExchangeAccessTokenRequest { access_token } = request;
-    let (session, user) = access_token::find_valid(identity, &access_token).await?;
+    let (session, user, client) =
+        access_token::find_valid(identity, &access_token, |it| it.organisation.is_some()).await?;
     let organisation = session.organisation_id.filter(|_| session.has_scope(API));
     let organisation = organisation.ok_or(Error::ScopeMissing(API))?;
-    if !client::find_of(identity, &session).await?.admits(&session) {
+    if !client.is_some_and(|it| it.admits(&session)) {
         return Err(Error::TokenInvalid);
     }
     let (name, id) = (user.display_name, identity.clock.new_id());
     let place = (session.application_id, organisation);
-    let claims = Claims::application(place, user.id, user.email, name, id);
+    let claims = Claims::application(place, session.user_id, user.email, name, id);
     let acr = Methods::read(&session.methods).strength().acr().to_owned();
     let access_token = identity.signer.sign(Claims { acr, ..claims }, identity.clock.now());
     Ok(ExchangeAccessTokenResponse {

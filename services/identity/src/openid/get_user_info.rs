@@ -3,7 +3,7 @@ use api::identity::v1::{
 };
 use service::Caller;
 
-use super::{access_token, batch::answer_all, claims, client};
+use super::{access_token, batch::answer_all, claims};
 use crate::{Identity, error::Error};
 
 /// Returns what an application may know about a person (OpenID Connect Core, 5.3 to 5.5).
@@ -16,11 +16,10 @@ pub(crate) async fn get_user_info(
     request: GetUserInfoRequest,
 ) -> Result<GetUserInfoResponse, Error> {
     let GetUserInfoRequest { access_token } = request;
-    let (session, user) = access_token::find_valid(identity, &access_token).await?;
+    let (session, user, client) =
+        access_token::find_valid(identity, &access_token, |terms| terms.has_roles).await?;
     let mut known = claims::of_person(user, &session, &session.scope, &session.claims);
-    // The scope `organisations` includes the roles.
-    if claims::contain(&session.scope, &session.claims, "roles") {
-        let mut client = client::find_of(identity, &session).await?;
+    if let Some(mut client) = client {
         client.retain_access_of(&session);
         known.roles = client.roles.clone();
         known.has_roles = true;

@@ -1,11 +1,19 @@
-use db::{Database, DbErr};
+use std::collections::BTreeSet;
+
+use db::{CachedQuery, Database, DbErr};
 use kernel::{Duration, Sealed, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, Condition, EntityTrait as _, ExprTrait as _, FromQueryResult,
+    QueryFilter as _, QuerySelect as _, QueryTrait,
+    sea_query::{Expr, SelectStatement, TableRef},
+};
 use service::batch::{Batched, with_half_deadline};
 
+use super::{batch::CONCURRENT_BATCHES, terms::GrantTerms};
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
-    entity::{client_session, session, user},
+    entity::{client_session, profile::Profile, session, user},
 };
 
 /// A code or token that Usher has issued, with the sign-in that it belongs to.
@@ -14,9 +22,9 @@ pub(super) struct Grant {
     pub generation: i32,
     pub session: client_session::Model,
     /// The person. `None` if all tokens of the sign-in are invalid.
-    pub user: Option<user::Model>,
-    /// The session of the person, if it has not ended.
-    pub signed_in: Option<session::Model>,
+    pub user: Option<Profile>,
+    /// The last use of the person's session, if that has not ended.
+    pub last_used_at: Option<Time>,
 }
 
 impl Grant {
@@ -29,16 +37,18 @@ impl Grant {
         sealed: Option<Sealed>,
     ) -> Result<Option<Self>, DbErr> {
         let Some(Sealed { id, generation }) = sealed else { return Ok(None) };
-        let found = identity.openid.grants.run(GrantQuery(id), &identity.database).await?;
-        let Some((session, user, signed_in)) = found else { return Ok(None) };
         let now = identity.clock.now();
-        let signed_in = signed_in.filter(|it| it.is_open(now));
+        let found = identity.openid.grants.run(GrantQuery { id, now }, &identity.database).await?;
+        let Some(GrantRow { session, profile, status, last_used_at }) = found else {
+            return Ok(None);
+        };
         let is_code = session.generation == 0;
         let is_valid = session.revoked_at.is_none()
             && session.expires_at > now
-            && (signed_in.is_some() || !is_code && session.has_scope(OFFLINE));
-        let user = user.filter(|user| is_valid && user.status == user::Status::Active);
-        Ok(Some(Self { generation, session, user, signed_in }))
+            && (last_used_at.is_some() || !is_code && session.has_scope(OFFLINE));
+        let user = (is_valid && status == user::Status::Active).then_some(profile);
+        identity.openid.terms.set(id, user.is_some().then(|| GrantTerms::of(&session)));
+        Ok(Some(Self { generation, session, user, last_used_at }))
     }
 
     /// Returns the time at which an access token expires.
@@ -49,33 +59,61 @@ impl Grant {
 
 /// A lookup of a sign-in by its identifier. One query serves all that wait.
 #[derive(Clone)]
-pub(super) struct GrantQuery(pub Uuid);
+pub(super) struct GrantQuery {
+    id: Uuid,
+    now: Time,
+}
 
-type Rows = (client_session::Model, Option<user::Model>, Option<session::Model>);
+#[derive(Clone, FromQueryResult)]
+pub(super) struct GrantRow {
+    #[sea_orm(nested)]
+    session: client_session::Model,
+    #[sea_orm(nested)]
+    profile: Profile,
+    status: user::Status,
+    last_used_at: Option<Time>,
+}
 
 impl Batched for GrantQuery {
     type Context = Database;
-    type Answer = Result<Option<Rows>, DbErr>;
+    type Answer = Result<Option<GrantRow>, DbErr>;
+    const CONCURRENCY: usize = CONCURRENT_BATCHES;
 
     async fn run_one(self, database: &Database) -> Self::Answer {
-        Ok(find_rows(database, vec![self.0]).await?.pop())
+        Ok(find_rows(database, &[self]).await?.pop())
     }
 
     async fn run_batch(
         queries: Vec<Self>,
         database: &Database,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
-        let ids = queries.iter().map(|it| it.0).collect();
-        let found = with_half_deadline(find_rows(database, ids)).await??;
-        let find = |id| found.iter().find(|(session, ..)| session.id == id).cloned();
-        Ok(queries.iter().map(|it| Some(Ok(find(it.0)))).collect())
+        let found = with_half_deadline(find_rows(database, &queries)).await??;
+        let find = |id| found.iter().find(|row| row.session.id == id).cloned();
+        Ok(queries.iter().map(|it| Some(Ok(find(it.id)))).collect())
     }
 }
 
-async fn find_rows(database: &Database, ids: Vec<Uuid>) -> Result<Vec<Rows>, DbErr> {
-    db::by_keys::<client_session::Entity, _>(database.read(), &[client_session::Column::Id], ids)
-        .find_also_related(user::Entity)
-        .find_also_related(session::Entity)
-        .all(database.read())
-        .await
+async fn find_rows(database: &Database, queries: &[GrantQuery]) -> Result<Vec<GrantRow>, DbErr> {
+    static QUERY: CachedQuery = CachedQuery::new(select);
+    let ids: BTreeSet<_> = queries.iter().map(|it| it.id).collect();
+    let now = queries.iter().map(|it| it.now).max().unwrap_or_default();
+    let rows = QUERY.all(database.read(), ids, now).await?;
+    rows.iter().map(|row| GrantRow::from_query_result(row, "")).collect()
+}
+
+fn select(connection: &db::Connection, keys: TableRef, now: Time) -> SelectStatement {
+    use client_session::Column::{Id, SessionId, UserId};
+    use user::Column::{ConfirmedPhone, DisplayName, Email, Locale, Phone, Status, UpdatedAt};
+    let last_use = session::open(now)
+        .select_only()
+        .column(session::Column::LastUsedAt)
+        .filter(session::Column::Id.into_expr().eq(SessionId.into_expr()));
+    let mut rows = client_session::Entity::find()
+        .columns([Email, DisplayName, Locale, Phone, ConfirmedPhone, UpdatedAt, Status])
+        .column_as(Expr::from(last_use.into_query()), "last_used_at");
+    QueryTrait::query(&mut rows).from_clear().from(keys);
+    let is_asked_for = Condition::all().add(Id.into_expr().equals(("keys", "column1")));
+    let is_its_user = Condition::all().add(user::Column::Id.into_expr().eq(UserId.into_expr()));
+    let rows = db::lateral_join(connection, rows, client_session::Entity, is_asked_for);
+    db::lateral_join(connection, rows, user::Entity, is_its_user).into_query()
 }

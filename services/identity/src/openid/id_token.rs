@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{claims, client::Client, jwt, keys::Key};
 use crate::{
     Identity,
-    entity::{client_session, user},
+    entity::{client_session, profile::Profile},
     error::Error,
 };
 
@@ -23,7 +23,7 @@ pub(super) fn write(
     key: &Key,
     client: &Client,
     session: &client_session::Model,
-    user: user::Model,
+    user: Profile,
 ) -> Result<String, Error> {
     let mut token = jwt::claims_of(identity, session);
     token["aud"] = json!(client.client_id());

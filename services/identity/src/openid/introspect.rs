@@ -5,6 +5,7 @@ use api::{
     },
     organisation::v1::GetClientRequest,
 };
+use futures::future::{OptionFuture, join};
 use kernel::{Duration, parse_client_id};
 use prost_types::Timestamp;
 use service::{ACCESS_TOKEN_SECONDS, Caller};
@@ -16,6 +17,7 @@ use super::{
     grant::Grant,
     organisations_claim::OrganisationsClaim,
     service_token::{self, ServiceToken},
+    terms::GrantTerms,
 };
 use crate::{Identity, error::Error};
 
@@ -43,21 +45,29 @@ pub(crate) async fn introspect(
     let audience = access.as_ref().and_then(|it| it.audience);
     let subject = access.as_ref().and_then(|it| it.subject.clone());
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
-    let is_own = |it: &Grant| Some(audience.unwrap_or(it.session.application_id)) == id;
-    let grant = Grant::find(identity, sealed).await?.filter(|it| it.user.is_some() && is_own(it));
-    // Usually the caller has got the token itself. Then one call also reads the person's access.
-    let own = grant.as_ref().map(|it| &it.session).filter(|it| Some(it.application_id) == id);
-    let client_request = GetClientRequest {
-        client_id,
-        client_secret,
-        ..own.map(client::request_of).unwrap_or_default()
+    let is_own = move |terms: GrantTerms| Some(audience.unwrap_or(terms.application)) == id;
+    let find_clients = |terms: Option<GrantTerms>| {
+        // Usually the caller has got the token itself. Then one call also reads the person's access.
+        let own = terms.filter(|it| Some(it.application) == id);
+        let request = GetClientRequest {
+            client_id: client_id.clone(),
+            client_secret: client_secret.clone(),
+            access_only: true,
+            ..own.map(GrantTerms::request).unwrap_or_default()
+        };
+        // Otherwise the two lookups run at once, and usually share a call.
+        let other = terms.filter(|_| own.is_none()).map(|it| client::find_of(identity, it));
+        join(authenticate(identity, request), OptionFuture::from(other))
     };
-    // Otherwise the two lookups run at once, and usually share a call.
-    let other = async {
-        let session = &grant.as_ref().filter(|_| own.is_none())?.session;
-        Some(client::find_of(identity, session).await)
+    let expected = identity.openid.terms.get(sealed).filter(|it| is_own(*it));
+    let early = OptionFuture::from(expected.map(|it| Box::pin(find_clients(Some(it)))));
+    let (grant, early) = tokio::join!(Grant::find(identity, sealed), early);
+    let grant = grant?.filter(|it| it.user.is_some() && is_own(GrantTerms::of(&it.session)));
+    let terms = grant.as_ref().map(|it| GrantTerms::of(&it.session));
+    let (client, other) = match early {
+        Some(found) if terms.is_none() || terms == expected => found,
+        _ => Box::pin(find_clients(terms)).await,
     };
-    let (client, other) = tokio::join!(authenticate(identity, client_request), other);
     let client = client?;
     let Some(grant) = grant else { return Ok(IntrospectTokenResponse::default()) };
 
@@ -128,6 +138,7 @@ async fn introspect_service_token(
         client_secret,
         user_id: token.sub.to_string(),
         organisation_id: organisation_id.clone(),
+        access_only: true,
     };
     let mut client = authenticate(identity, request).await?;
     if client.access.is_empty() {

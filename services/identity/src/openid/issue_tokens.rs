@@ -4,16 +4,19 @@ use api::{
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use kernel::{Duration, Fields, Malformed, Sealed, parse_client_id, sha256};
-use sea_orm::{ColumnTrait as _, ExprTrait as _};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _};
 
 use super::{
     access_token, client, client_credentials, grant::Grant, id_token, keys,
-    organisations_claim::OrganisationsClaim,
+    organisations_claim::OrganisationsClaim, terms::GrantTerms,
 };
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
-    entity::client_session::{self, Column, Model},
+    entity::{
+        client_session::{self, Column, Model},
+        session,
+    },
     error::Error,
 };
 
@@ -29,7 +32,7 @@ const OFFLINE_TOKEN_LIFETIME: Duration = Duration::days(90);
 /// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
 ///
 /// The person must still have access to the application. This takes one query, one call to the organisation
-/// service and one update. Every few minutes, another update prolongs the session of the person.
+/// service and one update. Every few minutes, two more statements prolong the session of the person.
 pub(crate) async fn issue_tokens(
     identity: &Identity,
     request: IssueTokensRequest,
@@ -67,10 +70,12 @@ pub(crate) async fn issue_tokens(
     };
     let grant = Grant::find(identity, sealed).await?;
     let grant = grant.filter(|it| parse_client_id(&client_id) == Ok(it.session.application_id));
-    let of_grant = grant.as_ref().map(|it| client::request_of(&it.session)).unwrap_or_default();
-    let client_request = GetClientRequest { client_id, client_secret, ..of_grant };
+    let of_grant =
+        grant.as_ref().map(|it| GrantTerms::of(&it.session).request()).unwrap_or_default();
+    let client_request =
+        GetClientRequest { client_id, client_secret, access_only: false, ..of_grant };
     let mut client = client::authenticate(identity, client_request).await?;
-    let Grant { generation, session, user, signed_in } = grant.ok_or(Error::GrantInvalid)?;
+    let Grant { generation, session, user, last_used_at } = grant.ok_or(Error::GrantInvalid)?;
     let is_code = generation == 0;
     if is_code && !is_of_request(&session, &redirect_uri, &code_verifier) {
         return Err(Error::GrantInvalid);
@@ -87,7 +92,10 @@ pub(crate) async fn issue_tokens(
         client_session::revoke(identity.database.write(), used, identity.clock.now()).await?;
         return Err(Error::GrantInvalid);
     };
-    if let Some(signed_in) = signed_in {
+    if last_used_at.is_some_and(|at| identity.is_due_to_prolong(at))
+        && let Some(signed_in) =
+            session::Entity::find_by_id(session.session_id).one(identity.database.read()).await?
+    {
         identity.prolong(&signed_in).await?;
     }
     let refresh = Sealed { id, generation: session.generation };

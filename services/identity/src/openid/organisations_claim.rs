@@ -1,10 +1,13 @@
 //! The claim `organisations` of JWT access tokens. It has one form for people and for service accounts.
 
-use api::{identity::v1::SignInOrganisation, organisation::v1::GetClientRequest};
+use api::identity::v1::SignInOrganisation;
 use kernel::Uuid;
 use serde_json::{Value, json};
 
-use super::client::{self, Client};
+use super::{
+    client::{self, Client},
+    terms::GrantTerms,
+};
 use crate::{Identity, entity::client_session, error::Error};
 
 /// Size of the claim `organisations` in an access token. Many proxies refuse a header above 8 KiB.
@@ -41,8 +44,7 @@ impl OrganisationsClaim {
         if audience == holder.id {
             return Ok(Some(claim(holder)));
         }
-        let client_id = audience.to_string();
-        let request = GetClientRequest { client_id, ..client::request_of(session) };
+        let request = GrantTerms { application: audience, ..GrantTerms::of(session) }.request();
         let mut api = client::find(identity, request).await?;
         Ok(Some(api.as_mut().map(claim).unwrap_or_default()))
     }

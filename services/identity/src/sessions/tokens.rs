@@ -84,11 +84,15 @@ impl Identity {
         std::cmp::min(now + self.session_idle, created_at + self.session_life)
     }
 
+    /// Returns true if the last recorded use of a session is old enough to record another.
+    pub(crate) fn is_due_to_prolong(&self, last_used_at: Time) -> bool {
+        self.clock.now() >= last_used_at + std::cmp::min(USE_INTERVAL, self.session_idle / 10)
+    }
+
     /// Prolongs the session of a browser, because the person has used it or an application that they signed in to.
     pub(crate) async fn prolong(&self, session: &session::Model) -> Result<(), DbErr> {
         let now = self.clock.now();
-        let interval = std::cmp::min(USE_INTERVAL, self.session_idle / 10);
-        if session.generation != session::BROWSER || now < session.last_used_at + interval {
+        if session.generation != session::BROWSER || !self.is_due_to_prolong(session.last_used_at) {
             return Ok(());
         }
         let until = session.limit(self.browser_expiry(session.created_at, now));

@@ -47,6 +47,10 @@ pub(crate) struct Organisations {
     pub client_lookups: usize,
     /// True if the service is of a release without `BatchGetClients`.
     pub has_no_batches: bool,
+    /// True if the service is of a release without `access_only`.
+    pub ignores_access_only: bool,
+    /// How often somebody has asked for a whole application.
+    pub whole_lookups: usize,
     /// The holders of access at every organisation. `None` if the service is of a release without `FindAccessHolders`.
     pub access_holders: Option<FindAccessHoldersResponse>,
     /// The name of the platform, and the URL of every application.
@@ -70,10 +74,26 @@ pub(crate) struct FakeClient {
 }
 
 impl Organisations {
-    fn client(&self, request: GetClientRequest) -> Option<GetClientResponse> {
-        let GetClientRequest { client_id, client_secret, user_id, organisation_id } = request;
+    fn client(&mut self, request: GetClientRequest) -> Option<GetClientResponse> {
+        let GetClientRequest { client_id, client_secret, user_id, organisation_id, access_only } =
+            request;
+        self.whole_lookups += usize::from(!access_only);
         let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
-        let client = self.clients.get(&client_id)?.clone();
+        let mut client = self.clients.get(&client_id)?.clone();
+        let is_narrow = access_only && !self.ignores_access_only;
+        if is_narrow {
+            let Application { id, client_id, public, open, scopes, organisations_claim, .. } =
+                client.application.clone();
+            client.application = Application {
+                id,
+                client_id,
+                public,
+                open,
+                scopes,
+                organisations_claim,
+                ..Default::default()
+            };
+        }
         let api = self.clients.get(&client.application.api_application_id);
         let is_asked_for = |access: &ClientAccess| {
             let is_there = organisation_id.is_empty() || organisation_id == access.organisation_id;
@@ -81,7 +101,7 @@ impl Organisations {
         };
         let former = |application: &str| {
             let subject = self.former_subjects.get(application).filter(|_| !user_id.is_empty());
-            subject.cloned().unwrap_or_default()
+            subject.filter(|_| !is_narrow).cloned().unwrap_or_default()
         };
         Some(GetClientResponse {
             former_subject: former(&client_id),

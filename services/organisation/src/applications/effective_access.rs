@@ -7,6 +7,7 @@ use kernel::{Time, Uuid, parse_id};
 use sea_orm::{
     Condition, ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
+    sea_query::{SelectStatement, TableRef},
 };
 
 use crate::entity::{
@@ -76,6 +77,11 @@ pub(super) async fn access_at(
     Ok(group(rows.into_tuple().all(connection).await?))
 }
 
+/// The access of each pair of person and application.
+pub(crate) type AccessByPair = HashMap<(Uuid, Uuid), Vec<ClientAccess>>;
+
+const ROW_LIMIT: usize = 1000;
+
 /// Returns the access of many pairs of person and application, with one query, in the order of the names.
 ///
 /// Returns `None` if they hold more than 1,000 roles together. So nobody has more organisations than a token lists.
@@ -83,28 +89,47 @@ pub(crate) async fn of_all(
     connection: &db::Connection,
     pairs: &[(Uuid, Uuid)],
     now: Time,
-) -> Result<Option<HashMap<(Uuid, Uuid), Vec<ClientAccess>>>, DbErr> {
-    const ROW_LIMIT: usize = 1000;
-    let Some(keys) = db::key_table(connection, pairs.iter().copied()) else {
-        return Ok(Some(HashMap::new()));
-    };
+) -> Result<Option<AccessByPair>, DbErr> {
+    static QUERY: db::CachedQuery = db::CachedQuery::new(|_, keys, now| select_access(keys, now));
+    let pairs = BTreeSet::from_iter(pairs.iter().copied());
+    of_rows(QUERY.all(connection, pairs, now).await?)
+}
+
+/// Selects a [`PersonRow`] for each role of the pairs in `keys`. The columns are named `access0`, `access1` and so on.
+pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
     let mut rows = application_access::active(now)
         .select_only()
-        .columns([Access::SubjectId, Access::ApplicationId])
-        .column(Organisation::SearchName)
-        .column(Access::OrganisationId)
-        .columns([Organisation::RootId, Organisation::DisplayName, Organisation::ExternalId])
-        .columns([role::Column::Key, role::Column::ApplicationPermissions])
         .join(JoinType::InnerJoin, application_access::Relation::Role.def())
-        .limit(ROW_LIMIT as u64 + 1);
+        .limit(ROW_LIMIT as u64 + 1)
+        .into_query();
+    let columns = [
+        Access::SubjectId.into_expr(),
+        Access::ApplicationId.into_expr(),
+        Organisation::SearchName.into_expr(),
+        Access::OrganisationId.into_expr(),
+        Organisation::RootId.into_expr(),
+        Organisation::DisplayName.into_expr(),
+        Organisation::ExternalId.into_expr(),
+        role::Column::Key.into_expr(),
+        role::Column::ApplicationPermissions.into_expr(),
+    ];
+    for (index, column) in columns.into_iter().enumerate() {
+        rows.expr_as(column, format!("access{index}"));
+    }
     let is_asked_for = Condition::all()
         .add(Expr::col(("keys", "column1")).equals(Access::SubjectId.as_column_ref()))
         .add(Expr::col(("keys", "column2")).equals(Access::ApplicationId.as_column_ref()));
-    sea_orm::QueryTrait::query(&mut rows).inner_join(keys, is_asked_for);
-    let mut rows: Vec<PersonRow> = rows.into_tuple().all(connection).await?;
+    rows.inner_join(keys, is_asked_for);
+    rows
+}
+
+/// Returns the result of [`of_all`] from rows that begin with the columns of [`select_access`].
+pub(super) fn of_rows(rows: Vec<QueryResult>) -> Result<Option<AccessByPair>, DbErr> {
     if rows.len() > ROW_LIMIT {
         return Ok(None);
     }
+    let rows = rows.iter().map(QueryResult::try_get_many_by_index::<PersonRow>);
+    let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
     rows.sort();
     let mut held = HashMap::<_, Vec<Row>>::new();
     for (user, application, _, organisation, root, name, external_id, role, permissions) in rows {

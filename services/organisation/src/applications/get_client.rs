@@ -1,4 +1,6 @@
-use std::collections::HashMap;
+pub(super) mod access_only;
+
+use std::{collections::HashMap, slice};
 
 use api::organisation::v1::{
     BatchGetClientsRequest, BatchGetClientsResponse, ClientAccess, GetClientRequest,
@@ -14,7 +16,7 @@ use service::batch;
 
 use super::{
     SCOPE,
-    effective_access::{self, flat_roles},
+    effective_access::{self, AccessByPair, flat_roles},
 };
 use crate::{
     Organisations,
@@ -35,7 +37,7 @@ const MAX_ORGANISATIONS: usize = 1000;
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
 /// It usually makes only three queries, because every token of an application waits for them. Former subjects take a
-/// fourth. Needs the scope `clients.read`.
+/// fourth. With `access_only`, it usually makes one. Needs the scope `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
     call: &Call,
@@ -45,9 +47,24 @@ pub(crate) async fn get_client(
     let query = parse(request)?;
     let database = service.database.read();
     let now = service.clock.now();
+    if query.is_access_only
+        && let Some(answers) = answer_all(database, slice::from_ref(&query), now).await?
+    {
+        return batch::only(answers);
+    }
+    // Boxed, so that the future of the frequent call stays small.
+    Box::pin(answer_alone(database, query, now)).await
+}
+
+/// Answers one request, however many roles the person has.
+async fn answer_alone(
+    database: &db::Connection,
+    query: ClientQuery,
+    now: Time,
+) -> Result<GetClientResponse, Error> {
     let mut clients = find_clients(database, [query.application]).await?;
     let client = clients.remove(&query.application).ok_or_else(unknown_client)?;
-    let mut answer = client.describe(&query.secret, now);
+    let mut answer = client.describe(&query, now);
     let Some(user) = query.user else { return Ok(answer) };
 
     let application = &client.application;
@@ -68,7 +85,7 @@ pub(crate) async fn get_client(
     Ok(answer)
 }
 
-/// Returns many clients, usually with three queries for all of them. Needs the scope `clients.read`.
+/// Returns many clients, with as few queries as [`get_client`] makes for one. Needs the scope `clients.read`.
 pub(crate) async fn get_clients(
     service: &Organisations,
     call: &Call,
@@ -78,21 +95,39 @@ pub(crate) async fn get_clients(
     batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
     require_scope(call)?;
     let (indices, queries) = batch::parse(requests, parse);
-    let database = service.database.read();
-    let now = service.clock.now();
+    let answers = answer_all(service.database.read(), &queries, service.clock.now()).await?;
+    let responses = batch::responses(indices, answers.unwrap_or_default());
+    Ok(BatchGetClientsResponse { responses })
+}
+
+/// The access, unless it has too many roles, the clients, and the demands on each person.
+type Facts = (Option<AccessByPair>, HashMap<Uuid, Client>, HashMap<Uuid, Demands>);
+
+/// Answers requests in their order. `None` if the people have too many roles.
+async fn answer_all(
+    database: &db::Connection,
+    queries: &[ClientQuery],
+    now: Time,
+) -> Result<Option<Vec<Result<GetClientResponse, Error>>>, DbErr> {
     let pairs = Vec::from_iter(queries.iter().filter_map(|it| Some((it.user?, it.application))));
-    let (access, clients, demands) = tokio::try_join!(
-        effective_access::of_all(database, &pairs, now),
-        find_clients(database, queries.iter().map(|it| it.application)),
-        sign_in_policy::of_people(database, pairs.iter().map(|(user, _)| *user), now),
-    )?;
-    let Some(access) = access else { return Ok(BatchGetClientsResponse::default()) };
+    let (access, clients, demands) = if queries.iter().all(|it| it.is_access_only) {
+        access_only::read(database, queries, now).await?
+    } else {
+        let applications = Vec::from_iter(queries.iter().map(|it| it.application));
+        let users = Vec::from_iter(queries.iter().filter_map(|it| it.user));
+        tokio::try_join!(
+            Box::pin(effective_access::of_all(database, &pairs, now)),
+            Box::pin(find_clients(database, applications)),
+            Box::pin(sign_in_policy::of_people(database, users, now)),
+        )?
+    };
+    let Some(access) = access else { return Ok(None) };
     let keys = pairs.iter().filter_map(|(user, id)| Some(clients.get(id)?.subject_keys(*user)));
     let keys = Vec::from_iter(keys.flatten());
     let subjects = FormerSubjects::read(database, keys).await?;
-    let respond = |query: ClientQuery| {
+    let respond = |query: &ClientQuery| {
         let client = clients.get(&query.application)?;
-        let mut answer = client.describe(&query.secret, now);
+        let mut answer = client.describe(query, now);
         if let Some(user) = query.user {
             let access = access.get(&(user, query.application)).cloned().unwrap_or_default();
             let none = Demands::default();
@@ -102,9 +137,7 @@ pub(crate) async fn get_clients(
         }
         Some(answer)
     };
-    let responses = indices.into_iter().zip(queries);
-    let responses = responses.filter_map(|(index, query)| Some((index, respond(query)?)));
-    Ok(BatchGetClientsResponse { responses: responses.collect() })
+    Ok(Some(queries.iter().map(|query| respond(query).ok_or_else(unknown_client)).collect()))
 }
 
 /// Returns the error for an unknown client. Anybody can send one to the sign-in page, so it is not audited.
@@ -118,10 +151,12 @@ struct ClientQuery {
     user: Option<Uuid>,
     /// The only organisation whose access is returned.
     only_at: Option<Uuid>,
+    is_access_only: bool,
 }
 
 fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
-    let GetClientRequest { client_id, client_secret, user_id, organisation_id } = request;
+    let GetClientRequest { client_id, client_secret, user_id, organisation_id, access_only } =
+        request;
     let mut fields = Fields::default();
     let Some(user) = fields.read_optional("user_id", &user_id, parse_id) else {
         return Err(Error::Invalid(fields));
@@ -130,7 +165,13 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     let application = parse_client_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
-    Ok(ClientQuery { application, secret: client_secret, user, only_at })
+    Ok(ClientQuery {
+        application,
+        secret: client_secret,
+        user,
+        only_at,
+        is_access_only: access_only,
+    })
 }
 
 fn require_scope(call: &Call) -> Result<(), Error> {
@@ -138,6 +179,7 @@ fn require_scope(call: &Call) -> Result<(), Error> {
 }
 
 /// An application with its default role and its root.
+#[derive(Default)]
 struct Client {
     application: application::Model,
     default_role: Option<role::Model>,
@@ -175,28 +217,36 @@ async fn find_clients(
         .into_model::<Row, role::Model, organisation::Model>();
     let mut clients = HashMap::new();
     for (row, default_role, owner) in rows.all(connection).await? {
-        let Row { mut application, api_source, api_client_id } = row;
+        let Row { application, api_source, api_client_id } = row;
         let api_client_id = api_client_id.unwrap_or_default();
         let api_source = api_source.unwrap_or_default();
         let root_id = owner.as_ref().map(|owner| owner.root_id.to_string()).unwrap_or_default();
-        // Nobody signs in to an application whose organisation is archived.
-        application.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
-        clients.insert(
-            application.id,
-            Client { application, default_role, root_id, api_source, api_client_id },
-        );
+        let is_archived = owner.is_none_or(|owner| owner.archived_by.is_some());
+        let id = application.id;
+        let client = Client::new(application, default_role, is_archived);
+        clients.insert(id, Client { root_id, api_source, api_client_id, ..client });
     }
     Ok(clients)
 }
 
 impl Client {
+    fn new(
+        mut application: application::Model,
+        default_role: Option<role::Model>,
+        is_archived: bool,
+    ) -> Self {
+        // Nobody signs in to an application whose organisation is archived.
+        application.is_open &= !is_archived;
+        Self { application, default_role, ..Default::default() }
+    }
+
     /// Returns the answer without a person.
-    fn describe(&self, secret: &str, now: Time) -> GetClientResponse {
+    fn describe(&self, query: &ClientQuery, now: Time) -> GetClientResponse {
         let default_role = self.default_role.as_ref().map(|role| role.key.clone());
-        let application = self.application.clone();
+        let whole = self.application.clone().into_proto(default_role.unwrap_or_default(), now);
         GetClientResponse {
-            authenticated: application.accepts_client_secret(secret, now),
-            application: Some(application.into_proto(default_role.unwrap_or_default(), now)),
+            authenticated: self.application.accepts_client_secret(&query.secret, now),
+            application: Some(if query.is_access_only { access_only::trim(whole) } else { whole }),
             root_id: self.root_id.clone(),
             api_client_id: self.api_client_id.clone(),
             ..Default::default()

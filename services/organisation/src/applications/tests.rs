@@ -69,7 +69,7 @@ pub(crate) fn grant(
     }
 }
 
-/// Calls `GetClient` as the identity service, and checks that `BatchGetClients` agrees.
+/// Calls `GetClient` as the identity service, and checks that `BatchGetClients` and `access_only` agree.
 pub(crate) async fn get_client(
     fixture: &TestService,
     request: GetClientRequest,
@@ -77,10 +77,28 @@ pub(crate) async fn get_client(
     let identity = fixture.account("identity", "clients.read");
     let batch = BatchGetClientsRequest { requests: vec![request.clone()] };
     let batch = identity.applications().batch_get_clients(batch).await?.into_inner();
+    let narrow = GetClientRequest { access_only: true, ..request.clone() };
+    let narrow = identity.applications().get_client(narrow).await.map(|it| it.into_inner());
     let alone = identity.applications().get_client(request).await.map(|it| it.into_inner());
     let in_batch = alone.as_ref().ok().filter(|it| !it.has_more_access);
     assert_eq!(batch.responses.get(&0), in_batch);
+    assert_eq!(
+        narrow.as_ref().map(access_fields).map_err(Status::code),
+        alone.as_ref().map(access_fields).map_err(Status::code)
+    );
     alone
+}
+
+/// Returns the fields that `access_only` promises.
+pub(crate) fn access_fields(answer: &GetClientResponse) -> GetClientResponse {
+    GetClientResponse {
+        application: answer.application.clone().map(super::get_client::access_only::trim),
+        root_id: String::new(),
+        former_subject: String::new(),
+        api_former_subject: String::new(),
+        api_client_id: String::new(),
+        ..answer.clone()
+    }
 }
 
 /// Returns true if an application has this client secret.

@@ -14,7 +14,7 @@ use url::Url;
 use super::{ancestor, organisation, role};
 
 /// An application that people sign in to. It belongs to an organisation, or to the platform.
-#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "applications")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
@@ -78,10 +78,11 @@ pub(crate) struct Model {
 }
 
 /// The algorithm that signs the ID tokens of an application (RFC 7518, section 3.1).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(8))")]
 pub(crate) enum IdTokenAlgorithm {
     #[sea_orm(string_value = "RS256")]
+    #[default]
     Rs256,
     #[sea_orm(string_value = "ES256")]
     Es256,
@@ -181,9 +182,8 @@ impl Model {
 
     /// Returns true if this is the application's client secret, or the earlier one while it is still valid.
     ///
-    /// A public application has none, so the text must be empty.
-    ///
-    /// The hashes are those of 256 random bits, so the time of the comparison reveals nothing useful.
+    /// A public application has none, so the text must be empty. The hashes are those of 256 random bits,
+    /// so the time of the comparison reveals nothing useful.
     pub(crate) fn accepts_client_secret(&self, secret: &str, now: Time) -> bool {
         if self.is_public {
             return secret.is_empty();

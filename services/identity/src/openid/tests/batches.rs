@@ -5,16 +5,66 @@ use std::sync::{
 
 use futures::future::join_all;
 use kernel::Duration;
+use sea_orm::{EntityTrait as _, sea_query::Expr};
 use service::Auth;
 
 use super::*;
-use crate::openid::introspect::introspect;
+use crate::{
+    entity::client_session,
+    openid::{get_user_info::get_user_info, introspect::introspect},
+};
 
 testkit::on_both_databases!(
+    a_token_check_takes_one_statement_and_one_rpc_at_once,
     concurrent_introspections_share_their_work_and_not_their_answers,
     a_batch_answers_each_token_by_its_index_and_needs_the_scope,
     a_token_for_other_services_is_signed_once_a_minute,
 );
+
+async fn a_token_check_takes_one_statement_and_one_rpc_at_once(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let statements = Arc::new(AtomicUsize::new(0));
+    let counted = statements.clone();
+    let database = scene.fixture.database.clone().observed(move |_| {
+        counted.fetch_add(1, Ordering::Relaxed);
+    });
+    let identity = Identity::open(&scene.fixture.test_infra.infra, database).unwrap();
+    let first = scene.sign_in("openid organisations").await.access_token;
+    let second = scene.sign_in("openid").await.access_token;
+    let costs = || {
+        let rpcs = std::mem::take(&mut scene.fixture.organisations().client_lookups);
+        [statements.swap(0, Ordering::Relaxed), rpcs]
+    };
+    let organisations = async |token: &str| {
+        let request = GetUserInfoRequest { access_token: token.to_owned() };
+        (get_user_info(&identity, request).await.ok().map(|it| it.organisations.len()), costs())
+    };
+    let is_active = async |secret_of: &str| {
+        let request = IntrospectTokenRequest {
+            client_id: PORTAL.to_owned(),
+            client_secret: format!("the secret of {secret_of}"),
+            token: second.clone(),
+        };
+        (introspect(&identity, request).await.ok().map(|it| it.active), costs())
+    };
+    costs();
+    scene.fixture.organisations().whole_lookups = 0;
+    for is_older_release in [false, false, true] {
+        scene.fixture.organisations().ignores_access_only = is_older_release;
+        assert_eq!(organisations(&first).await, (Some(1), [1, 1]));
+        assert_eq!(is_active(PORTAL).await, (Some(true), [1, 1]));
+        assert_eq!(is_active(SHOP).await, (None, [1, 1]), "a wrong secret");
+        assert_eq!(organisations(&second).await, (Some(0), [1, 0]), "no roles");
+    }
+    assert_eq!(scene.fixture.organisations().whole_lookups, 0);
+
+    // A changed row takes a second RPC. So the first did not wait for the row, and yet the row decides.
+    let elsewhere = client_session::Entity::update_many()
+        .col_expr(client_session::Column::OrganisationId, Expr::value(Uuid::max()));
+    elsewhere.exec(scene.fixture.database.write()).await.unwrap();
+    assert_eq!(organisations(&first).await, (Some(0), [1, 2]));
+    assert_eq!(is_active(PORTAL).await, (Some(false), [1, 2]));
+}
 
 async fn concurrent_introspections_share_their_work_and_not_their_answers(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;

@@ -1,3 +1,5 @@
+use std::sync::atomic::Ordering;
+
 use api::organisation::v1::{
     ArchiveOrganisationRequest, ClientAccess, CreateApplicationRequest, CreateOrganisationRequest,
     CreateRoleRequest, SignInFactor, SuspendMembershipRequest,
@@ -7,7 +9,9 @@ use testkit::TestInfra;
 
 use super::*;
 use crate::{
-    applications::tests::{add_role, create, get_client, grant, is_authenticated, new},
+    applications::tests::{
+        access_fields, add_role, create, get_client, grant, is_authenticated, new,
+    },
     entity::{
         audit_record,
         membership::{self, Column as Membership},
@@ -231,7 +235,7 @@ async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(
 }
 
 async fn each_request_of_a_batch_gets_its_own_answer(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
+    let mut fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let portal = create(&owner, &root).await.id;
     let shop = create(&owner, &root).await.id;
@@ -262,7 +266,28 @@ async fn each_request_of_a_batch_gets_its_own_answer(test_infra: TestInfra) {
     let identity = fixture.account("identity", "clients.read");
     let batch = identity.applications().batch_get_clients(batch).await.unwrap().into_inner();
     assert_eq!(batch.responses.values().filter(|it| !it.access.is_empty()).count(), 4);
-    for (index, request) in (0..).zip(requests) {
+    for (index, request) in (0..).zip(requests.clone()) {
         assert_eq!(batch.responses.get(&index), get_client(&fixture, request).await.ok().as_ref());
     }
+
+    // With `access_only`, a batch takes one statement, and so does a lone request under a policy.
+    let statements = fixture.serve_only_rpcs().await;
+    let mut identity = fixture.account("identity", "clients.read").applications();
+    for request in &mut requests {
+        request.access_only = true;
+    }
+    let narrow = identity.batch_get_clients(BatchGetClientsRequest { requests }).await.unwrap();
+    let expected: HashMap<_, _> =
+        batch.responses.iter().map(|(index, it)| (*index, access_fields(it))).collect();
+    assert_eq!(narrow.into_inner().responses, expected);
+    assert_eq!(statements.swap(0, Ordering::SeqCst), 1);
+    let request = GetClientRequest {
+        client_id: shop,
+        user_id: bob.id.to_string(),
+        access_only: true,
+        ..Default::default()
+    };
+    let policy = identity.get_client(request).await.unwrap().into_inner().sign_in_policy;
+    assert_eq!(policy.unwrap().sign_in_factor(), SignInFactor::Code);
+    assert_eq!(statements.load(Ordering::SeqCst), 1);
 }

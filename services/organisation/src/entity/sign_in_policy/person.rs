@@ -6,7 +6,8 @@ use api::organisation::v1::ClientAccess;
 use kernel::{Time, Uuid, parse_id};
 use sea_orm::{
     ExprTrait as _, FromQueryResult, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*, sea_query::Expr,
+    entity::prelude::*,
+    sea_query::{Expr, SelectStatement, TableRef},
 };
 
 use super::{SettingsRow, exceeds, sets_anything, settings_above};
@@ -64,18 +65,38 @@ pub(crate) async fn of_people(
     users: impl IntoIterator<Item = Uuid>,
     now: Time,
 ) -> Result<HashMap<Uuid, Demands>, DbErr> {
-    let Some(keys) = db::key_table(connection, users) else { return Ok(HashMap::new()) };
+    static QUERY: db::CachedQuery = db::CachedQuery::new(|_, keys, now| select_demands(keys, now));
+    let rows = QUERY.all(connection, BTreeSet::from_iter(users), now).await?;
+    of_rows(connection, rows, now).await
+}
+
+/// Selects the rows for [`of_rows`]. The first column of `keys` has the people.
+pub(crate) fn select_demands(keys: TableRef, now: Time) -> SelectStatement {
     let to_membership = ancestor::Entity::belongs_to(membership::Entity)
         .from(ancestor::Column::OrganisationId)
         .to(membership::Column::OrganisationId);
     let mut rows = demand_rows()
         .join(JoinType::InnerJoin, to_membership.into())
         .filter(sets_anything())
-        .filter(membership::is_active(now));
+        .filter(membership::is_active(now))
+        .into_query();
     let subject = membership::Column::SubjectId.as_column_ref();
-    sea_orm::QueryTrait::query(&mut rows)
-        .inner_join(keys, Expr::col(("keys", "column1")).equals(subject));
-    collect(connection, rows.into_model().all(connection).await?, now).await
+    rows.clear_order_by().inner_join(keys, Expr::col(("keys", "column1")).equals(subject));
+    rows
+}
+
+/// Returns the result of [`of_people`] from the rows of [`select_demands`], which may be repeated and in any order.
+pub(crate) async fn of_rows(
+    connection: &db::Connection,
+    rows: Vec<QueryResult>,
+    now: Time,
+) -> Result<HashMap<Uuid, Demands>, DbErr> {
+    let mut sorted = BTreeMap::new();
+    for row in rows {
+        let row = DemandRow::from_query_result(&row, "")?;
+        sorted.insert((row.depth, row.subject_id, row.organisation_id), row);
+    }
+    collect(connection, sorted.into_values().collect(), now).await
 }
 
 /// Returns enough of [`of_person`] for [`Demands::policy`] and [`Demands::name_of_strictest`].

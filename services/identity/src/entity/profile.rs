@@ -1,0 +1,18 @@
+use kernel::Time;
+use sea_orm::FromQueryResult;
+
+/// The columns of a user from which applications get their claims.
+#[derive(Clone, FromQueryResult)]
+pub(crate) struct Profile {
+    pub email: String,
+    pub display_name: String,
+    pub locale: String,
+    pub phone: String,
+    pub confirmed_phone: String,
+    pub updated_at: Time,
+}
+
+/// Returns true if there is a phone number, and it is the confirmed one.
+pub(crate) fn is_confirmed(phone: &str, confirmed_phone: &str) -> bool {
+    !phone.is_empty() && phone == confirmed_phone
+}
