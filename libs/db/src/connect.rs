@@ -190,7 +190,7 @@ impl Database {
     /// SQLite takes its only write lock here, because it ignores row locks. PostgreSQL runs at READ
     /// COMMITTED: a row can change after it was read. So lock the row, or repeat the condition in the update.
     pub async fn begin(&self) -> Result<Transaction, DbErr> {
-        Ok(Transaction::new(Box::pin(self.writer.begin()).await?, self.published.clone()))
+        self.begin_for(1).await
     }
 
     /// Begins a transaction that serves a number of calls.
@@ -198,11 +198,8 @@ impl Database {
     /// If there are several, a statement fails after it has waited 100 ms for a lock. So a lock that concerns one
     /// call does not hold up the others.
     pub async fn begin_for(&self, calls: usize) -> Result<Transaction, DbErr> {
-        let tx = self.begin().await?;
-        if calls > 1 && self.engine() == Engine::Postgres {
-            tx.execute_unprepared("SET LOCAL lock_timeout = '100ms'").await?;
-        }
-        Ok(tx)
+        let sql = if calls > 1 { "BEGIN; SET LOCAL lock_timeout = '100ms'" } else { "BEGIN" };
+        Ok(Transaction::new(Box::pin(self.writer.begin(sql)).await?, self.published.clone()))
     }
 
     /// Succeeds if the database answers.

@@ -7,6 +7,7 @@ use sea_orm::{
     ConnectionTrait, DatabaseConnection, DatabaseExecutor, DatabaseTransaction, DbBackend, DbErr,
     ExecResult, QueryResult, RuntimeErr, SqliteTransactionMode, Statement, TransactionOptions,
     TransactionTrait as _, Values,
+    sea_query::{CommonTableExpression, InsertStatement, WithClause},
 };
 use sea_query_sqlx::SqlxValues;
 use sqlx::{AssertSqlSafe, Executor as _, PgConnection, Postgres, query::Query};
@@ -24,6 +25,8 @@ pub(crate) type Observer = Arc<dyn Fn(&Executed<'_>) + Send + Sync>;
 pub struct Connection {
     target: Target,
     observer: Option<Observer>,
+    /// The inserts of [`Self::defer`], each with its table.
+    deferred: Mutex<Vec<(&'static str, InsertStatement)>>,
 }
 
 pub(crate) enum Target {
@@ -37,14 +40,15 @@ pub(crate) enum Target {
 
 impl Connection {
     pub(crate) fn new(target: Target, observer: Option<Observer>) -> Self {
-        Self { target, observer }
+        Self { target, observer, deferred: Mutex::default() }
     }
 
-    pub(crate) async fn begin(&self) -> Result<Self, DbErr> {
+    /// Begins a transaction. PostgreSQL does so with `sql`.
+    pub(crate) async fn begin(&self, sql: &'static str) -> Result<Self, DbErr> {
         let target = match &self.target {
             Target::Postgres(pool) => {
                 let mut lease = pool.acquire().await?;
-                lease.begin("BEGIN").await.map_err(failed)?;
+                lease.begin(sql).await.map_err(failed)?;
                 Target::PostgresTransaction(Box::new(Mutex::new(lease)))
             }
             Target::Sqlite(pool) => {
@@ -65,6 +69,7 @@ impl Connection {
     }
 
     pub(crate) async fn commit(self) -> Result<(), DbErr> {
+        self.flush().await?;
         let committed = match self.target {
             Target::PostgresTransaction(lease) => lease.into_inner().commit().await.map_err(failed),
             Target::SqliteTransaction(tx) => tx.commit().await,
@@ -78,15 +83,39 @@ impl Connection {
         matches!(self.target, Target::PostgresTransaction(_) | Target::SqliteTransaction(_))
     }
 
-    /// Sends several statements in one message, which PostgreSQL runs as one transaction. Returns their rows.
+    /// Inserts rows before the next statement or the commit, which then reports any error.
     ///
-    /// They are planned each time. `PREPARE` would save that, but does not work behind PgBouncer.
-    pub(crate) async fn query_in_one_round_trip(
+    /// A transaction on PostgreSQL sends consecutive inserts into different tables as one statement. Its parts run in
+    /// any order. So the insert must not wait for a row lock, nor read a table that has deferred inserts.
+    pub fn defer(
         &self,
-        sql: String,
-    ) -> Result<Vec<QueryResult>, DbErr> {
-        let rows = self.on_postgres(|connection| connection.fetch_all(AssertSqlSafe(sql))).await;
-        Ok(rows.inspect_err(note_refusal)?.into_iter().map(Into::into).collect())
+        table: &'static str,
+        insert: InsertStatement,
+    ) -> BoxFuture<'_, Result<(), DbErr>> {
+        Box::pin(async move {
+            if !matches!(self.target, Target::PostgresTransaction(_)) {
+                return self.execute(&insert).await.map(drop);
+            }
+            let is_repeated = self.deferred.lock().await.iter().any(|it| it.0 == table);
+            if is_repeated {
+                self.flush().await?;
+            }
+            self.deferred.lock().await.push((table, insert));
+            Ok(())
+        })
+    }
+
+    /// Sends the inserts of [`Self::defer`] now.
+    pub async fn flush(&self) -> Result<(), DbErr> {
+        let Target::PostgresTransaction(_) = self.target else { return Ok(()) };
+        let mut deferred = self.deferred.lock().await;
+        let Some(statement) = combine(&deferred) else { return Ok(()) };
+        let run =
+            |statement| async move { self.on_postgres(|it| it.execute(query(statement))).await };
+        Box::pin(self.observe(statement, run)).await?;
+        // Only now, so that a cancelled statement cannot lead to a commit without them.
+        deferred.clear();
+        Ok(())
     }
 
     fn sqlite(&self) -> Option<DatabaseExecutor<'_>> {
@@ -141,6 +170,7 @@ impl ConnectionTrait for Connection {
     }
 
     async fn execute_raw(&self, statement: Statement) -> Result<ExecResult, DbErr> {
+        self.flush().await?;
         let run = |statement| async move {
             match self.sqlite() {
                 Some(sqlite) => sqlite.execute_raw(statement).await,
@@ -151,6 +181,7 @@ impl ConnectionTrait for Connection {
     }
 
     async fn execute_unprepared(&self, sql: &str) -> Result<ExecResult, DbErr> {
+        self.flush().await?;
         let executed = match self.sqlite() {
             Some(sqlite) => sqlite.execute_unprepared(sql).await,
             None => {
@@ -162,6 +193,7 @@ impl ConnectionTrait for Connection {
     }
 
     async fn query_one_raw(&self, statement: Statement) -> Result<Option<QueryResult>, DbErr> {
+        self.flush().await?;
         let run = |statement| async move {
             let Some(sqlite) = self.sqlite() else {
                 let row = self.on_postgres(|it| it.fetch_optional(query(statement))).await?;
@@ -173,6 +205,7 @@ impl ConnectionTrait for Connection {
     }
 
     async fn query_all_raw(&self, statement: Statement) -> Result<Vec<QueryResult>, DbErr> {
+        self.flush().await?;
         let run = |statement| async move {
             let Some(sqlite) = self.sqlite() else {
                 let rows = self.on_postgres(|it| it.fetch_all(query(statement))).await?;
@@ -182,6 +215,26 @@ impl ConnectionTrait for Connection {
         };
         self.observe(statement, run).await
     }
+}
+
+/// Returns one statement that has all these inserts, if there are any.
+fn combine(inserts: &[(&str, InsertStatement)]) -> Option<Statement> {
+    let ((_, last), others) = inserts.split_last()?;
+    if others.is_empty() {
+        return Some(DbBackend::Postgres.build(last));
+    }
+    let mut with = WithClause::new();
+    for (table, insert) in others {
+        with.cte(named(format!("new_{table}"), insert.clone()));
+    }
+    Some(DbBackend::Postgres.build(&with.query(last.clone())))
+}
+
+/// Returns an insert as a part of a `WITH` clause.
+pub(crate) fn named(name: String, insert: InsertStatement) -> CommonTableExpression {
+    let mut part = CommonTableExpression::new();
+    part.table_name(name).query(insert);
+    part
 }
 
 fn query(Statement { sql, values, .. }: Statement) -> Query<'static, Postgres, SqlxValues> {

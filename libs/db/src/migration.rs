@@ -51,7 +51,7 @@ const SHARED_STEPS: &[Step] = &[Step {
     format: 4,
     oldest_reader: 1,
     sql: include_str!("migration/format_4.sql"),
-    postgres: "",
+    postgres: include_str!("migration/format_4_postgres.sql"),
     sqlite: "",
 }];
 

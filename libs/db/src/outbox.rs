@@ -9,13 +9,9 @@
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     ActiveValue::Set,
-    Condition, DbBackend, ExprTrait as _, FromQueryResult as _, QueryOrder as _, QuerySelect as _,
-    QueryTrait as _,
+    Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait,
     entity::prelude::*,
-    sea_query::{
-        Alias, CommonTableExpression, Expr, IntoIden, LockBehavior, LockType, OnConflict,
-        PostgresQueryBuilder, Query,
-    },
+    sea_query::{Alias, Expr, Func, IntoIden, OnConflict, Query},
 };
 
 use crate::{Database, Engine, Page, PageRequest, Transaction, event_log, time_key};
@@ -103,17 +99,11 @@ pub async fn insert_and_log(
     }
     tx.note_events(events.iter().map(|event| event.routing_key.clone()));
     let log = event_log::insert(events.iter().filter(|it| logged.contains(&&*it.routing_key)));
-    let mut insert = Entity::insert_many(events.into_iter().map(row)).into_query();
     if let Some(log) = log {
-        if tx.get_database_backend() == DbBackend::Postgres {
-            // This saves a round trip.
-            insert
-                .with_cte(CommonTableExpression::new().table_name("logged").query(log).to_owned());
-        } else {
-            tx.execute(&log).await?;
-        }
+        tx.defer(event_log::Entity.table_name(), log).await?;
     }
-    tx.execute(&insert).await.map(drop)
+    let insert = Entity::insert_many(events.into_iter().map(row)).into_query();
+    tx.defer(Entity.table_name(), insert).await
 }
 
 /// Writes an event that was in the outbox before.
@@ -165,47 +155,36 @@ pub async fn claim(
         return Ok(Vec::new());
     }
     let lease = if fault::is_off("lease") { Duration::zero() } else { lease };
-    let first = due(database, now)
-        .select_only()
-        .column(Column::Id)
-        .order_by_asc(Column::AvailableAt)
-        .order_by_asc(Column::Id)
-        .limit(limit)
-        .lock_with_behavior(LockType::Update, LockBehavior::SkipLocked)
-        .into_query();
-    let update = Entity::update_many().col_expr(Column::AvailableAt, Expr::value(now + lease));
     let mut rows = match database.engine() {
         // Most polls find nothing: do not take the write lock for them.
         Engine::Sqlite if due(database, now).one(database.read()).await?.is_none() => Vec::new(),
         Engine::Sqlite => {
+            let first = due(database, now)
+                .select_only()
+                .column(Column::Id)
+                .order_by_asc(Column::AvailableAt)
+                .order_by_asc(Column::Id)
+                .limit(limit)
+                .into_query();
+            let update =
+                Entity::update_many().col_expr(Column::AvailableAt, Expr::value(now + lease));
             let update = update.filter(Column::Id.in_subquery(first));
             update.exec_with_returning(database.write()).await?
         }
         Engine::Postgres => {
-            // An array is filled once. A subquery might run again, and lock further rows.
-            let first = first.to_string(PostgresQueryBuilder);
-            let update = update.into_query().to_string(PostgresQueryBuilder);
+            let claim = Func::cust("claim_events").arg(now).arg(now + lease).arg(limit);
+            let mut claimed = Entity::find();
+            QueryTrait::query(&mut claimed).from_clear().from_function(claim, Entity);
             // A claim that PostgreSQL forgets in a crash only sends its events again, so it need not wait for the disk.
-            let sql = format!(
-                "{THROUGH_INDEXES} SET LOCAL synchronous_commit = off; \
-                 {update} WHERE id = ANY(ARRAY({first})) RETURNING *"
-            );
-            let rows = database.write().query_in_one_round_trip(sql).await?;
-            rows.iter().map(|row| Model::from_query_result(row, "")).collect::<Result<_, _>>()?
+            QueryTrait::query(&mut claimed).exprs(skip_disk(database));
+            claimed.all(database.write()).await?
         }
     };
     rows.sort_by_key(|row| (row.created_at, row.id));
     Ok(rows)
 }
 
-/// The settings with which PostgreSQL reads the outbox through its indexes, until the end of the transaction.
-///
-/// It reads `outbox_due` until it has enough events, and looks up each of them in `outbox_ahead`. Without
-/// them, it plans for the table as it last saw it, mostly empty. Such a plan reads the whole backlog again for each
-/// event in it.
-pub const THROUGH_INDEXES: &str = "SET LOCAL enable_seqscan = off; SET LOCAL enable_bitmapscan = off; SET LOCAL enable_sort = off;";
-
-/// Selects the events that can be sent now.
+/// Selects the events that can be sent now. PostgreSQL claims the same ones with its function `claim_events`.
 ///
 /// An event waits for the earlier events of its subject, except those that were refused or dead-lettered.
 pub fn due(database: &Database, now: Time) -> Select<Entity> {
@@ -217,13 +196,8 @@ pub fn due(database: &Database, now: Time) -> Select<Entity> {
         // As a parameter, it would keep the planner from using the index.
         .add(of(Column::Attempts).eq(Expr::cust("0")))
         .add(write_order(database, ahead.clone()).lt(write_order(database, Entity)));
-    let mut ahead =
+    let ahead =
         Query::select().expr(Expr::value(1)).from_as(Entity, ahead).cond_where(is_ahead).to_owned();
-    if database.engine() == Engine::Postgres {
-        // The offset changes nothing, but it keeps PostgreSQL from joining the table with itself. While the
-        // table is empty, the planner sees no difference between reading a whole index and one lookup in it.
-        ahead.offset(0);
-    }
     Entity::find()
         .filter(Column::Dead.is_null())
         .filter(Column::AvailableAt.lte(now))

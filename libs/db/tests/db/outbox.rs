@@ -225,30 +225,32 @@ async fn relays_share_the_work(test_infra: TestInfra) {
 async fn a_claim_reads_only_the_events_that_it_takes(test_infra: TestInfra) {
     let database = database(&test_infra).await;
     database.write().execute_unprepared("ANALYZE outbox").await.unwrap();
-    let tx = database.begin().await.unwrap();
-    let (words, column) = match tx.get_database_backend() {
-        DbBackend::Sqlite => ("EXPLAIN QUERY PLAN", 3),
-        _ => {
-            tx.execute_unprepared(outbox::THROUGH_INDEXES).await.unwrap();
-            ("EXPLAIN", 0)
-        }
-    };
     let now = test_infra.infra.clock.now();
+    let tx = database.begin().await.unwrap();
+    if tx.get_database_backend() == DbBackend::Postgres {
+        // The function keeps the plan of its first call.
+        let claim = "SELECT claim_events('infinity', 'infinity', 5)";
+        tx.execute_unprepared(claim).await.unwrap();
+        outbox::insert(&tx, (0..500).map(|id| event(&(id, id), now)).collect()).await.unwrap();
+        tx.execute_unprepared(claim).await.unwrap();
+        let read = "SELECT sum(pg_stat_get_xact_tuples_returned(name::regclass))::bigint \
+            FROM unnest('{outbox,outbox_pkey,outbox_due,outbox_ahead,outbox_oldest}'::text[]) AS name";
+        let read = tx.query_one_raw(Statement::from_string(DbBackend::Postgres, read)).await;
+        let read: i64 = read.unwrap().unwrap().try_get_by_index(0).unwrap();
+        assert!((5..=20).contains(&read), "{read} rows");
+        return;
+    }
     let query = outbox::due(&database, now).order_by_asc(Column::AvailableAt);
     let query = query.order_by_asc(Column::Id).limit(500);
     let mut explain = query.build(tx.get_database_backend());
-    explain.sql = format!("{words} {}", explain.sql);
+    explain.sql = format!("EXPLAIN QUERY PLAN {}", explain.sql);
     let lines = tx.query_all_raw(explain).await.unwrap();
-    let plan: Vec<String> =
-        lines.iter().map(|line| line.try_get_by_index(column).unwrap()).collect();
+    let plan: Vec<String> = lines.iter().map(|line| line.try_get_by_index(3).unwrap()).collect();
     let plan = plan.join("\n");
     assert!(["outbox_due", "outbox_ahead"].iter().all(|index| plan.contains(index)), "{plan}");
-    for slow in ["Seq Scan", "Bitmap", "Hash", "Materialize", "Sort", "TEMP B-TREE"] {
-        assert!(!plan.contains(slow), "{plan}");
-    }
+    assert!(!plan.contains("TEMP B-TREE"), "{plan}");
     // The index is searched by subject, not read from end to end for each event.
-    let is_looked_up = ["Index Cond: ((subject = outbox.subject)", "(subject=?"];
-    assert!(is_looked_up.iter().any(|it| plan.contains(it)), "{plan}");
+    assert!(plan.contains("(subject=?"), "{plan}");
 }
 
 async fn an_event_counts_once_its_transaction_has_committed(test_infra: TestInfra) {
