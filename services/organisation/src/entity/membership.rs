@@ -19,7 +19,9 @@ mod rights;
 mod sign_in;
 
 pub(crate) use batch::{read_rights_of_all, rights_of_all, roles_not_ended};
-pub(crate) use rights::{join_held_roles, join_membership, lock_rights, read_rights, rights};
+pub(crate) use rights::{
+    join_held_roles, join_membership, lock_rights, read_rights, rights, rights_and_chain,
+};
 pub(crate) use sign_in::{is_inactive, lacks_mfa};
 
 /// The membership of a user or service account in an organisation.

@@ -251,7 +251,7 @@ pub(crate) async fn chain_with_platform(
 }
 
 /// Selects an organisation, those above it and the platform, the nearest first.
-fn up_to_platform(id: Uuid) -> Select<Entity> {
+pub(super) fn up_to_platform(id: Uuid) -> Select<Entity> {
     let to_ancestor =
         Entity::belongs_to(ancestor::Entity).from(Column::Id).to(ancestor::Column::AncestorId);
     Entity::find()
@@ -363,7 +363,11 @@ pub(crate) async fn invitation_policy(
     connection: &db::Connection,
     id: Uuid,
 ) -> Result<InvitationPolicy, DbErr> {
-    let nodes = up_to_platform(id).all(connection).await?;
+    Ok(invitation_policy_of(chain_with_platform(connection, id).await?))
+}
+
+/// Returns the rules for invitations to the first organisation of a [`chain_with_platform`].
+pub(crate) fn invitation_policy_of(nodes: Vec<Model>) -> InvitationPolicy {
     let sign_in = nodes
         .iter()
         .rev()
@@ -372,8 +376,8 @@ pub(crate) async fn invitation_policy(
     let policy = InvitationPolicy::of(
         nodes.into_iter().filter(|it| it.id != PLATFORM).map(NodePolicy::from),
     );
-    Ok(match sign_in.refuses_password_accounts() {
+    match sign_in.refuses_password_accounts() {
         true => policy.only_for_directories(),
         false => policy,
-    })
+    }
 }

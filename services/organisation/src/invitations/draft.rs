@@ -98,11 +98,9 @@ impl Destinations {
             Entry::Occupied(known) => Ok(known.into_mut()),
             Entry::Vacant(new) => {
                 let database = service.database.read();
-                let rights = service.rights(call, database, organisation).await?;
-                let policy = match rights.allow(Permission::InvitationsCreate) {
-                    true => organisation::invitation_policy(database, organisation).await?,
-                    false => InvitationPolicy::default(),
-                };
+                let now = service.clock.now();
+                let (rights, chain) = call.rights_and_chain(database, organisation, now).await?;
+                let policy = organisation::invitation_policy_of(chain);
                 Ok(new.insert(Destination {
                     rights,
                     policy,

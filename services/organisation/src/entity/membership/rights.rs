@@ -69,6 +69,34 @@ pub(crate) async fn read_rights(
     Ok(collect(held.into_model().all(connection).await?))
 }
 
+/// Returns [`rights`] and [`organisation::chain_with_platform`], with one query.
+pub(crate) async fn rights_and_chain(
+    connection: &db::Connection,
+    subject: Uuid,
+    organisation: Uuid,
+    now: Time,
+) -> Result<(Rights, Vec<organisation::Model>), DbErr> {
+    let roles = columns(held(connection, subject, organisation, now), true).into_query();
+    let is_there = ancestor::Column::Distance.into_expr().equals(("held", "distance"));
+    let mut query = organisation::up_to_platform(organisation).into_query();
+    query.join_subquery(JoinType::LeftJoin, roles, "held", is_there);
+    let fields =
+        "distance role_id is_from_group permissions expires_at archived_by user_permissions";
+    for field in fields.split(' ') {
+        query.expr_as(Expr::col(("held", field)), format!("held_{field}"));
+    }
+    let mut roles = Vec::new();
+    let mut chain = Vec::new();
+    for row in connection.query_all(&query).await? {
+        chain.push(organisation::Model::from_query_result(&row, "")?);
+        if row.try_get::<Option<Uuid>>("held_", "role_id")?.is_some() {
+            roles.push(HeldRoleRow::from_query_result(&row, "held_")?);
+        }
+    }
+    chain.dedup_by_key(|node| node.id);
+    Ok((collect(roles), chain))
+}
+
 /// Returns the rights of a subject at an organisation, and locks the memberships that they come from.
 ///
 /// Nobody can take away the roles of these memberships before the transaction ends.
