@@ -3,7 +3,8 @@
 use db::Transaction;
 use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
-    DbErr, EntityTrait, IdenStatic as _, IntoActiveModel as _, Iterable as _, ModelTrait,
+    DbErr, EntityName as _, EntityTrait, IdenStatic as _, Iterable as _, ModelTrait,
+    QueryTrait as _, sea_query::OnConflict,
 };
 use service::CallerKind;
 
@@ -173,6 +174,11 @@ pub(crate) async fn insert(
     connection: &db::Connection,
     rows: Vec<audit_record::Model>,
 ) -> Result<(), DbErr> {
-    let rows = rows.into_iter().map(|row| row.into_active_model());
-    db::insert_all(connection, rows.collect()).await.map(drop)
+    for rows in rows.chunks(db::ROWS_PER_INSERT) {
+        let rows = Vec::from_iter(rows.iter().cloned().map(audit_record::ActiveModel::from));
+        let known = OnConflict::new().do_nothing().to_owned();
+        let insert = audit_record::Entity::insert_many(rows).on_conflict(known).into_query();
+        connection.defer(audit_record::Entity.table_name(), insert).await?;
+    }
+    Ok(())
 }

@@ -170,5 +170,5 @@ async fn insert(
         .select_from(rows)
         .map_err(|error| DbErr::Custom(error.to_string()))?
         .to_owned();
-    tx.execute(&insert).await.map(drop)
+    tx.defer(Entity.table_name(), insert).await
 }

@@ -2,6 +2,7 @@ use db::Words;
 use kernel::{SearchTerm, Uuid, fold, search_terms, words};
 use sea_orm::{
     ActiveValue::{self, NotSet, Set},
+    QueryTrait as _,
     entity::prelude::*,
     sea_query::{OnConflict, SelectStatement},
 };
@@ -77,7 +78,12 @@ async fn insert_rows(
     }
     for rows in rows.chunks(Words::PER_INSERT) {
         let known = OnConflict::new().do_nothing().to_owned();
-        Entity::insert_many(rows.to_vec()).on_conflict(known).exec_without_returning(tx).await?;
+        let insert = Entity::insert_many(rows.to_vec()).on_conflict(known).into_query();
+        tx.defer(Entity.table_name(), insert).await?;
+        // Together with the other inserts of a batch, the statement would have too many forms to keep prepared.
+        if invitations.len() > 1 {
+            tx.flush().await?;
+        }
     }
     Ok(())
 }

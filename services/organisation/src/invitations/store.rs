@@ -1,5 +1,7 @@
 //! Stores drafts as invitations: one, or many in one transaction.
 
+use std::collections::HashSet;
+
 use api::identity::v1::{User, UserStatus};
 use kernel::{Uuid, parse_id};
 use sea_orm::entity::prelude::*;
@@ -46,9 +48,17 @@ pub(crate) async fn create_all(
     let mut outcomes = build(service, change, wanted).await?;
     let rows: Vec<_> = outcomes.iter().flatten().map(|it| &it.row).collect();
     let recipients: Vec<_> = rows.iter().map(|row| (row.organisation_id, &*row.email)).collect();
-    settlement::expire_due(change, &recipients).await?;
-    let refused = outcomes.iter().flatten().filter(|it| it.is_refused).map(|it| it.row.id);
-    let inserted = writers::invitations::insert(change, &rows, refused.collect()).await?;
+    let refused: HashSet<_> =
+        outcomes.iter().flatten().filter(|it| it.is_refused).map(|it| it.row.id).collect();
+    // An overdue invitation is rarely in the way, so a single row tries first. Several would break the lock order.
+    let mut inserted = HashSet::new();
+    if rows.len() == 1 {
+        inserted = writers::invitations::insert(change, &rows, refused.clone()).await?;
+    }
+    if inserted.is_empty() {
+        settlement::expire_due(change, &recipients).await?;
+        inserted = writers::invitations::insert(change, &rows, refused).await?;
+    }
     if inserted.len() < rows.len() {
         let pending = invitation::find_all_pending(change, &recipients, change.now).await?;
         for outcome in &mut outcomes {
@@ -146,8 +156,6 @@ async fn record_created(
     change: &Change<'_>,
     created: &[&NewInvitation<'_>],
 ) -> Result<(), DbErr> {
-    // The email names the inviter.
-    people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
     let mut mails = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
     for NewInvitation { call, row, root, is_bulk, .. } in created {
@@ -158,5 +166,7 @@ async fn record_created(
         records.push(caller_row(service, call, record, change.now));
     }
     mail_queue::add(change, mails).await?;
-    audit::write::insert(change, records).await
+    audit::write::insert(change, records).await?;
+    // The email names the inviter. This comes last, so that the inserts before it share a statement.
+    people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await
 }

@@ -128,6 +128,7 @@ async fn store_all(
         outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));
     }
     db::idempotency::insert_answered(&change, answers, change.now).await?;
+    change.flush().await?;
     // A commit without an answer may have succeeded, so its calls do not run again.
     if let Err(error) = change.commit_as_usher().await {
         return Ok(outcomes.iter().map(|_| Some(Err(error.clone().into()))).collect());
