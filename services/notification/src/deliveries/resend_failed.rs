@@ -363,14 +363,17 @@ mod tests {
         let token = fixture.test_infra.service_token(SCOPES);
         let mut operator = DeliveryServiceClient::new(served.connection(&token));
         statements.store(0, Ordering::Relaxed);
+        let mut costs = Vec::new();
         for count in [1, 4] {
             let request = from_now(&fixture);
             for _ in 0..count {
                 fail(&fixture, &fixture.new_mail()).await;
             }
             operator.resend_failed_deliveries(request).await.unwrap();
-            assert_eq!(statements.swap(0, Ordering::Relaxed), 9);
+            costs.push(statements.swap(0, Ordering::Relaxed));
         }
+        // PostgreSQL writes the deliveries and their events together.
+        assert!(costs == [9, 9] || costs == [8, 8], "{costs:?}");
         assert_eq!(fixture.mail_calls(), 2);
         assert_eq!(queued(&fixture).await.len(), 5);
     }

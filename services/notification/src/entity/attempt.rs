@@ -6,8 +6,8 @@ use api::notification::v1::{AttemptOutcome, DeliveryAttempt};
 use db::Transaction;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ActiveValue::Set, Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*,
-    sea_query::OnConflict,
+    ActiveValue::Set, Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::OnConflict,
 };
 
 use super::delivery;
@@ -111,13 +111,17 @@ impl Model {
 
 /// Saves the outcomes of attempts whose deliveries are locked, with one statement.
 pub(crate) async fn save_outcomes(tx: &Transaction, rows: Vec<Model>) -> Result<(), DbErr> {
+    if rows.is_empty() {
+        return Ok(());
+    }
     // All rows exist, so each insert becomes an update.
     let exists = OnConflict::columns([Column::DeliveryId, Column::Number])
         .update_columns([Column::EndedAt, Column::Outcome, Column::Reason])
         .update_columns([Column::ReplyCode, Column::EnhancedStatus, Column::Words])
         .to_owned();
     let rows = rows.into_iter().map(ActiveModel::from);
-    Entity::insert_many(rows).on_conflict(exists).exec_without_returning(&**tx).await.map(|_| ())
+    let insert = Entity::insert_many(rows).on_conflict(exists).into_query();
+    tx.defer(Entity.table_name(), insert).await
 }
 
 /// Records that the outcome of the last counted attempt will never be known, unless it has one.

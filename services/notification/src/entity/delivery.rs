@@ -287,13 +287,17 @@ pub(crate) async fn save(tx: &Transaction, row: Model) -> Result<(), DbErr> {
 
 /// Saves different deliveries that are locked, with one statement.
 pub(crate) async fn save_all(tx: &Transaction, rows: Vec<Model>) -> Result<(), DbErr> {
+    if rows.is_empty() {
+        return Ok(());
+    }
     // All rows exist, so each insert becomes an update.
     let is_key =
         |column: &Column| matches!(column, Column::Id | Column::EventId | Column::Recipient);
     let columns = Column::iter().filter(|column| !is_key(column));
     let exists = OnConflict::column(Column::Id).update_columns(columns).to_owned();
     let rows = rows.into_iter().map(|row| row.into_active_model());
-    Entity::insert_many(rows).on_conflict(exists).exec_without_returning(&**tx).await.map(|_| ())
+    let insert = Entity::insert_many(rows).on_conflict(exists).into_query();
+    tx.defer(Entity.table_name(), insert).await
 }
 
 /// Returns a page of the deliveries that failed, bounced or were suppressed in a period, the oldest first.
