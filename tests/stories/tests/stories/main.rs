@@ -21,6 +21,7 @@ mod doctor;
 mod emptied_broker;
 mod every_rpc;
 mod import;
+mod invitation_costs;
 mod invitations;
 mod keys;
 mod leavers;
