@@ -7,7 +7,7 @@
 mod tests;
 mod tls;
 
-use std::net::IpAddr;
+use std::{env, net::IpAddr};
 
 use percent_encoding::percent_decode_str;
 use sqlx::{ConnectOptions as _, postgres::PgConnectOptions};
@@ -73,7 +73,8 @@ impl PostgresUrl {
 
     /// Returns the options for each host, which [`Self::with_tls`] completes. Returns `None` if a value is malformed.
     pub(crate) fn options(&self) -> Option<Vec<PgConnectOptions>> {
-        let hosts = self.get("host").unwrap_or_default();
+        let default_host = env::var("PGHOSTADDR").unwrap_or_default();
+        let hosts = self.get("host").unwrap_or(&default_host);
         // A list in a parameter has the same bounds as one before the path.
         let count =
             kernel::split_hosts(&format!("x://{}", hosts.replace(|c| c != ',', "x")))?.len();

@@ -5,6 +5,7 @@ use std::{env, path::Path, sync::LazyLock};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use pkcs8::{Document, EncryptedPrivateKeyInfoRef};
 use sqlx::postgres::{PgConnectOptions, PgSslMode};
+use tokio::net::TcpStream;
 use tokio_rustls::rustls::RootCertStore;
 
 use super::PostgresUrl;
@@ -25,6 +26,11 @@ impl PostgresUrl {
     ) -> sqlx::Result<PgConnectOptions> {
         if options.get_socket().is_some() || options.get_host().starts_with('/') {
             return Ok(options.ssl_mode(PgSslMode::Disable));
+        }
+        // sqlx prefers this variable to the URL's host, and only another IP address overrides it.
+        if env::var_os("PGHOSTADDR").is_some() {
+            let server = TcpStream::connect((options.get_host(), options.get_port())).await?;
+            options = options.hostaddr(server.peer_addr()?.ip());
         }
         // sqlx keeps the certificates of the first connection, until a TLS option is set.
         let mode = options.get_ssl_mode();

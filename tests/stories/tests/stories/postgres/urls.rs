@@ -104,3 +104,21 @@ async fn a_malformed_line_of_pgpass_is_not_logged() {
     until_logged(&mut serve, "first login").await;
     assert!(!serve.stderr().contains("hidden"), "{}", serve.stderr());
 }
+
+/// Unlike `psql`, but as in release 0.3.0.
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn pghostaddr_counts_only_if_the_url_has_no_host() {
+    let server = postgres().await;
+    let url = server.url();
+    let _silent = std::net::TcpListener::bind(("::1", address_in(&url).port())).unwrap();
+    let empty = tempfile::tempdir().unwrap();
+    for (url, ip) in [(url.replace("127.0.0.1", ""), "127.0.0.1"), (url, "::1")] {
+        let mut usher = Command::new(stories::binary());
+        usher.args(["migrate", "--dry-run"]).env_clear().kill_on_drop(true);
+        usher.env("USHER_DATABASE_URL", url).env("PGHOSTADDR", ip);
+        usher.env("HOME", empty.path()).env("PGHOST", empty.path());
+        let ended = timeout(Duration::from_secs(90), usher.output()).await.unwrap().unwrap();
+        assert!(ended.status.success(), "{ip}: {ended:?}");
+    }
+}
