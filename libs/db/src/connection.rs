@@ -225,16 +225,11 @@ fn combine(inserts: &[(&str, InsertStatement)]) -> Option<Statement> {
     }
     let mut with = WithClause::new();
     for (table, insert) in others {
-        with.cte(named(format!("new_{table}"), insert.clone()));
+        let mut part = CommonTableExpression::new();
+        part.table_name(format!("new_{table}")).query(insert.clone());
+        with.cte(part);
     }
     Some(DbBackend::Postgres.build(&with.query(last.clone())))
-}
-
-/// Returns an insert as a part of a `WITH` clause.
-pub(crate) fn named(name: String, insert: InsertStatement) -> CommonTableExpression {
-    let mut part = CommonTableExpression::new();
-    part.table_name(name).query(insert);
-    part
 }
 
 fn query(Statement { sql, values, .. }: Statement) -> Query<'static, Postgres, SqlxValues> {
