@@ -11,7 +11,7 @@ use sea_orm::{
     ActiveValue::Set,
     Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait,
     entity::prelude::*,
-    sea_query::{Alias, Expr, Func, IntoIden, OnConflict, Query},
+    sea_query::{Alias, Expr, Func, OnConflict, Query},
 };
 
 use crate::{Database, Engine, Page, PageRequest, Transaction, event_log, time_key};
@@ -56,6 +56,7 @@ pub enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 /// An event to publish.
+#[derive(Clone)]
 pub struct Event {
     /// The event's identifier, a UUIDv7.
     pub id: Uuid,
@@ -84,26 +85,20 @@ pub struct Event {
 const HEAD_START: Duration = Duration::hours(1);
 
 /// Writes events in the transaction of the change that they report.
-pub async fn insert(tx: &Transaction, events: Vec<Event>) -> Result<(), DbErr> {
-    insert_and_log(tx, events, &[]).await
-}
-
-/// Writes events as [`insert`] does. Those with one of these routing keys also go into the [`event_log`].
-pub async fn insert_and_log(
-    tx: &Transaction,
-    events: Vec<Event>,
-    logged: &[&str],
-) -> Result<(), DbErr> {
-    if events.is_empty() {
-        return Ok(());
+///
+/// Those with one of these routing keys also go into the [`event_log`].
+pub async fn insert(tx: &Transaction, events: Vec<Event>, logged: &[&str]) -> Result<(), DbErr> {
+    // Databases limit the parameters of a statement, and other inserts may share this one.
+    for events in events.chunks(1_000) {
+        tx.note_events(events.iter().map(|event| event.routing_key.clone()));
+        let log = event_log::insert(events.iter().filter(|it| logged.contains(&&*it.routing_key)));
+        if let Some(log) = log {
+            tx.defer(event_log::Entity.table_name(), log).await?;
+        }
+        let insert = Entity::insert_many(events.iter().cloned().map(row)).into_query();
+        tx.defer(Entity.table_name(), insert).await?;
     }
-    tx.note_events(events.iter().map(|event| event.routing_key.clone()));
-    let log = event_log::insert(events.iter().filter(|it| logged.contains(&&*it.routing_key)));
-    if let Some(log) = log {
-        tx.defer(event_log::Entity.table_name(), log).await?;
-    }
-    let insert = Entity::insert_many(events.into_iter().map(row)).into_query();
-    tx.defer(Entity.table_name(), insert).await
+    Ok(())
 }
 
 /// Writes an event that was in the outbox before.
@@ -157,9 +152,9 @@ pub async fn claim(
     let lease = if fault::is_off("lease") { Duration::zero() } else { lease };
     let mut rows = match database.engine() {
         // Most polls find nothing: do not take the write lock for them.
-        Engine::Sqlite if due(database, now).one(database.read()).await?.is_none() => Vec::new(),
+        Engine::Sqlite if due(now).one(database.read()).await?.is_none() => Vec::new(),
         Engine::Sqlite => {
-            let first = due(database, now)
+            let first = due(now)
                 .select_only()
                 .column(Column::Id)
                 .order_by_asc(Column::AvailableAt)
@@ -184,10 +179,11 @@ pub async fn claim(
     Ok(rows)
 }
 
-/// Selects the events that can be sent now. PostgreSQL claims the same ones with its function `claim_events`.
+/// Selects the events that can be sent now, on SQLite. PostgreSQL has the same rule in its function `claim_events`.
 ///
 /// An event waits for the earlier events of its subject, except those that were refused or dead-lettered.
-pub fn due(database: &Database, now: Time) -> Select<Entity> {
+/// Clocks may differ, so the order is that of a number that the database assigns while the writer locks the subject.
+pub fn due(now: Time) -> Select<Entity> {
     let ahead = Alias::new("ahead");
     let of = |column: Column| Expr::col((ahead.clone(), column));
     let is_ahead = Condition::all()
@@ -195,25 +191,13 @@ pub fn due(database: &Database, now: Time) -> Select<Entity> {
         .add(of(Column::Dead).is_null())
         // As a parameter, it would keep the planner from using the index.
         .add(of(Column::Attempts).eq(Expr::cust("0")))
-        .add(write_order(database, ahead.clone()).lt(write_order(database, Entity)));
+        .add(Expr::col((ahead.clone(), "rowid")).lt(Expr::col((Entity, "rowid"))));
     let ahead =
         Query::select().expr(Expr::value(1)).from_as(Entity, ahead).cond_where(is_ahead).to_owned();
     Entity::find()
         .filter(Column::Dead.is_null())
         .filter(Column::AvailableAt.lte(now))
         .filter(Expr::exists(ahead).not())
-}
-
-/// The column that numbers the events in the order of writing.
-///
-/// Times and identifiers do not give this order, because the clocks of two processes may differ. The database
-/// assigns the number while the writer holds the lock of the subject's row.
-fn write_order(database: &Database, table: impl IntoIden) -> Expr {
-    let column = match database.engine() {
-        Engine::Postgres => "position",
-        Engine::Sqlite => "rowid",
-    };
-    Expr::col((table, Alias::new(column)))
 }
 
 /// Makes claimed and postponed events due now. Call this only when a relay starts and no other relay runs:

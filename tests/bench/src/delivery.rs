@@ -102,7 +102,7 @@ async fn relayed(channel: &Channel, database: &Database) -> Result<f64> {
     };
     let tx = database.begin().await?;
     for _ in 0..EVENTS / 1_000 {
-        outbox::insert(&tx, (0..1_000).map(event).collect()).await?;
+        outbox::insert(&tx, (0..1_000).map(event).collect(), &[]).await?;
     }
     tx.commit().await?;
     let in_queue = async || {

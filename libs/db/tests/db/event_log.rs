@@ -34,7 +34,7 @@ async fn write(database: &Database, days: impl IntoIterator<Item = u16>) -> Tran
         has_priority: false,
     };
     let tx = database.begin().await.unwrap();
-    outbox::insert_and_log(&tx, days.into_iter().map(event).collect(), &["logged"]).await.unwrap();
+    outbox::insert(&tx, days.into_iter().map(event).collect(), &["logged"]).await.unwrap();
     tx
 }
 

@@ -21,6 +21,7 @@ testkit::on_both_databases!(
     an_event_that_is_still_in_the_outbox_is_not_written_again,
     finishing_tells_whether_another_claim_is_needed,
     relays_share_the_work,
+    more_events_than_fit_into_a_statement_keep_their_order,
     a_claim_reads_only_the_events_that_it_takes,
     an_event_counts_once_its_transaction_has_committed,
 );
@@ -49,7 +50,7 @@ fn event(&(id, subject): &(u128, u128), at: Time) -> Event {
 async fn write(database: &Database, events: &[(u128, u128)], at: Time) {
     let tx = database.begin().await.unwrap();
     for one in events {
-        outbox::insert(&tx, vec![event(one, at)]).await.unwrap();
+        outbox::insert(&tx, vec![event(one, at)], &[]).await.unwrap();
     }
     tx.commit().await.unwrap();
 }
@@ -231,7 +232,7 @@ async fn a_claim_reads_only_the_events_that_it_takes(test_infra: TestInfra) {
         // The function keeps the plan of its first call.
         let claim = "SELECT claim_events('infinity', 'infinity', 5)";
         tx.execute_unprepared(claim).await.unwrap();
-        outbox::insert(&tx, (0..500).map(|id| event(&(id, id), now)).collect()).await.unwrap();
+        outbox::insert(&tx, (0..500).map(|id| event(&(id, id), now)).collect(), &[]).await.unwrap();
         tx.execute_unprepared(claim).await.unwrap();
         let read = "SELECT sum(pg_stat_get_xact_tuples_returned(name::regclass))::bigint \
             FROM unnest('{outbox,outbox_pkey,outbox_due,outbox_ahead,outbox_oldest}'::text[]) AS name";
@@ -240,7 +241,7 @@ async fn a_claim_reads_only_the_events_that_it_takes(test_infra: TestInfra) {
         assert!((5..=20).contains(&read), "{read} rows");
         return;
     }
-    let query = outbox::due(&database, now).order_by_asc(Column::AvailableAt);
+    let query = outbox::due(now).order_by_asc(Column::AvailableAt);
     let query = query.order_by_asc(Column::Id).limit(500);
     let mut explain = query.build(tx.get_database_backend());
     explain.sql = format!("EXPLAIN QUERY PLAN {}", explain.sql);
@@ -253,11 +254,21 @@ async fn a_claim_reads_only_the_events_that_it_takes(test_infra: TestInfra) {
     assert!(plan.contains("(subject=?"), "{plan}");
 }
 
+async fn more_events_than_fit_into_a_statement_keep_their_order(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
+    let tx = database.begin().await.unwrap();
+    let events = (0..4_000).rev().map(|id| event(&(id, id / 1_500), now)).collect();
+    outbox::insert(&tx, events, &["test.told.v1"]).await.unwrap();
+    tx.commit().await.unwrap();
+    assert_eq!(claim(&database, now).await, [1_499, 2_999, 3_999]);
+}
+
 async fn an_event_counts_once_its_transaction_has_committed(test_infra: TestInfra) {
     let database = database(&test_infra).await;
     let now = test_infra.infra.clock.now();
     let tx = database.begin().await.unwrap();
-    outbox::insert(&tx, vec![event(&(1, 1), now)]).await.unwrap();
+    outbox::insert(&tx, vec![event(&(1, 1), now)], &[]).await.unwrap();
     drop(tx);
     assert!(database.published().is_empty());
     write(&database, &[(2, 1), (3, 1)], now).await;
@@ -274,7 +285,7 @@ async fn the_relay_leaves_later_commits_durable() {
     let connection = database.write();
     connection.execute_unprepared("SET synchronous_commit = on").await.unwrap();
     let tx = database.begin().await.unwrap();
-    outbox::insert(&tx, vec![event(&(1, 1), now)]).await.unwrap();
+    outbox::insert(&tx, vec![event(&(1, 1), now)], &[]).await.unwrap();
     tx.commit().await.unwrap();
     let claimed = outbox::claim(&database, now, LEASE, 10).await.unwrap();
     outbox::finish(&database, &[claimed[0].id], now).await.unwrap();

@@ -80,7 +80,7 @@ pub async fn publish(
     events: impl Into<Vec<Event>>,
 ) -> Result<(), DbErr> {
     let rows = events.into().into_iter().map(|event| event.into_row(clock)).collect();
-    outbox::insert_and_log(tx, rows, api::events::LOGGED).await
+    outbox::insert(tx, rows, api::events::LOGGED).await
 }
 
 /// Writes events that were counted before to the outbox, unless they are still there. Each keeps its identifier.

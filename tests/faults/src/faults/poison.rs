@@ -80,7 +80,7 @@ async fn put_row(database: &Database) {
         has_priority: false,
     };
     let tx = database.begin().await.expect("a transaction");
-    outbox::insert(&tx, vec![event]).await.expect("a row");
+    outbox::insert(&tx, vec![event], &[]).await.expect("a row");
     tx.commit().await.expect("a commit");
 }
 

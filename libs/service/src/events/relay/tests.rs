@@ -108,7 +108,7 @@ async fn an_event_whose_claim_got_no_answer_is_claimed_again_at_once() {
     database.write().execute_unprepared(lose_answer).await.unwrap();
     relay.claim().await.unwrap_err();
     database.write().execute_unprepared("DROP TRIGGER lose_answer").await.unwrap();
-    assert_eq!(outbox::due(&database, clock.now()).one(database.read()).await.unwrap(), None);
+    assert_eq!(outbox::due(clock.now()).one(database.read()).await.unwrap(), None);
 
     let again = relay.claim().await.unwrap();
     assert_eq!(again.len(), 1);

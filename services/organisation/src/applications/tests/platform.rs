@@ -149,7 +149,7 @@ async fn customers_share_no_outbox_subject(test_infra: TestInfra) {
         has_priority: false,
     };
     let tx = fixture.service.database.begin().await.unwrap();
-    db::outbox::insert(&tx, vec![unsent]).await.unwrap();
+    db::outbox::insert(&tx, vec![unsent], &[]).await.unwrap();
     tx.commit().await.unwrap();
 
     scene.user("ada@example.com", north).await;
