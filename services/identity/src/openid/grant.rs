@@ -1,5 +1,3 @@
-use std::collections::BTreeSet;
-
 use db::{CachedQuery, Database, DbErr};
 use kernel::{Duration, Sealed, Time, Uuid};
 use sea_orm::{
@@ -95,7 +93,7 @@ impl Batched for GrantQuery {
 
 async fn find_rows(database: &Database, queries: &[GrantQuery]) -> Result<Vec<GrantRow>, DbErr> {
     static QUERY: CachedQuery = CachedQuery::new(select);
-    let ids: BTreeSet<_> = queries.iter().map(|it| it.id).collect();
+    let ids = queries.iter().map(|it| it.id).collect();
     let now = queries.iter().map(|it| it.now).max().unwrap_or_default();
     let rows = QUERY.all(database.read(), ids, now).await?;
     rows.iter().map(|row| GrantRow::from_query_result(row, "")).collect()

@@ -95,27 +95,22 @@ pub(crate) async fn of_all(
     of_rows(QUERY.all(connection, pairs, now).await?)
 }
 
-/// Selects a [`PersonRow`] for each role of the pairs in `keys`. The columns are named `access0`, `access1` and so on.
+/// Selects a [`PersonRow`] for each role of the pairs in `keys`. The aliases keep names unique in a larger query.
 pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
     let mut rows = application_access::active(now)
         .select_only()
+        .column_as(Access::SubjectId, "access_subject_id")
+        .column(Access::ApplicationId)
+        .column(Organisation::SearchName)
+        .column_as(Access::OrganisationId, "access_organisation_id")
+        .column_as(Organisation::RootId, "access_root_id")
+        .column_as(Organisation::DisplayName, "access_display_name")
+        .column(Organisation::ExternalId)
+        .column_as(role::Column::Key, "access_key")
+        .column(role::Column::ApplicationPermissions)
         .join(JoinType::InnerJoin, application_access::Relation::Role.def())
         .limit(ROW_LIMIT as u64 + 1)
         .into_query();
-    let columns = [
-        Access::SubjectId.into_expr(),
-        Access::ApplicationId.into_expr(),
-        Organisation::SearchName.into_expr(),
-        Access::OrganisationId.into_expr(),
-        Organisation::RootId.into_expr(),
-        Organisation::DisplayName.into_expr(),
-        Organisation::ExternalId.into_expr(),
-        role::Column::Key.into_expr(),
-        role::Column::ApplicationPermissions.into_expr(),
-    ];
-    for (index, column) in columns.into_iter().enumerate() {
-        rows.expr_as(column, format!("access{index}"));
-    }
     let is_asked_for = Condition::all()
         .add(Expr::col(("keys", "column1")).equals(Access::SubjectId.as_column_ref()))
         .add(Expr::col(("keys", "column2")).equals(Access::ApplicationId.as_column_ref()));

@@ -47,21 +47,11 @@ pub(crate) async fn get_client(
     let query = parse(request)?;
     let database = service.database.read();
     let now = service.clock.now();
-    if query.is_access_only
+    if query.access_only
         && let Some(answers) = answer_all(database, slice::from_ref(&query), now).await?
     {
         return batch::only(answers);
     }
-    // Boxed, so that the future of the frequent call stays small.
-    Box::pin(answer_alone(database, query, now)).await
-}
-
-/// Answers one request, however many roles the person has.
-async fn answer_alone(
-    database: &db::Connection,
-    query: ClientQuery,
-    now: Time,
-) -> Result<GetClientResponse, Error> {
     let mut clients = find_clients(database, [query.application]).await?;
     let client = clients.remove(&query.application).ok_or_else(unknown_client)?;
     let mut answer = client.describe(&query, now);
@@ -85,7 +75,7 @@ async fn answer_alone(
     Ok(answer)
 }
 
-/// Returns many clients, with as few queries as [`get_client`] makes for one. Needs the scope `clients.read`.
+/// Returns many clients, usually with two queries, or with one for `access_only`. Needs the scope `clients.read`.
 pub(crate) async fn get_clients(
     service: &Organisations,
     call: &Call,
@@ -109,20 +99,14 @@ async fn answer_all(
     queries: &[ClientQuery],
     now: Time,
 ) -> Result<Option<Vec<Result<GetClientResponse, Error>>>, DbErr> {
-    let pairs = Vec::from_iter(queries.iter().filter_map(|it| Some((it.user?, it.application))));
-    let (access, clients, demands) = if queries.iter().all(|it| it.is_access_only) {
-        access_only::read(database, queries, now).await?
-    } else {
-        let applications = Vec::from_iter(queries.iter().map(|it| it.application));
-        let users = Vec::from_iter(queries.iter().filter_map(|it| it.user));
-        tokio::try_join!(
-            Box::pin(effective_access::of_all(database, &pairs, now)),
-            Box::pin(find_clients(database, applications)),
-            Box::pin(sign_in_policy::of_people(database, users, now)),
-        )?
-    };
+    let (access, mut clients, demands) = access_only::read(database, queries, now).await?;
     let Some(access) = access else { return Ok(None) };
-    let keys = pairs.iter().filter_map(|(user, id)| Some(clients.get(id)?.subject_keys(*user)));
+    if queries.iter().any(|it| !it.access_only) {
+        let applications = Vec::from_iter(queries.iter().map(|it| it.application));
+        clients = find_clients(database, applications).await?;
+    }
+    let keys =
+        queries.iter().filter_map(|it| Some(clients.get(&it.application)?.subject_keys(it.user?)));
     let keys = Vec::from_iter(keys.flatten());
     let subjects = FormerSubjects::read(database, keys).await?;
     let respond = |query: &ClientQuery| {
@@ -151,7 +135,7 @@ struct ClientQuery {
     user: Option<Uuid>,
     /// The only organisation whose access is returned.
     only_at: Option<Uuid>,
-    is_access_only: bool,
+    access_only: bool,
 }
 
 fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
@@ -165,13 +149,7 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     let application = parse_client_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
-    Ok(ClientQuery {
-        application,
-        secret: client_secret,
-        user,
-        only_at,
-        is_access_only: access_only,
-    })
+    Ok(ClientQuery { application, secret: client_secret, user, only_at, access_only })
 }
 
 fn require_scope(call: &Call) -> Result<(), Error> {
@@ -217,36 +195,26 @@ async fn find_clients(
         .into_model::<Row, role::Model, organisation::Model>();
     let mut clients = HashMap::new();
     for (row, default_role, owner) in rows.all(connection).await? {
-        let Row { application, api_source, api_client_id } = row;
+        let Row { mut application, api_source, api_client_id } = row;
         let api_client_id = api_client_id.unwrap_or_default();
         let api_source = api_source.unwrap_or_default();
         let root_id = owner.as_ref().map(|owner| owner.root_id.to_string()).unwrap_or_default();
-        let is_archived = owner.is_none_or(|owner| owner.archived_by.is_some());
-        let id = application.id;
-        let client = Client::new(application, default_role, is_archived);
-        clients.insert(id, Client { root_id, api_source, api_client_id, ..client });
+        // Nobody signs in to an application whose organisation is archived.
+        application.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
+        let client = Client { application, default_role, root_id, api_source, api_client_id };
+        clients.insert(client.application.id, client);
     }
     Ok(clients)
 }
 
 impl Client {
-    fn new(
-        mut application: application::Model,
-        default_role: Option<role::Model>,
-        is_archived: bool,
-    ) -> Self {
-        // Nobody signs in to an application whose organisation is archived.
-        application.is_open &= !is_archived;
-        Self { application, default_role, ..Default::default() }
-    }
-
     /// Returns the answer without a person.
     fn describe(&self, query: &ClientQuery, now: Time) -> GetClientResponse {
         let default_role = self.default_role.as_ref().map(|role| role.key.clone());
         let whole = self.application.clone().into_proto(default_role.unwrap_or_default(), now);
         GetClientResponse {
             authenticated: self.application.accepts_client_secret(&query.secret, now),
-            application: Some(if query.is_access_only { access_only::trim(whole) } else { whole }),
+            application: Some(if query.access_only { access_only::trim(whole) } else { whole }),
             root_id: self.root_id.clone(),
             api_client_id: self.api_client_id.clone(),
             ..Default::default()

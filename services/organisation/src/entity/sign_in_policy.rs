@@ -9,9 +9,7 @@ use sea_orm::{
     QuerySelect, Select, sea_query::Expr,
 };
 
-pub(crate) use self::person::{
-    Demands, of_people, of_person, of_rows, select_demands, strictest_of,
-};
+pub(crate) use self::person::{Demands, of_person, of_rows, select_demands, strictest_of};
 use super::{
     ancestor,
     organisation::{self, Column},

@@ -32,7 +32,7 @@ pub(super) async fn read(
     let mut clients = HashMap::new();
     let mut demands = Vec::new();
     for row in QUERY.all(connection, keys, now).await? {
-        if row.try_get::<Option<Uuid>>("", "access0")?.is_some() {
+        if row.try_get::<Option<Uuid>>("", "access_subject_id")?.is_some() {
             access.push(row);
         } else if let Some(id) = row.try_get::<Option<Uuid>>("", "id")? {
             clients.insert(id, client(id, &row)?);
@@ -76,13 +76,14 @@ fn select(_: &db::Connection, keys: TableRef, now: Time) -> SelectStatement {
 }
 
 fn client(id: Uuid, row: &QueryResult) -> Result<Client, DbErr> {
+    let archived_by: Option<Uuid> = row.try_get("", "owner_archived_by")?;
     let application = application::Model {
         id,
         organisation_id: row.try_get("", "owner_id")?,
         chosen_client_id: row.try_get("", "chosen_client_id")?,
         scopes: row.try_get("", "scopes")?,
         is_public: row.try_get("", "is_public")?,
-        is_open: row.try_get("", "is_open")?,
+        is_open: row.try_get::<bool>("", "is_open")? && archived_by.is_none(),
         is_organisation_needed: row.try_get("", "is_organisation_needed")?,
         client_secret_hash: row.try_get("", "client_secret_hash")?,
         earlier_client_secret_hash: row.try_get("", "earlier_client_secret_hash")?,
@@ -93,6 +94,5 @@ fn client(id: Uuid, row: &QueryResult) -> Result<Client, DbErr> {
     let key: Option<String> = row.try_get("", "key")?;
     let given_below: Option<bool> = row.try_get("", "given_below")?;
     let default_role = key.map(|key| role::Model { key, given_below, ..Default::default() });
-    let archived_by: Option<Uuid> = row.try_get("", "owner_archived_by")?;
-    Ok(Client::new(application, default_role, archived_by.is_some()))
+    Ok(Client { application, default_role, ..Default::default() })
 }

@@ -56,18 +56,9 @@ pub(crate) async fn of_person(
     user: Uuid,
     now: Time,
 ) -> Result<Demands, DbErr> {
-    Ok(of_people(connection, [user], now).await?.remove(&user).unwrap_or_default())
-}
-
-/// Returns the result of [`of_person`] for many people, usually with one query. People without a policy are left out.
-pub(crate) async fn of_people(
-    connection: &db::Connection,
-    users: impl IntoIterator<Item = Uuid>,
-    now: Time,
-) -> Result<HashMap<Uuid, Demands>, DbErr> {
     static QUERY: db::CachedQuery = db::CachedQuery::new(|_, keys, now| select_demands(keys, now));
-    let rows = QUERY.all(connection, BTreeSet::from_iter(users), now).await?;
-    of_rows(connection, rows, now).await
+    let rows = QUERY.all(connection, BTreeSet::from([user]), now).await?;
+    Ok(of_rows(connection, rows, now).await?.remove(&user).unwrap_or_default())
 }
 
 /// Selects the rows for [`of_rows`]. The first column of `keys` has the people.
@@ -85,7 +76,7 @@ pub(crate) fn select_demands(keys: TableRef, now: Time) -> SelectStatement {
     rows
 }
 
-/// Returns the result of [`of_people`] from the rows of [`select_demands`], which may be repeated and in any order.
+/// Returns the demands on each person from the rows of [`select_demands`], which may be repeated and in any order.
 pub(crate) async fn of_rows(
     connection: &db::Connection,
     rows: Vec<QueryResult>,
