@@ -157,20 +157,6 @@ impl Call {
         Ok(self.usable(held, organisation))
     }
 
-    /// Returns [`Self::rights`] and [`organisation::chain_with_platform`].
-    pub(crate) async fn rights_and_chain(
-        &self,
-        connection: &db::Connection,
-        id: Uuid,
-        now: Time,
-    ) -> Result<(Rights, Vec<organisation::Model>), DbErr> {
-        let (held, chain) = membership::rights_and_chain(connection, self.subject, id, now).await?;
-        if self.is_operator() {
-            return Ok((self.rights(connection, id, now).await?, chain));
-        }
-        Ok((self.usable(held, id), chain))
-    }
-
     /// Returns those of the caller's rights at an organisation that this call can use.
     ///
     /// An application has the rights of the person only in the organisation that they have chosen, and not

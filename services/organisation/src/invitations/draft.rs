@@ -99,7 +99,12 @@ impl Destinations {
             Entry::Vacant(new) => {
                 let database = service.database.read();
                 let now = service.clock.now();
-                let (rights, chain) = call.rights_and_chain(database, organisation, now).await?;
+                let (held, chain) =
+                    membership::rights_and_chain(database, call.subject, organisation, now).await?;
+                let rights = match call.is_operator() {
+                    true => call.rights(database, organisation, now).await?,
+                    false => call.usable(held, organisation),
+                };
                 let policy = organisation::invitation_policy_of(chain);
                 Ok(new.insert(Destination {
                     rights,
