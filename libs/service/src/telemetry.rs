@@ -59,7 +59,6 @@ impl Telemetry {
         let collector = Collector::url(settings)
             .and_then(|url| url.map(|url| Collector::new(&url, settings)).transpose());
         let mut warnings = settings.warnings.clone();
-        let is_exported = matches!(collector, Ok(Some(_)));
         match collector {
             Ok(Some(collector)) => tracer = tracer.with_batch_exporter(collector),
             Ok(None) => {}
@@ -82,16 +81,9 @@ impl Telemetry {
         // The setting chooses log lines. Traces are complete, and each line has the identifier of its trace.
         let is_span = filter_fn(|it| it.is_span() && *it.level() <= Level::INFO);
         let is_span = is_span.with_max_level_hint(LevelFilter::INFO);
-        // Only a collector shows the spans of outgoing calls, and the events within a span.
-        let is_wanted = move |it: &tracing::Metadata<'_>| {
-            let is_call = it.is_span() && it.target().starts_with("usher_client");
-            !quotes_pgpass(it) && (is_exported || !is_call)
-        };
-        let is_logged = filter_fn(is_wanted).with_max_level_hint(LevelFilter::TRACE);
-        let filter = EnvFilter::try_new(&settings.log_filter)?.or(is_span).and(is_logged);
-        let is_traced = filter_fn(move |it| {
-            *it.level() <= Level::INFO && is_wanted(it) && (is_exported || it.is_span())
-        });
+        let is_safe = filter_fn(|it| !quotes_pgpass(it)).with_max_level_hint(LevelFilter::TRACE);
+        let filter = EnvFilter::try_new(&settings.log_filter)?.or(is_span).and(is_safe);
+        let is_traced = filter_fn(|it| *it.level() <= Level::INFO && !quotes_pgpass(it));
         let is_traced = is_traced.with_max_level_hint(LevelFilter::INFO);
         let spans = tracing_opentelemetry::layer()
             .with_tracer(tracer.tracer("usher"))
