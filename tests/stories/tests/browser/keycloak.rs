@@ -2,7 +2,7 @@
 
 use std::{
     fs,
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::{Command, Stdio},
     time::Duration,
 };
@@ -36,6 +36,15 @@ struct Keycloak {
     _folder: TempDir,
 }
 
+/// Returns a command that runs Keycloak's script.
+fn command(script: &Path) -> tokio::process::Command {
+    // Keycloak would look for SSSD on the machine's D-Bus.
+    let no_bus = format!("unix:path={}", script.with_file_name("no-bus").display());
+    let mut bash = tokio::process::Command::new("bash");
+    bash.arg(script).env("DBUS_SYSTEM_BUS_ADDRESS", no_bus);
+    bash
+}
+
 impl Keycloak {
     async fn start(address: &str, realms: &[Value]) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
@@ -58,8 +67,7 @@ impl Keycloak {
         }
         let (host, port) = address.split_once(':').expect("a port");
         let script = home.join("bin/kc.sh");
-        let mut process = tokio::process::Command::new("bash")
-            .arg(&script)
+        let mut process = command(&script)
             .args(["start-dev", "--import-realm", "--http-host", host, "--http-port", port])
             .stdin(Stdio::null())
             .kill_on_drop(true)
@@ -86,8 +94,7 @@ impl Keycloak {
         kill_process(id.expect("Keycloak runs"), Signal::TERM).expect("a signal");
         self.process.wait().await.expect("its end");
         let folder = tempfile::tempdir().expect("a folder");
-        let exported = tokio::process::Command::new("bash")
-            .arg(&self.script)
+        let exported = command(&self.script)
             .args(["export", "--realm", "staff", "--dir"])
             .arg(folder.path())
             .stdin(Stdio::null())
