@@ -1,3 +1,4 @@
+use api::identity::v1::HeldAddress;
 use db::{Database, Transaction};
 use kernel::Time;
 use sea_orm::{
@@ -63,9 +64,16 @@ pub(crate) async fn erase_names(
     tx: &Transaction,
     user: Uuid,
     names: &[String],
+    addresses: &[HeldAddress],
 ) -> Result<(), DbErr> {
-    let is_named = Func::lower(Expr::col(Column::ResourceName)).is_in(names);
-    clear_names(tx, is_named.or(Column::ConflictId.eq(user))).await.map(drop)
+    let name = || Func::lower(Expr::col(Column::ResourceName));
+    let mut is_theirs = name().is_in(names).or(Column::ConflictId.eq(user));
+    for held in addresses {
+        let (since, until) = held.period().into_inner();
+        let was_held = Column::RequestedAt.between(since, until);
+        is_theirs = is_theirs.or(name().is_in([held.email.as_str()]).and(was_held));
+    }
+    clear_names(tx, is_theirs).await.map(drop)
 }
 
 /// Clears the names in old requests. They may be those of people who have no account that could be erased.

@@ -77,12 +77,18 @@ pub(super) async fn erase_mentions(
     id: Uuid,
     names: Vec<String>,
 ) -> Result<(), DbErr> {
-    for held in former_address::periods(tx, id).await? {
+    let addresses = former_address::periods(tx, id).await?;
+    for held in &addresses {
         let (since, until) = held.period().into_inner();
         let is_theirs = ticket::Column::CreatedAt.between(since, until);
         delete_tickets(&held.email).filter(is_theirs).exec(&**tx).await?;
+        directory_conflict::Entity::delete_many()
+            .filter(directory_conflict::Column::ClaimantEmail.eq(&held.email))
+            .filter(directory_conflict::Column::AttemptedAt.between(since, until))
+            .exec(&**tx)
+            .await?;
     }
-    scim_request::erase_names(tx, id, &names).await?;
+    scim_request::erase_names(tx, id, &names, &addresses).await?;
     let is_claimant = directory_conflict::Column::ClaimantEmail.is_in(names);
     directory_conflict::Entity::delete_many().filter(is_claimant).exec(&**tx).await.map(drop)
 }

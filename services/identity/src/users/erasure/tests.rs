@@ -1,14 +1,14 @@
 use api::identity::v1::*;
 use kernel::{Duration, Time};
-use sea_orm::{ActiveValue::Set, EntityTrait as _};
+use sea_orm::{ActiveValue::Set, EntityTrait as _, IntoActiveModel as _};
 use testkit::TestInfra;
 
 use crate::{
     email_addresses::set_addresses,
     entity::{
-        former_address,
+        directory_conflict, former_address,
         former_user::{self, RemovalReason},
-        user,
+        scim_request, user,
     },
     testing::{OWNER, TestService, reason, violations},
 };
@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     an_account_that_was_removed_as_unused_can_be_erased,
     only_the_platform_erases_by_address_and_only_invitees,
     removals_of_earlier_releases_and_restores_are_queued,
+    directory_logs_lose_a_former_address_but_not_its_next_holder,
 );
 
 const ADA: &str = "ada@example.com";
@@ -140,4 +141,57 @@ async fn removals_of_earlier_releases_and_restores_are_queued(test_infra: TestIn
         assert_eq!(claim(&fixture).await, None);
         former_user::repeat_erasures(database).await.unwrap();
     }
+}
+
+async fn directory_logs_lose_a_former_address_but_not_its_next_holder(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_issuer, directory) = fixture.with_directory(false).await;
+    let eve = invite(&fixture, "eve@example.com").await;
+    let id = invite(&fixture, "moved@example.com").await;
+    let tx = fixture.database.begin().await.unwrap();
+    let person = user::lock(&tx, id.parse().unwrap()).await.unwrap().unwrap();
+    former_address::record(&tx, person.id, ADA, person.created_at).await.unwrap();
+    let later = person.created_at + Duration::seconds(1);
+    for at in [person.created_at, later] {
+        let request = scim_request::Model {
+            id: fixture.new_id(),
+            directory_id: directory.id.parse().unwrap(),
+            is_failure: true,
+            requested_at: at,
+            method: "POST".to_owned(),
+            endpoint: "Users".to_owned(),
+            resource_id: None,
+            status: 409,
+            detail: String::new(),
+            conflict_id: None,
+            resource_name: ADA.to_uppercase(),
+        };
+        let conflict = directory_conflict::Model {
+            id: request.id,
+            directory_id: request.directory_id,
+            account_id: eve.parse().unwrap(),
+            claimant_hash: request.id.as_bytes().to_vec(),
+            kind: 1,
+            is_sso: false,
+            claimant_name: "Ada".to_owned(),
+            claimant_email: ADA.to_owned(),
+            claimant_id: String::new(),
+            is_claimant_active: true,
+            account_email: "eve@example.com".to_owned(),
+            own_account_id: None,
+            is_same_person: None,
+            attempted_at: at,
+        };
+        scim_request::append(&tx, request).await.unwrap();
+        db::insert_all(&tx, vec![conflict.into_active_model()]).await.unwrap();
+    }
+    tx.commit().await.unwrap();
+
+    erase(&fixture, &id).await;
+    let database = fixture.database.read();
+    for request in scim_request::Entity::find().all(database).await.unwrap() {
+        assert_eq!(request.resource_name.is_empty(), request.requested_at < later);
+    }
+    let conflicts = directory_conflict::Entity::find().all(database).await.unwrap();
+    assert_eq!(Vec::from_iter(conflicts.iter().map(|it| it.attempted_at)), [later]);
 }
