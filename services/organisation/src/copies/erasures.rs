@@ -21,13 +21,15 @@ use crate::{
     Organisations,
     consequences::erasure::{erase_address, erase_user},
     entity::{
-        access_request, audit_record,
+        access_request, audit_fact, audit_record,
         invitation::{Column, Entity, State},
     },
 };
 
 /// The most invitations that one call to the notification service names, as the person's or as those of others.
 const BATCH_SIZE: usize = 2_000;
+/// The age at which an erasure that still waits counts as a failure. Its last pass is due after two hours.
+const OVERDUE_AFTER: Duration = Duration::hours(3);
 
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.erasures", service, |it| Box::pin(advance(it)))
@@ -48,7 +50,7 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
     if let Some(found) = &found
         && !erase_deliveries(service, &erasure, found).await?
     {
-        return Ok(false);
+        return require_in_time(&erasure, service.clock.now()).map(|()| false);
     }
     let request = FinishErasureRequest {
         user_id: erasure.user_id,
@@ -56,6 +58,18 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
         earlier_user_ids: found.into_iter().flat_map(|it| it.earlier_users).collect(),
     };
     queue.finish_erasure(request).await.map(|_| true).map_err(peer_error)
+}
+
+/// Fails if an erasure has waited too long, so that operators see it. Those of earlier releases are old from the start.
+fn require_in_time(erasure: &Erasure, now: Time) -> Result<(), DbErr> {
+    let erased_at = erasure.erased_at.as_ref().and_then(api::time).unwrap_or_default();
+    if erasure.is_certain && erased_at + OVERDUE_AFTER <= now {
+        return Err(DbErr::Custom(format!(
+            "the erasure of {} still waits for a process of 0.3.0 to stop, or for an email that is being sent",
+            erasure.user_id
+        )));
+    }
+    Ok(())
 }
 
 /// The invitations of an erased person, and those of other accounts to the same addresses.
@@ -116,6 +130,8 @@ async fn was_erased(connection: &db::Connection, user: Uuid) -> Result<bool, DbE
         .filter(audit_record::Column::TargetId.eq(user))
         .filter(audit_record::Column::Action.eq(AuditAction::UsersErase.as_str()))
         .filter(audit_record::Column::Refusal.eq(""));
+    let pruned =
+        audit_fact::about([user]).filter(audit_fact::Column::Kind.eq(audit_fact::Kind::UserErased));
     let invitations = Entity::find()
         .filter(Column::InviteeId.eq(user))
         .filter(Column::State.eq(State::Accepted).or(Column::Email.eq("")));
@@ -123,6 +139,7 @@ async fn was_erased(connection: &db::Connection, user: Uuid) -> Result<bool, DbE
         .filter(access_request::Column::RequesterId.eq(user))
         .filter(access_request::Column::ProposedBy.is_null());
     Ok(records.one(connection).await?.is_some()
+        || pruned.one(connection).await?.is_some()
         || invitations.one(connection).await?.is_some()
         || requests.one(connection).await?.is_some())
 }

@@ -34,6 +34,7 @@ pub(crate) enum Kind {
     AccountStopped,
     AccountEnabled,
     UserImported,
+    UserErased,
     /// Tokens or webhooks may have named the identifier, so it cannot become a client ID.
     Used,
 }
@@ -55,6 +56,7 @@ impl Kind {
             }
             ("service_account", Some(ServiceAccountsEnable)) => Self::AccountEnabled,
             ("user", Some(UsersImport)) => Self::UserImported,
+            ("user", Some(UsersErase)) if record.refusal.is_empty() => Self::UserErased,
             ("application" | "directory" | "organisation" | "service_account" | "user", _) => {
                 Self::Used
             }

@@ -2,13 +2,14 @@ use api::{
     identity::v1::{Erasure, HeldAddress},
     organisation::v1::{CreateAccessRequestRequest, RevokeInvitationRequest},
 };
-use kernel::Duration;
+use kernel::{AuditAction, Duration, Time};
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 
-use super::clear;
+use super::{clear, require_in_time, was_erased};
 use crate::{
-    entity::{access_request, invitation},
+    audit::write::{Record, usher_row},
+    entity::{access_request, audit_fact, invitation, organisation::PLATFORM},
     invitations::tests::{accept, get},
     testing::{TestService, reason},
 };
@@ -16,6 +17,7 @@ use crate::{
 testkit::on_both_databases!(
     what_an_earlier_erasure_left_is_cleared,
     only_invitations_from_the_time_of_an_address_count,
+    an_erasure_is_known_after_its_audit_record_was_pruned,
 );
 
 const ADA: &str = "ada@example.com";
@@ -99,5 +101,28 @@ async fn only_invitations_from_the_time_of_an_address_count(test_infra: TestInfr
         for ((id, ..), email) in invited.iter().zip(left) {
             assert_eq!(get(&owner, id).await.email, email);
         }
+    }
+}
+
+async fn an_erasure_is_known_after_its_audit_record_was_pruned(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let database = fixture.service.database.write();
+    for (action, is_erased) in [(AuditAction::UsersDispose, false), (AuditAction::UsersErase, true)]
+    {
+        let user = fixture.service.clock.new_id();
+        let record = Record::of("user", user, PLATFORM);
+        let pruned = usher_row(&fixture.service, action, record, fixture.now());
+        audit_fact::keep(database, &[pruned]).await.unwrap();
+        assert_eq!(was_erased(database, user).await.unwrap(), is_erased);
+    }
+}
+
+#[test]
+fn an_erasure_that_has_waited_three_hours_fails_the_timer() {
+    let start = Time::UNIX_EPOCH + Duration::days(1);
+    for (is_certain, hours, fails) in [(true, 2, false), (true, 3, true), (false, 3, false)] {
+        let erasure =
+            Erasure { is_certain, erased_at: Some(api::timestamp(start)), ..Default::default() };
+        assert_eq!(require_in_time(&erasure, start + Duration::hours(hours)).is_err(), fails);
     }
 }
