@@ -58,6 +58,10 @@ pub(crate) async fn recipient(
     address: &str,
     only_to: Option<&str>,
 ) -> Result<Option<(EmailAddress, User)>, HandlerError> {
+    // An erasure clears the address.
+    if address.is_empty() {
+        return withdraw(mailer, auth, cause, WithdrawalReason::AccountClosed).await.map(|()| None);
+    }
     let address = EmailAddress::parse(address).map_err(|_| {
         HandlerError::Reject("the recipient's email address is not valid".to_owned())
     })?;

@@ -402,6 +402,8 @@ mod tests {
             let reasons = [WithdrawalReason::Superseded, WithdrawalReason::AccountClosed];
             assert_eq!(withdrawn, reasons.map(|reason| (event.id.to_string(), reason)));
         }
+        fixture.world().mail.invitation.as_mut().unwrap().email.clear();
+        assert_eq!(fixture.consume(fixture.expired()).await, Ok(()));
         assert!(fixture.sink.commands().is_empty());
     }
 
