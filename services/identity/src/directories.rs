@@ -44,7 +44,7 @@ use api::identity::v1::{Directory, DirectoryChanged};
 use db::{DbErr, Transaction};
 use kernel::{Fields, SealKey, Uuid, parse_id};
 use openidconnect::core::CoreProviderMetadata;
-use sea_orm::EntityTrait;
+use sea_orm::{ActiveModelTrait as _, EntityTrait, IntoActiveModel as _};
 use service::{Caller, Event, HttpClient, Infra};
 
 use crate::{Identity, entity::directory, error::Error, permissions::require_owner};
@@ -143,6 +143,20 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
         last_failure_at: row.last_failure_at.map(api::timestamp),
         created_at: Some(api::timestamp(row.created_at)),
     }
+}
+
+/// Saves a locked directory with a new etag. `field` names the change. Event: `identity.directory.changed.v1`.
+pub(crate) async fn save_change(
+    identity: &Identity,
+    tx: &Transaction,
+    by: &Caller,
+    mut row: directory::Model,
+    field: &str,
+) -> Result<(), DbErr> {
+    row.version += 1;
+    row.clone().into_active_model().reset_all().update(&**tx).await?;
+    let domains = row.domains(tx).await?;
+    publish_change(identity, tx, by, &row, &domains, vec![field.to_owned()]).await
 }
 
 /// Tells other services the name and the domains of a directory after a change. They know no draft.

@@ -8,9 +8,7 @@ use api::{
     },
 };
 use kernel::{Fields, Time, parse_id};
-use sea_orm::{
-    Condition, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-};
+use sea_orm::{Condition, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 use service::{Caller, Purge};
 
 use crate::{
@@ -114,11 +112,7 @@ async fn end_directory_searches(
         let mut kept = Vec::from_iter(row.search_organisations.split(' ').map(str::to_owned));
         kept.retain(|it| !ids.contains(it));
         row.search_organisations = kept.join(" ");
-        row.version += 1;
-        row.clone().into_active_model().reset_all().update(&*tx).await?;
-        let domains = row.domains(&tx).await?;
-        let fields = vec!["search_organisation_ids".to_owned()];
-        directories::publish_change(identity, &tx, &usher, &row, &domains, fields).await?;
+        directories::save_change(identity, &tx, &usher, row, "search_organisation_ids").await?;
         tx.commit().await?;
     }
     Ok(!searched.is_empty())

@@ -10,14 +10,13 @@ use api::{
 use cache::RateLimited;
 use db::{PageRequest, resource_keys::raise_secret_version};
 use kernel::{Fields, Uuid, parse_chosen_secret};
-use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 use secrecy::ExposeSecret as _;
 use service::Caller;
 
 use crate::{
     Identity, directories,
     entity::{
-        directory, directory_domain,
+        directory,
         resource_key::{DIRECTORY, SERVICE_ACCOUNT, claim},
     },
     error::Error,
@@ -61,7 +60,7 @@ pub(crate) async fn adopt(
     } else {
         let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
         if claim(&tx, kind, Some(&key), id).await? {
-            touch(identity, &tx, caller, row, "resource_key").await?;
+            directories::save_change(identity, &tx, caller, row, "resource_key").await?;
         }
     }
     tx.commit().await?;
@@ -132,24 +131,8 @@ async fn confirm_directory_secrets(
             return Err(Error::EtagMismatch);
         }
         // The new etag stops a concurrent run that is about to write the secrets of a lower version.
-        touch(identity, &tx, caller, row, "secret_version").await?;
+        directories::save_change(identity, &tx, caller, row, "secret_version").await?;
         tx.commit().await?;
     }
     Ok(RotateResourceSecretsResponse { previous_version, differing_secrets })
-}
-
-/// Gives a locked directory a new etag, and reports that a field of its key has changed.
-async fn touch(
-    identity: &Identity,
-    tx: &db::Transaction,
-    caller: &Caller,
-    mut row: directory::Model,
-    field: &str,
-) -> Result<(), Error> {
-    row.version += 1;
-    row.clone().into_active_model().reset_all().update(&**tx).await?;
-    let domains = directory_domain::of(tx, row.id).await?;
-    directories::publish_change(identity, tx, caller, &row, &domains, vec![field.to_owned()])
-        .await?;
-    Ok(())
 }

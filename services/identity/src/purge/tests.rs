@@ -1,4 +1,5 @@
 use api::organisation::v1::UnusedUser;
+use sea_orm::IntoActiveModel as _;
 use testkit::TestInfra;
 
 use super::*;

@@ -3,9 +3,8 @@ use kernel::{Fields, parse_id};
 use sea_orm::{ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _, sea_query::Expr};
 use service::Caller;
 
-use super::tokens;
 use crate::{
-    Identity,
+    Identity, directories,
     entity::{
         directory,
         scim_token::{Column, Entity, REVOKED},
@@ -39,7 +38,7 @@ pub(crate) async fn revoke_tokens(
         .exec(&*tx)
         .await?;
     if revoked.rows_affected > 0 {
-        tokens::announce(identity, &tx, caller, row, "scim_tokens_revoked").await?;
+        directories::save_change(identity, &tx, caller, row, "scim_tokens_revoked").await?;
         tx.commit().await?;
     }
     Ok(RevokeScimTokensResponse {})

@@ -8,7 +8,7 @@ use service::Caller;
 
 use super::{base_url, tokens};
 use crate::{
-    Identity,
+    Identity, directories,
     entity::{
         directory,
         scim_token::{self, Column, Entity, REVOKED},
@@ -80,7 +80,7 @@ pub(crate) async fn rotate_token(
         last_used_at: None,
     };
     Entity::insert(token.into_active_model()).exec_without_returning(&*tx).await?;
-    tokens::announce(identity, &tx, caller, row, "scim_token").await?;
+    directories::save_change(identity, &tx, caller, row, "scim_token").await?;
     tx.commit().await?;
     Ok(RotateScimTokenResponse { secret, url: base_url(identity) })
 }
