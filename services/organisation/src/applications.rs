@@ -29,7 +29,11 @@ use crate::{
     call::Call,
     change::Change,
     domain::{client_scope, permission::Permission},
-    entity::{application, organisation::PLATFORM, removed_application},
+    entity::{
+        application,
+        organisation::{self, PLATFORM},
+        removed_application,
+    },
     error::Error,
 };
 
@@ -194,7 +198,7 @@ fn require_callable(
 /// Returns true if an application is removed, but its last access webhook is still on its way.
 ///
 /// Its back end must be able to learn that nobody has access. It is false for callers without `members.read` at the
-/// application's organisation.
+/// application's organisation or, if that is deleted, at the platform.
 pub(crate) async fn is_removed(
     connection: &db::Connection,
     call: &Call,
@@ -204,6 +208,7 @@ pub(crate) async fn is_removed(
     let Some(removed) = removed_application::Entity::find_by_id(id).one(connection).await? else {
         return Ok(false);
     };
-    let rights = call.rights(connection, removed.organisation_id, now).await?;
+    let owner = organisation::Entity::find_by_id(removed.organisation_id).one(connection).await?;
+    let rights = call.rights(connection, owner.map_or(PLATFORM, |it| it.id), now).await?;
     Ok(rights.allow_from(0, Permission::MembersRead))
 }
