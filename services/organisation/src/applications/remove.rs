@@ -16,7 +16,6 @@ use crate::{
     entity::{
         application::{self, Column as Application},
         application_access::{self, Column as Access},
-        invitation::{self, Column as Invitation},
     },
     error::Error,
     grants::withdrawal,
@@ -70,7 +69,7 @@ async fn remove_step(
         consequences::apply(&change, difference, Cause::Batch(id)).await?;
         return change.commit_batch(call).await.map(|()| None);
     }
-    remove_from_invitations(&change, id).await?;
+    writers::invitations::remove_application(&change, id, change.now).await?;
     remove_as_api(&change, &found).await?;
     let difference = withdrawal::delete_all_access(&change, id).await?;
     consequences::apply(&change, difference, Cause::ApplicationRemoval(&found)).await?;
@@ -83,18 +82,6 @@ async fn remove_step(
     change.publish([Event::optional(api::events::APPLICATION_REMOVED, id, &event)]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     change.commit(RemoveApplicationResponse {}).await.map(Some)
-}
-
-/// Removes the application from pending invitations, and from expired ones, which can become pending again.
-async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
-    let names_it = Invitation::ApplicationId
-        .eq(id)
-        .and(Invitation::State.is_in([invitation::State::Pending, invitation::State::Expired]));
-    let update = Update::new(invitation::Entity, names_it, change.now)
-        .set(Invitation::ApplicationId, None::<Uuid>)
-        .set(Invitation::ApplicationRoles, "")
-        .set(Invitation::CallbackUrl, "");
-    update.exec(change).await.map(drop)
 }
 
 async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<(), DbErr> {
