@@ -24,6 +24,8 @@ pub(crate) struct Model {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
 pub(crate) enum Kind {
+    /// The application was removed. The deletion of its root must still find its sign-ins.
+    ClientRemoved,
     /// The target was added to the organisation, or changed there.
     MemberSet,
     /// The target was suspended or removed there.
@@ -48,6 +50,7 @@ impl Kind {
     fn of(record: &audit_record::Model) -> Option<Self> {
         use AuditAction::*;
         Some(match (record.target_kind.as_str(), AuditAction::parse(&record.action)) {
+            ("application", Some(ApplicationsRemove)) => Self::ClientRemoved,
             ("membership", Some(MembersCreate | MembersUpdate)) => Self::MemberSet,
             ("membership", Some(MembersRemove | MembersSuspend)) => Self::MemberEnded,
             ("membership", _) => Self::Member,

@@ -65,8 +65,10 @@ CREATE INDEX root_deletions_due ON root_deletions (due_at) WHERE finished_at IS 
 CREATE TABLE orphaned_accounts (
     organisation_id uuid NOT NULL REFERENCES root_deletions (organisation_id) ON DELETE CASCADE,
     user_id uuid NOT NULL,
+    attempts integer NOT NULL,
     PRIMARY KEY (organisation_id, user_id)
 );
+CREATE INDEX orphaned_accounts_next ON orphaned_accounts (organisation_id, attempts);
 -- Writes to each table wait while its index is built: about a second for a million rows.
 CREATE INDEX removals_organisation ON removals (organisation_id);
 CREATE INDEX imported_memberships_organisation ON imported_memberships (organisation_id);
@@ -142,6 +144,7 @@ CREATE TABLE audit_facts (
     at timestamptz NOT NULL,
     PRIMARY KEY (target_id, organisation_id, kind)
 );
+CREATE INDEX audit_facts_organisation ON audit_facts (organisation_id, kind);
 
 -- The languages of pruned invitations.
 CREATE TABLE pruned_locales (

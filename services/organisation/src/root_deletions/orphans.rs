@@ -33,7 +33,8 @@ pub(super) fn select(root: Uuid) -> Select<person::Entity> {
 
 /// Stores the people of [`select`], so that nobody is erased who loses another membership after the confirmation.
 pub(super) async fn store(tx: &db::Connection, root: Uuid) -> Result<(), DbErr> {
-    let rows = select(root).select_only().expr(Expr::value(root)).column(UserId);
+    let rows =
+        select(root).select_only().expr(Expr::value(root)).column(UserId).expr(Expr::value(0));
     let insert = Query::insert()
         .into_table(orphaned_account::Entity)
         .columns(orphaned_account::Column::iter())
@@ -44,7 +45,7 @@ pub(super) async fn store(tx: &db::Connection, root: Uuid) -> Result<(), DbErr> 
 }
 
 /// Returns the condition that a person has a membership, a pending invitation or a pending request outside a tree.
-pub(super) fn belongs_elsewhere(root: Uuid) -> Expr {
+pub(crate) fn belongs_elsewhere(root: Uuid) -> Expr {
     let invitations =
         invitation::Entity::find().filter(Invitation::State.eq(invitation::State::Pending));
     let requests =

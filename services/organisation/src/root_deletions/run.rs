@@ -5,13 +5,16 @@
 
 use std::time::Duration;
 
-use api::operations::v1::{
-    PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
+use api::{
+    identity::v1::{GetUserRequest, user_service_client::UserServiceClient},
+    operations::v1::{
+        PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
+    },
 };
-use kernel::AuditAction;
+use kernel::{AuditAction, parse_id};
 use sea_orm::{Order, QueryOrder as _, entity::prelude::*, sea_query::NullOrdering};
 use service::Timer;
-use tonic::Status;
+use tonic::{Code, Status};
 
 use super::{orphans, tables};
 use crate::{
@@ -19,12 +22,14 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::{
-        application, organisation, orphaned_account, person,
+        application, audit_fact, audit_record, organisation, orphaned_account, person,
         root_deletion::{Column, Entity},
     },
 };
 
 const POLL: Duration = Duration::from_secs(5);
+/// The most applications that `PurgeOrganisations` accepts.
+const APPLICATIONS_PER_CALL: usize = 100;
 
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.roots-delete", service, |it| Box::pin(run(it))).every(POLL)
@@ -88,15 +93,18 @@ async fn shrink(service: &Organisations, root: organisation::Model) -> Result<()
 
     let owned = application::Entity::find().filter(application::Column::OrganisationId.eq(leaf.id));
     let application = owned.one(database).await?;
-    let request = PurgeOrganisationsRequest {
-        organisation_ids: vec![leaf.id.to_string()],
-        application_ids: application.iter().map(|it| it.id.to_string()).collect(),
-    };
-    let auth = service.peers.own().await.map_err(peer_error)?;
-    for peer in [service.peers.identity(auth.clone()), service.peers.notification(auth)] {
-        let answer = PurgeServiceClient::new(peer).purge_organisations(request.clone()).await;
-        if answer.map_err(peer_error)?.into_inner().has_more {
-            return Ok(());
+    let id = application.as_ref().map(|it| it.id);
+    if purge_peers(service, leaf.id, id.as_slice()).await? {
+        return Ok(());
+    }
+    if application.is_none() {
+        let removed = find_removed_applications(database, leaf.id).await?;
+        for ids in removed.chunks(APPLICATIONS_PER_CALL) {
+            if purge_peers(service, leaf.id, ids).await?
+                || tables::delete_remains(service.database.write(), ids).await?
+            {
+                return Ok(());
+            }
         }
     }
 
@@ -108,6 +116,44 @@ async fn shrink(service: &Organisations, root: organisation::Model) -> Result<()
     change.commit_as_usher().await
 }
 
+/// Lets the other services delete a batch. Returns true if there may be more.
+async fn purge_peers(
+    service: &Organisations,
+    organisation: Uuid,
+    applications: &[Uuid],
+) -> Result<bool, DbErr> {
+    let request = PurgeOrganisationsRequest {
+        organisation_ids: vec![organisation.to_string()],
+        application_ids: applications.iter().map(Uuid::to_string).collect(),
+    };
+    let auth = service.peers.own().await.map_err(peer_error)?;
+    for peer in [service.peers.identity(auth.clone()), service.peers.notification(auth)] {
+        let answer = PurgeServiceClient::new(peer).purge_organisations(request.clone()).await;
+        if answer.map_err(peer_error)?.into_inner().has_more {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Returns the applications that an organisation removed earlier. Only the audit log still knows them.
+async fn find_removed_applications(
+    connection: &db::Connection,
+    organisation: Uuid,
+) -> Result<Vec<Uuid>, DbErr> {
+    let records = audit_record::Entity::find()
+        .filter(audit_record::Column::OrganisationId.eq(organisation))
+        .filter(audit_record::Column::Action.eq(AuditAction::ApplicationsRemove.as_str()))
+        .filter(audit_record::Column::TargetKind.eq("application"));
+    let records = records.all(connection).await?;
+    let pruned = audit_fact::Entity::find()
+        .filter(audit_fact::Column::OrganisationId.eq(organisation))
+        .filter(audit_fact::Column::Kind.eq(audit_fact::Kind::ClientRemoved));
+    let pruned = pruned.all(connection).await?;
+    let recorded = records.iter().filter_map(|it| it.target_id);
+    Ok(recorded.chain(pruned.iter().map(|it| it.target_id)).collect())
+}
+
 /// Begins a batch that locks only this organisation. `None` if another instance has deleted it, or 0.3.0 restored it.
 async fn begin(service: &Organisations, id: Uuid) -> Result<Option<Change<'_>>, DbErr> {
     let change = service.begin_as_usher(AuditAction::OrganisationsDelete).await?;
@@ -117,21 +163,46 @@ async fn begin(service: &Organisations, id: Uuid) -> Result<Option<Change<'_>>, 
 
 async fn erase_next_or_finish(service: &Organisations, root: Uuid) -> Result<(), DbErr> {
     let database = service.database.write();
+    let is_of_root = orphaned_account::Column::OrganisationId.eq(root);
+    let attempts = orphaned_account::Column::Attempts;
     let waiting =
-        orphaned_account::Entity::find().filter(orphaned_account::Column::OrganisationId.eq(root));
+        orphaned_account::Entity::find().filter(is_of_root.clone()).order_by_asc(attempts);
     let Some(next) = waiting.one(database).await? else {
         let finish =
             Entity::update_many().col_expr(Column::FinishedAt, Expr::value(service.clock.now()));
         return finish.filter(Column::OrganisationId.eq(root)).exec(database).await.map(drop);
     };
+    orphaned_account::Entity::update_many()
+        .col_expr(attempts, Expr::value(next.attempts + 1))
+        .filter(is_of_root)
+        .filter(orphaned_account::Column::UserId.eq(next.user_id))
+        .exec(database)
+        .await?;
     let staying = person::Entity::find_by_id(next.user_id).filter(orphans::belongs_elsewhere(root));
-    if staying.one(database).await?.is_none() {
+    if !has_signed_up_elsewhere(service, next.user_id).await?
+        && staying.one(database).await?.is_none()
+    {
         let auth = service.peers.own().await.map_err(peer_error)?;
         let mut identity = PurgeServiceClient::new(service.peers.identity(auth));
         let request = PurgeAccountRequest { user_id: next.user_id.to_string() };
         identity.purge_account(request).await.map_err(peer_error)?;
     }
     orphaned_account::Entity::delete_by_id((root, next.user_id)).exec(database).await.map(drop)
+}
+
+/// Returns true if a person signed up at an application of a remaining tenant. They use it without a membership.
+async fn has_signed_up_elsewhere(service: &Organisations, user: Uuid) -> Result<bool, DbErr> {
+    let auth = service.peers.own().await.map_err(peer_error)?;
+    let mut users = UserServiceClient::new(service.peers.identity(auth));
+    let user = match users.get_user(GetUserRequest { id: user.to_string() }).await {
+        Err(status) if status.code() == Code::NotFound => None,
+        answer => answer.map_err(peer_error)?.into_inner().user,
+    };
+    let Some(id) = user.and_then(|it| parse_id(&it.sign_up?.application_id).ok()) else {
+        return Ok(false);
+    };
+    let found = application::Entity::find_by_id(id).one(service.database.read()).await?;
+    Ok(found.is_some_and(|it| it.organisation_id != organisation::PLATFORM))
 }
 
 fn peer_error(status: Status) -> DbErr {

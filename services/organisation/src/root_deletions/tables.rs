@@ -72,14 +72,11 @@ pub(super) async fn delete_application(
     root: Uuid,
 ) -> Result<(), DbErr> {
     let id = application.id;
-    let failed =
-        failed_callback::Entity::find().filter(failed_callback::Column::ApplicationId.eq(id));
-    if !application::lock_for_removal(change, id).await?
-        || db::prune_batch(change, failed).await?
-        || delete_imported_roles(change, id).await?
-    {
+    if !application::lock_for_removal(change, id).await? || delete_remains(change, &[id]).await? {
         return Ok(());
     }
+    // An organisation that has moved to another root may still offer the application.
+    writers::invitations::remove_application(change, id, change.now).await?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: application.organisation_id.to_string(),
@@ -103,7 +100,7 @@ pub(super) async fn delete_organisation(
     for role in &roles {
         consequences::notify(change, writers::roles::delete(change, role).await?).await?;
     }
-    if !roles.is_empty() || delete_imported_roles(change, id).await? {
+    if !roles.is_empty() || delete_imported_roles(change, &[id]).await? {
         return Ok(());
     }
     if let Some(logo) = row.logo_id {
@@ -118,7 +115,17 @@ pub(super) async fn delete_organisation(
     Ok(())
 }
 
-async fn delete_imported_roles(tx: &db::Connection, owner: Uuid) -> Result<bool, DbErr> {
-    let rows = imported_role::Entity::find().filter(imported_role::Column::OwnerId.eq(owner));
-    db::prune_batch(tx, rows).await
+/// Deletes a batch of the rows that outlive the removal of applications.
+pub(super) async fn delete_remains(
+    tx: &db::Connection,
+    applications: &[Uuid],
+) -> Result<bool, DbErr> {
+    let is_theirs = failed_callback::Column::ApplicationId.is_in(applications.to_vec());
+    Ok(db::prune_batch(tx, failed_callback::Entity::find().filter(is_theirs)).await?
+        || delete_imported_roles(tx, applications).await?)
+}
+
+async fn delete_imported_roles(tx: &db::Connection, owners: &[Uuid]) -> Result<bool, DbErr> {
+    let is_theirs = imported_role::Column::OwnerId.is_in(owners.to_vec());
+    db::prune_batch(tx, imported_role::Entity::find().filter(is_theirs)).await
 }

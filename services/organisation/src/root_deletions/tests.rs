@@ -1,5 +1,6 @@
 //! Tests for the deletion of roots, and their shared functions.
 
+mod remains;
 mod tables;
 
 use api::{
@@ -305,6 +306,9 @@ async fn followers_hear_of_a_deletion_and_keep_their_cursors(test_infra: TestInf
 async fn keys_and_client_ids_of_a_deleted_root_stay_taken(test_infra: TestInfra) {
     let Scene { fixture, owner, root, school, other } = Scene::set(test_infra).await;
     let client_id = applications::create(&owner, &root).await.id;
+    let named =
+        CreateApplicationRequest { client_id: "payroll".to_owned(), ..applications::new(&root) };
+    fixture.operator().applications().create_application(named).await.unwrap();
     assert_eq!(adopt(&fixture, &school).await, "OK");
     let protection = ProtectResourceRequest {
         kind: "organisation".to_owned(),
@@ -317,9 +321,11 @@ async fn keys_and_client_ids_of_a_deleted_root_stay_taken(test_infra: TestInfra)
     finish(&fixture).await;
 
     assert_eq!(adopt(&fixture, &other).await, "RESOURCE_KEY_TAKEN");
-    let again = CreateApplicationRequest { client_id, ..applications::new(&other) };
-    let created = fixture.operator().applications().create_application(again).await;
-    assert_eq!(violations(created), ["client_id"]);
+    for client_id in [client_id, "payroll".to_owned()] {
+        let again = CreateApplicationRequest { client_id, ..applications::new(&other) };
+        let created = fixture.operator().applications().create_application(again).await;
+        assert_eq!(violations(created), ["client_id"]);
+    }
 }
 
 async fn a_root_that_a_released_process_has_restored_is_kept(test_infra: TestInfra) {
