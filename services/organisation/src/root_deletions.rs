@@ -5,7 +5,7 @@
 pub(crate) mod cancel;
 pub(crate) mod create;
 pub(crate) mod get;
-mod orphans;
+pub(crate) mod orphans;
 pub(crate) mod preview;
 pub(crate) mod run;
 mod tables;

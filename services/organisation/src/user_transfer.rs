@@ -9,6 +9,8 @@ mod new_role;
 mod offers;
 mod rights;
 mod subjects;
+#[cfg(test)]
+mod tests;
 
 use tonic::Status;
 

@@ -25,6 +25,8 @@ pub struct Exporter {
     identity: Identity,
     has_credentials: bool,
     after: Uuid,
+    /// The application at which each person of the latest page has signed up, if they did.
+    pub sign_ups: HashMap<Uuid, Uuid>,
 }
 
 impl Exporter {
@@ -32,7 +34,12 @@ impl Exporter {
     pub async fn open(infra: &Infra, has_credentials: bool) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
         require_secret_key(infra, &database).await?;
-        Ok(Self { identity: Identity::open(infra, database)?, has_credentials, after: Uuid::nil() })
+        Ok(Self {
+            identity: Identity::open(infra, database)?,
+            has_credentials,
+            after: Uuid::nil(),
+            sign_ups: HashMap::new(),
+        })
     }
 
     /// Returns the next people, without their memberships. Empty after the last one.
@@ -43,6 +50,7 @@ impl Exporter {
             .filter(Column::Status.ne(Status::Invited));
         let users = users.order_by_asc(Column::Id).limit(PAGE).all(database).await?;
         self.after = users.last().map_or(self.after, |user| user.id);
+        self.sign_ups = users.iter().filter_map(|it| Some((it.id, it.signed_up_with?))).collect();
 
         let with_factors = users.iter().filter(|user| user.has_strong_factor()).map(|user| user.id);
         let rows =

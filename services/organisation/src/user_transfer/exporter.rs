@@ -1,6 +1,7 @@
+mod root;
+
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use anyhow::{Context as _, ensure};
 use db::{DbErr, by_keys, resource_keys};
 use kernel::{AuditAction, Uuid};
 use sea_orm::{
@@ -10,7 +11,6 @@ use sea_orm::{
 use service::Infra;
 use transfer::{Membership, Organisation, Person, Record, Role};
 
-use super::catalogue::Catalogue;
 use crate::{
     Organisations, TABLES, audit,
     domain::role::BuiltIn,
@@ -19,7 +19,7 @@ use crate::{
         membership::{self, State},
         membership_role,
         organisation::{self, PLATFORM},
-        role, root_deletion,
+        role,
     },
     grants::MemberKey,
 };
@@ -35,6 +35,12 @@ pub struct Exporter {
     root: Option<Uuid>,
     /// The sources whose subjects the exported applications use.
     subject_sources: HashSet<String>,
+    /// The applications that are left out, except those of the platform.
+    foreign_applications: HashSet<Uuid>,
+    /// The number of people whose credentials [`Self::restrict_to_root`] has withheld.
+    pub withheld_people: usize,
+    /// The number of memberships that it has found in sub-organisations that were archived on their own.
+    pub archived_memberships: usize,
 }
 
 impl Exporter {
@@ -46,7 +52,7 @@ impl Exporter {
     ) -> anyhow::Result<Self> {
         let service = Organisations::new(infra, infra.tables(&TABLES).await?)?;
         let root = match root {
-            Some(reference) => Some(find_root(service.database.read(), reference).await?),
+            Some(reference) => Some(root::find(service.database.read(), reference).await?),
             None => None,
         };
         let change = service.begin_as_usher(AuditAction::UsersExport).await?;
@@ -62,6 +68,9 @@ impl Exporter {
             references: HashMap::from_iter(platform),
             root,
             subject_sources: HashSet::new(),
+            foreign_applications: HashSet::new(),
+            withheld_people: 0,
+            archived_memberships: 0,
         })
     }
 
@@ -110,6 +119,8 @@ impl Exporter {
             if self.references.contains_key(&owner) {
                 ids.push(id);
                 self.subject_sources.insert(source);
+            } else if owner != PLATFORM {
+                self.foreign_applications.insert(id);
             }
         }
         for part in ids.chunks(PAGE as usize) {
@@ -161,42 +172,6 @@ impl Exporter {
             person.memberships.sort_by(|a, b| a.organisation.cmp(&b.organisation));
         }
         Ok(lines)
-    }
-
-    /// Keeps only the members of the chosen root, if there is one. Call it after [`Self::add_rights`].
-    ///
-    /// Returns how many of them also belong to another root or the platform. Their credentials would open those too,
-    /// so they are removed, as are the former subjects that no exported application uses.
-    pub async fn restrict_to_root(
-        &self,
-        people: &mut Vec<(Uuid, Person)>,
-    ) -> anyhow::Result<usize> {
-        let Some(root) = self.root else { return Ok(0) };
-        let connection = self.service.database.read();
-        let ids = Vec::from_iter(people.iter().map(|(id, _)| *id));
-        let subject = [membership::Column::SubjectId];
-        let rows = by_keys::<membership::Entity, _>(connection, &subject, ids)
-            .select_only()
-            .columns([membership::Column::SubjectId, membership::Column::OrganisationId])
-            .expr(ancestor::is_within(membership::Column::OrganisationId, root));
-        let mut members = HashSet::new();
-        let mut elsewhere = HashSet::new();
-        for (id, place, is_inside) in
-            rows.into_tuple::<(Uuid, Uuid, bool)>().all(connection).await?
-        {
-            if !is_inside {
-                elsewhere.insert(id);
-            } else if self.references.contains_key(&place) {
-                members.insert(id);
-            }
-        }
-        people.retain(|(id, _)| members.contains(id));
-        for (_, person) in people.iter_mut().filter(|(id, _)| elsewhere.contains(id)) {
-            person.password_hash.0.clear();
-            person.lost_factors.extend(person.totp.drain(..).map(|_| "totp".to_owned()));
-            person.former_subjects.retain(|source, _| self.subject_sources.contains(source));
-        }
-        Ok(members.intersection(&elsewhere).count())
     }
 
     /// Removes the memberships without a direct role, for which an import would grant the default role.
@@ -325,16 +300,4 @@ impl Exporter {
         self.references.extend(keys.await?.into_iter().map(|it| (it.resource_id, it.key)));
         Ok(())
     }
-}
-
-async fn find_root(connection: &db::Connection, reference: &str) -> anyhow::Result<Uuid> {
-    let none = Catalogue::default();
-    let catalogue = Catalogue::read(connection, &none, [reference].into(), HashSet::new()).await?;
-    let found = catalogue.find_chain(reference).and_then(<[_]>::first);
-    let found =
-        found.with_context(|| format!("no organisation has the key or ID {reference:?}"))?;
-    ensure!(found.depth == 1, "the organisation {reference:?} is not a root");
-    let deletion = root_deletion::Entity::find_by_id(found.id).one(connection).await?;
-    ensure!(deletion.is_none_or(|it| it.attempted_at.is_none()), "{reference:?} is partly deleted");
-    Ok(found.id)
 }

@@ -45,7 +45,6 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
     let mut rights = organisation::Exporter::open(&infra, credentials, root.as_deref()).await?;
     rights.catalogue(&mut write).await?;
     let mut count = 0;
-    let mut shared = 0;
     loop {
         let mut people = accounts.next_page().await?;
         if people.is_empty() {
@@ -54,7 +53,7 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
         for omission in rights.add_rights(&mut people).await? {
             println!("Left out with a membership that rests on groups: {omission}");
         }
-        shared += rights.restrict_to_root(&mut people).await?;
+        rights.restrict_to_root(&mut people, &accounts.sign_ups).await?;
         count += people.len();
         let mut lines = people.into_iter().flat_map(|(_, person)| lines_of(person));
         lines.try_for_each(|line| write(Record::Person(Box::new(line))))?;
@@ -64,8 +63,12 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
     written.persist_noclobber(&file).with_context(name)?;
     println!("Exported {count} people to {}.", name());
     if credentials && root.is_some() {
+        let count = rights.withheld_people;
+        println!("People without credentials, as their account is not this root's alone: {count}");
+    }
+    if let count @ 1.. = rights.archived_memberships {
         println!(
-            "People without credentials, as they also belong to another root or the platform: {shared}"
+            "Memberships left out: {count}. Restore their archived sub-organisations to export them."
         );
     }
     Ok(())

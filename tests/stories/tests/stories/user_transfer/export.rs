@@ -139,7 +139,7 @@ async fn one_root_is_exported_without_anything_of_other_tenants(from: Site) {
         from.start(&["export", "out.jsonl", "--organisation", "north", "--credentials"], &[]);
     assert!(process.exit().await.success(), "{}", process.stderr());
     let printed = process.stdout();
-    assert!(printed.contains("Exported 4 people") && printed.contains("platform: 2"), "{printed}");
+    assert!(printed.contains("Exported 4 people") && printed.contains("alone: 2"), "{printed}");
     let text = fs::read_to_string(from.path("out.jsonl")).unwrap();
     has_nothing_foreign(&text);
     assert_eq!(["password_hash", TOTP].map(|it| text.matches(it).count()), [2, 1], "{text}");
