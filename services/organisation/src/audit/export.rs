@@ -50,7 +50,7 @@ pub(crate) async fn export(
         let answer = export.next().await?;
         // The gap would look like tampering.
         if is_whole && after < end && export.is_pruned_beyond(after).await? {
-            return Err(Status::aborted("the audit log was pruned meanwhile: try again"));
+            return Err(Status::from(Error::EtagMismatch));
         }
         Ok(answer.map(|answer| (answer, export)))
     })))

@@ -205,3 +205,29 @@ fn not_among(
     });
     holding
 }
+
+#[cfg(test)]
+mod tests {
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::{audit, testing::TestService};
+
+    testkit::on_both_databases!(an_import_knows_of_a_removal_whose_record_is_pruned);
+
+    async fn an_import_knows_of_a_removal_whose_record_is_pruned(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let service = &fixture.service;
+        let [removed, new] = [(); 2].map(|()| (service.clock.new_id(), PLATFORM));
+        let change = service.begin_as_usher(AuditAction::MembersRemove).await.unwrap();
+        change.record(Record::of("membership", removed.0, PLATFORM)).await.unwrap();
+        change.commit_as_usher().await.unwrap();
+        while audit::seal::seal(service).await.unwrap() {}
+        fixture.pass(kernel::Duration::seconds(1));
+        audit::prune::prune(service, fixture.now()).await.unwrap();
+        assert_eq!(fixture.history("members.remove", &removed.0.to_string()).await, 0);
+
+        let rights = Rights::read(service.database.read(), vec![removed, new]).await.unwrap();
+        assert_eq!(rights.ended, HashSet::from([removed]));
+    }
+}

@@ -1,17 +1,21 @@
-use api::organisation::v1::CreateApplicationRequest;
-use kernel::Duration;
+use api::organisation::v1::{CreateApplicationRequest, ExportAuditRecordsRequest};
+use futures::TryStreamExt as _;
+use kernel::{AuditAction, Duration};
 use sea_orm::entity::prelude::*;
+use service::{Caller, CallerKind};
 use testkit::TestInfra;
 
 use super::{record, seal_all, verified, write};
 use crate::{
     audit::{
         chain::{ChainError, Fault},
+        export::export,
         prune::prune,
         write::insert,
     },
+    call::Call,
     entity::audit_record::{self, Column, Entity, Model},
-    testing::TestService,
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -34,8 +38,15 @@ async fn a_pruned_chain_verifies_and_pruning_hides_no_damage(test_infra: TestInf
     let until = fixture.now();
     write(&fixture, 2).await;
     seal_all(&fixture).await;
+    let kind = CallerKind::Service { scopes: Vec::new() };
+    let call =
+        Call::in_background(Caller::background(owner.id, kind, until), AuditAction::AuditExport);
+    let request = ExportAuditRecordsRequest::default();
+    let mut overtaken = export(&fixture.service, &call, request).await.unwrap();
+    overtaken.try_next().await.unwrap();
     let pruning = || prune(&fixture.service, until);
     tokio::try_join!(pruning(), pruning()).unwrap();
+    assert_eq!(reason(overtaken.try_next().await), "ETAG_MISMATCH");
     assert_eq!(verified(&fixture, &owner).await.unwrap().sequence, 1_005);
     assert_eq!(Entity::find().count(database).await.unwrap(), 4);
 
