@@ -30,6 +30,10 @@ pub(crate) async fn key_of_member(
         .order_by_desc(Column::Id)
         .limit(10);
     let last_names: Vec<String> = last_names.into_tuple().all(connection).await?;
+    // The invitation may be pruned. A change of name has cleared the key.
+    if last_names.is_empty() && !member.last_name_key.is_empty() && !member.search_name.is_empty() {
+        return Ok(member.last_name_key.clone());
+    }
     let name = words(&String::from_utf8_lossy(&member.search_name));
     let is_in_name = |last_name: &String| {
         search_terms(last_name).iter().all(|term| term.0.iter().any(|it| name.contains(it)))

@@ -35,9 +35,12 @@ pub(crate) async fn copy_name(
     display_name: &str,
     now: Time,
 ) -> Result<(), DbErr> {
+    let name = fold(display_name).into_bytes();
+    let key = Expr::case(Column::SearchName.eq(name.clone()), Expr::col(Column::LastNameKey))
+        .finally(Expr::value(Vec::<u8>::new()));
     let copy = Entity::update_many()
-        .col_expr(Column::SearchName, Expr::value(fold(display_name).into_bytes()))
-        .col_expr(Column::LastNameKey, Expr::value(Vec::<u8>::new()))
+        .col_expr(Column::SearchName, Expr::value(name))
+        .col_expr(Column::LastNameKey, key.into())
         .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::SubjectId.eq(subject));
     if copy.exec(tx).await?.rows_affected == 0 {
