@@ -11,7 +11,7 @@ use service::{
 };
 use tokio_util::sync::CancellationToken;
 
-use crate::VERSION;
+use crate::{VERSION, migrate::copy::warn_of_unused_data, up::DEFAULT_DATA_DIR};
 
 /// Runs one service until a signal stops it.
 pub async fn serve(process_kind: ProcessKind, config: Option<PathBuf>) -> anyhow::Result<()> {
@@ -20,6 +20,9 @@ pub async fn serve(process_kind: ProcessKind, config: Option<PathBuf>) -> anyhow
     let telemetry = Telemetry::start(&settings)?;
     let stop = service::stop_on_signal()?;
     let listeners = listeners(&settings, telemetry.registry()).await?;
+    if matches!(process_kind, ProcessKind::Identity) {
+        warn_of_unused_data(DEFAULT_DATA_DIR.as_ref(), &settings.database_url).await;
+    }
     let infra = Infra::open(settings, Clock::System, VERSION)?;
     tracing::info!(service = process_kind.name(), "starting");
     let outcome = match build_when_ready(process_kind, &infra, &listeners.management, &stop).await?

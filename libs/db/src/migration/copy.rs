@@ -11,18 +11,20 @@ use super::{
 };
 use crate::{Connection, Database, Engine, Transaction};
 
-const NOT_EMPTY: &str = "the database in database_url is not empty: it already has tables of Usher. Create a new \
-                         database, and copy before you run `usher migrate` or `usher up` on it";
+const NOT_EMPTY: &str = "the database in database_url is not empty: Usher has already used it. Create a new \
+                         database, and copy before you start the services on it";
 
 /// Creates the tables of these services in PostgreSQL, copies their rows from SQLite, and compares both sides.
 /// Returns the number of rows of each service. `version` is Usher's version.
 ///
-/// All services share the caller's transaction, so nobody ever sees a part of the copy. Existing tables are
-/// only compared, which succeeds if an earlier copy was committed and has not been used.
+/// All services share the caller's transaction, so nobody ever sees a part of the copy. Tables with data are
+/// only compared, which succeeds if an earlier copy was committed and has not been used. `seeded` names the tables
+/// that a migration fills: their rows do not count as data.
 pub async fn copy(
     sources: &[(Tables, Database)],
     tx: &Transaction,
     version: &str,
+    seeded: &[&str],
 ) -> Result<Vec<usize>, MigrationError> {
     let mut counts = Vec::new();
     for (tables, source) in sources {
@@ -45,20 +47,39 @@ pub async fn copy(
             return Err(MigrationError::Refused(NOT_EMPTY.to_owned()));
         }
         let list = list_tables(source.read(), tx, service).await?;
-        if format.is_none() {
+        let is_empty = format.is_none() || lock_if_empty(tx, &list, seeded).await?;
+        if is_empty {
             fill(source.read(), tx, &list).await?;
         }
         let mut count = 0;
         for table in &list {
-            count += table.compare().await?.ok_or_else(|| match format {
-                None => table.refusal("the copy differs from the original"),
-                Some(_) => MigrationError::Refused(NOT_EMPTY.to_owned()),
+            count += table.compare().await?.ok_or_else(|| match is_empty {
+                true => table.refusal("the copy differs from the original"),
+                false => MigrationError::Refused(NOT_EMPTY.to_owned()),
             })?;
         }
         counts.push(count);
         fault::point("after-service-copy");
     }
     Ok(counts)
+}
+
+/// Returns true if only seeded tables have rows. Then all are locked, so that the copy overwrites nothing.
+async fn lock_if_empty(
+    target: &Connection,
+    tables: &[Table<'_>],
+    seeded: &[&str],
+) -> Result<bool, DbErr> {
+    let paths = Vec::from_iter(tables.iter().map(|it| it.path.as_str()));
+    let others = tables.iter().filter(|it| !seeded.contains(&it.name.as_str()));
+    let checks = Vec::from_iter(others.map(|it| format!("EXISTS (SELECT FROM {})", it.path)));
+    let any_row = format!("SELECT 1 WHERE {}", checks.join(" OR "));
+    // A database that is in use must not be locked by mistake.
+    if !select(target, &any_row).await?.is_empty() {
+        return Ok(false);
+    }
+    target.execute_unprepared(&format!("LOCK TABLE {}", paths.join(", "))).await?;
+    Ok(select(target, &any_row).await?.is_empty())
 }
 
 async fn list_tables<'a>(

@@ -46,7 +46,8 @@ async fn a_copy_is_exact_or_leaves_nothing() {
     let target = Database::connect_to_migrate(&url, "test").await.unwrap();
     let run = async || {
         let tx = target.begin().await?;
-        let counts = copy(&[(TABLES, source.clone())], &tx, "1").await?;
+        let counts =
+            copy(&[(TABLES, source.clone())], &tx, "1", &["event_log_bounds", "full_sync"]).await?;
         tx.commit().await?;
         Ok::<_, MigrationError>(counts)
     };
@@ -72,6 +73,7 @@ async fn a_copy_is_exact_or_leaves_nothing() {
         assert_eq!(plan(&url, &TABLES).await.unwrap().from, None);
         change(repair).await;
     }
+    migrate(&url, &TABLES, "1").await.unwrap();
     let counts = run().await.unwrap();
     assert_eq!(run().await.unwrap(), counts);
 

@@ -3,9 +3,9 @@
 //! The embedded bus stores nothing: its waiting messages are rows of the outboxes, and move with them.
 
 use std::{
-    fs::{File, Permissions},
+    fs::{self, File, Permissions, TryLockError},
     io,
-    os::unix::fs::PermissionsExt as _,
+    os::unix::fs::{MetadataExt as _, PermissionsExt as _},
     path::Path,
     time::SystemTime,
 };
@@ -21,6 +21,16 @@ use service::{Infra, ProcessKind, RawSettings, Settings};
 
 use super::TABLES;
 use crate::{VERSION, example, lock};
+
+/// The tables that have rows after a plain `usher migrate`.
+const SEEDED: &[&str] = &[
+    "event_log_bounds",
+    "full_sync",
+    "organisations",
+    "organisation_ancestors",
+    "roles",
+    "audit_chain",
+];
 
 /// Copies a data folder into the database of the settings. A dry run does all the work, and rolls it back.
 pub(crate) async fn copy(
@@ -43,7 +53,8 @@ pub(crate) async fn copy(
 
     let target = Database::connect_to_migrate(&url, identity::TABLES.service).await?;
     let tx = target.begin().await?;
-    let counts = migration::copy(&sources, &tx, VERSION).await.context("nothing was copied")?;
+    let counts =
+        migration::copy(&sources, &tx, VERSION, SEEDED).await.context("nothing was copied")?;
     ensure!(
         require_stopped(folder)? == before,
         "{} has changed during the copy: try again",
@@ -71,7 +82,7 @@ pub(crate) async fn warn_of_unused_data(folder: &Path, url: &DatabaseUrl) {
         let folder = folder.display();
         eprintln!(
             "usher: database_url starts an empty installation, without the data in {folder}. To keep them, \
-             run `usher migrate --from-data-dir {folder}` on a new database"
+             run `usher migrate --from-data-dir {folder}` on a database that no service has used"
         );
     }
 }
@@ -100,13 +111,21 @@ fn require_stopped(folder: &Path) -> anyhow::Result<Vec<Option<SystemTime>>> {
 
 /// Opens a temporary copy of the databases, in the newest format. Even a reader would make SQLite write to the folder.
 ///
-/// The open files are deleted on return, so that a later crash leaves no personal data behind.
+/// The open files are deleted on return. If the process is killed before that, the next run deletes them.
 async fn open_snapshot(
     folder: &Path,
     mut settings: Settings,
 ) -> anyhow::Result<Vec<(Tables, Database)>> {
+    let source = File::open(folder)?;
+    let is_busy = matches!(source.try_lock(), Err(TryLockError::WouldBlock));
+    ensure!(!is_busy, "another command is copying {}", folder.display());
+    let metadata = source.metadata()?;
+    let name = format!("usher-copy-{}-{}", metadata.dev(), metadata.ino());
+    // If it stays, the creation fails.
+    let _ = fs::remove_dir_all(std::env::temp_dir().join(&name));
     let private = Permissions::from_mode(0o700);
-    let snapshot = tempfile::Builder::new().prefix("usher-copy-").permissions(private).tempdir();
+    let snapshot =
+        tempfile::Builder::new().prefix(&name).rand_bytes(0).permissions(private).tempdir();
     let snapshot = snapshot.context("set TMPDIR to a writable folder")?;
     for name in TABLES.iter().flat_map(file_names) {
         let from = folder.join(&name);

@@ -19,9 +19,9 @@ const BATCH_BYTES: i64 = 4 << 20;
 pub(super) struct Table<'a> {
     source: &'a Connection,
     target: &'a Connection,
-    name: String,
+    pub name: String,
     /// The name with its schema.
-    path: String,
+    pub path: String,
     columns: Vec<Column>,
     batch_rows: i64,
 }

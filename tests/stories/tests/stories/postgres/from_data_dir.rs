@@ -3,6 +3,7 @@
 use std::{
     collections::BTreeMap,
     fs,
+    os::unix::fs::MetadataExt as _,
     path::{Path, PathBuf},
 };
 
@@ -99,14 +100,25 @@ async fn the_example_moves_to_five_services() {
     assert!(fs::metadata(data.join("organisation.db-wal")).unwrap().len() > 0);
     let before = contents(&data);
 
-    let fault = [("USHER_DATABASE_URL", url.as_str()), ("FAULT_ABORT", "after-service-copy:3")];
+    let source = data.metadata().unwrap();
+    let leftover = folder.join(format!("usher-copy-{}-{}", source.dev(), source.ino()));
+    fs::create_dir(&leftover).unwrap();
+    fs::write(leftover.join("identity.db"), "half a copy").unwrap();
+    let fault = [
+        ("TMPDIR", folder.to_str().unwrap()),
+        ("USHER_DATABASE_URL", url.as_str()),
+        ("FAULT_ABORT", "after-service-copy:3"),
+    ];
     let crashed = Process::run(&copy, &fault, "").await;
     assert_eq!(crashed.status.code(), None, "{crashed:?}");
+    assert!(!leftover.exists());
     let (is_ok, output) = run(&[&copy[..], &["--dry-run"]].concat(), &url).await;
     assert!(is_ok && output.contains("would be copied"), "{output}");
     let mut early = Process::start(folder, "early", &["serve", "notification"], &settings(&url));
     until_logged(&mut early, "not up to date").await;
     drop(early);
+    let (is_ok, output) = run(&["migrate"], &url).await;
+    assert!(is_ok, "{output}");
 
     let key = fs::read_to_string(data.join("secret.key")).unwrap();
     for _ in 0..2 {
