@@ -14,17 +14,20 @@ const MAX_CLIENT_ID_LENGTH: usize = 100;
 
 /// Parses a client ID, and returns the identifier of its application.
 ///
-/// A UUID is that identifier. A text such as `shop-web` is hashed to a UUIDv8, so no service needs a lookup, and the
+/// A UUID with hyphens is that identifier. Any other text is hashed to a UUIDv8, so no service needs a lookup, and the
 /// text is as unique as the identifier. Stored applications depend on this hash, so it must never change.
 pub fn parse_client_id(text: &str) -> Result<Uuid, Malformed> {
-    if Uuid::try_parse(&text.to_ascii_lowercase()).is_ok() {
-        return parse_id(text);
+    if let Ok(id) = parse_id(text) {
+        return Ok(id);
     }
     let fits = text.len() <= MAX_CLIENT_ID_LENGTH
         && text.starts_with(|c: char| c.is_ascii_alphanumeric())
-        && text.bytes().all(|b| b.is_ascii_alphanumeric() || b"-._:/@".contains(&b));
+        && !text.ends_with(' ')
+        && text.bytes().all(|b| b.is_ascii_alphanumeric() || b" -._:/@".contains(&b));
     if !fits {
-        return Err(Malformed("a letter or digit, then up to 99 letters, digits and -._:/@"));
+        return Err(Malformed(
+            "a letter or digit, then up to 99 letters, digits, inner spaces and -._:/@",
+        ));
     }
     if text.eq_ignore_ascii_case(OWN_AUDIENCE) {
         return Err(Malformed("a client ID other than usher, which names Usher's own API"));
@@ -48,8 +51,7 @@ mod tests {
 
     #[test]
     fn reserved_and_malformed_client_ids_are_refused() {
-        for text in
-            ["", "usher", "Usher", "-a", "a b", "a+b", "a%41", "a\n", "aß", &"a".repeat(101)]
+        for text in ["", "usher", "Usher", "-a", "a ", "a+b", "a%41", "a\n", "aß", &"a".repeat(101)]
         {
             assert!(parse_client_id(text).is_err(), "{text}");
         }
@@ -59,12 +61,11 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..Default::default() })]
 
         #[test]
-        fn a_uuid_is_a_client_id_only_in_its_usual_form(number in any::<u128>()) {
+        fn only_the_usual_form_of_a_uuid_is_the_identifier(number in any::<u128>()) {
             let id = Uuid::from_u128(number);
             prop_assert_eq!(parse_client_id(&id.to_string()), Ok(id));
-            for text in [id.simple().to_string(), id.braced().to_string(), id.urn().to_string()] {
-                prop_assert!(parse_client_id(&text).is_err());
-                prop_assert!(parse_client_id(&text.to_uppercase()).is_err());
+            for text in [id.simple().to_string(), id.urn().to_string()] {
+                prop_assert!(parse_client_id(&text).is_ok_and(|it| it != id));
             }
         }
 

@@ -101,10 +101,10 @@ pub(super) async fn find_by_client_id(
     identity: &Identity,
     request: GetClientRequest,
 ) -> Result<Option<Client>, Error> {
-    let client_id = parse_id(&request.client_id)
-        .map_or_else(|_| request.client_id.clone(), |id| id.to_string());
+    let client_id = request.client_id.clone();
     let client = find(identity, request).await?;
-    Ok(client.filter(|it| it.client_id() == client_id))
+    // Only a UUID can differ in case here: a text in another case has another identifier.
+    Ok(client.filter(|it| it.client_id().eq_ignore_ascii_case(&client_id)))
 }
 
 /// Reads the access that the person of a sign-in has now. The client has only the fields of `access_only`.

@@ -48,12 +48,14 @@ async fn serve(keycloak: Router) -> Realm {
     raw.set("keycloak_group", "/trusts");
     for (names, value) in [
         (&["identity_url", "organisation_url"][..], url),
-        (&["keycloak_application", "keycloak_role_client"], ID.to_owned()),
+        (&["keycloak_application"], "staff-wiki".to_owned()),
+        (&["keycloak_role_client"], ID.to_owned()),
         (&["service_secret", "keycloak_client_secret", "keycloak_callback_secret"], "s".repeat(40)),
     ] {
         names.iter().for_each(|name| raw.set(name, &value));
     }
     let settings = Settings::parse(&raw, ProcessKind::Keycloak).unwrap();
+    assert_eq!(Ok(settings.keycloak_application), kernel::parse_client_id("staff-wiki"));
     Realm::new(Arc::new(settings), Clock::System)
 }
 

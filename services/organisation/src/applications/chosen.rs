@@ -7,7 +7,7 @@ use api::{
     organisation::v1::CreateApplicationRequest,
 };
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_client_id, parse_id};
+use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_client_id};
 use sea_orm::entity::prelude::*;
 use tonic::Code;
 
@@ -27,7 +27,7 @@ pub(super) const NEVER_USED: Malformed =
 pub(super) struct Chosen {
     /// The identifier that follows from the client ID.
     pub id: Option<Uuid>,
-    /// The client ID, unless it is a UUID.
+    /// The client ID, unless Usher writes the identifier in the same way. Clients compare `aud` as text.
     pub client_id: Option<String>,
     pub client_secret: Option<String>,
     pub callback_secret: Option<[u8; 32]>,
@@ -42,7 +42,7 @@ impl Chosen {
         let id = fields.read_optional("client_id", client_id, parse_client_id).flatten();
         Self {
             id,
-            client_id: (id.is_some() && parse_id(client_id).is_err()).then(|| client_id.clone()),
+            client_id: id.filter(|id| id.to_string() != *client_id).map(|_| client_id.clone()),
             client_secret: fields
                 .read_optional("client_secret", client_secret, parse_chosen_secret)
                 .flatten(),

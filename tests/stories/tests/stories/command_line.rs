@@ -97,6 +97,10 @@ async fn every_command_takes_names_and_addresses() {
     let [hillside, oakwood] = usher.create_trust().await;
     platform.member(&owner, &hillside, MARY, "user").await;
     let api = usher.id("applications create --organisation NT-1 --name 'Payroll API'").await;
+    let shop = usher
+        .id("applications create --organisation NT-1 --name Shop --client-id urn:till.web")
+        .await;
+    assert_eq!(usher.id("applications show urn:till.web").await, shop);
     let create = "applications create --organisation NT-1 --redirect-url https://example.com/in --name Payroll";
     let created = usher.json(&format!("{create} --api-application 'Payroll API'")).await;
     assert_eq!(created["api_application_id"], api);

@@ -6,15 +6,16 @@ use crate::{openid::logout_token, testing::violations};
 testkit::on_both_databases!(
     a_text_client_id_names_the_client_from_sign_in_to_logout,
     a_text_client_id_is_an_audience_but_no_service_account,
+    each_form_of_client_id_is_the_audience_unchanged,
 );
 
 const WEB: &str = "shop-web";
 const API: &str = "https://shop.example/api";
 
 /// Adds a front end and its API, both with the secret of the portal. Returns the identifier of the front end.
-fn register(scene: &Scene) -> Uuid {
+fn register(scene: &Scene, web: &str) -> Uuid {
     let mut state = scene.fixture.organisations();
-    for client_id in [WEB, API] {
+    for client_id in [web, API] {
         let mut client = state.clients[PORTAL].clone();
         client.application = Application {
             id: parse_client_id(client_id).unwrap().to_string(),
@@ -26,7 +27,7 @@ fn register(scene: &Scene) -> Uuid {
         };
         state.clients.insert(client.application.id.clone(), client);
     }
-    parse_client_id(WEB).unwrap()
+    parse_client_id(web).unwrap()
 }
 
 fn secret() -> String {
@@ -44,7 +45,7 @@ async fn introspect(scene: &Scene, client_id: &str, token: &str) -> IntrospectTo
 
 async fn a_text_client_id_names_the_client_from_sign_in_to_logout(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let id = register(&scene);
+    let id = register(&scene, WEB);
     let code = scene.code(AuthoriseRequest { client_id: WEB.to_owned(), ..request() }).await;
     let by =
         |client_id: &str| IssueTokensRequest { client_id: client_id.to_owned(), ..exchange(&code) };
@@ -84,7 +85,7 @@ async fn a_text_client_id_names_the_client_from_sign_in_to_logout(test_infra: Te
 
 async fn a_text_client_id_is_an_audience_but_no_service_account(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    register(&scene);
+    register(&scene, WEB);
     let mut accounts = scene.person().await.service_accounts();
     let named =
         |name: &str| CreateServiceAccountRequest { name: name.to_owned(), ..Default::default() };
@@ -105,4 +106,20 @@ async fn a_text_client_id_is_an_audience_but_no_service_account(test_infra: Test
     assert_eq!(scene.verify_as("at+jwt", &token).await["aud"], API);
     assert!(introspect(&scene, API, &token).await.active);
     assert!(!introspect(&scene, WEB, &token).await.active);
+}
+
+async fn each_form_of_client_id_is_the_audience_unchanged(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    for text in [
+        "https://shop.example:8443/web",
+        "Shop Web",
+        "5b0c6f0e8d0a4d0f9a530e7c1c1f6a07",
+        "5B0C6F0E-8D0A-4D0F-9A53-0E7C1C1F6A07",
+    ] {
+        register(&scene, text);
+        let code = scene.code(AuthoriseRequest { client_id: text.to_owned(), ..request() }).await;
+        let grant = IssueTokensRequest { client_id: text.to_owned(), ..exchange(&code) };
+        let tokens = scene.issue(grant).await.unwrap();
+        assert_eq!(scene.verify(&tokens.id_token).await["aud"], text);
+    }
 }

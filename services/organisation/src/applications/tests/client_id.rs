@@ -30,6 +30,16 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
     let found = tenant.applications().list_applications(search).await.unwrap().into_inner();
     assert_eq!(Vec::from_iter(found.applications.iter().map(|it| &it.id)), [&api.id]);
 
+    for text in [
+        "https://shop.example:8443/web",
+        "Shop Web",
+        "5b0c6f0e8d0a4d0f9a530e7c1c1f6a07",
+        "5B0C6F0E-8D0A-4D0F-9A53-0E7C1C1F6A07",
+    ] {
+        let created = operator.create_application(named(&root, text)).await.unwrap();
+        assert_eq!(created.into_inner().application.unwrap().client_id, text);
+    }
+
     let removal = RemoveApplicationRequest { id: api.id.clone(), ..Default::default() };
     tenant.applications().remove_application(removal).await.unwrap();
     for taken in ["shop-web", "shop-api", "nightly", "usher", &api.id] {
