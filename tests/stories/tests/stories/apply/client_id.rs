@@ -34,8 +34,10 @@ async fn a_file_and_the_form_keep_a_client_id() {
         assert!(output.contains(error), "{output}");
     }
 
+    let second_owner = "ada@example.com";
+    platform.member(&owner, &kernel::Uuid::nil().to_string(), second_owner, "owner").await;
     let browser = platform.anonymous();
-    let cookie = browser.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let cookie = browser.sign_in_at_the_page(second_owner, PASSWORD).await;
     let url =
         browser.url(&format!("/organisations/{}/applications/new", ids["organisations.mill"]));
     let form = [
@@ -52,4 +54,16 @@ async fn a_file_and_the_form_keep_a_client_id() {
         "{MILL}[applications.till]\norganisation = 'mill'\nclient_id = 'mill-till'"
     ));
     assert!(pipeline.expect(0, &[]).await.contains("1 to adopt"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_changed_secret_without_a_version_is_not_in_force() {
+    let platform = embedded().await;
+    let file = MILL.replace("public = true", "client_secret = { env = 'SHOP_SECRET' }");
+    let mut pipeline = Pipeline::new(&platform, &file);
+    pipeline.expect(0, &[]).await;
+    pipeline.variables.push((SHOP_SECRET.0, format!("{}+", SHOP_SECRET.1)));
+    let plan = pipeline.expect(0, &[]).await;
+    assert!(plan.contains("not in force"), "{plan}");
 }

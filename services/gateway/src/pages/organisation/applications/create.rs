@@ -1,5 +1,6 @@
 use api::organisation::v1::{
     Application, ApplicationRegistration, CreateApplicationRequest, CreateApplicationResponse,
+    ListSubjectPermissionsRequest,
 };
 use askama::Template;
 use axum::{
@@ -7,14 +8,15 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use kernel::Permission;
+use kernel::{Permission, Uuid};
+use service::Auth;
 
 use super::{ApplicationForm, audience, has_rare_error, lines, list_possible_apis};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     translate_with,
-    web::{FormErrors, SignedIn, Submitted, page, request_context::user},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]
@@ -26,6 +28,7 @@ struct New {
     public: bool,
     /// Empty if Usher generates it.
     client_id: String,
+    offers_client_id: bool,
     /// The applications that can be its API.
     others: Vec<Application>,
     /// Sent with the form, so that a second click creates no second application.
@@ -33,9 +36,15 @@ struct New {
     errors: FormErrors,
 }
 
-/// Returns true if the form asks for a client ID.
-fn offers_client_id() -> bool {
-    user().is_some_and(|user| user.is_platform_owner)
+/// Returns true if the person has the role of an owner at the platform. No permission lets them choose a client ID.
+async fn owns_platform(gateway: &Gateway, person: Auth) -> bool {
+    let request = ListSubjectPermissionsRequest {
+        subject_id: String::new(),
+        organisation_id: Uuid::nil().to_string(),
+    };
+    let answer = gateway.permissions(person).list_subject_permissions(request).await;
+    let held = answer.map(|it| it.into_inner().permissions).unwrap_or_default();
+    held.into_iter().filter_map(|it| it.grounds).any(|it| it.role == "owner")
 }
 
 /// The page that shows new secrets of an application. Nobody can see them again.
@@ -75,7 +84,9 @@ pub(super) async fn show(
     };
     let errors = FormErrors::default();
     let client_id = String::new();
-    let content = New { tabs, typed, public: false, client_id, others, request_id, errors };
+    let offers_client_id = owns_platform(&gateway, person).await;
+    let content =
+        New { tabs, typed, public: false, client_id, offers_client_id, others, request_id, errors };
     Ok(page(StatusCode::OK, content))
 }
 
@@ -148,5 +159,9 @@ pub(super) async fn create(
     })?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(errors.status(), New { tabs, typed, public, client_id, others, request_id, errors }))
+    let offers_client_id = owns_platform(&gateway, person).await;
+    Ok(page(
+        errors.status(),
+        New { tabs, typed, public, client_id, offers_client_id, others, request_id, errors },
+    ))
 }
