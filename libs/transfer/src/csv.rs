@@ -107,7 +107,11 @@ impl Cells<'_> {
         for field in ["suspended", "active"] {
             for (name, value) in self.values(field) {
                 is_suspended |= match value.to_ascii_lowercase().as_str() {
-                    "active" | "enabled" => false,
+                    // In a column such as `ban`, these words would mean the opposite.
+                    "active" | "enabled" if field == "active" => false,
+                    "active" | "enabled" => {
+                        return Err("this status needs --column active=HEADER".to_owned());
+                    }
                     "inactive" | "disabled" | "suspended" | "blocked" | "banned" | "locked"
                     | "deleted" => true,
                     _ => {
@@ -171,7 +175,12 @@ impl Cells<'_> {
     }
 
     fn list(&self, field: &'static str) -> Vec<String> {
-        let names = self.values(field).flat_map(|(_, value)| value.split(';')).map(str::trim);
+        let names = self
+            .header
+            .columns(field)
+            .iter()
+            .flat_map(|it| self.cells[*it].split(';'))
+            .map(str::trim);
         names.filter(|name| !name.is_empty()).map(str::to_owned).collect()
     }
 }

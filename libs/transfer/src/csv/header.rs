@@ -58,6 +58,8 @@ pub(super) struct Header {
 
 impl Header {
     /// Reads up to the first row that names the subject and the address, and sets the table's separator.
+    ///
+    /// The search of `sheet` weighs the contents of rows. Here people have written those, and a header assigns passwords.
     pub fn find(
         table: &mut Table,
         input: &Input,
@@ -77,6 +79,7 @@ impl Header {
             }
             for separator in SEPARATORS {
                 table.separator = separator as u8;
+                table.is_padded = line.bytes.windows(2).any(|it| it == [separator as u8, b' ']);
                 let header = Self::of(table.row(&line, None)?.unwrap_or_default(), &input.columns);
                 if header.columns("subject").is_empty() || header.columns("email").is_empty() {
                     continue;

@@ -16,6 +16,8 @@ pub(super) struct Table<'a> {
     /// Lines that were read ahead, to detect the encoding or to find the end of a stray quote.
     unread: VecDeque<Line>,
     pub separator: u8,
+    /// True if the header has a space after a separator. Otherwise, a quote after spaces is part of the text.
+    pub is_padded: bool,
     /// `None` means UTF-8.
     pub encoding: Option<Encoding>,
     chosen_encoding: Option<Encoding>,
@@ -30,6 +32,7 @@ impl<'a> Table<'a> {
             lines,
             unread: VecDeque::new(),
             separator: b',',
+            is_padded: false,
             encoding: None,
             chosen_encoding: input.encoding,
         })
@@ -95,7 +98,11 @@ impl<'a> Table<'a> {
             let is_closed = first.quotes.is_multiple_of(2);
             return if is_closed { Ok(Err(TOO_LONG.to_owned())) } else { Err(endless()) };
         }
-        let mut splitter = Splitter { separator: self.separator, ..Splitter::default() };
+        let mut splitter = Splitter {
+            separator: self.separator,
+            is_padded: self.is_padded,
+            ..Splitter::default()
+        };
         splitter.feed(&first.bytes);
         let mut later = Vec::new();
         while splitter.state == State::Quoted && columns.is_some() {
@@ -137,6 +144,7 @@ impl<'a> Table<'a> {
 #[derive(Default)]
 struct Splitter {
     separator: u8,
+    is_padded: bool,
     cells: Vec<Vec<u8>>,
     cell: Vec<u8>,
     state: State,
@@ -157,9 +165,8 @@ impl Splitter {
         for &byte in bytes {
             match (self.state, byte) {
                 (State::Plain | State::Closed, _) if byte == self.separator => self.end_cell(),
-                (State::Plain, b'"') if self.cell.trim_ascii_end().is_empty() => {
-                    self.state = State::Quoted
-                }
+                (State::Plain, b' ') if self.is_padded && self.cell.is_empty() => {}
+                (State::Plain, b'"') if self.cell.is_empty() => self.state = State::Quoted,
                 (State::Quoted, b'"') => self.state = State::Closed,
                 (State::Closed, b'"') => {
                     self.cell.push(byte);
@@ -172,7 +179,7 @@ impl Splitter {
     }
 
     fn end_cell(&mut self) {
-        if self.state == State::Plain && matches!(self.cell.trim_ascii(), b"NULL" | b"\\N") {
+        if self.state == State::Plain && matches!(&self.cell[..], b"NULL" | b"null" | b"\\N") {
             self.cell.clear();
         }
         self.cells.push(std::mem::take(&mut self.cell));

@@ -243,3 +243,18 @@ fn unknown_columns_are_listed_and_never_guessed() {
     );
     assert_eq!(rows[0].losses, [UNREADABLE_CREATION]);
 }
+
+#[test]
+fn quotes_after_a_space_and_names_like_null_are_text() {
+    let rows = rows("subject,email,display_name,groups\n1,a@x, \"Ada\" L,Null\n2,b@x,null,null");
+    assert_eq!(person(&rows[0]).display_name, "\"Ada\" L");
+    assert!(rows[0].losses.concat().contains("Null"));
+    assert!(person(&rows[1]).display_name.is_empty() && rows[1].losses.is_empty());
+}
+
+#[test]
+fn an_active_ban_is_no_active_account() {
+    assert!(rows_with("id,email,ban\n1,a@x,active", "suspended=ban").unwrap()[0].record.is_err());
+    let rows = rows_with("id,email,status\n1,a@x,active\n2,b@x,banned", "active=status").unwrap();
+    assert!(!person(&rows[0]).suspended && person(&rows[1]).suspended);
+}
