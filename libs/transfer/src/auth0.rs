@@ -25,14 +25,14 @@ pub(crate) fn read(
     mut mapping: Mapping,
     emit: Emit,
 ) -> Result<Vec<String>, Stop> {
-    let mut lines = Lines::open(path)?;
+    let mut lines = Lines::open_seekable(path)?;
     let mut hashes = hashes.map(|path| Hashes::index(path, emit)).transpose()?;
     let mut warnings = Vec::new();
-    let duplicates = if path.is_file() {
-        Duplicates::find(path, &mut hashes)?
+    let duplicates = if lines.rewind().is_ok() {
+        Duplicates::find(&mut lines, &mut hashes)?
     } else {
         warnings.push(
-            "a pipe is read only once, so the first of two rows with one address wins".to_owned(),
+            "TMPDIR is not writable, so the first of two rows with one address wins".to_owned(),
         );
         Duplicates::default()
     };
@@ -191,7 +191,7 @@ impl Profile {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Login {
-    #[serde(rename = "_id")]
+    #[serde(rename = "_id", alias = "_ID")]
     id: Value,
     alt_id: Option<String>,
     #[serde(rename = "passwordHash")]
@@ -236,7 +236,7 @@ struct Entry {
 
 impl<'a> Hashes<'a> {
     fn index(path: &'a Path, emit: Emit) -> Result<Self, Stop> {
-        let mut lines = Lines::open(path)?;
+        let mut lines = Lines::open_seekable(path)?;
         let hasher = RandomState::new();
         let mut entries = Vec::new();
         while let Some(line) = lines.read_json()? {

@@ -30,6 +30,8 @@ pub(crate) struct Lines<'a> {
     pub reader: BufReader<Source>,
     number: usize,
     offset: u64,
+    /// The offset behind the byte order mark.
+    start: u64,
     /// LF, or CR if the first line ends with only that.
     line_end: u8,
     /// True if the file begins as a JSON array, or as an object of several lines.
@@ -42,8 +44,17 @@ pub(crate) struct Lines<'a> {
 impl<'a> Lines<'a> {
     /// Opens a file behind its byte order mark.
     pub fn open(path: &'a Path) -> Result<Self, ReadError> {
+        Self::new(path, Source::open(path))
+    }
+
+    /// Opens a file for [`Self::rewind`] and [`Self::read_again`].
+    pub fn open_seekable(path: &'a Path) -> Result<Self, ReadError> {
+        Self::new(path, Source::open_seekable(path))
+    }
+
+    fn new(path: &'a Path, source: io::Result<BufReader<Source>>) -> Result<Self, ReadError> {
         let failed = |error: io::Error| ReadError::in_file(path, error);
-        let mut reader = Source::open(path).map_err(failed)?;
+        let mut reader = source.map_err(failed)?;
         let start = reader.fill_buf().map_err(failed)?;
         let skipped = if start.starts_with(BOM) { BOM.len() } else { 0 };
         let start = start[skipped..].trim_ascii_start();
@@ -60,6 +71,7 @@ impl<'a> Lines<'a> {
             reader,
             number: 0,
             offset,
+            start: offset,
             line_end,
             is_document,
             is_in_array: false,
@@ -160,6 +172,15 @@ impl<'a> Lines<'a> {
                 return Ok(Some(Line { number: self.number, offset, bytes, quotes }));
             }
         }
+    }
+
+    /// Goes back to the first row.
+    pub fn rewind(&mut self) -> Result<(), ReadError> {
+        let sought = self.reader.seek(SeekFrom::Start(self.start));
+        self.offset = sought.map_err(|error| ReadError::in_file(self.path, error))?;
+        self.number = 0;
+        self.objects = 0;
+        Ok(())
     }
 
     /// Returns the bytes of the JSON row that was read at this offset before.

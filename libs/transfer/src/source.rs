@@ -34,6 +34,22 @@ impl Source {
             encoding.filter(|it| *it != UTF_8).map(|it| it.new_decoder_without_bom_handling());
         Ok(BufReader::new(Self { file, utf_16, is_unicode: encoding.is_some() }))
     }
+
+    /// Opens a file to read it several times. A pipe or UTF-16 is copied, if there is a folder for temporary files.
+    ///
+    /// The copy has no name, so it ends with the process.
+    pub fn open_seekable(path: &Path) -> io::Result<BufReader<Self>> {
+        let mut source = Self::open(path)?;
+        if source.rewind().is_err()
+            && let Ok(mut copy) = tempfile::tempfile()
+        {
+            io::copy(&mut source, &mut copy)?;
+            copy.rewind()?;
+            source.get_mut().file = BufReader::new(copy);
+            source.get_mut().utf_16 = None;
+        }
+        Ok(source)
+    }
 }
 
 impl Read for Source {

@@ -5,7 +5,6 @@
 use std::{
     collections::HashMap,
     hash::{BuildHasher, RandomState},
-    path::Path,
 };
 
 use kernel::EmailAddress;
@@ -31,11 +30,10 @@ struct Candidate {
 }
 
 impl Duplicates {
-    /// Reads the file with 8 bytes of memory for each profile, and once more if an address repeats.
-    pub fn find(path: &Path, hashes: &mut Option<Hashes>) -> Result<Self, ReadError> {
+    /// Reads the file with 8 bytes of memory for each profile, and once more if an address repeats. Rewinds it.
+    pub fn find(lines: &mut Lines, hashes: &mut Option<Hashes>) -> Result<Self, ReadError> {
         let hasher = RandomState::new();
         let mut keys = Vec::new();
-        let mut lines = Lines::open(path)?;
         while let Some(line) = lines.read_json()? {
             let profile = json::parse::<Profile>(&line.bytes, &mut Vec::new()).unwrap_or_default();
             let email = match profile.email.filter(|it| !it.is_empty()) {
@@ -49,7 +47,7 @@ impl Duplicates {
         keys.sort_unstable();
         let repeated = Vec::from_iter(keys.windows(2).filter(|it| it[0] == it[1]).map(|it| it[0]));
         let mut by_email = HashMap::<EmailAddress, Vec<Candidate>>::new();
-        let mut lines = Lines::open(path)?;
+        lines.rewind()?;
         while !repeated.is_empty()
             && let Some(line) = lines.read_json()?
         {
@@ -69,6 +67,7 @@ impl Duplicates {
                 });
             }
         }
+        lines.rewind()?;
         for candidates in by_email.values_mut() {
             candidates.sort_by_key(|it| (!it.is_verified, !it.has_password));
         }

@@ -28,7 +28,7 @@ fn hashes_join_by_their_identifier() {
         json!({"user_id": "auth0|1", "email": "d@x"}),
     ];
     let hashes = [
-        json!({"_id": {"$oid": "3"}, "passwordHash": "C", "email": "other@x", "email_verified": true}),
+        json!({"_ID": {"$oid": "3"}, "passwordHash": "C", "email": "other@x", "email_verified": true}),
         json!({"_id": {"$oid": "2"}, "passwordHash": "B",
             "identifiers": [{"type": "email", "value": "b@x", "verified": true}]}),
         json!({"_id": {"$oid": "1"}, "alt_id": "euclid", "passwordHash": "A"}),
@@ -133,4 +133,22 @@ fn of_two_rows_the_verified_one_with_a_password_wins() {
         let rows = run("multifactor", json!(["guardian"]), true);
         assert!(person(&rows[0]).lost_factors.concat().contains("google|2"));
     }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_pipe_and_hashes_in_utf_16_lose_no_password() {
+    use std::{io::Write as _, os::fd::AsRawFd as _};
+
+    let (reader, mut writer) = std::io::pipe().unwrap();
+    for id in ["google|2", "auth0|1"] {
+        writeln!(writer, "{}", json!({"user_id": id, "email": "dora@example.com"})).unwrap();
+    }
+    drop(writer);
+    let hashes = format!("\u{feff}{}", json!({"alt_id": "1", "passwordHash": "A"}));
+    let folder = Folder::new();
+    folder.write("hashes", Vec::from_iter(hashes.encode_utf16().flat_map(u16::to_le_bytes)));
+    let rows = folder.read(Format::Auth0, &format!("/dev/fd/{}", reader.as_raw_fd())).unwrap();
+    assert!(rows[0].record.is_err());
+    assert_eq!(person(&rows[1]).password_hash.0, "A");
 }
