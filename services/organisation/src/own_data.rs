@@ -1,6 +1,6 @@
 //! The parts of a person's download that no other list gives them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use api::{
     identity::v1::{
@@ -86,6 +86,9 @@ fn was_sent_to(addresses: &[HeldAddress]) -> Condition {
 }
 
 /// Keeps the invitations whose account was removed unused, unless somebody else has taken it over.
+///
+/// An account that the person has not taken over may have been meant for an earlier holder of the address. So the
+/// texts about its invitee are withheld.
 async fn of_unused_accounts(
     service: &Organisations,
     person: Uuid,
@@ -94,7 +97,7 @@ async fn of_unused_accounts(
     let of_peer = |status| Error::Peer(Box::new(status));
     let person = person.to_string();
     let invitees = BTreeSet::from_iter(rows.iter().map(|(row, _)| row.invitee_id.to_string()));
-    let mut unused = BTreeSet::new();
+    let mut successors = BTreeMap::new();
     for ids in Vec::from_iter(invitees).chunks(USERS_PER_CALL) {
         let auth = service.peers.own().await.map_err(of_peer)?;
         let mut users = UserServiceClient::new(service.peers.identity(auth));
@@ -105,11 +108,22 @@ async fn of_unused_accounts(
         {
             let is_unused = user.status() == UserStatus::Disposed && !user.erased;
             if is_unused && (user.replaced_by_id.is_empty() || user.replaced_by_id == person) {
-                unused.insert(user.id);
+                successors.insert(user.id, user.replaced_by_id);
             }
         }
     }
-    rows.retain(|(row, _)| unused.contains(&row.invitee_id.to_string()));
+    rows.retain_mut(|(row, _)| {
+        let Some(successor) = successors.get(&row.invitee_id.to_string()) else { return false };
+        if *successor != person {
+            row.display_name.clear();
+            row.first_name.clear();
+            row.last_name.clear();
+            row.institution.clear();
+            row.phone.clear();
+            row.personal_message.clear();
+        }
+        true
+    });
     Ok(rows)
 }
 

@@ -10,11 +10,14 @@ The tables list the columns that hold personal data, whether [*Download my data*
 has them, and what [erasure](../admin/erasure.md) does within two hours. A period such as `audit_retention` is a [setting](settings.md).
 
 Other rows name a person only by their account's identifier, with times, states, roles and languages. These can outlive \
-an erasure. A suppression stays as a keyed hash, so that the address still gets no email. Conflicts and refused SCIM \
-requests under a former address stay for their period, because they may concern its next holder.
+an erasure. A suppression stays as a keyed hash, so that the address still gets no email.
+
+An invitation whose unused account was removed may have been for an earlier holder of the address. The download has \
+it without names, institution, phone and message.
 
 Erasure does not reach backups, sent emails or the copies that applications keep. Nor does it search texts about \
-something else: a message to another invitee, a template, a reply-to address, a key of `usher apply`, or the name of \
+something else, even if the person wrote them: a message to another invitee, the reason for deciding another \
+person's request, a template, a reply-to address, a key of `usher apply`, or the name of \
 an organisation, group or file.
 ";
 

@@ -6,13 +6,13 @@ use std::{
 };
 
 use regex::Regex;
-use serde_json::json;
+use serde_json::{Value, json};
 use stories::PASSWORD;
 use testkit::{columns::Dump, eventually};
 
 use super::{
     declaration::{entries, personal},
-    routes::{BOUNCED, ENROLLED, MARKERS, PROVISIONED, Site},
+    routes::{BOUNCED, DISPOSED, ENROLLED, MARKERS, PROVISIONED, Site},
 };
 use crate::openid::scene::{ADA, Scene};
 
@@ -98,23 +98,33 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     assert_eq!(find_remains(&site, &before).await, [""; 0]);
 }
 
-/// The next holder of an address gets nothing that was sent to the previous one.
-async fn the_download_has_nothing_of_the_previous_holder(site: Site) {
-    let Scene { platform, owner, .. } = &site.scene;
+/// The next holder of an address learns nothing about the previous one, enrolled or not.
+async fn the_download_has_nothing_of_the_previous_holder(mut site: Site) {
     site.confirm_address(ADA, "moved@example.com", false).await;
     // Releases up to 0.3.0 do not record when an address was given up.
     site.execute("identity", "DELETE FROM former_addresses").await;
-    let club = owner.create_organisation("Chess Club", None).await;
-    owner.invite(&club, ADA, "user").await;
+    let club = site.scene.owner.create_organisation("Chess Club", None).await;
+    assert_eq!(download_of_next_holder(&site, &club, ADA).await["earlier_invitations"], json!([]));
+
+    Box::pin(site.disposed_invitee()).await;
+    let file = download_of_next_holder(&site, &club, DISPOSED).await;
+    assert_eq!(file["earlier_invitations"][0]["email"], DISPOSED);
+    let file = file.to_string();
+    assert!(!file.contains("PlantedDisposed") && !file.contains("2079460456"), "{file}");
+}
+
+async fn download_of_next_holder(site: &Site, club: &str, email: &str) -> Value {
+    let Scene { platform, owner, .. } = &site.scene;
+    owner.invite(club, email, "user").await;
     let link = eventually("the next holder's link", async || {
-        let mails = platform.texts_mailed_to(ADA).await;
+        let mails = platform.texts_mailed_to(email).await;
         let mail = mails.iter().find(|it| it.contains("Chess Club"))?;
         mail.split_whitespace().find(|it| it.starts_with("http")).map(String::from)
     })
     .await;
     assert_eq!(owner.enrol(&link, "Ada King", PASSWORD).await.0, 200);
-    let next = platform.anonymous().sign_in(ADA, PASSWORD).await;
-    assert_eq!(next.get("/api/me/data").await.expect(200)["earlier_invitations"], json!([]));
+    let next = platform.anonymous().sign_in(email, PASSWORD).await;
+    next.get("/api/me/data").await.expect(200)
 }
 
 /// Lets the erasures finish, and reports the columns that should have been cleared.

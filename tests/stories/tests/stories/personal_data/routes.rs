@@ -32,6 +32,7 @@ pub const MARKERS: [&str; 5] = ["planted", "2079460123", "2079460456", IP, "chat
 pub const ENROLLED: &str = "plantedenrolled@example.com";
 pub const PROVISIONED: &str = "plantedprovisioned@staff.example";
 pub const BOUNCED: &str = "plantedbounced@example.com";
+pub const DISPOSED: &str = "planteddisposed@example.com";
 const IP: &str = "203.0.113.77";
 
 /// A platform without markers. Its member Ada is a bystander.
@@ -199,12 +200,11 @@ impl Site {
     /// Invites a person, and lets time pass until their unused account is removed. Returns its identifier.
     pub async fn disposed_invitee(&mut self) -> String {
         self.scene.owner = self.scene.platform.owner().await;
-        let email = "planteddisposed@example.com";
-        let invitation = self.invite(email, "Disposed").await;
+        let invitation = self.invite(DISPOSED, "Disposed").await;
         let Scene { platform, owner, .. } = &self.scene;
-        platform.link_mailed_to(email).await;
+        platform.link_mailed_to(DISPOSED).await;
         owner.set_state(&invitation, "revoked").await.expect(200);
-        let search = format!("/api/users?query={email}");
+        let search = format!("/api/users?query={DISPOSED}");
         let id = text(&owner.get(&search).await.expect(200)["users"][0]["id"]);
         let owner = eventually("the unused account is removed", async || {
             platform.clock.as_ref().expect("a clock").advance(Duration::hours(25));
