@@ -1,12 +1,6 @@
 //! `usher users import`.
 
-use std::{
-    collections::HashSet,
-    io::{self, IsTerminal as _},
-    mem,
-    ops::ControlFlow,
-    path::PathBuf,
-};
+use std::{collections::HashSet, mem, ops::ControlFlow, path::PathBuf};
 
 use anyhow::{anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
@@ -56,6 +50,9 @@ pub struct ImportOptions {
     /// In a dry run, ask for this person's password, and verify it against the file's hash.
     #[arg(long, value_name = "ADDRESS", requires = "dry_run", value_parser = EmailAddress::parse)]
     try_password: Option<EmailAddress>,
+    /// Print every refusal and warning, instead of counting equal ones.
+    #[arg(long)]
+    all_messages: bool,
     /// Print what would be refused or lost, without changing anything.
     #[arg(long)]
     dry_run: bool,
@@ -158,7 +155,7 @@ impl Import {
             accounts: identity::Importer::open(infra, source, *dry_run, *allow_lost_factors)
                 .await?,
             rights: organisation::Importer::open(infra, source, *dry_run).await?,
-            report: Report::new(!io::stdout().is_terminal()),
+            report: Report::new(options.all_messages),
             trial: options.try_password.clone().map(PasswordTrial::ask).transpose()?,
             has_meteor_hashes: options.meteor,
             entries: Vec::new(),

@@ -2,7 +2,7 @@
 
 use std::{
     collections::BTreeMap,
-    io::{self, Write as _},
+    io::{self, IsTerminal as _, Write as _},
 };
 
 use kernel::visible;
@@ -11,8 +11,10 @@ use transfer::{Entry, Outcome};
 /// The number of rows between two lines of progress.
 const PROGRESS_STEP: u64 = 10_000;
 
-/// The number of rows that are printed with the same message at a terminal.
-const PRINTED_REPEATS: u64 = 3;
+/// The number of rows that are printed with the same refusal at a terminal. A script gets every refused row.
+const PRINTED_REFUSALS: u64 = 10;
+/// The number of rows that are printed with the same warning.
+const PRINTED_WARNINGS: u64 = 3;
 /// The number of different texts that a tally keeps.
 const TALLIED_TEXTS: usize = 1_000;
 
@@ -30,7 +32,6 @@ pub(super) struct Report {
     with_losses: u64,
     /// The new accounts with an unverified address.
     unverified: u64,
-    /// Scripts need each row. A person at a terminal gets the count of equal messages.
     prints_all: bool,
     messages: Tally,
     unprinted: Tally,
@@ -51,8 +52,8 @@ impl Report {
         outcome: &Outcome,
         losses: &[String],
     ) -> io::Result<()> {
-        let mut print = |message: String| {
-            if !self.prints_all && self.messages.add(&message) > PRINTED_REPEATS {
+        let mut print = |message: String, limit: u64| {
+            if !self.prints_all && self.messages.add(&message) > limit {
                 self.unprinted.add(&message);
                 return Ok(());
             }
@@ -66,12 +67,15 @@ impl Report {
             Outcome::Unchanged => self.unchanged += 1,
             Outcome::Refused(reason) => {
                 self.refused += 1;
-                print(format!("refused: {reason}"))?;
+                let limit = if io::stdout().is_terminal() { PRINTED_REFUSALS } else { u64::MAX };
+                print(format!("refused: {reason}"), limit)?;
             }
         }
         if !losses.is_empty() {
             self.with_losses += 1;
-            losses.iter().try_for_each(|loss| print(format!("warning: {loss}")))?;
+            losses
+                .iter()
+                .try_for_each(|loss| print(format!("warning: {loss}"), PRINTED_WARNINGS))?;
         }
         if self.rows().is_multiple_of(PROGRESS_STEP) {
             eprintln!("{} rows…", self.rows());
@@ -96,7 +100,7 @@ impl Report {
 
     pub(super) fn print_summary(&self, is_dry_run: bool) -> io::Result<()> {
         let Self { created, updated, unchanged, refused, with_losses, unverified, .. } = self;
-        self.unprinted.print("further equal messages, which a file or a pipe would get");
+        self.unprinted.print("further equal messages, which --all-messages prints");
         self.without_password.print("new accounts without a password");
         self.without_factor.print("people who lose a second factor");
         if *unverified > 0 {
@@ -153,18 +157,4 @@ impl Tally {
 /// Replaces the characters with which a file could control the terminal.
 fn printable(text: &str) -> String {
     visible(text).replace(char::is_control, "\u{fffd}")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_terminal_gets_the_count_of_equal_messages() {
-        let mut report = Report::new(false);
-        for _ in 0..30 {
-            report.add("users:1", "", &Outcome::Created, &["a loss".to_owned()]).unwrap();
-        }
-        assert_eq!(report.unprinted.counts["warning: a loss"], 27);
-    }
 }

@@ -43,7 +43,7 @@ async fn a_dry_run_counts_losses_and_tries_a_password() {
     };
     let output = run("m@example.com").await.unwrap_err();
     for expected in [
-        "30 × ",
+        "27 × warning: password_hash is left out",
         "new accounts without a password: 31",
         "1 × the row has no hash",
         "people who lose a second factor: 1\n  1 × MFA without a TOTP secret",
@@ -51,8 +51,9 @@ async fn a_dry_run_counts_losses_and_tries_a_password() {
     ] {
         assert!(output.contains(expected), "{expected}:\n{output}");
     }
+    assert_eq!(output.matches("): warning: password_hash").count(), 3, "{output}");
 
-    let output = run("M@example.com --meteor").await.unwrap();
+    let output = run("M@example.com --meteor --all-messages").await.unwrap();
     assert!(output.contains("matches its hash"), "{output}");
     assert_eq!(output.matches("): warning: password_hash").count(), 30, "{output}");
     assert!(run("o@example.com").await.unwrap_err().contains("pepper"));
