@@ -180,6 +180,11 @@ impl Database {
         &self.custom_reader
     }
 
+    /// True if one statement can write several tables, with [`crate::cte`].
+    pub fn has_writable_ctes(&self) -> bool {
+        self.engine() == Engine::Postgres
+    }
+
     /// The connections for a single statement that writes.
     pub fn write(&self) -> &Connection {
         &self.writer
@@ -281,6 +286,8 @@ fn sqlite(
             .create_if_missing(true)
             .journal_mode(SqliteJournalMode::Wal)
             .synchronous(synchronous)
+            // Otherwise erased personal data stays readable in the file's free space.
+            .pragma("secure_delete", "ON")
             .busy_timeout(Duration::from_secs(5));
         pragmas.iter().fold(options, |options, (name, value)| options.pragma(*name, *value))
     });

@@ -7,7 +7,7 @@ use sea_orm::{
     ConnectionTrait, DatabaseConnection, DatabaseExecutor, DatabaseTransaction, DbBackend, DbErr,
     ExecResult, QueryResult, RuntimeErr, SqliteTransactionMode, Statement, TransactionOptions,
     TransactionTrait as _, Values,
-    sea_query::{CommonTableExpression, InsertStatement, WithClause},
+    sea_query::{CommonTableExpression, InsertStatement, IntoIden, SubQueryStatement, WithClause},
 };
 use sea_query_sqlx::SqlxValues;
 use sqlx::{AssertSqlSafe, Executor as _, PgConnection, Postgres, query::Query};
@@ -225,11 +225,16 @@ fn combine(inserts: &[(&str, InsertStatement)]) -> Option<Statement> {
     }
     let mut with = WithClause::new();
     for (table, insert) in others {
-        let mut part = CommonTableExpression::new();
-        part.table_name(format!("new_{table}")).query(insert.clone());
-        with.cte(part);
+        with.cte(cte(format!("new_{table}"), insert.clone()));
     }
     Some(DbBackend::Postgres.build(&with.query(last.clone())))
+}
+
+/// Returns a statement as a part of a `WITH` clause. Only PostgreSQL can write there.
+pub fn cte(name: impl IntoIden, statement: impl Into<SubQueryStatement>) -> CommonTableExpression {
+    let mut part = CommonTableExpression::new();
+    part.table_name(name).query(statement);
+    part
 }
 
 fn query(Statement { sql, values, .. }: Statement) -> Query<'static, Postgres, SqlxValues> {

@@ -1,6 +1,9 @@
 //! Inserts any number of rows.
 
-use sea_orm::{ActiveModelTrait, DbErr, EntityTrait as _, sea_query::OnConflict};
+use sea_orm::{
+    ActiveModelTrait, DbErr, EntityTrait, Iterable as _, ModelTrait as _,
+    sea_query::{Expr, InsertStatement, OnConflict, Query},
+};
 
 use crate::Connection;
 
@@ -21,4 +24,17 @@ pub async fn insert_all<A: ActiveModelTrait + Send>(
             A::Entity::insert_many(part).on_conflict(taken).exec_without_returning(tx).await?;
     }
     Ok(missing == 0)
+}
+
+/// Returns a statement that inserts a row only if a condition holds.
+pub fn insert_where<E: EntityTrait>(
+    row: &E::Model,
+    condition: Expr,
+) -> Result<InsertStatement, DbErr> {
+    let values = E::Column::iter().map(|column| Expr::value(row.get(column)));
+    let values = Query::select().exprs(values).and_where(condition).take();
+    let mut insert = Query::insert();
+    insert.into_table(E::default()).columns(E::Column::iter());
+    insert.select_from(values).map_err(|error| DbErr::Custom(error.to_string()))?;
+    Ok(insert)
 }

@@ -3,12 +3,19 @@
 //! Releases up to 0.2.0 store fewer spellings of a name. They do not know the column `is_stale`, so their words get its
 //! default, true, also during a rolling upgrade. Each service has a timer that replaces these words.
 
+use std::collections::HashMap;
+
 use kernel::{SearchTerm, Uuid, words};
 use sea_orm::{
-    ColumnTrait as _, Condition, ConnectionTrait, DbErr, EntityTrait, Order, QueryFilter as _,
-    QuerySelect as _,
-    sea_query::{Expr, ExprTrait, LockBehavior, LockType, OnConflict, Query, SelectStatement},
+    ColumnTrait as _, Condition, ConnectionTrait, DbErr, EntityTrait, FromQueryResult, Order,
+    QueryFilter as _, QuerySelect as _, QueryTrait,
+    sea_query::{
+        Expr, ExprTrait, InsertStatement, LockBehavior, LockType, OnConflict, Query,
+        SelectStatement, WithClause,
+    },
 };
+
+use crate::{Engine, cte};
 
 /// A table with three columns: `word`, a folded word as UTF-8, the identifier of the row that it names, and
 /// `is_stale`.
@@ -51,6 +58,51 @@ impl Words {
         names: impl IntoIterator<Item = (Uuid, &'a str)>,
     ) -> Result<(), DbErr> {
         self.write(tx, names, Some("is_stale")).await
+    }
+
+    /// Runs an insert that may skip rows, and commits the others with the words of their names. Returns those rows.
+    ///
+    /// `names` are by the column `id`. PostgreSQL needs one statement.
+    pub async fn insert_with_owners<E: EntityTrait>(
+        &self,
+        database: &crate::Database,
+        mut insert: InsertStatement,
+        mut names: HashMap<Uuid, String>,
+    ) -> Result<Vec<E::Model>, DbErr> {
+        insert.returning_all();
+        if database.engine() == Engine::Sqlite {
+            let tx = database.begin().await?;
+            let rows = tx.query_all(&insert).await?;
+            let ids: Vec<Uuid> =
+                rows.iter().map(|row| row.try_get("", "id")).collect::<Result<_, _>>()?;
+            names.retain(|id, _| ids.contains(id));
+            self.write(&tx, names, Some("is_stale")).await?;
+            tx.commit().await?;
+            return rows
+                .iter()
+                .map(|row| <E::Model as FromQueryResult>::from_query_result(row, ""))
+                .collect();
+        }
+        let mut with = WithClause::from(cte("created", insert));
+        let mut keys = Vec::new();
+        for (id, name) in names {
+            keys.extend(words(&name).into_iter().map(|word| (word.into_bytes(), id)));
+        }
+        if let Some(keys) = crate::key_table(database.write(), keys) {
+            let mut rows = Query::select();
+            rows.columns(["column1", "column2"]).expr(Expr::value(false)).from(keys);
+            rows.and_where(Expr::cust("column2 IN (SELECT id FROM created)"));
+            let mut insert = Query::insert();
+            insert.into_table(self.table).columns(["word", self.owner, "is_stale"]);
+            insert.select_from(rows).map_err(|error| DbErr::Custom(error.to_string()))?;
+            with.cte(cte("words", insert));
+        }
+        let mut created = E::find();
+        QueryTrait::query(&mut created)
+            .from_clear()
+            .from_as("created", E::default().table_name())
+            .with_cte(with);
+        created.all(database.write()).await
     }
 
     /// Adds words to a table of format 1, which lacks `is_stale`.

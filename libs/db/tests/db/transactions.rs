@@ -1,6 +1,9 @@
 //! Transactions that are abandoned, and inserts that share a statement, on both databases.
 
-use sea_orm::{ConnectionTrait as _, Statement, sea_query::Query};
+use sea_orm::{
+    ConnectionTrait as _, Statement,
+    sea_query::{OnConflict, Query},
+};
 use testkit::{TestInfra, race};
 use tokio::task::yield_now;
 
@@ -8,6 +11,7 @@ testkit::on_both_databases!(
     a_caller_that_goes_away_leaves_no_open_transaction,
     a_read_sees_everything_that_was_committed_before,
     deferred_inserts_precede_reads_savepoints_and_the_commit,
+    only_inserted_rows_get_their_words,
 );
 
 /// The caller is a client that stops waiting, or a call that has run out of time.
@@ -113,4 +117,28 @@ async fn ids(connection: &db::Connection) -> Vec<i32> {
         .query_all_raw(Statement::from_string(connection.get_database_backend(), all))
         .await;
     rows.unwrap().iter().map(|row| row.try_get_by_index(0).unwrap()).collect()
+}
+
+async fn only_inserted_rows_get_their_words(test_infra: TestInfra) {
+    let database =
+        test_infra.tables("CREATE TABLE words (word bytea, event_id uuid, is_stale boolean)").await;
+    let words = db::Words { table: "words", owner: "event_id" };
+    let id = kernel::Uuid::max();
+    let now = test_infra.infra.clock.now();
+    for (name, count) in [("Ada", 1), ("Grace", 0)] {
+        let insert = Query::insert()
+            .into_table("event_log")
+            .columns(["id", "routing_key", "subject", "payload", "created_at"])
+            .values_panic([id.into(), "key".into(), id.into(), vec![1_u8].into(), now.into()])
+            .on_conflict(OnConflict::column("id").do_nothing().to_owned())
+            .to_owned();
+        let names = [(id, name.to_owned())].into();
+        let rows =
+            words.insert_with_owners::<db::event_log::Entity>(&database, insert, names).await;
+        assert_eq!(rows.unwrap().len(), count);
+    }
+    let all = Query::select().column("word").from("words").take();
+    let rows = database.read().query_all(&all).await.unwrap();
+    let found: Vec<Vec<u8>> = rows.iter().map(|row| row.try_get_by_index(0).unwrap()).collect();
+    assert_eq!(found, [b"ada".to_vec()]);
 }
