@@ -1,6 +1,6 @@
 //! When and in which order events leave the outbox, on both databases.
 
-use std::collections::HashSet;
+use std::{collections::HashSet, sync::mpsc};
 
 use db::{
     Database,
@@ -21,6 +21,7 @@ testkit::on_both_databases!(
     an_event_that_is_still_in_the_outbox_is_not_written_again,
     finishing_tells_whether_another_claim_is_needed,
     relays_share_the_work,
+    relaying_takes_the_same_statements_for_any_number_of_events,
     more_events_than_fit_into_a_statement_keep_their_order,
     a_claim_reads_only_the_events_that_it_takes,
     an_event_counts_once_its_transaction_has_committed,
@@ -62,6 +63,24 @@ async fn claim(database: &Database, now: Time) -> Vec<u128> {
 
 async fn finish(database: &Database, id: u128, now: Time) -> bool {
     outbox::finish(database, &[Uuid::from_u128(id)], now).await.unwrap()
+}
+
+async fn relaying_takes_the_same_statements_for_any_number_of_events(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
+    let (sender, statements) = mpsc::channel();
+    let observed =
+        database.clone().observed(move |it| sender.send(it.statement.sql.clone()).unwrap());
+    for events in [&[(1, 1)][..], &[(2, 2), (3, 3)]] {
+        write(&database, events, now).await;
+        let ids: Vec<_> = claim(&observed, now).await.into_iter().map(Uuid::from_u128).collect();
+        assert!(!outbox::finish(&observed, &ids, now).await.unwrap());
+    }
+    let statements: Vec<String> = statements.try_iter().collect();
+    match database.engine() {
+        db::Engine::Postgres => assert_eq!(statements[..2], statements[2..]),
+        db::Engine::Sqlite => assert_eq!(statements.len(), 6),
+    }
 }
 
 async fn finishing_tells_whether_another_claim_is_needed(test_infra: TestInfra) {
