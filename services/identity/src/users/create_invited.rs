@@ -8,7 +8,7 @@ use kernel::{DisplayName, Duration, EmailAddress, Fields, Time, parse_id};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use sea_orm::{
     ActiveValue::Set,
-    ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _,
+    ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _, QueryTrait as _,
     sea_query::{Expr, OnConflict},
 };
 use secrecy::SecretString;
@@ -147,21 +147,22 @@ async fn find_or_create(
         .collect();
     if !new.is_empty() {
         let mut rows = Vec::with_capacity(new.len());
+        let mut names = HashMap::new();
         for wanted in new.values() {
-            rows.push(row(identity, wanted).await?);
+            let row = row(identity, wanted).await?;
+            names.insert(*row.id.as_ref(), wanted.display_name.clone());
+            rows.push(row);
         }
         let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
-        let insert = user::Entity::insert_many(rows).on_conflict(taken);
-        let tx = identity.database.begin().await?;
-        let created = insert.exec_with_returning(&*tx).await?;
-        let names = created.iter().map(|user| (user.id, user.display_name.as_str()));
-        user::WORDS.insert(&tx, names).await?;
+        let insert = user::Entity::insert_many(rows).on_conflict(taken).into_query();
+        let created = user::WORDS
+            .insert_with_owners::<user::Entity>(&identity.database, insert, names)
+            .await?;
         // If two calls invite the same address at once, one of them creates the account. The other reads it.
         if created.len() < new.len() {
-            known = of_emails(&tx, &wanted).await?;
+            known = of_emails(identity.database.read(), &wanted).await?;
         }
         known.extend(created.into_iter().map(|user| (user.email.clone(), user)));
-        tx.commit().await?;
     }
     let account =
         |it: &AccountRequest| known.get(it.email.as_str()).cloned().ok_or(Error::UserNotFound);
@@ -192,7 +193,7 @@ async fn renew_invitations(
     let renewed = user::Entity::update_many()
         .col_expr(user::Column::InvitedAt, Expr::value(now))
         .col_expr(user::Column::ExpiryMailedAt, Expr::value(None::<Time>))
-        .filter(user::Column::Id.is_in(old.iter().copied()))
+        .filter(db::is_any(identity.database.write(), user::Column::Id, old.iter().copied()))
         .exec(identity.database.write())
         .await?;
     Ok(renewed.rows_affected < old.len() as u64)
