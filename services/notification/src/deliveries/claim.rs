@@ -62,20 +62,28 @@ pub(crate) async fn claim_deliveries(
     Ok(BatchClaimDeliveriesResponse { responses: batch::responses(indices, outcomes) })
 }
 
-/// Returns an outcome for each email. New deliveries need three statements, however many there are.
+/// Returns an outcome for each email. New deliveries need at most three statements, however many there are.
 async fn claim_all(
     notification: &Notification,
     mails: &[ClaimRequest],
 ) -> Result<Vec<Result<ClaimDeliveryResponse, Error>>, Error> {
     let now = notification.clock.now();
-    let tx = notification.database.begin_for(mails.len()).await?;
-    let recipients = mails.iter().map(|mail| mail.recipient.as_str());
-    let suppressed =
-        suppression::find_reasons(&tx, &notification.suppression_key, recipients).await?;
-    let mut claims = Claims { notification, suppressed, now, changed: Vec::new() };
-
+    let mut claims = Claims { notification, suppressed: HashMap::new(), now, changed: Vec::new() };
     let later_restore =
         |mail: &ClaimRequest| notification.restore_id.filter(|id| mail.event_id < *id);
+    if let [mail] = mails
+        && notification.database.has_writable_ctes()
+        && later_restore(mail).is_none()
+        && let Some(answer) = claims.claim_new(mail).await?
+    {
+        return Ok(vec![Ok(answer)]);
+    }
+
+    let tx = notification.database.begin_for(mails.len()).await?;
+    let recipients = mails.iter().map(|mail| mail.recipient.as_str());
+    claims.suppressed =
+        suppression::find_reasons(&tx, &notification.suppression_key, recipients).await?;
+
     let hold = match mails.iter().find_map(later_restore) {
         Some(id) => restore::lock_reason(&tx, id).await?,
         None => None,
@@ -124,6 +132,21 @@ struct Claims<'a> {
 }
 
 impl Claims<'_> {
+    /// Claims an email without a transaction. `None` if it has a delivery, or its recipient is on the suppression list.
+    async fn claim_new(
+        &mut self,
+        mail: &ClaimRequest,
+    ) -> Result<Option<ClaimDeliveryResponse>, Error> {
+        let mut row = mail.row(self.notification, self.now)?;
+        self.claim_or_end(mail, &mut row);
+        let connection = self.notification.database.write();
+        let key = &self.notification.suppression_key;
+        let is_unlisted = suppression::is_unlisted(connection, key, &row.recipient);
+        fault::point("before-claim-commit");
+        let is_claimed = attempt::begin_first(connection, &row, is_unlisted, self.now).await?;
+        Ok(is_claimed.then(|| self.answer(row)))
+    }
+
     /// Claims a delivery that exists and that no worker holds, unless nothing is left to send.
     async fn claim_again(
         &mut self,

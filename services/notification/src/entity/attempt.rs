@@ -14,7 +14,7 @@ use super::delivery;
 use crate::domain::delivery::{Outcome as RecordedOutcome, Reason, Reply};
 
 /// One attempt to send an email.
-#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "delivery_attempts")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
@@ -59,20 +59,26 @@ pub(crate) async fn begin(
     deliveries: &[delivery::Model],
     now: Time,
 ) -> Result<(), DbErr> {
-    let row = |delivery: &delivery::Model| ActiveModel {
-        delivery_id: Set(delivery.id),
-        number: Set(delivery.attempts),
-        generation: Set(delivery.generation),
-        begun_at: Set(now),
-        ended_at: Set(None),
-        outcome: Set(None),
-        reason: Set(String::new()),
-        reply_code: Set(0),
-        enhanced_status: Set(String::new()),
-        words: Set(String::new()),
-    };
-    let rows: Vec<_> = deliveries.iter().map(row).collect();
+    let rows: Vec<_> =
+        deliveries.iter().map(|it| ActiveModel::from(Model::running(it, now))).collect();
     Entity::insert_many(rows).exec_without_returning(&**tx).await.map(|_| ())
+}
+
+/// Inserts a claimed delivery and its attempt with one statement, on PostgreSQL.
+///
+/// Returns false, and writes nothing, if the condition fails or the event and recipient have a delivery.
+pub(crate) async fn begin_first(
+    connection: &db::Connection,
+    row: &delivery::Model,
+    condition: Expr,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let mut created = db::insert_where::<delivery::Entity>(row, condition)?;
+    created.on_conflict(delivery::skip_existing()).returning_col(delivery::Column::Id);
+    let is_created = Expr::cust("EXISTS (SELECT 1 FROM created)");
+    let mut insert = db::insert_where::<Entity>(&Model::running(row, now), is_created)?;
+    insert.with_cte(db::cte("created", created));
+    Ok(connection.execute(&insert).await?.rows_affected() == 1)
 }
 
 /// Returns the last counted attempt of each delivery, by the identifier of the delivery.
@@ -98,6 +104,17 @@ pub(crate) async fn start_of_generation(
 }
 
 impl Model {
+    /// Returns the last counted attempt of a delivery, which begins now.
+    fn running(delivery: &delivery::Model, now: Time) -> Self {
+        Self {
+            delivery_id: delivery.id,
+            number: delivery.attempts,
+            generation: delivery.generation,
+            begun_at: now,
+            ..Default::default()
+        }
+    }
+
     /// Sets the outcome of an attempt that is running.
     pub(crate) fn end(&mut self, outcome: Outcome, reason: Reason, reply: &Reply, now: Time) {
         self.ended_at = Some(now);

@@ -201,7 +201,7 @@ async fn lock_by(tx: &Transaction, column: Column, ids: Vec<Uuid>) -> Result<Vec
     if ids.is_empty() {
         return Ok(Vec::new());
     }
-    let rows = Entity::find().filter(column.is_in(ids)).order_by_asc(Column::Id);
+    let rows = Entity::find().filter(db::is_any(tx, column, ids)).order_by_asc(Column::Id);
     rows.lock(LockType::NoKeyUpdate).all(&**tx).await
 }
 
@@ -210,9 +210,12 @@ pub(crate) async fn insert_if_absent(tx: &Transaction, rows: &[Model]) -> Result
     // All transactions insert in the same order, so that they cannot deadlock.
     let mut rows: Vec<_> = rows.iter().collect();
     rows.sort_by_key(|row| (row.event_id, &row.recipient));
-    let key = OnConflict::columns([Column::EventId, Column::Recipient]).do_nothing().to_owned();
     let rows = rows.into_iter().map(|row| row.clone().into_active_model());
-    Entity::insert_many(rows).on_conflict(key).exec_with_returning_keys(&**tx).await
+    Entity::insert_many(rows).on_conflict(skip_existing()).exec_with_returning_keys(&**tx).await
+}
+
+pub(super) fn skip_existing() -> OnConflict {
+    OnConflict::columns([Column::EventId, Column::Recipient]).do_nothing().to_owned()
 }
 
 /// Extends a claim until a moment. Returns false if it is not the current claim of the delivery.

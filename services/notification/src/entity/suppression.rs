@@ -84,13 +84,23 @@ pub(crate) async fn find_reasons(
 ) -> Result<HashMap<String, Reason>, DbErr> {
     let mut forms = HashMap::new();
     for email in emails {
-        forms.extend([(email.to_owned(), email), (key.hash(email), email)]);
+        forms.extend(stored_forms(key, email).map(|form| (form, email)));
     }
     let rows = db::by_keys::<Entity, _>(connection, &[Column::Email], forms.keys().cloned());
     let mut rows = rows.all(connection).await?;
     // If both forms are listed, the stronger reason comes last, and wins.
     rows.sort_by_key(|row| row.reason != Reason::Unsubscribed);
     Ok(rows.into_iter().map(|row| (forms[&row.email].to_owned(), row.reason)).collect())
+}
+
+/// Returns the condition that an address is not on the list, for any reason.
+pub(crate) fn is_unlisted(connection: &db::Connection, key: &SuppressionKey, email: &str) -> Expr {
+    let rows = db::by_keys::<Entity, _>(connection, &[Column::Email], stored_forms(key, email));
+    Expr::exists(rows.into_query()).not()
+}
+
+fn stored_forms(key: &SuppressionKey, email: &str) -> [String; 2] {
+    [email.to_owned(), key.hash(email)]
 }
 
 /// Returns a page of all suppressions, or the suppression of one address.

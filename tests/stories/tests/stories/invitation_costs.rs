@@ -8,7 +8,7 @@ use crate::telemetry::{Exported, collector};
 
 /// Each RPC with its statements, without `BEGIN` and `COMMIT`.
 const COSTS: [&str; 7] = [
-    "ClaimDelivery: 3",
+    "ClaimDelivery: 1",
     "CreateInvitation: 6",
     "CreateInvitedUser: 2",
     "GetInvitationMail: 3",
