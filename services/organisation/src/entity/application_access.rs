@@ -146,8 +146,6 @@ pub(crate) type AccessKey = (Uuid, Uuid, Uuid);
 pub(crate) type HeldAccess = HashMap<AccessKey, HashSet<Uuid>>;
 
 /// Returns the roles at the given places where the subject has access to the application.
-///
-/// The result can also contain other combinations of the given identifiers.
 pub(crate) async fn held(
     connection: &db::Connection,
     places: &[AccessKey],
@@ -156,10 +154,8 @@ pub(crate) async fn held(
     if places.is_empty() {
         return Ok(held);
     }
-    let rows = Entity::find()
-        .filter(Column::SubjectId.is_in(places.iter().map(|(subject, ..)| *subject)))
-        .filter(Column::OrganisationId.is_in(places.iter().map(|(_, at, _)| *at)))
-        .filter(Column::ApplicationId.is_in(places.iter().map(|(.., application)| *application)));
+    let key = [Column::SubjectId, Column::OrganisationId, Column::ApplicationId];
+    let rows = db::by_keys::<Entity, _>(connection, &key, places.iter().copied());
     for row in rows.all(connection).await? {
         held.entry((row.subject_id, row.organisation_id, row.application_id))
             .or_default()

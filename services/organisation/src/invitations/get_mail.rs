@@ -6,7 +6,6 @@ use api::organisation::v1::{
 };
 use db::DbErr;
 use kernel::{Fields, Sealed, Uuid, parse_id};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::batch;
 
 use crate::{
@@ -157,7 +156,7 @@ async fn find_default_roles(
     if ids.is_empty() {
         return Ok(Vec::new());
     }
-    role::Entity::find().filter(role::Column::Id.is_in(ids)).all(connection).await
+    db::by_keys::<role::Entity, _>(connection, &[role::Column::Id], ids).all(connection).await
 }
 
 #[cfg(test)]
