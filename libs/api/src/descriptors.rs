@@ -32,6 +32,27 @@ static RPCS: LazyLock<HashMap<String, MethodDescriptor>> = LazyLock::new(|| {
     rpcs
 });
 
+/// Returns an encoded response of the organisation service without one user as its inviter, proposer or decider.
+pub fn without_actor(
+    descriptor: MessageDescriptor,
+    response: &[u8],
+    user_id: &str,
+) -> Option<Vec<u8>> {
+    let mut response = DynamicMessage::decode(descriptor, response).ok()?;
+    for resource in response.fields_mut().filter_map(|(_, value)| value.as_message_mut()) {
+        for actor in ["inviter", "proposed_by", "decided_by"] {
+            let id = format!("{actor}_id");
+            if resource.get_field_by_name(&id).is_some_and(|it| it.as_str() == Some(user_id)) {
+                resource.clear_field_by_name(&id);
+                resource.clear_field_by_name(&format!("{actor}_display_name"));
+                // This name comes without an identifier, and may be the same user's.
+                resource.clear_field_by_name("invited_by_display_name");
+            }
+        }
+    }
+    Some(response.encode_to_vec())
+}
+
 /// Returns the RPC that takes this request.
 pub fn rpc(request: &MessageDescriptor) -> &'static MethodDescriptor {
     let name = request.full_name();

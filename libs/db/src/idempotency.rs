@@ -135,11 +135,13 @@ fn row(key: &Key, answer: Option<Vec<u8>>, now: Time) -> ActiveModel {
 
 /// Erases the responses of a period that have one of these texts as a field. No transaction may be open.
 ///
-/// Their keys stay, so a retry is a [`RequestStatus::Conflict`], and cannot bring the data back.
+/// Their keys stay, so a retry is a [`RequestStatus::Conflict`], and cannot bring the data back. A response also
+/// stays if `redact`, which gets its method, returns it without the texts.
 pub async fn erase(
     database: &Database,
     texts: &[String],
     period: RangeInclusive<Time>,
+    redact: impl Fn(&str, &[u8]) -> Option<Vec<u8>>,
 ) -> Result<(), DbErr> {
     let sql = match database.read().get_database_backend() {
         sea_orm::DbBackend::Postgres => "position($1 in answer) > 0",
@@ -153,25 +155,28 @@ pub async fn erase(
             any.add(Expr::cust_with_exprs(sql, [Expr::value(field)]))
         });
         let batch = Entity::find()
-            .select_only()
-            .columns([Column::Caller, Column::RequestId])
             .filter(Column::CreatedAt.between(*period.start(), *period.end()))
             .filter(has_text)
             .limit(BATCH_SIZE);
         loop {
             // The search can read a day's responses, so it holds no lock.
-            let keys: Vec<(Uuid, Uuid)> = batch.clone().into_tuple().all(database.read()).await?;
-            for (caller, request_id) in &keys {
+            let rows = batch.clone().all(database.read()).await?;
+            if rows.is_empty() {
+                break;
+            }
+            for row in rows {
+                let stored = row.answer.unwrap_or_default();
+                // A redacted response that still has one of the texts is found again.
+                let redacted = redact(&row.method, &stored).filter(|it| it.len() < stored.len());
+                let fingerprint = if redacted.is_some() { row.fingerprint } else { Vec::new() };
                 Entity::update_many()
-                    .col_expr(Column::Fingerprint, Expr::value(Vec::<u8>::new()))
-                    .col_expr(Column::Answer, Expr::value(Vec::<u8>::new()))
-                    .filter(Column::Caller.eq(*caller))
-                    .filter(Column::RequestId.eq(*request_id))
+                    .col_expr(Column::Fingerprint, Expr::value(fingerprint))
+                    .col_expr(Column::Answer, Expr::value(redacted.unwrap_or_default()))
+                    .filter(Column::Caller.eq(row.caller))
+                    .filter(Column::RequestId.eq(row.request_id))
+                    .filter(Column::Answer.eq(stored))
                     .exec(database.write())
                     .await?;
-            }
-            if keys.len() < BATCH_SIZE as usize {
-                break;
             }
         }
     }

@@ -51,6 +51,9 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         hourly("identity.sessions-prune", |it| Box::pin(prune_sessions(it))),
         prune("identity.client-sessions-prune", |it, now| Box::pin(client_session::prune(it, now))),
         users::disposal::timer(identity.clone()),
+        Timer::measurement("identity.erasures-check", identity.clone(), |it| {
+            Box::pin(users::erasure_queue::require_none_overdue(&it.database, it.clock.now()))
+        }),
         Timer::polling("identity.access-check", identity.clone(), |it| {
             Box::pin(lost_access::advance(it))
         })

@@ -5,7 +5,7 @@
 use api::identity::v1::{
     ClaimErasureRequest, ClaimErasureResponse, Erasure, FinishErasureRequest, FinishErasureResponse,
 };
-use kernel::{Duration, Fields, parse_id};
+use kernel::{Duration, Fields, Time, parse_id};
 use sea_orm::{ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Caller;
 
@@ -24,6 +24,26 @@ use crate::{
 const LEASE: Duration = Duration::minutes(1);
 /// Retention of an erased person's email addresses, for the second pass of the erasure.
 const ERASED_ADDRESS_RETENTION: Duration = Duration::hours(2);
+/// The age at which an unfinished erasure counts as a failure. Its last pass is due after two hours.
+const OVERDUE_AFTER: Duration = Duration::hours(3);
+
+/// Fails while an erasure is overdue, so that operators see it.
+pub(crate) async fn require_none_overdue(database: &db::Database, now: Time) -> Result<(), DbErr> {
+    let limit = now - OVERDUE_AFTER;
+    let overdue = Entity::find()
+        // Those that a restore has queued are old from the start, so they count only once they are claimed.
+        .filter(Column::ClearAt.gt(Time::UNIX_EPOCH))
+        .filter(Column::IsErased.eq(true))
+        .filter(Column::RemovedAt.lte(limit))
+        .filter(Column::ErasedAt.is_null().or(Column::ErasedAt.lte(limit)));
+    match overdue.one(database.read()).await? {
+        Some(former) => Err(DbErr::Custom(format!(
+            "the erasure of {} is overdue: organisation.erasures fails, or waits for a process of 0.3.0 to stop",
+            former.id
+        ))),
+        None => Ok(()),
+    }
+}
 
 /// Claims the erasure that became due last, so that none waits behind those of earlier releases.
 pub(crate) async fn claim(
@@ -47,7 +67,8 @@ pub(crate) async fn claim(
     }
     let addresses = former_address::periods(database.read(), former.id).await?;
     for held in &addresses {
-        db::idempotency::erase(database, std::slice::from_ref(&held.email), held.period()).await?;
+        let texts = std::slice::from_ref(&held.email);
+        db::idempotency::erase(database, texts, held.period(), |_, _| None).await?;
     }
     let erasure = Erasure {
         user_id: former.id.to_string(),

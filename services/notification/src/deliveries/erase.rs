@@ -54,7 +54,8 @@ pub(crate) async fn erase_deliveries(
     }
     let mut recipients = BTreeSet::new();
     for held in &person.addresses {
-        db::idempotency::erase(database, std::slice::from_ref(&held.email), held.period()).await?;
+        let texts = std::slice::from_ref(&held.email);
+        db::idempotency::erase(database, texts, held.period(), |_, _| None).await?;
         recipients.insert(held.email.clone());
     }
     for own in

@@ -6,10 +6,15 @@
 use std::collections::BTreeSet;
 
 use api::{
+    descriptors::{descriptor, without_actor},
     identity::v1::{
         ClaimErasureRequest, Erasure, FinishErasureRequest, copy_service_client::CopyServiceClient,
     },
     notification::v1::{EraseDeliveriesRequest, delivery_service_client::DeliveryServiceClient},
+    organisation::v1::{
+        CreateAccessRequestResponse, CreateInvitationImportResponse, CreateInvitationResponse,
+        OnboardOrganisationResponse,
+    },
 };
 use kernel::{AuditAction, Duration, Time};
 use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*};
@@ -28,8 +33,6 @@ use crate::{
 
 /// The most invitations that one call to the notification service names, as the person's or as those of others.
 const BATCH_SIZE: usize = 2_000;
-/// The age at which an erasure that still waits counts as a failure. Its last pass is due after two hours.
-const OVERDUE_AFTER: Duration = Duration::hours(3);
 
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.erasures", service, |it| Box::pin(advance(it)))
@@ -50,7 +53,7 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
     if let Some(found) = &found
         && !erase_deliveries(service, &erasure, found).await?
     {
-        return require_in_time(&erasure, service.clock.now()).map(|()| false);
+        return Ok(false);
     }
     let request = FinishErasureRequest {
         user_id: erasure.user_id,
@@ -58,18 +61,6 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
         earlier_user_ids: found.into_iter().flat_map(|it| it.earlier_users).collect(),
     };
     queue.finish_erasure(request).await.map(|_| true).map_err(peer_error)
-}
-
-/// Fails if an erasure has waited too long, so that operators see it. Those of earlier releases are old from the start.
-fn require_in_time(erasure: &Erasure, now: Time) -> Result<(), DbErr> {
-    let erased_at = erasure.erased_at.as_ref().and_then(api::time).unwrap_or_default();
-    if erasure.is_certain && erased_at + OVERDUE_AFTER <= now {
-        return Err(DbErr::Custom(format!(
-            "the erasure of {} still waits for a process of 0.3.0 to stop, or for an email that is being sent",
-            erasure.user_id
-        )));
-    }
-    Ok(())
 }
 
 /// The invitations of an erased person, and those of other accounts to the same addresses.
@@ -103,7 +94,10 @@ async fn clear(
     // A response can have the person's data until the erasure has arrived here.
     let until =
         erasure.erased_at.as_ref().and_then(api::time).unwrap_or_default() + Duration::days(1);
-    db::idempotency::erase(database, &ids, Time::UNIX_EPOCH..=until).await?;
+    db::idempotency::erase(database, &ids, Time::UNIX_EPOCH..=until, |action, answer| {
+        redact(action, answer, &erasure.user_id)
+    })
+    .await?;
 
     let mut found = FoundInvitations { own, ..Default::default() };
     for held in &erasure.addresses {
@@ -122,6 +116,19 @@ async fn clear(
         }
     }
     Ok(Some(found))
+}
+
+/// Returns a stored response without a user who has only acted in it, so that its caller can still retry.
+fn redact(action: &str, answer: &[u8], user_id: &str) -> Option<Vec<u8>> {
+    // All responses about one kind of resource have it in the same field. Their other fields stay as they are.
+    let response = match action.split_once('.')?.0 {
+        "access_requests" => descriptor::<CreateAccessRequestResponse>(),
+        "invitation_imports" => descriptor::<CreateInvitationImportResponse>(),
+        "invitations" => descriptor::<CreateInvitationResponse>(),
+        "organisations" => descriptor::<OnboardOrganisationResponse>(),
+        _ => return None,
+    };
+    without_actor(response, answer, user_id)
 }
 
 /// Returns true if an earlier release has erased an account. One that was used cannot have been removed otherwise.

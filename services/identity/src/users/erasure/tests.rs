@@ -11,9 +11,11 @@ use crate::{
         scim_request, user,
     },
     testing::{OWNER, TestService, reason, violations},
+    users::erasure_queue::require_none_overdue,
 };
 
 testkit::on_both_databases!(
+    an_erasure_is_overdue_although_others_finish,
     an_erasure_has_each_address_for_the_time_that_it_was_held,
     an_account_that_was_removed_as_unused_can_be_erased,
     only_the_platform_erases_by_address_and_only_invitees,
@@ -194,4 +196,19 @@ async fn directory_logs_lose_a_former_address_but_not_its_next_holder(test_infra
     }
     let conflicts = directory_conflict::Entity::find().all(database).await.unwrap();
     assert_eq!(Vec::from_iter(conflicts.iter().map(|it| it.attempted_at)), [later]);
+}
+
+async fn an_erasure_is_overdue_although_others_finish(test_infra: TestInfra) {
+    let clock = test_infra.infra.clock.clone();
+    let fixture = TestService::without_jobs(test_infra).await;
+    for email in [ADA, "eve@example.com"] {
+        erase(&fixture, &invite(&fixture, email).await).await;
+    }
+    fixture.pass(Duration::hours(2));
+    require_none_overdue(&fixture.database, clock.now()).await.unwrap();
+    fixture.pass(Duration::hours(2));
+    for is_overdue in [true, false] {
+        finish(&fixture, &claim(&fixture).await.unwrap().user_id, Vec::new()).await;
+        assert_eq!(require_none_overdue(&fixture.database, clock.now()).await.is_err(), is_overdue);
+    }
 }

@@ -2,11 +2,11 @@ use api::{
     identity::v1::{Erasure, HeldAddress},
     organisation::v1::{CreateAccessRequestRequest, RevokeInvitationRequest},
 };
-use kernel::{AuditAction, Duration, Time};
+use kernel::{AuditAction, Duration};
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 
-use super::{clear, require_in_time, was_erased};
+use super::{clear, was_erased};
 use crate::{
     audit::write::{Record, usher_row},
     entity::{access_request, audit_fact, invitation, organisation::PLATFORM},
@@ -15,6 +15,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
+    a_retry_outlives_the_erasure_of_the_inviter,
     what_an_earlier_erasure_left_is_cleared,
     only_invitations_from_the_time_of_an_address_count,
     an_erasure_is_known_after_its_audit_record_was_pruned,
@@ -117,12 +118,28 @@ async fn an_erasure_is_known_after_its_audit_record_was_pruned(test_infra: TestI
     }
 }
 
-#[test]
-fn an_erasure_that_has_waited_three_hours_fails_the_timer() {
-    let start = Time::UNIX_EPOCH + Duration::days(1);
-    for (is_certain, hours, fails) in [(true, 2, false), (true, 3, true), (false, 3, false)] {
-        let erasure =
-            Erasure { is_certain, erased_at: Some(api::timestamp(start)), ..Default::default() };
-        assert_eq!(require_in_time(&erasure, start + Duration::hours(hours)).is_err(), fails);
-    }
+async fn a_retry_outlives_the_erasure_of_the_inviter(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let inviter = fixture.member("eve@example.com", &root, &["admin"]).await;
+    let request = RevokeInvitationRequest {
+        id: fixture.invite(&inviter, &root, ADA).await,
+        request_id: fixture.service.clock.new_id().to_string(),
+        ..Default::default()
+    };
+    let revoke = async || {
+        let answer = owner.invitations().revoke_invitation(request.clone()).await;
+        answer.unwrap().into_inner().invitation.unwrap()
+    };
+    let mut expected = revoke().await;
+    expected.inviter_id.clear();
+    expected.inviter_display_name.clear();
+    let erasure = Erasure {
+        user_id: inviter.id.to_string(),
+        is_certain: true,
+        erased_at: Some(api::timestamp(fixture.now())),
+        ..Default::default()
+    };
+    clear(&fixture.service, &erasure).await.unwrap();
+    assert_eq!(revoke().await, expected);
 }
