@@ -113,8 +113,9 @@ async fn handle(mailer: &Mailer, queue: usize, event: Message) -> Result<(), Han
     }
     let mail = match delivery_resent::KEYS.contains(&event.routing_key.as_str()) {
         true => delivery_resent::due_mail(mailer, &event).await?,
-        false => DueMail { cause: event.clone(), flow: Flow::of(&event), only_to: None },
+        false => Some(DueMail { cause: event.clone(), flow: Flow::of(&event), only_to: None }),
     };
+    let Some(mail) = mail else { return Ok(()) };
     let deadline = turns::deadline(&event);
     let mut place = event.time;
     for _ in 0..THROTTLED_TURNS {

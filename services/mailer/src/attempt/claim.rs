@@ -67,8 +67,8 @@ pub(super) async fn record(
             Some(Err(status)) => status,
             None => Status::deadline_exceeded("not recorded within 5 s"),
         };
-        if status.code() == Code::Aborted {
-            // The delivery has moved on without this worker, for example to another worker.
+        if matches!(status.code(), Code::Aborted | Code::NotFound) {
+            // The delivery has moved on without this worker, or was deleted.
             tracing::warn!(delivery_id = request.delivery_id, "the claim was lost");
             return Ok(None);
         }

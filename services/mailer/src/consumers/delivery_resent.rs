@@ -7,6 +7,7 @@ use api::notification::v1::{
 use kernel::parse_id;
 use prost::Message as _;
 use service::{HandlerError, Message};
+use tonic::Code;
 
 use super::DueMail;
 use crate::{
@@ -21,7 +22,7 @@ pub(super) const KEYS: &[&str] = &[api::events::DELIVERY_QUEUED];
 /// The call that returns the event that first asked for the email.
 const CALL: &str = "GetDeliveryCause";
 
-/// Returns the email that is to be resent, as the event that first asked for it.
+/// Returns the email that is to be resent, as the event that first asked for it. `None` if its delivery was deleted.
 ///
 /// The email has the current contents. Each event sends one email, whatever crashes. No email is sent if it was
 /// sent already or is outdated. The same holds if the account is closed, or has another address by now.
@@ -29,7 +30,10 @@ const CALL: &str = "GetDeliveryCause";
 /// An early retry keeps the email's class, and has one attempt: the first event still waits for the planned ones.
 ///
 /// Event: `notification.delivery.queued.v1`.
-pub(super) async fn due_mail(mailer: &Mailer, message: &Message) -> Result<DueMail, HandlerError> {
+pub(super) async fn due_mail(
+    mailer: &Mailer,
+    message: &Message,
+) -> Result<Option<DueMail>, HandlerError> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
     parse_id(&event.delivery_id).map_err(|_| HandlerError::unreadable())?;
@@ -37,9 +41,11 @@ pub(super) async fn due_mail(mailer: &Mailer, message: &Message) -> Result<DueMa
     let request = GetDeliveryCauseRequest { delivery_id: event.delivery_id };
     let auth = mailer.peers.own().await.map_err(|status| token_error(&status))?;
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
-    let cause = client.get_delivery_cause(request).await;
-    let cause = cause.map_err(|status| call_error(CALL, &status))?.into_inner();
-    rebuild(cause, message, event.reason == "retried")
+    let cause = match client.get_delivery_cause(request).await {
+        Err(status) if status.code() == Code::NotFound => return Ok(None),
+        answer => answer.map_err(|status| call_error(CALL, &status))?.into_inner(),
+    };
+    rebuild(cause, message, event.reason == "retried").map(Some)
 }
 
 /// Rebuilds the event that first asked for the email.
@@ -68,7 +74,6 @@ mod tests {
         organisation::v1::AccessRequestMail,
     };
     use std::collections::VecDeque;
-    use tonic::Code;
 
     use super::*;
     use crate::testing::{TestService, World};
@@ -135,13 +140,24 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
+    async fn a_deleted_delivery_causes_no_dead_letter() {
+        let fixture = TestService::set(World::default()).await;
+        for (call, sent) in [(CALL, 0), ("RecordAttempt", 1)] {
+            let event = fixture.resend(&fixture.event());
+            fixture.world().failures.insert(call, VecDeque::from([Code::NotFound]));
+            assert_eq!(fixture.consume(event).await, Ok(()));
+            assert_eq!(fixture.sink.mails().len(), sent);
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
     async fn an_undecodable_event_is_rejected_and_a_temporary_error_is_retried() {
         let fixture = TestService::set(World::default()).await;
         let event = fixture.resend(&fixture.event());
         let broken = Message { payload: b"\xff\xff".to_vec(), ..event.clone() };
         let refusal = HandlerError::Reject("the event cannot be read".to_owned());
         assert_eq!(fixture.consume(broken).await, Err(refusal));
-        for (code, retried) in [(Code::Unavailable, true), (Code::NotFound, false)] {
+        for (code, retried) in [(Code::Unavailable, true), (Code::InvalidArgument, false)] {
             fixture.world().failures.insert(CALL, VecDeque::from([code]));
             let why = format!("{CALL}: {code:?}");
             let expected =
