@@ -89,6 +89,7 @@ struct Notification {
     peers: Peers,
     engine: Engine,
     branding: BrandingCache,
+    purge_cursors: purge::Cursors,
     instruments: Instruments,
     bounce_webhook: WebhookReader,
     /// The waiting times between delayed attempts.
@@ -122,6 +123,7 @@ impl Notification {
             peers: infra.peers(NAME)?,
             engine: Engine::load()?,
             branding: BrandingCache::new(),
+            purge_cursors: purge::Cursors::default(),
             instruments: Instruments::new(),
             bounce_webhook: WebhookReader::new(&infra.settings),
             retry_steps: infra.settings.retry_steps.clone(),

@@ -1,11 +1,12 @@
 //! Deletes the data of a deleted root. The organisation service repeats each call until it succeeds.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use api::operations::v1::{PurgeOrganisationsRequest, PurgeOrganisationsResponse};
 use db::Database;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Caller, Purge};
+use tokio::sync::Mutex;
 
 use crate::{
     Notification,
@@ -17,6 +18,13 @@ use crate::{
 const BATCH_SIZE: u64 = 500;
 /// The length of an identifier as text.
 const ID_LENGTH: usize = 36;
+/// The most pages of dead letters that one call reads.
+const PAGES_PER_CALL: usize = 20;
+/// The most cursors that a process keeps. One is left over if another process finishes its purge.
+const CURSORS: usize = 1_000;
+
+/// The last dead letter that each purge has read, by the purged identifiers. Without its cursor, it starts again.
+pub(crate) type Cursors = Mutex<HashMap<Vec<Uuid>, Uuid>>;
 
 /// Deletes one batch of the data of organisations and applications. Only the organisation service may do this.
 pub(crate) async fn purge_organisations(
@@ -38,10 +46,8 @@ pub(crate) async fn purge_organisations(
         || db::prune_batch(database.write(), template::Entity::find().filter(of_organisation))
             .await?
         || db::prune_batch(database.write(), template::Entity::find().filter(of_application))
-            .await?;
-    if !has_more {
-        delete_dead_letters(database, &purge).await?;
-    }
+            .await?
+        || delete_dead_letters(notification, &purge, PAGES_PER_CALL).await?;
     Ok(PurgeOrganisationsResponse { has_more })
 }
 
@@ -75,10 +81,14 @@ async fn delete_deliveries(database: &Database, organisations: &[Uuid]) -> Resul
     Ok(true)
 }
 
-/// Deletes the dead letters that name an organisation or an application.
+/// Deletes the dead letters that name an organisation or an application. Returns true if there may be more.
 ///
 /// Only their payloads tell, so it reads all of them, page by page and without a lock.
-async fn delete_dead_letters(database: &Database, purge: &Purge) -> Result<(), DbErr> {
+async fn delete_dead_letters(
+    notification: &Notification,
+    purge: &Purge,
+    pages: usize,
+) -> Result<bool, DbErr> {
     use dead_letter::{Column, Entity, Model};
 
     let as_text = |id: &Uuid| id.to_string().into_bytes();
@@ -90,17 +100,25 @@ async fn delete_dead_letters(database: &Database, purge: &Purge) -> Result<(), D
         let mut texts = row.payload.windows(ID_LENGTH);
         texts.any(|it| applications.contains(it) || (!is_webhook && organisations.contains(it)))
     };
-    let mut after = Uuid::nil();
-    loop {
+    let database = &notification.database;
+    let key = [&purge.organisations[..], &purge.applications[..]].concat();
+    let mut after = notification.purge_cursors.lock().await.remove(&key).unwrap_or_default();
+    for _ in 0..pages {
         let page = Entity::find().filter(Column::Id.gt(after)).order_by_asc(Column::Id);
         let page = page.limit(BATCH_SIZE).all(database.read()).await?;
-        let Some(last) = page.last() else { return Ok(()) };
+        let Some(last) = page.last() else { return Ok(false) };
         after = last.id;
         let ids = Vec::from_iter(page.iter().filter(is_purged).map(|it| it.id));
         if !ids.is_empty() {
             Entity::delete_many().filter(Column::Id.is_in(ids)).exec(database.write()).await?;
         }
     }
+    let mut cursors = notification.purge_cursors.lock().await;
+    if cursors.len() >= CURSORS {
+        cursors.clear();
+    }
+    cursors.insert(key, after);
+    Ok(true)
 }
 
 #[cfg(test)]

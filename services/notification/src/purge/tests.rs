@@ -72,4 +72,10 @@ async fn a_purge_keeps_suppressions_and_all_of_other_tenants(test_infra: TestInf
     assert_eq!(suppression.delivery_id, None);
     let dead_letters = dead_letter::Entity::find().all(database).await.unwrap();
     assert_eq!(Vec::from_iter(dead_letters.into_iter().map(|it| it.queue)), ["kept"; 2]);
+
+    // A call continues where the previous one has stopped.
+    let parsed = Purge { organisations: vec![fixture.id()], applications: Vec::new() };
+    for has_more in [true, false] {
+        assert_eq!(delete_dead_letters(&fixture.notification, &parsed, 1).await.unwrap(), has_more);
+    }
 }
