@@ -6,9 +6,14 @@ use api::{
         DeliveryState, ListOwnDeliveriesRequest, ListOwnDeliveriesResponse, OwnDelivery,
         Suppression,
     },
+    organisation::v1::{
+        AccessRequestMailDue, ListOwnInvitationsRequest,
+        invitation_service_client::InvitationServiceClient,
+    },
 };
 use db::PageRequest;
-use kernel::Fields;
+use kernel::{Fields, Uuid, parse_id};
+use prost::Message as _;
 use sea_orm::{ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _};
 use service::Caller;
 use tonic::Code;
@@ -21,6 +26,9 @@ use crate::{
     },
     error::Error,
 };
+
+/// The most pages of invitations that are read, as in the download.
+const INVITATION_PAGES: usize = 10;
 
 /// Returns the emails to the caller's present and former addresses, the newest first, and their suppressions.
 ///
@@ -63,13 +71,20 @@ pub(crate) async fn list_own_deliveries(
         )
     });
     let is_unnamed = Condition::all().add(Column::UserId.is_null()).add(was_held);
+    let invitations = Column::InvitationId.is_in(list_invitations(notification, caller).await?);
     let own = delivery::Entity::find()
+        .filter(Condition::any().add(Column::InvitationId.is_null()).add(invitations))
         .filter(Column::Recipient.is_in(emails.clone()))
         .filter(Condition::any().add(Column::UserId.eq(caller.subject)).add(is_unnamed))
         .filter(Column::CreatedAt.gte(since));
     let database = notification.database.read();
     let rows = page.apply(own, None::<Column>, Column::Id).all(database).await?;
-    let page = page.cut(rows, |row| row.id);
+    let mut page = page.cut(rows, |row| row.id);
+    page.rows.retain(|row| {
+        row.access_request_id.is_none()
+            || AccessRequestMailDue::decode(row.cause_payload.as_slice())
+                .is_ok_and(|it| it.recipient_id == user.id)
+    });
     let deliveries = page.rows.into_iter().map(|row| OwnDelivery {
         id: row.id.to_string(),
         recipient: row.recipient,
@@ -94,4 +109,24 @@ pub(crate) async fn list_own_deliveries(
         deliveries: deliveries.collect(),
         next_page_token: page.next_page_token,
     })
+}
+
+/// Returns the caller's invitations. An address does not tell them, because its previous holder may be unknown.
+async fn list_invitations(
+    notification: &Notification,
+    caller: &Caller,
+) -> Result<Vec<Uuid>, Error> {
+    let mut client = InvitationServiceClient::new(notification.peers.organisation(caller.auth()));
+    let mut request = ListOwnInvitationsRequest { page_size: 100, ..Default::default() };
+    let mut ids = Vec::new();
+    for _ in 0..INVITATION_PAGES {
+        let page = client.list_own_invitations(request.clone()).await;
+        let page = page.map_err(|status| Error::PeerUnavailable(status.code()))?.into_inner();
+        ids.extend(page.invitations.into_iter().filter_map(|it| parse_id(&it.invitation?.id).ok()));
+        if page.next_page_token.is_empty() {
+            break;
+        }
+        request.page_token = page.next_page_token;
+    }
+    Ok(ids)
 }

@@ -38,7 +38,7 @@ async fn complete(scene: &Scene, link: &str, password: &str, cookie: &str) -> Fo
 }
 
 /// Lets a person create their account. Returns its identifier.
-async fn sign_up(scene: &Scene, application: &Application, email: &str) -> String {
+pub async fn sign_up(scene: &Scene, application: &Application, email: &str) -> String {
     ask(scene, application, email).await;
     let link = scene.platform.link_mailed_to(email).await;
     assert_eq!(complete(scene, &link, PASSWORD, "").await.status, 303);

@@ -14,7 +14,10 @@ use super::{
     declaration::{entries, personal},
     routes::{BOUNCED, DISPOSED, ENROLLED, MARKERS, PROVISIONED, Site},
 };
-use crate::openid::scene::{ADA, Scene};
+use crate::{
+    openid::scene::{ADA, Scene},
+    sign_up::sign_up,
+};
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
 const OPAQUE: [&str; 20] = [
@@ -75,12 +78,15 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     provisioned.staff.scim.set_active(&provisioned.id, false).await;
     let disputed = Box::pin(site.disputed_person()).await;
     Box::pin(site.bounced_invitee()).await;
+    let shop = site.scene.register(json!({ "open": true, "registration": "everybody" })).await;
+    let registered = Box::pin(sign_up(&site.scene, &shop, "plantedregistered@example.com")).await;
     faults.extend(lasting_faults(async || differences_to_declaration(&marked().await)).await);
 
     site.scene.platform.wait_for_deliveries().await;
     enrolled.post("/api/me/erase", &json!({ "password": PASSWORD })).await.expect(204);
     site.erase(&provisioned.id).await;
     site.erase(&disputed).await;
+    site.erase(&registered).await;
     site.scene
         .owner
         .post("/api/users/erase-invitee", &json!({ "email": BOUNCED }))
@@ -104,7 +110,12 @@ async fn the_download_has_nothing_of_the_previous_holder(mut site: Site) {
     // Releases up to 0.3.0 do not record when an address was given up.
     site.execute("identity", "DELETE FROM former_addresses").await;
     let club = site.scene.owner.create_organisation("Chess Club", None).await;
-    assert_eq!(download_of_next_holder(&site, &club, ADA).await["earlier_invitations"], json!([]));
+    // The next holder's account can be older than the emails to the previous one.
+    let redate = "UPDATE deliveries SET created_at = '2100-01-01T00:00:00+00:00'";
+    site.execute("notification", redate).await;
+    let file = download_of_next_holder(&site, &club, ADA).await;
+    assert_eq!(file["earlier_invitations"], json!([]));
+    assert_eq!(file["emails"].to_string().matches("invitation-new-user").count(), 1, "{file}");
 
     Box::pin(site.disposed_invitee()).await;
     let file = download_of_next_holder(&site, &club, DISPOSED).await;
