@@ -27,6 +27,8 @@ pub(crate) async fn create(
     } = request;
     let id = Fields::only("organisation_id", parse_id(&organisation_id))?;
 
+    require_operator(service.database.read(), call, service.clock.now()).await?;
+    let spared = if erase_accounts { orphans::find_spared(service, id).await? } else { Vec::new() };
     let mut change = service.begin(call).await?;
     require_operator(&change, call, change.now).await?;
     // Release 0.3.0 would let the tenant restore the root.
@@ -55,7 +57,7 @@ pub(crate) async fn create(
         return Err(Error::DeletionScheduled);
     }
     if erase_accounts {
-        orphans::store(&change, id).await?;
+        orphans::store(&change, id, &spared).await?;
     }
     let record = Record::of("organisation", id, id);
     change.record(record.detail(format!("erase_accounts={erase_accounts}"))).await?;

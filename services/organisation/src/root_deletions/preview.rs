@@ -37,7 +37,8 @@ pub(crate) async fn preview(
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
     let root = find_archived_root(database, id).await?;
-    let people = page.apply(orphans::select(id), None::<person::Column>, person::Column::UserId);
+    let accounts = orphans::select(id, &orphans::find_spared(service, id).await?);
+    let people = page.apply(accounts.clone(), None::<person::Column>, person::Column::UserId);
     let people = page.cut(people.all(database).await?, |it| it.user_id);
     let account = |it: person::Model| OrphanedAccount {
         user_id: it.user_id.to_string(),
@@ -59,7 +60,7 @@ pub(crate) async fn preview(
         application_count: number(applications.count(database).await?),
         directories: find_directories(database, id).await?,
         accounts: people.rows.into_iter().map(account).collect(),
-        account_count: number(orphans::select(id).count(database).await?),
+        account_count: number(accounts.count(database).await?),
         next_page_token: people.next_page_token,
         protected: protection::in_subtree(id).one(database).await?.is_some(),
     })
