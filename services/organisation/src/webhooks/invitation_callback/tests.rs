@@ -20,6 +20,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
+    an_erasure_drops_a_callback_that_still_fails,
     the_callback_of_an_acceptance_has_a_valid_signature,
     an_application_keeps_its_secret_when_the_secret_key_changes,
     an_expiry_causes_a_callback,
@@ -352,4 +353,26 @@ async fn an_usher_on_this_machine_calls_applications_on_this_machine(test_infra:
     let scene = Scene::with(test_infra, &url, false).await;
     scene.revoke().await;
     listener.first().await;
+}
+
+async fn an_erasure_drops_a_callback_that_still_fails(test_infra: TestInfra) {
+    let (listener, url) = HttpSink::start(&["503 Service Unavailable"]).await;
+    let scene = Scene::set(test_infra, &url).await;
+    let database = &scene.fixture.service.database;
+    scene.revoke().await;
+    listener.first().await;
+    eventually("it is kept", async || {
+        let refused = outbox::Entity::find().filter(outbox::Column::Attempts.gt(0));
+        refused.one(database.read()).await.unwrap()
+    })
+    .await;
+    let ada = scene.fixture.person("ada@example.com").id;
+    let last_pass_at = scene.fixture.now() + Duration::hours(2);
+    let tx = database.begin().await.unwrap();
+    crate::consequences::erasure::erase_user(&tx, ada, last_pass_at).await.unwrap();
+    tx.commit().await.unwrap();
+    scene.fixture.pass(Duration::seconds(5));
+    scene.fixture.wait_for_relay().await;
+    assert_eq!(listener.got().len(), 1);
+    assert!(scene.fixture.test_infra.dead_letters.all().is_empty());
 }
