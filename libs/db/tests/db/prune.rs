@@ -7,7 +7,7 @@ use std::sync::{
 
 use db::inbox::{self, ActiveModel, Entity};
 use kernel::{Duration, Time, Uuid};
-use sea_orm::{ActiveValue::Set, EntityTrait as _};
+use sea_orm::{ActiveValue::Set, ConnectionTrait as _, EntityTrait as _};
 use testkit::{TestInfra, until_waiting};
 
 testkit::on_both_databases!(the_inbox_is_pruned_in_batches_until_no_old_row_is_left);
@@ -37,6 +37,21 @@ async fn the_inbox_is_pruned_in_batches_until_no_old_row_is_left(test_infra: Tes
     assert_eq!(statements.load(SeqCst), 3);
     let left = Entity::find().all(database.read()).await.unwrap();
     assert_eq!(Vec::from_iter(left.iter().map(|row| row.handled_at)), [now, now]);
+}
+
+#[tokio::test]
+async fn sqlite_overwrites_a_deleted_row() {
+    let test_infra = TestInfra::sqlite().await;
+    let database = test_infra.tables("").await;
+    let now = test_infra.infra.clock.now();
+    let rows = [handled("Somerville", 1, now - Duration::days(1)), handled("Lovelace", 2, now)];
+    Entity::insert_many(rows).exec_without_returning(database.write()).await.unwrap();
+    inbox::prune(&database, now).await.unwrap();
+    database.write().execute_unprepared("PRAGMA wal_checkpoint(TRUNCATE)").await.unwrap();
+
+    let bytes = std::fs::read(test_infra.folder().join("test.db")).unwrap();
+    let text = String::from_utf8_lossy(&bytes);
+    assert!(text.contains("Lovelace") && !text.contains("Somerville"));
 }
 
 #[tokio::test]
