@@ -115,14 +115,16 @@ impl SupportCommand {
             }
             Self::Erase { yes, user } => {
                 anyhow::ensure!(*yes, "an erasure cannot be undone; add --yes to confirm it");
-                if let Some(email) = lookup::address(&user.person)? {
+                let text = if let Some(email) = lookup::address(&user.person)? {
                     response(client.erase_invitee(EraseInviteeRequest { email }).await)?;
+                    "Any data under this address is erased. An unknown address is no error, so check its spelling."
                 } else {
                     let request =
                         EraseUserRequest { id: user.person.clone(), ..Default::default() };
                     response(client.erase_user(request).await)?;
-                }
-                let text = if output == Output::Json { "{}" } else { "The person is erased." };
+                    "The person is erased."
+                };
+                let text = if output == Output::Json { "{}" } else { text };
                 return Ok(writeln!(out, "{text}")?);
             }
             Self::Unlock(user) => {
