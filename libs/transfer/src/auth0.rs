@@ -121,7 +121,9 @@ struct Identity {
 
 impl Profile {
     fn convert(self, login: Login, losses: Vec<String>) -> Result<(Converted, Rights), String> {
-        let subject = self.user_id.ok_or("the profile has no user_id")?;
+        let subject = self
+            .user_id
+            .ok_or("the profile has no user_id; a file of password hashes belongs in --hashes")?;
         let (login_email, is_login_verified) = login.email();
         let email = self.email.filter(|it| !it.is_empty()).unwrap_or(login_email.to_owned());
         let is_verified = is_login_verified && email.eq_ignore_ascii_case(login_email);

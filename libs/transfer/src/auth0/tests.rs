@@ -64,7 +64,7 @@ fn no_hash_vanishes_or_goes_to_another_person() {
         [
             "hashes:3 email_verified: expected a boolean",
             "users:1 auth0|7",
-            "users:2 the profile has no user_id",
+            "users:2 the profile has no user_id; a file of password hashes belongs in --hashes",
             "hashes:1 no profile takes this password hash",
             "hashes:4 no profile takes this password hash",
         ]
