@@ -3,6 +3,7 @@
 //! Soon after it is written, each record gets its place in a chain of hashes.
 
 pub mod chain;
+mod chain_end;
 pub(crate) mod export;
 mod filter;
 pub(crate) mod find_people;

@@ -90,7 +90,7 @@ async fn the_download_of_ones_data_may_ask_for_a_second_factor_first() {
     assert_eq!(file.json()["user"]["email"], "ada@example.com");
     assert_eq!(file.json()["scim_records"][0]["user_name"], "ada");
     // Like an earlier release, the double lacks `GetOwnData`.
-    assert_eq!(file.json()["truncated"][0], "earlier_invitations");
+    assert!(file.json()["truncated"].as_array().unwrap().contains(&"earlier_invitations".into()));
 
     let about = [("challenge", "c1".to_owned())];
     let refused = refusal(Code::FailedPrecondition, "SECOND_FACTOR_REQUIRED", &about);

@@ -59,7 +59,7 @@ pub(super) fn write(
         claims["sub"] = json!(client_session::subject(session.user_id, &client.api_former_subject));
     }
     claims["aud"] = json!(client.audience);
-    claims["client_id"] = json!(client.client_id());
+    claims["client_id"] = json!(client.effective_client_id());
     claims["jti"] = json!(identity.clock.new_id().to_string());
     claims["scope"] = json!(session.scope);
     claims["roles"] = json!(client.roles);

@@ -164,7 +164,7 @@ async fn is_expected(
     // In the source of another application, the same former subject can be somebody else's.
     Ok(hint.map_or(!wanted.is_silent, |hint| {
         hint.subject == user.to_string()
-            || hint.subject == subject && hint.client_id == client.client_id()
+            || hint.subject == subject && hint.client_id == client.effective_client_id()
     }))
 }
 

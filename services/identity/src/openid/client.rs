@@ -104,7 +104,7 @@ pub(super) async fn find_by_client_id(
     let client_id = request.client_id.clone();
     let client = find(identity, request).await?;
     // Only a UUID can differ in case here: a text in another case has another identifier.
-    Ok(client.filter(|it| it.client_id().eq_ignore_ascii_case(&client_id)))
+    Ok(client.filter(|it| it.effective_client_id().eq_ignore_ascii_case(&client_id)))
 }
 
 /// Reads the access that the person of a sign-in has now. The client has only the fields of `access_only`.
@@ -154,7 +154,7 @@ pub(super) async fn authenticate(
 
 impl Client {
     /// Returns the name of the application in OpenID Connect.
-    pub(super) fn client_id(&self) -> &str {
+    pub(super) fn effective_client_id(&self) -> &str {
         self.application.effective_client_id()
     }
 

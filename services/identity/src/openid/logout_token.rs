@@ -33,7 +33,7 @@ pub(crate) async fn find_target(
     Ok(url.map(|url| LogoutTarget {
         url,
         root: client.root,
-        client_id: client.client_id().to_owned(),
+        client_id: client.effective_client_id().to_owned(),
         algorithm: client.algorithm(),
     }))
 }

@@ -3,7 +3,7 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{
     chain::{PRUNED_DETAIL, Verifier},
-    seal,
+    chain_end,
     write::{Record, usher_row},
 };
 use crate::{
@@ -45,7 +45,7 @@ pub(crate) async fn prune(service: &Organisations, until: Time) -> Result<(), Db
         let record = Record::of("organisation", PLATFORM, PLATFORM);
         let record = record.detail(format!("{PRUNED_DETAIL}{last}"));
         let row = usher_row(service, AuditAction::AuditPrune, record, service.clock.now());
-        seal::append(&tx, chain, vec![row]).await?;
+        chain_end::append(&tx, chain, vec![row]).await?;
         tx.commit().await?;
     }
 }
