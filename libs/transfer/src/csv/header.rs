@@ -65,6 +65,16 @@ impl Header {
         input: &Input,
         warnings: &mut Vec<String>,
     ) -> Result<Self, ReadError> {
+        let fields = FIELDS.map(|(field, _)| field);
+        for (ours, _) in &input.columns {
+            if ours != IGNORE && !fields.contains(&ours.as_str()) {
+                let reason = format!(
+                    "--column {ours} is unknown: expected {} or {IGNORE}",
+                    fields.join(", ")
+                );
+                return Err(ReadError::in_file(&input.path, reason));
+            }
+        }
         let mut reason = "the file is empty";
         for skipped in 0..HEADER_LINES {
             let Some(line) = table.first_line()? else { break };
@@ -158,10 +168,6 @@ impl Header {
     fn check(&self, choices: &[(String, String)]) -> Result<(), String> {
         let keys = Vec::from_iter(self.names.iter().map(|it| normalised(it)));
         for (ours, theirs) in choices {
-            if !self.columns.contains_key(ours.as_str()) {
-                let fields = FIELDS.map(|(field, _)| field).join(", ");
-                return Err(format!("--column {ours} is unknown: expected {fields} or {IGNORE}"));
-            }
             if !theirs.is_empty() && find_columns(&keys, theirs).is_err() {
                 return Err(format!("--column {ours}: the file has no column {theirs}"));
             }
