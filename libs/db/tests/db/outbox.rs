@@ -77,9 +77,9 @@ async fn relaying_takes_the_same_statements_for_any_number_of_events(test_infra:
         assert!(!outbox::finish(&observed, &ids, now).await.unwrap());
     }
     let statements: Vec<String> = statements.try_iter().collect();
-    match database.engine() {
-        db::Engine::Postgres => assert_eq!(statements[..2], statements[2..]),
-        db::Engine::Sqlite => assert_eq!(statements.len(), 6),
+    match database.read().get_database_backend() {
+        DbBackend::Postgres => assert_eq!(statements[..2], statements[2..]),
+        _ => assert_eq!(statements.len(), 6),
     }
 }
 

@@ -302,8 +302,8 @@ async fn a_person_chooses_an_organisation_or_asks_for_access() {
     page.is_page(StatusCode::FORBIDDEN);
     page.says("You have no access to Payroll yet");
     page.says("href=\"/requests/application?next=%2Foauth2%2Fauthorize%3Fclient%5Fid%3Da1");
-    let branding = double.last_request::<api::organisation::v1::GetAppearanceRequest>();
-    assert_eq!(kernel::parse_id(&branding.application_id), kernel::parse_client_id("a1"));
+    let asked = double.last_request::<api::organisation::v1::ListOwnInvitationsRequest>();
+    assert_eq!(kernel::parse_id(&asked.application_id), kernel::parse_client_id("a1"));
     page.says("You are signed in as");
     page.says("href=\"/sign-in?next=/oauth2/authorize%3F");
     page.says("error=access_denied");

@@ -83,6 +83,10 @@ async fn people_go_on_after_a_copy(data: &str) {
     let before = read();
     loaded.migrate(&["--from-data-dir", folder.to_str().expect("a path")], "").await;
     assert!(read() == before, "the source has changed");
+    // A copy retries waiting emails at once. `waiting_mails_go_out_once` checks them.
+    for rows in loaded.notes.outputs.values_mut().filter_map(Value::as_array_mut) {
+        rows.retain(|it| it["state"] != "queued");
+    }
     Box::pin(people_go_on_with(data, loaded)).await;
 }
 

@@ -146,7 +146,8 @@ async fn removals_of_earlier_releases_and_restores_are_queued(test_infra: TestIn
 }
 
 async fn directory_logs_lose_a_former_address_but_not_its_next_holder(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
+    // A timer would prune these conflicts, which have no cause.
+    let fixture = TestService::without_jobs(test_infra).await;
     let (_issuer, directory) = fixture.with_directory(false).await;
     let eve = invite(&fixture, "eve@example.com").await;
     let id = invite(&fixture, "moved@example.com").await;

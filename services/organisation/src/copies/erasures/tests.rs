@@ -125,7 +125,6 @@ async fn a_retry_outlives_the_erasure_of_the_inviter(test_infra: TestInfra) {
     let request = RevokeInvitationRequest {
         id: fixture.invite(&inviter, &root, ADA).await,
         request_id: fixture.service.clock.new_id().to_string(),
-        ..Default::default()
     };
     let revoke = async || {
         let answer = owner.invitations().revoke_invitation(request.clone()).await;

@@ -134,9 +134,9 @@ async fn the_example_moves_to_five_services() {
     anybody.sign_in("mary@northfield.example", "a brass difference engine").await;
     let refresh = json!({ "refresh_token": session["refresh_token"] });
     anybody.post("/api/sessions/refresh", &refresh).await.expect(200);
-    let (status, page) =
-        anybody.enrol(&link.replace(old_url, &platform.http), "Dorothy", PASSWORD).await;
-    assert_eq!(status, 200, "{page}");
+    // The redirect leads to the example's application, which has stopped with `usher up`.
+    let enrolled = anybody.submit_form(&link.replace(old_url, &platform.http), "Dorothy").await;
+    assert!(enrolled.status == 303 && enrolled.cookie.is_some(), "{}", enrolled.page);
     anybody.sign_in("dorothy@northfield.example", PASSWORD).await;
     platform.link_mailed_to("eve@example.com").await;
 }
