@@ -90,7 +90,7 @@ pub mod events {
     ];
 }
 
-impl identity::v1::HeldAddress {
+impl operations::v1::HeldAddress {
     /// Returns the time in which the address was the person's.
     pub fn period(&self) -> std::ops::RangeInclusive<chrono::DateTime<chrono::Utc>> {
         let since = self.since.as_ref().and_then(time).unwrap_or_default();

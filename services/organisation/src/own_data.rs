@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api::{
     identity::v1::{
-        BatchGetUsersRequest, GetUserRequest, HeldAddress, UserStatus,
-        user_service_client::UserServiceClient,
+        BatchGetUsersRequest, GetUserRequest, UserStatus, user_service_client::UserServiceClient,
     },
+    operations::v1::HeldAddress,
     organisation::v1::{FormerSubject, GetOwnDataRequest, GetOwnDataResponse, OwnGroup},
 };
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};

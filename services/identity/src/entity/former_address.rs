@@ -1,4 +1,4 @@
-use api::identity::v1::HeldAddress;
+use api::operations::v1::HeldAddress;
 use db::Transaction;
 use kernel::Time;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};

@@ -1,4 +1,4 @@
-use api::identity::v1::HeldAddress;
+use api::operations::v1::HeldAddress;
 use db::{Database, Transaction};
 use kernel::Time;
 use sea_orm::{

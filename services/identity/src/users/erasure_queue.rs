@@ -2,8 +2,11 @@
 //!
 //! Each erasure is carried out at once, and again when the emails and webhooks that were under way have ended.
 
-use api::identity::v1::{
-    ClaimErasureRequest, ClaimErasureResponse, Erasure, FinishErasureRequest, FinishErasureResponse,
+use api::{
+    identity::v1::{
+        ClaimErasureRequest, ClaimErasureResponse, FinishErasureRequest, FinishErasureResponse,
+    },
+    operations::v1::Erasure,
 };
 use kernel::{Duration, Fields, Time, parse_id};
 use sea_orm::{ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};

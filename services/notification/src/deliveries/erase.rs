@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
 use api::{
-    identity::v1::HeldAddress,
     notification::v1::{EraseDeliveriesRequest, EraseDeliveriesResponse},
+    operations::v1::HeldAddress,
     organisation::v1::AccessRequestMailDue,
 };
 use db::Transaction;

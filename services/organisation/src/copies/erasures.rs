@@ -8,9 +8,10 @@ use std::collections::BTreeSet;
 use api::{
     descriptors::{descriptor, without_actor},
     identity::v1::{
-        ClaimErasureRequest, Erasure, FinishErasureRequest, copy_service_client::CopyServiceClient,
+        ClaimErasureRequest, FinishErasureRequest, copy_service_client::CopyServiceClient,
     },
     notification::v1::{EraseDeliveriesRequest, delivery_service_client::DeliveryServiceClient},
+    operations::v1::Erasure,
     organisation::v1::{
         CreateAccessRequestResponse, CreateInvitationImportResponse, CreateInvitationResponse,
         OnboardOrganisationResponse,

@@ -1,4 +1,4 @@
-use api::identity::v1::*;
+use api::{identity::v1::*, operations::v1::Erasure};
 use kernel::{Duration, Time};
 use sea_orm::{ActiveValue::Set, EntityTrait as _, IntoActiveModel as _};
 use testkit::TestInfra;

@@ -1,6 +1,6 @@
 use api::{
-    identity::v1::{Erasure, HeldAddress},
     notification::v1::*,
+    operations::v1::{Erasure, HeldAddress},
     organisation::v1::AccessRequestMailDue,
 };
 use kernel::{Duration, SealKey};

@@ -1,5 +1,5 @@
 use api::{
-    identity::v1::{Erasure, HeldAddress},
+    operations::v1::{Erasure, HeldAddress},
     organisation::v1::{CreateAccessRequestRequest, RevokeInvitationRequest},
 };
 use kernel::{AuditAction, Duration};
