@@ -15,7 +15,6 @@ use std::{
 
 use chrono::DateTime;
 use kernel::{EmailAddress, Uuid, full_name};
-use ring::digest;
 use serde::{
     Deserialize,
     de::{IgnoredAny, MapAccess},
@@ -285,7 +284,7 @@ impl User {
             self.email.as_ref().filter(|_| self.username.is_empty()).unwrap_or(&self.username);
         let name = format!("{namespace}\0{}", name.to_lowercase());
         let mut bytes = [0_u8; 16];
-        bytes.copy_from_slice(&digest::digest(&digest::SHA256, name.as_bytes()).as_ref()[..16]);
+        bytes.copy_from_slice(&kernel::sha256(name.as_bytes())[..16]);
         bytes[6] = (bytes[6] & 0x0f) | 0x80;
         bytes[8] = (bytes[8] & 0x3f) | 0x80;
         Uuid::from_bytes(bytes)
