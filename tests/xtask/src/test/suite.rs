@@ -8,7 +8,7 @@ use super::list::Test;
 use crate::tools::{Scope, Tools};
 
 /// The number of shares into which the long tests are divided. One share takes about two minutes.
-const SHARES: u32 = 16;
+const SHARES: u32 = 32;
 
 /// A set of tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
