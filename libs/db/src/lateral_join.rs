@@ -116,21 +116,6 @@ pub fn among(
     }
 }
 
-/// Returns the condition that a column has one of these identifiers. PostgreSQL plans it once for any number of them.
-///
-/// It is for statements that lock or write. Reads have [`by_keys`].
-pub fn is_any<K: Into<Value> + Ord>(
-    connection: &crate::Connection,
-    column: impl ColumnTrait,
-    ids: impl IntoIterator<Item = K>,
-) -> Expr {
-    if connection.get_database_backend() == DbBackend::Sqlite {
-        return ColumnTrait::is_in(&column, ids);
-    }
-    let Some(keys) = key_table(connection, ids) else { return Expr::value(false) };
-    among(connection, column, Query::select().column("column1").from(keys).take())
-}
-
 /// Returns the condition that a column of words, separated by spaces, has this word.
 ///
 /// On PostgreSQL, a GIN index on `string_to_array(column, ' ')` serves it.

@@ -243,7 +243,7 @@ pub async fn finish(database: &Database, ids: &[Uuid], now: Time) -> Result<bool
     }
     let unclaimed = Entity::find().filter(Column::Dead.is_null());
     let unclaimed = unclaimed.filter(Column::AvailableAt.lte(now)).into_query();
-    let is_confirmed = crate::is_any(database.write(), Column::Id, ids.iter().copied());
+    let is_confirmed = Column::Id.is_in(ids.iter().copied());
     let mut delete = Entity::delete_many().filter(is_confirmed).into_query();
     // A removal that PostgreSQL forgets in a crash only sends its events again, so it need not wait for the disk.
     let skips_disk = skip_disk(database);

@@ -21,7 +21,7 @@ testkit::on_both_databases!(
     an_event_that_is_still_in_the_outbox_is_not_written_again,
     finishing_tells_whether_another_claim_is_needed,
     relays_share_the_work,
-    relaying_takes_the_same_statements_for_any_number_of_events,
+    more_events_take_no_more_statements_to_relay,
     more_events_than_fit_into_a_statement_keep_their_order,
     a_claim_reads_only_the_events_that_it_takes,
     an_event_counts_once_its_transaction_has_committed,
@@ -65,7 +65,7 @@ async fn finish(database: &Database, id: u128, now: Time) -> bool {
     outbox::finish(database, &[Uuid::from_u128(id)], now).await.unwrap()
 }
 
-async fn relaying_takes_the_same_statements_for_any_number_of_events(test_infra: TestInfra) {
+async fn more_events_take_no_more_statements_to_relay(test_infra: TestInfra) {
     let database = database(&test_infra).await;
     let now = test_infra.infra.clock.now();
     let (sender, statements) = mpsc::channel();
@@ -78,7 +78,7 @@ async fn relaying_takes_the_same_statements_for_any_number_of_events(test_infra:
     }
     let statements: Vec<String> = statements.try_iter().collect();
     match database.read().get_database_backend() {
-        DbBackend::Postgres => assert_eq!(statements[..2], statements[2..]),
+        DbBackend::Postgres => assert_eq!(statements.len(), 4),
         _ => assert_eq!(statements.len(), 6),
     }
 }

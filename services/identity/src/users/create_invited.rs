@@ -193,7 +193,7 @@ async fn renew_invitations(
     let renewed = user::Entity::update_many()
         .col_expr(user::Column::InvitedAt, Expr::value(now))
         .col_expr(user::Column::ExpiryMailedAt, Expr::value(None::<Time>))
-        .filter(db::is_any(identity.database.write(), user::Column::Id, old.iter().copied()))
+        .filter(user::Column::Id.is_in(old.iter().copied()))
         .exec(identity.database.write())
         .await?;
     Ok(renewed.rows_affected < old.len() as u64)

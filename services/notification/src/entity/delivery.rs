@@ -201,7 +201,7 @@ async fn lock_by(tx: &Transaction, column: Column, ids: Vec<Uuid>) -> Result<Vec
     if ids.is_empty() {
         return Ok(Vec::new());
     }
-    let rows = Entity::find().filter(db::is_any(tx, column, ids)).order_by_asc(Column::Id);
+    let rows = Entity::find().filter(column.is_in(ids)).order_by_asc(Column::Id);
     rows.lock(LockType::NoKeyUpdate).all(&**tx).await
 }
 

@@ -126,7 +126,7 @@ pub(crate) fn held() -> Select<Entity> {
 /// Deletes those of the emails that are in flight. A resend may have held one again since it was read.
 pub(crate) async fn delete_released(tx: &db::Transaction, ids: Vec<Uuid>) -> Result<(), DbErr> {
     let released = Entity::delete_many().filter(Column::ReleasedAt.is_not_null());
-    released.filter(db::is_any(tx, Column::Id, ids)).exec(&**tx).await.map(drop)
+    released.filter(Column::Id.is_in(ids)).exec(&**tx).await.map(drop)
 }
 
 /// Selects the invitations whose new link is among these emails.

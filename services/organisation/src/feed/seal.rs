@@ -71,7 +71,7 @@ pub(crate) async fn seal(service: &Organisations) -> Result<bool, DbErr> {
     feed_entry::Entity::insert_many(entries.into_iter().map(|it| it.into_active_model()))
         .exec_without_returning(&*tx)
         .await?;
-    let is_sealed = db::is_any(&tx, Column::Id, rows.iter().map(|it| it.id));
+    let is_sealed = Column::Id.is_in(rows.iter().map(|it| it.id));
     Entity::delete_many().filter(is_sealed).exec(&*tx).await?;
     service::publish(&tx, &service.clock, events).await?;
     tx.commit().await?;

@@ -37,14 +37,14 @@ pub(super) async fn advance(
         return Ok(());
     }
     let locked = invitation::Entity::find()
-        .filter(db::is_any(change, Column::Id, all.iter().map(|mail| mail.invitation_id)))
+        .filter(Column::Id.is_in(all.iter().map(|mail| mail.invitation_id)))
         .order_by_asc(Column::Id)
         .lock_with_behavior(LockType::NoKeyUpdate, LockBehavior::SkipLocked);
     let locked = locked.all(change.connection()).await?;
     let mut locked: HashMap<_, _> = locked.into_iter().map(|row| (row.id, row)).collect();
     // The rows may have changed before the lock. Those that stay are inserted again.
     let ids = all.iter().filter(|it| locked.contains_key(&it.invitation_id)).map(|it| it.id);
-    let is_taken = db::is_any(change, queued_mail::Column::Id, ids);
+    let is_taken = queued_mail::Column::Id.is_in(ids);
     let taken = queued_mail::Entity::delete_many().filter(is_taken);
     let mut taken = taken.exec_with_returning(change.connection()).await?;
     taken.sort_by_key(|mail| mail.id);
