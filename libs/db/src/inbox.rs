@@ -6,12 +6,7 @@
 use std::collections::BTreeSet;
 
 use kernel::{Time, Uuid};
-use sea_orm::{
-    ActiveValue::Set,
-    QueryOrder as _, QueryTrait as _,
-    entity::prelude::*,
-    sea_query::{InsertStatement, OnConflict},
-};
+use sea_orm::{ActiveValue::Set, QueryOrder as _, entity::prelude::*, sea_query::OnConflict};
 
 use crate::{Database, Transaction};
 
@@ -58,22 +53,16 @@ pub async fn claim_all(
     if events.is_empty() || fault::is_off("inbox") {
         return Ok(events);
     }
-    let written = tx.query_all(&claim_statement(consumer, events, now)).await?;
-    fault::point("before-inbox-commit");
-    written.iter().map(|row| row.try_get_by_index(0)).collect()
-}
-
-/// Returns the statement of [`claim_all`], for a consumer whose effect is a part of the same statement.
-pub fn claim_statement(consumer: &str, events: BTreeSet<Uuid>, now: Time) -> InsertStatement {
     let row = |event_id| ActiveModel {
         consumer: Set(consumer.to_owned()),
         event_id: Set(event_id),
         handled_at: Set(now),
     };
     let key = OnConflict::columns([Column::Consumer, Column::EventId]).do_nothing().to_owned();
-    let mut insert = Entity::insert_many(events.into_iter().map(row)).on_conflict(key).into_query();
-    insert.returning_col(Column::EventId);
-    insert
+    let insert = Entity::insert_many(events.into_iter().map(row)).on_conflict(key);
+    let written = insert.exec_with_returning(&**tx).await?;
+    fault::point("before-inbox-commit");
+    Ok(written.into_iter().map(|row| row.event_id).collect())
 }
 
 /// True if the consumer has handled the event before.

@@ -72,7 +72,7 @@ async fn claim_all(
     let later_restore =
         |mail: &ClaimRequest| notification.restore_id.filter(|id| mail.event_id < *id);
     if let [mail] = mails
-        && notification.database.has_writable_ctes()
+        && notification.database.engine() == db::Engine::Postgres
         && later_restore(mail).is_none()
         && let Some(answer) = claims.claim_new(mail).await?
     {

@@ -10,7 +10,7 @@ use service::{Consumer, HandlerError, Message, batch::Batched};
 use crate::{
     Organisations,
     entity::invitation::{DeliveryState, DeliveryUpdate},
-    writers::invitations::{apply_delivery_update_once, apply_delivery_updates},
+    writers::invitations::apply_delivery_updates,
 };
 
 const QUEUE: Queue = Queue {
@@ -82,13 +82,7 @@ impl Batched for DeliveryEvent {
     type Answer = Result<(), DbErr>;
 
     async fn run_one(self, service: &Organisations) -> Self::Answer {
-        if !service.database.has_writable_ctes() || fault::is_off("inbox") {
-            return apply(service, vec![self]).await;
-        }
-        let claim = db::inbox::claim_statement(QUEUE.name, [self.id].into(), service.clock.now());
-        fault::point("before-inbox-commit");
-        apply_delivery_update_once(service.database.write(), claim, self.invitation, self.update)
-            .await
+        apply(service, vec![self]).await
     }
 
     async fn run_batch(
@@ -120,8 +114,6 @@ async fn apply(service: &Organisations, events: Vec<DeliveryEvent>) -> Result<()
 
 #[cfg(test)]
 mod tests {
-    use std::sync::atomic::Ordering;
-
     use api::{
         notification::v1::DeliveryState as EventState,
         organisation::v1::{
@@ -130,19 +122,17 @@ mod tests {
         },
     };
     use kernel::Duration;
-    use sea_orm::EntityTrait as _;
     use testkit::TestInfra;
 
     use super::*;
     use crate::{
-        entity::{feed_queue, invitation},
+        entity::invitation,
         testing::{Account, TestService, violations},
     };
 
     testkit::on_both_databases!(
         an_invitation_shows_the_delivery_state_of_its_mail,
         the_newest_event_counts_in_any_order,
-        a_lone_event_counts_once_and_takes_few_statements,
         each_event_of_a_batch_changes_its_own_invitation_once,
         the_version_decides_between_events_of_the_same_time,
         only_the_current_issue_counts,
@@ -247,32 +237,6 @@ mod tests {
                 (shown, "other")
             );
         }
-    }
-
-    async fn a_lone_event_counts_once_and_takes_few_statements(test_infra: TestInfra) {
-        let mut scene = Scene::set(test_infra).await;
-        let statements = scene.fixture.serve_only_rpcs().await;
-        let service = &scene.fixture.service;
-        let connection = service.database.read();
-        let id: Uuid = scene.invitation.parse().unwrap();
-        let event = |state, second| DeliveryEvent {
-            id: Uuid::max(),
-            invitation: id,
-            update: parse(scene.change(state, second, 1)).unwrap(),
-        };
-        let before = feed_queue::Entity::find().all(connection).await.unwrap();
-        statements.store(0, Ordering::SeqCst);
-        event(EventState::Sent, 1).run_one(service).await.unwrap();
-        let expected = if service.database.has_writable_ctes() { 1 } else { 3 };
-        assert_eq!(statements.load(Ordering::SeqCst), expected);
-
-        event(EventState::Bounced, 2).run_one(service).await.unwrap();
-        let row = invitation::Entity::find_by_id(id).one(connection).await.unwrap().unwrap();
-        assert_eq!(row.delivery_state, Some(DeliveryState::Sent));
-        let after = feed_queue::Entity::find().all(connection).await.unwrap();
-        let added = after.iter().filter(|it| !before.contains(it));
-        let added: Vec<_> = added.map(|it| (it.organisation_id, it.resource_id)).collect();
-        assert_eq!(added, [(row.organisation_id, Some(id))]);
     }
 
     async fn pending_invitations_without_a_mail_are_counted(test_infra: TestInfra) {

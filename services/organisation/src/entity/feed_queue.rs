@@ -9,7 +9,7 @@ use sea_orm::{
     ActiveValue::Set,
     JoinType, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
-    sea_query::{Func, InsertStatement, Query, SelectStatement, UnionType},
+    sea_query::{Func, Query, SelectStatement, UnionType},
 };
 
 use super::{
@@ -143,14 +143,6 @@ pub(crate) async fn add_invitations(
     Ok(())
 }
 
-/// Returns a statement that adds the invitations which this part of its `WITH` clause returns.
-pub(crate) fn invitations_from(part: &'static str) -> Result<InsertStatement, DbErr> {
-    use invitation::Column::{Id, OrganisationId};
-    let mut rows = Query::select();
-    rows.expr(Expr::value(Kind::Invitation)).columns([OrganisationId, Id]).from(part);
-    statement(OF_RESOURCE, rows)
-}
-
 fn organisations(which: Expr) -> Select<organisation::Entity> {
     select(Kind::Organisation, which).column(organisation::Column::Id)
 }
@@ -172,14 +164,11 @@ async fn insert(
     further: &[Column],
     rows: SelectStatement,
 ) -> Result<(), DbErr> {
-    tx.defer(Entity.table_name(), statement(further, rows)?).await
-}
-
-fn statement(further: &[Column], rows: SelectStatement) -> Result<InsertStatement, DbErr> {
-    Ok(Query::insert()
+    let insert = Query::insert()
         .into_table(Entity)
         .columns([Column::Kind, Column::OrganisationId].iter().chain(further).copied())
         .select_from(rows)
         .map_err(|error| DbErr::Custom(error.to_string()))?
-        .to_owned())
+        .to_owned();
+    tx.defer(Entity.table_name(), insert).await
 }

@@ -4,7 +4,7 @@ use kernel::Time;
 use sea_orm::{
     Condition, ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait,
     entity::prelude::*,
-    sea_query::{InsertStatement, IntoValueTuple as _, OnConflict, Query, TableRef, WithClause},
+    sea_query::{IntoValueTuple as _, OnConflict, TableRef},
 };
 
 use super::Update;
@@ -36,8 +36,7 @@ pub(crate) async fn insert(
     let inserted: HashSet<_> = if insert.exec_without_returning(&**tx).await? == ids.len() as u64 {
         ids.into_iter().collect()
     } else {
-        let found =
-            db::by_keys::<Entity, _>(tx, &[Column::Id], ids).select_only().column(Column::Id);
+        let found = Entity::find().select_only().column(Column::Id).filter(Column::Id.is_in(ids));
         found.into_tuple::<Uuid>().all(&**tx).await?.into_iter().collect()
     };
     rows.retain(|row| inserted.contains(&row.id));
@@ -136,26 +135,6 @@ pub(crate) async fn apply_delivery_updates(
     if updates.is_empty() {
         return Ok(());
     }
-    delivery_update(updates).exec(tx).await.map(drop)
-}
-
-/// Runs the claim of an event and, if that returns a row, [`apply_delivery_updates`]: as one statement, on PostgreSQL.
-pub(crate) async fn apply_delivery_update_once(
-    connection: &db::Connection,
-    claim: InsertStatement,
-    id: Uuid,
-    update: DeliveryUpdate,
-) -> Result<(), DbErr> {
-    let mut changed = delivery_update([(id, update)].into()).statement.into_query();
-    changed.and_where(Expr::cust("EXISTS (SELECT 1 FROM claimed)"));
-    changed.returning(Query::returning().columns([Column::OrganisationId, Column::Id]));
-    let mut with = WithClause::new();
-    with.cte(db::cte("claimed", claim)).cte(db::cte("changed", changed));
-    let statement = with.query(feed_queue::invitations_from("changed")?);
-    connection.execute(&statement).await.map(drop)
-}
-
-fn delivery_update(updates: BTreeMap<Uuid, DeliveryUpdate>) -> Update<Entity> {
     let row = |(id, DeliveryUpdate { issue, state, reason, changed_at, version })| {
         (id, issue, state, reason, changed_at, version).into_value_tuple()
     };
@@ -171,12 +150,13 @@ fn delivery_update(updates: BTreeMap<Uuid, DeliveryUpdate>) -> Update<Entity> {
         .add(stored(Column::DeliveryChangedAt).lt(changed_at.clone()))
         .add(at_once.and(stored(Column::DeliveryVersion).lt(version.clone())));
     let of_issue = stored(Column::Issue).eq(issue.clone()).or(issue.is_null().and(is_first));
-    Update::keeping_etag(Entity, stored(Column::Id).eq(id))
+    let update = Update::keeping_etag(Entity, stored(Column::Id).eq(id))
         .join(updates)
         .set(Column::DeliveryState, state)
         .set(Column::DeliveryReason, reason)
         .set(Column::DeliveryChangedAt, changed_at)
         .set(Column::DeliveryVersion, version)
         .filter(of_issue)
-        .filter(is_newer)
+        .filter(is_newer);
+    update.exec(tx).await.map(drop)
 }
