@@ -30,7 +30,7 @@ use crate::{
 const SCOPE: &str = "verifications.create";
 
 fn require_scope(caller: &Caller) -> Result<(), Error> {
-    if caller.has_scope(SCOPE) { Ok(()) } else { Err(Error::ScopeMissing(SCOPE)) }
+    caller.require_scope(SCOPE).map_err(Error::ScopeMissing)
 }
 
 /// Parses the address of a verification: an email address or a phone number.

@@ -85,7 +85,7 @@ async fn may_see_all(notification: &Notification, caller: &Caller) -> Result<boo
 
 /// Refuses callers who may not send emails.
 pub(crate) fn require_worker(caller: &Caller) -> Result<(), Error> {
-    if caller.has_scope(WRITE) { Ok(()) } else { Err(Error::ScopeMissing(WRITE)) }
+    caller.require_scope(WRITE).map_err(Error::ScopeMissing)
 }
 
 /// Returns the `Message-ID` for a new email.

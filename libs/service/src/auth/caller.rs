@@ -152,6 +152,11 @@ impl Caller {
         self.subject == kernel::PROVISIONING_ID
     }
 
+    /// Requires a scope. The error is the missing scope.
+    pub fn require_scope(&self, scope: &'static str) -> Result<(), &'static str> {
+        if self.has_scope(scope) { Ok(()) } else { Err(scope) }
+    }
+
     /// Returns true for one of Usher's own services. People and all other service accounts have sessions.
     ///
     /// A scope would not do: the identity service of an earlier release resets the scopes when it starts.

@@ -24,9 +24,7 @@ pub(super) async fn answer_all<R, T, F: Future<Output = Result<T, Error>>>(
     answer: impl Fn(R) -> F,
 ) -> Result<HashMap<u32, T>, Error> {
     batch::require_at_most(&requests, batch::MAX_REQUESTS).map_err(Error::Invalid)?;
-    if !caller.has_scope(NEEDED) {
-        return Err(Error::ScopeMissing(NEEDED));
-    }
+    caller.require_scope(NEEDED).map_err(Error::ScopeMissing)?;
     let outcomes =
         join_all(requests.into_iter().map(|it| timeout(SLOW_REQUEST_WAIT, answer(it)))).await;
     Ok((0..).zip(outcomes).filter_map(|(index, it)| Some((index, it.ok()?.ok()?))).collect())

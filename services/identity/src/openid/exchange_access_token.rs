@@ -4,9 +4,6 @@ use service::{Caller, Claims};
 use super::access_token;
 use crate::{Identity, domain::client_scope::API, error::Error, sessions::methods::Methods};
 
-/// The scope that only the gateway has.
-const NEEDED: &str = "sessions.forward";
-
 /// Exchanges an access token of an application for one that the other services accept.
 ///
 /// The token needs the scope `api`. The new one gives the rights of the person in the organisation that they
@@ -20,9 +17,7 @@ pub(crate) async fn exchange_access_token(
     caller: &Caller,
     request: ExchangeAccessTokenRequest,
 ) -> Result<ExchangeAccessTokenResponse, Error> {
-    if !caller.has_scope(NEEDED) {
-        return Err(Error::ScopeMissing(NEEDED));
-    }
+    caller.require_scope("sessions.forward").map_err(Error::ScopeMissing)?;
     let ExchangeAccessTokenRequest { access_token } = request;
     let (session, user, client) =
         access_token::find_valid(identity, &access_token, |it| it.organisation.is_some()).await?;

@@ -123,9 +123,7 @@ fn require_valid_and_allowed(caller: &Caller, fields: Fields) -> Result<(), Erro
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    if !caller.has_scope("users.invite") {
-        return Err(Error::ScopeMissing("users.invite"));
-    }
+    caller.require_scope("users.invite").map_err(Error::ScopeMissing)?;
     Ok(())
 }
 

@@ -38,9 +38,7 @@ pub(crate) async fn get_many(
 ) -> Result<BatchGetUsersResponse, Error> {
     let BatchGetUsersRequest { requests } = request;
     batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
-    if !caller.has_scope("users.read") {
-        return Err(Error::ScopeMissing("users.read"));
-    }
+    caller.require_scope("users.read").map_err(Error::ScopeMissing)?;
     let (indices, ids) = batch::parse(requests, |request| parse_id(&request.id));
     let users = find_all(identity, &ids).await?;
     let response = |id| {

@@ -35,9 +35,7 @@ pub(crate) async fn get_mail(
 ) -> Result<GetAccountMailResponse, Error> {
     let mail = request.mail();
     let GetAccountMailRequest { mail: _, subject_id } = request;
-    if !caller.has_scope("accounts.mail") {
-        return Err(Error::ScopeMissing("accounts.mail"));
-    }
+    caller.require_scope("accounts.mail").map_err(Error::ScopeMissing)?;
     let subject = Fields::only("subject_id", parse_id(&subject_id))?;
     let contents = match mail {
         AccountMail::PasswordReset => password_reset(identity, subject).await?,

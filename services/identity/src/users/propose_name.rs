@@ -25,9 +25,7 @@ pub(crate) async fn propose_name(
     caller: &Caller,
     request: ProposeNameRequest,
 ) -> Result<ProposeNameResponse, Error> {
-    if !caller.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    caller.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let ProposeNameRequest { user_id, display_name, organisation_id, organisation_display_name } =
         request;
     let mut fields = Fields::default();

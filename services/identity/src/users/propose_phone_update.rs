@@ -13,8 +13,6 @@ use crate::{
     rate_limits::PHONE_REQUESTS_PER_PERSON,
 };
 
-const SCOPE: &str = "names.propose";
-
 /// Emails a person that an organisation asks them to update their phone number.
 ///
 /// The email has no token, because a mailbox alone must not replace a factor. The answer is the same if no email is
@@ -24,9 +22,7 @@ pub(crate) async fn propose_phone_update(
     caller: &Caller,
     request: ProposePhoneUpdateRequest,
 ) -> Result<ProposePhoneUpdateResponse, Error> {
-    if !caller.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    caller.require_scope("names.propose").map_err(Error::ScopeMissing)?;
     let ProposePhoneUpdateRequest { user_id, organisation_display_name, organisation_id } = request;
     let mut fields = Fields::default();
     let id = fields.read("user_id", parse_id(&user_id));

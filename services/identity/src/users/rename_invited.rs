@@ -9,8 +9,6 @@ use crate::{
     error::Error,
 };
 
-const SCOPE: &str = "users.invite";
-
 /// Corrects the name of a person who has not enrolled. After that, only they decide on it.
 ///
 /// Needs the scope `users.invite`.
@@ -24,9 +22,7 @@ pub(crate) async fn rename_invited(
     let id = fields.read("id", parse_id(&id));
     let name = fields.read("display_name", DisplayName::parse_optional(&display_name));
     let (Some(id), Some(name)) = (id, name) else { return Err(Error::Invalid(fields)) };
-    if !caller.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    caller.require_scope("users.invite").map_err(Error::ScopeMissing)?;
     let name = name.map(String::from).unwrap_or_default();
     let tx = identity.database.begin().await?;
     let renamed = user::Entity::update_many()

@@ -31,9 +31,7 @@ pub(crate) async fn report_bounce(
     if raw.len() > MAX_REPORT_BYTES {
         return Err(Fields::rejected("raw", "expected at most 1 MiB").into());
     }
-    if !caller.has_scope(REPORT) {
-        return Err(Error::ScopeMissing(REPORT));
-    }
+    caller.require_scope(REPORT).map_err(Error::ScopeMissing)?;
     let Some(report) = bounce_report::parse(&raw) else {
         return Ok(bounces::count(notification, BounceOutcome::Unreadable, None));
     };

@@ -45,9 +45,7 @@ pub(crate) async fn get_mail(
     let (Some(id), Some(recipient), Some(mail)) = (id, recipient, mail) else {
         return Err(Error::Invalid(fields));
     };
-    if !call.has_scope("access_requests.mail") {
-        return Err(Error::ScopeMissing("access_requests.mail"));
-    }
+    call.require_scope("access_requests.mail").map_err(Error::ScopeMissing)?;
     let (database, now) = (service.database.read(), service.clock.now());
     let found = access_request::Entity::find_by_id(id).one(database).await?;
     let found = found.ok_or(Error::AccessRequestNotFound)?;

@@ -26,9 +26,7 @@ pub(crate) async fn find_access_holders(
 ) -> Result<FindAccessHoldersResponse, Error> {
     let FindAccessHoldersRequest { organisation_id } = request;
     let top = Fields::only("organisation_id", parse_id(&organisation_id))?;
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     Ok(find(service.database.read(), top, MAX_ACCESS_HOLDERS).await?)
 }
 

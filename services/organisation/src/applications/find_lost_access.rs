@@ -38,9 +38,7 @@ pub(crate) async fn find_lost_access(
     request: FindLostAccessRequest,
 ) -> Result<FindLostAccessResponse, Error> {
     let sign_ins = parse(request)?;
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let database = service.database.read();
     let access = find_access(database, &sign_ins, service.clock.now()).await?;
     let anywhere: HashSet<_> =

@@ -153,7 +153,7 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
 }
 
 fn require_scope(call: &Call) -> Result<(), Error> {
-    if call.has_scope(SCOPE) { Ok(()) } else { Err(Error::ScopeMissing(SCOPE)) }
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)
 }
 
 /// An application with its default role and its root.

@@ -32,9 +32,7 @@ pub(crate) async fn find_link(
     let user = fields.read("user_id", parse_id(&user_id));
     let email = fields.read("email", EmailAddress::parse(&email));
     let (Some(user), Some(email)) = (user, email) else { return Err(Error::Invalid(fields)) };
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
 
     let database = service.database.read();
     let now = service.clock.now();

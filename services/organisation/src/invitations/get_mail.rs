@@ -68,8 +68,7 @@ fn parse(request: GetInvitationMailRequest) -> Result<InvitationMail, Fields> {
 }
 
 fn require_scope(call: &Call) -> Result<(), Error> {
-    const SCOPE: &str = "invitations.mail";
-    if call.has_scope(SCOPE) { Ok(()) } else { Err(Error::ScopeMissing(SCOPE)) }
+    call.require_scope("invitations.mail").map_err(Error::ScopeMissing)
 }
 
 /// Returns an outcome for each email.

@@ -25,9 +25,7 @@ pub(crate) async fn count_managers(
 ) -> Result<CountAccountManagersResponse, Error> {
     let CountAccountManagersRequest { excluded_user_id } = request;
     let excluded = Fields::only("excluded_user_id", parse_id(&excluded_user_id))?;
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let database = service.database.read();
     let now = service.clock.now();
     let staff = membership::Entity::find()

@@ -15,12 +15,10 @@ use crate::{
     error::Error,
 };
 
-/// Users in one check for unused accounts.
+/// Internal: users in one check for unused accounts.
 const MAX_USERS: usize = 500;
-/// The scope that only the identity service has.
-const SCOPE: &str = "users.dispose";
-/// Time that an unused account waits for the email about its expired invitation. Afterwards, the person counts as
-/// not informed.
+/// Internal: time that an unused account waits for the email about its expired invitation. Afterwards, the person
+/// counts as not informed.
 const EXPIRY_EMAIL_TIMEOUT: Duration = Duration::days(7);
 
 /// Returns those of the given users who have no membership, no access to an application and no pending
@@ -46,9 +44,7 @@ pub(crate) async fn find_unused(
     let Some(wanted) = read.into_iter().collect::<Option<Vec<Uuid>>>() else {
         return Err(Error::Invalid(fields));
     };
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope("users.dispose").map_err(Error::ScopeMissing)?;
 
     let (database, now) = (service.database.read(), service.clock.now());
     let ids = || wanted.iter().copied();

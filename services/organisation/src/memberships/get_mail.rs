@@ -33,9 +33,7 @@ pub(crate) async fn get_mail(
     else {
         return Err(Error::Invalid(fields));
     };
-    if !call.has_scope("members.mail") {
-        return Err(Error::ScopeMissing("members.mail"));
-    }
+    call.require_scope("members.mail").map_err(Error::ScopeMissing)?;
     let (database, now) = (service.database.read(), service.clock.now());
     let organisation = organisation::Entity::find_by_id(at).one(database).await?;
     let membership = view::find_proto(database, member, at, now)

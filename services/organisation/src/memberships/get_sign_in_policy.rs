@@ -3,8 +3,6 @@ use kernel::{Fields, parse_id};
 
 use crate::{Organisations, call::Call, entity::sign_in_policy, error::Error};
 
-const SCOPE: &str = "clients.read";
-
 /// Returns the rules for a person's sign-in: the strictest of their organisations, and of the one that they are about
 /// to join.
 ///
@@ -19,9 +17,7 @@ pub(crate) async fn get_sign_in_policy(
     let user = fields.read("user_id", parse_id(&user_id));
     let joined = fields.read_optional("organisation_id", &organisation_id, parse_id);
     let (Some(user), Some(joined)) = (user, joined) else { return Err(Error::Invalid(fields)) };
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope("clients.read").map_err(Error::ScopeMissing)?;
 
     let database = service.database.read();
     let demands =

@@ -27,9 +27,7 @@ pub(super) fn read(
     owner: Option<FirstOwner>,
     fields: Fields,
 ) -> Result<Draft, Error> {
-    if !call.has_scope(SCOPE) {
-        return Err(Error::ScopeMissing(SCOPE));
-    }
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let FirstOwner {
         email,
         display_name,

@@ -14,9 +14,7 @@ pub(crate) async fn get_path(
 ) -> Result<GetOrganisationPathResponse, Error> {
     let GetOrganisationPathRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    if !call.has_scope("permissions.check") {
-        return Err(Error::ScopeMissing("permissions.check"));
-    }
+    call.require_scope("permissions.check").map_err(Error::ScopeMissing)?;
     let ids = organisation::path(service.database.read(), id).await?;
     if ids.is_empty() {
         return Err(Error::OrganisationNotFound);
