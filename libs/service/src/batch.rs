@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use anyhow::Context as _;
+use anyhow::{Context as _, anyhow};
 use futures::FutureExt as _;
 use kernel::Fields;
 use tokio::{
@@ -18,6 +18,7 @@ use tokio::{
     task::yield_now,
     time::{Instant, timeout},
 };
+use tonic::Status;
 use tracing::{Instrument as _, Span};
 
 use crate::deadline;
@@ -168,6 +169,16 @@ pub async fn with_half_deadline<T>(step: impl Future<Output = T>) -> anyhow::Res
     const STEP_LIMIT: Duration = Duration::from_secs(10);
     let time = deadline::remaining().map_or(STEP_LIMIT, |left| STEP_LIMIT.min(left / 2));
     deadline::within(time, Box::pin(step)).await.context("no answer in time")
+}
+
+/// Returns the responses of a batch RPC in the order of its requests. A refused call then runs alone for its error.
+pub async fn in_order<T>(
+    count: usize,
+    call: impl Future<Output = Result<HashMap<u32, T>, Status>>,
+) -> anyhow::Result<Vec<Option<Result<T, Status>>>> {
+    // Another service's message could hold personal data.
+    let mut responses = with_half_deadline(call).await?.map_err(|it| anyhow!("{:?}", it.code()))?;
+    Ok((0..).take(count).map(|index| responses.remove(&index).map(Ok)).collect())
 }
 
 /// Requests in one call of a batch RPC.

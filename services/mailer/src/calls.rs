@@ -3,9 +3,7 @@
 //! A request without a response in its batch goes alone, and so gets its own error. All requests do if the batch
 //! RPC fails, for example because a service of an earlier version does not have it.
 
-use std::{collections::HashMap, future::Future};
-
-use anyhow::{Context as _, anyhow, ensure};
+use anyhow::{Context as _, ensure};
 use api::{
     identity::v1::{user_service_client::UserServiceClient, *},
     notification::v1::{
@@ -14,10 +12,10 @@ use api::{
     },
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
-use prost::{Message, encoding::message::encoded_len_repeated};
+use prost::encoding::message::encoded_len_repeated;
 use service::{
     Auth, Peers,
-    batch::{Batched, Batches, MAX_REQUESTS, with_half_deadline},
+    batch::{Batched, Batches, MAX_REQUESTS, in_order},
 };
 use tonic::Status;
 
@@ -48,29 +46,19 @@ impl Mailer {
         auth: Auth,
         request: R,
     ) -> Result<R::Response, Status> {
-        let services = Services { peers: self.peers.clone(), message_bytes: self.message_bytes };
-        R::waiting(&self.waiting).run(Call { auth, request }, &services).await
+        request.send(self, auth).await
     }
 }
 
 /// The request of an RPC that also has a batch RPC.
-pub(crate) trait Request: Message + Clone + 'static {
-    type Response: Send + 'static;
-    const BATCH_SIZE: usize;
-
-    fn waiting(all: &Waiting) -> &Batches<Call<Self>>;
+pub(crate) trait Request {
+    type Response;
 
     fn send(
         self,
-        peers: &Peers,
+        mailer: &Mailer,
         auth: Auth,
     ) -> impl Future<Output = Result<Self::Response, Status>> + Send;
-
-    fn send_all(
-        requests: Vec<Self>,
-        peers: &Peers,
-        auth: Auth,
-    ) -> impl Future<Output = Result<HashMap<u32, Self::Response>, Status>> + Send;
 }
 
 #[derive(Clone)]
@@ -79,35 +67,7 @@ pub(crate) struct Call<R> {
     request: R,
 }
 
-impl<R: Request> Batched for Call<R> {
-    type Context = Services;
-    type Answer = Result<R::Response, Status>;
-    const BATCH_SIZE: usize = R::BATCH_SIZE;
-
-    async fn run_one(self, services: &Services) -> Self::Answer {
-        self.request.send(&services.peers, self.auth).await
-    }
-
-    async fn run_batch(
-        calls: Vec<Self>,
-        services: &Services,
-    ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
-        // All tokens are the mailer's own.
-        let auth = calls.last().context("the batch is empty")?.auth.clone();
-        let count = calls.len();
-        let requests: Vec<_> = calls.into_iter().map(|call| call.request).collect();
-        ensure!(
-            encoded_len_repeated(1, &requests) <= services.message_bytes,
-            "the batch is too large"
-        );
-        let answer = with_half_deadline(R::send_all(requests, &services.peers, auth)).await?;
-        // Another service's message could hold personal data.
-        let mut responses = answer.map_err(|status| anyhow!("{:?}", status.code()))?;
-        Ok((0..).take(count).map(|index| responses.remove(&index).map(Ok)).collect())
-    }
-}
-
-/// Implements [`Request`]. The generated clients share no trait.
+/// Implements [`Request`] and [`Batched`]. The generated clients share no trait.
 macro_rules! request {
     (
         $waiting:ident: $client:ident($peer:ident).$send:ident($request:ident) -> $response:ident,
@@ -115,23 +75,38 @@ macro_rules! request {
     ) => {
         impl Request for $request {
             type Response = $response;
+
+            async fn send(self, mailer: &Mailer, auth: Auth) -> Result<$response, Status> {
+                let peers = mailer.peers.clone();
+                let services = Services { peers, message_bytes: mailer.message_bytes };
+                mailer.waiting.$waiting.run(Call { auth, request: self }, &services).await
+            }
+        }
+
+        impl Batched for Call<$request> {
+            type Context = Services;
+            type Answer = Result<$response, Status>;
             const BATCH_SIZE: usize = $max;
 
-            fn waiting(all: &Waiting) -> &Batches<Call<Self>> {
-                &all.$waiting
+            async fn run_one(self, services: &Services) -> Self::Answer {
+                let mut client = $client::new(services.peers.$peer(self.auth));
+                Ok(client.$send(self.request).await?.into_inner())
             }
 
-            async fn send(self, peers: &Peers, auth: Auth) -> Result<$response, Status> {
-                Ok($client::new(peers.$peer(auth)).$send(self).await?.into_inner())
-            }
-
-            async fn send_all(
-                requests: Vec<Self>,
-                peers: &Peers,
-                auth: Auth,
-            ) -> Result<HashMap<u32, $response>, Status> {
-                let mut client = $client::new(peers.$peer(auth));
-                Ok(client.$send_all($batch { requests }).await?.into_inner().responses)
+            async fn run_batch(
+                calls: Vec<Self>,
+                services: &Services,
+            ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
+                // All tokens are the mailer's own.
+                let auth = calls.last().context("the batch is empty")?.auth.clone();
+                let requests: Vec<_> = calls.into_iter().map(|call| call.request).collect();
+                let bytes = encoded_len_repeated(1, &requests);
+                ensure!(bytes <= services.message_bytes, "the batch is too large");
+                in_order(requests.len(), async {
+                    let mut client = $client::new(services.peers.$peer(auth));
+                    Ok(client.$send_all($batch { requests }).await?.into_inner().responses)
+                })
+                .await
             }
         }
     };

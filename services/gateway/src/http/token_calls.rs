@@ -1,8 +1,5 @@
 //! Batching: concurrent calls of userinfo, and of introspection, share one RPC to the identity service.
 
-use std::collections::HashMap;
-
-use anyhow::anyhow;
 use api::identity::v1::{
     BatchGetUserInfoRequest, BatchIntrospectTokensRequest, GetUserInfoRequest, GetUserInfoResponse,
     IntrospectTokenRequest, IntrospectTokenResponse, open_id_service_client::OpenIdServiceClient,
@@ -10,7 +7,7 @@ use api::identity::v1::{
 use prost::Message;
 use service::{
     Auth, Peers,
-    batch::{Batched, with_half_deadline},
+    batch::{Batched, in_order},
 };
 use tonic::Status;
 
@@ -83,14 +80,4 @@ const SHARED_REQUEST_BYTES: usize = 8_192;
 /// Replaces a large request by an empty one, which is refused. So it runs alone, and cannot make its batch fail.
 fn unless_large<T: Message + Default>(request: T) -> T {
     if request.encoded_len() <= SHARED_REQUEST_BYTES { request } else { T::default() }
-}
-
-/// Returns the responses of a batch RPC in the order of its requests. A refused call then runs alone for its error.
-async fn in_order<T>(
-    count: usize,
-    call: impl Future<Output = Result<HashMap<u32, T>, Status>>,
-) -> anyhow::Result<Vec<Option<Result<T, Status>>>> {
-    // Another service's message could hold personal data.
-    let mut responses = with_half_deadline(call).await?.map_err(|it| anyhow!("{:?}", it.code()))?;
-    Ok((0..).take(count).map(|index| responses.remove(&index).map(Ok)).collect())
 }
