@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use api::organisation::v1::{ClientAccess, SignInPolicy};
 use kernel::{Time, Uuid, parse_id};
 use sea_orm::{
-    Condition, ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{SelectStatement, TableRef},
 };
@@ -58,23 +58,12 @@ pub(super) async fn access_at(
     let to_organisation = application_access::Entity::belongs_to(organisation::Entity)
         .from(Access::OrganisationId)
         .to(Organisation::Id);
+    let places = at.select_only().column(Organisation::Id).into_query();
     let rows = granted(application, user)
-        .select_only()
-        .column(Access::OrganisationId)
-        .column(Organisation::RootId)
-        .column(Organisation::DisplayName)
-        .column(Organisation::ExternalId)
-        .column(role::Column::Key)
-        .column(role::Column::ApplicationPermissions)
         .join(JoinType::InnerJoin, to_organisation.into())
-        .join(JoinType::InnerJoin, application_access::Relation::Role.def())
-        .filter(
-            Access::OrganisationId
-                .in_subquery(at.select_only().column(Organisation::Id).into_query()),
-        )
-        .order_by_asc(Organisation::SearchName)
-        .order_by_asc(Organisation::Id);
-    Ok(group(rows.into_tuple().all(connection).await?))
+        .filter(Access::OrganisationId.in_subquery(places));
+    let rows = connection.query_all(&select_roles(rows)).await?;
+    Ok(group(&rows)?.into_values().next().unwrap_or_default())
 }
 
 /// The access of each pair of person and application.
@@ -95,9 +84,9 @@ pub(crate) async fn of_all(
     of_rows(QUERY.all(connection, pairs, now).await?)
 }
 
-/// Selects a [`PersonRow`] for each role of the pairs in `keys`. The aliases keep names unique in a larger query.
-pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
-    let mut rows = application_access::active(now)
+/// Selects a [`Row`] for each role. The aliases keep names unique in a larger query.
+fn select_roles<E: EntityTrait>(access: Select<E>) -> SelectStatement {
+    access
         .select_only()
         .column_as(Access::SubjectId, "access_subject_id")
         .column(Access::ApplicationId)
@@ -109,8 +98,12 @@ pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
         .column_as(role::Column::Key, "access_key")
         .column(role::Column::ApplicationPermissions)
         .join(JoinType::InnerJoin, application_access::Relation::Role.def())
-        .limit(ROW_LIMIT as u64 + 1)
-        .into_query();
+        .into_query()
+}
+
+/// Selects a [`Row`] for each role of the pairs in `keys`.
+pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
+    let mut rows = select_roles(application_access::active(now).limit(ROW_LIMIT as u64 + 1));
     let is_asked_for = Condition::all()
         .add(Expr::col(("keys", "column1")).equals(Access::SubjectId.as_column_ref()))
         .add(Expr::col(("keys", "column2")).equals(Access::ApplicationId.as_column_ref()));
@@ -120,18 +113,7 @@ pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
 
 /// Returns the result of [`of_all`] from rows that begin with the columns of [`select_access`].
 pub(super) fn of_rows(rows: Vec<QueryResult>) -> Result<Option<AccessByPair>, DbErr> {
-    if rows.len() > ROW_LIMIT {
-        return Ok(None);
-    }
-    let rows = rows.iter().map(QueryResult::try_get_many_by_index::<PersonRow>);
-    let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
-    rows.sort();
-    let mut held = HashMap::<_, Vec<Row>>::new();
-    for (user, application, _, organisation, root, name, external_id, role, permissions) in rows {
-        let row = (organisation, root, name, external_id, role, permissions);
-        held.entry((user, application)).or_default().push(row);
-    }
-    Ok(Some(held.into_iter().map(|(pair, rows)| (pair, group(rows))).collect()))
+    (rows.len() <= ROW_LIMIT).then(|| group(&rows)).transpose()
 }
 
 /// Notes in each access the second factor that its organisation demands.
@@ -169,17 +151,18 @@ pub(super) fn flat_roles(
     held.chain(default).cloned().collect::<BTreeSet<_>>().into_iter().collect()
 }
 
-/// A role of the person, with its permissions, and the organisation: its identifier, root, name and external
-/// identifier.
-type Row = (Uuid, Uuid, String, String, String, String);
+/// A person, an application, an organisation (sort key, identifier, root, name and external identifier), and a role
+/// with its permissions.
+type Row = (Uuid, Uuid, Vec<u8>, Uuid, Uuid, String, String, String, String);
 
-/// A person, an application and the sort key of an organisation, followed by the fields of a [`Row`].
-type PersonRow = (Uuid, Uuid, Vec<u8>, Uuid, Uuid, String, String, String, String);
-
-/// Groups the roles at each organisation, and sorts them and their permissions.
-fn group(rows: Vec<Row>) -> Vec<ClientAccess> {
-    let mut access = Vec::<ClientAccess>::new();
-    for (organisation, root, name, external_id, role, permissions) in rows {
+/// Groups the roles at each organisation, and sorts organisations, roles and permissions.
+fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
+    let rows = rows.iter().map(QueryResult::try_get_many_by_index::<Row>);
+    let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
+    rows.sort();
+    let mut held = AccessByPair::new();
+    for (user, application, _, organisation, root, name, external_id, role, permissions) in rows {
+        let access = held.entry((user, application)).or_default();
         let organisation_id = organisation.to_string();
         if access.last().is_none_or(|last| last.organisation_id != organisation_id) {
             access.push(ClientAccess {
@@ -195,10 +178,9 @@ fn group(rows: Vec<Row>) -> Vec<ClientAccess> {
             last.permissions.extend(permissions.split_whitespace().map(str::to_owned));
         }
     }
-    for at in &mut access {
-        at.roles.sort();
+    for at in held.values_mut().flatten() {
         at.permissions.sort();
         at.permissions.dedup();
     }
-    access
+    Ok(held)
 }
