@@ -161,9 +161,7 @@ pub async fn claim(
                 .order_by_asc(Column::Id)
                 .limit(limit)
                 .into_query();
-            let update =
-                Entity::update_many().col_expr(Column::AvailableAt, Expr::value(now + lease));
-            let update = update.filter(Column::Id.in_subquery(first));
+            let update = reschedule(Column::Id.in_subquery(first), now + lease);
             update.exec_with_returning(database.write()).await?
         }
         Engine::Postgres => {
@@ -200,20 +198,20 @@ pub fn due(now: Time) -> Select<Entity> {
         .filter(Expr::exists(ahead).not())
 }
 
+/// Returns the update that makes some events due at a time.
+fn reschedule(which: Expr, at: Time) -> sea_orm::UpdateMany<Entity> {
+    Entity::update_many().col_expr(Column::AvailableAt, Expr::value(at)).filter(which)
+}
+
 /// Makes claimed and postponed events due now. Call this only when a relay starts and no other relay runs:
 /// then every claim is that of a crashed relay.
 ///
 /// Refused events keep their time. The table does not show whether such an event was claimed or waits for its
 /// next attempt, and a restart must not cause an attempt. At worst, the event waits for the end of its lease.
 pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
-    Entity::update_many()
-        .col_expr(Column::AvailableAt, Expr::value(now))
-        .filter(Column::Dead.is_null())
-        .filter(Column::Attempts.eq(0))
-        .filter(Column::AvailableAt.gt(now))
-        .exec(database.write())
-        .await?;
-    Ok(())
+    let is_unrefused = Column::Dead.is_null().and(Column::Attempts.eq(0));
+    let is_waiting = is_unrefused.and(Column::AvailableAt.gt(now));
+    reschedule(is_waiting, now).exec(database.write()).await.map(drop)
 }
 
 /// Makes all waiting events due for another bus, which neither releases the old claims nor continues their attempts.
@@ -224,13 +222,8 @@ pub async fn hand_over(database: &Database) -> Result<(), DbErr> {
 
 /// Makes the events due now whose leases end at exactly these times.
 pub async fn release_leases(database: &Database, ends: &[Time], now: Time) -> Result<(), DbErr> {
-    Entity::update_many()
-        .col_expr(Column::AvailableAt, Expr::value(now))
-        .filter(Column::Dead.is_null())
-        .filter(Column::AvailableAt.is_in(ends.iter().copied()))
-        .exec(database.write())
-        .await?;
-    Ok(())
+    let is_leased = Column::Dead.is_null().and(Column::AvailableAt.is_in(ends.iter().copied()));
+    reschedule(is_leased, now).exec(database.write()).await.map(drop)
 }
 
 /// Removes events that the bus has confirmed.
@@ -265,21 +258,14 @@ pub async fn postpone(database: &Database, ids: &[Uuid], at: Time) -> Result<(),
     if ids.is_empty() {
         return Ok(());
     }
-    Entity::update_many()
-        .col_expr(Column::AvailableAt, Expr::value(at))
-        .filter(Column::Id.is_in(ids.iter().copied()))
-        .exec(database.write())
-        .await?;
-    Ok(())
+    reschedule(Column::Id.is_in(ids.iter().copied()), at).exec(database.write()).await.map(drop)
 }
 
 /// Counts a refusal of an event, which is retried at `at`. The event no longer holds up those behind it.
 pub async fn refuse(database: &Database, id: Uuid, at: Time, why: &str) -> Result<(), DbErr> {
-    Entity::update_many()
-        .col_expr(Column::AvailableAt, Expr::value(at))
+    reschedule(Column::Id.eq(id), at)
         .col_expr(Column::Attempts, Expr::col(Column::Attempts).add(1))
         .col_expr(Column::LastError, Expr::value(why))
-        .filter(Column::Id.eq(id))
         .exec(database.write())
         .await?;
     Ok(())
@@ -305,16 +291,10 @@ pub async fn stuck(database: &Database, page: &PageRequest) -> Result<Page<Model
 
 /// Makes stuck events due now: one of them, or all if `id` is `None`. Returns how many there were.
 pub async fn retry(database: &Database, id: Option<Uuid>, now: Time) -> Result<u64, DbErr> {
-    let stuck = Condition::any()
-        .add(Column::Dead.is_not_null())
-        .add(Column::Attempts.gt(0).and(Column::AvailableAt.gt(now)));
-    let mut update = Entity::update_many()
-        .col_expr(Column::AvailableAt, Expr::value(now))
+    let is_refused = Column::Attempts.gt(0).and(Column::AvailableAt.gt(now));
+    let update = reschedule(Column::Dead.is_not_null().or(is_refused), now)
         .col_expr(Column::Dead, Expr::value(Option::<String>::None))
-        .filter(stuck);
-    if let Some(id) = id {
-        update = update.filter(Column::Id.eq(id));
-    }
+        .apply_if(id, |update, id| update.filter(Column::Id.eq(id)));
     let tx = database.begin().await?;
     let retried = update.exec(&*tx).await?.rows_affected;
     tx.wake_relay();
