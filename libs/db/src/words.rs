@@ -78,10 +78,7 @@ impl Words {
             names.retain(|id, _| ids.contains(id));
             self.write(&tx, names, Some("is_stale")).await?;
             tx.commit().await?;
-            return rows
-                .iter()
-                .map(|row| <E::Model as FromQueryResult>::from_query_result(row, ""))
-                .collect();
+            return rows.iter().map(|row| FromQueryResult::from_query_result(row, "")).collect();
         }
         let mut with = WithClause::from(cte("created", insert));
         let mut keys = Vec::new();
