@@ -2,7 +2,7 @@ use api::notification::v1::{ExtendClaimRequest, ExtendClaimResponse};
 use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::WRITE;
+use super::require_worker;
 use crate::{Notification, entity::delivery, error::Error};
 
 /// Extends a claim to one minute from now, while its email is on its way.
@@ -24,9 +24,7 @@ pub(crate) async fn extend_claim(
     let (Some(delivery_id), Some(claim_id)) = (delivery_id, claim_id) else {
         return Err(Error::Invalid(fields));
     };
-    if !caller.has_scope(WRITE) {
-        return Err(Error::ScopeMissing(WRITE));
-    }
+    require_worker(caller)?;
     let until = delivery::claim_end(notification.clock.now());
     let database = &notification.database;
     if delivery::extend_claim(database.write(), delivery_id, claim_id, until).await? {

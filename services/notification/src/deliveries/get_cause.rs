@@ -2,7 +2,7 @@ use api::notification::v1::{GetDeliveryCauseRequest, GetDeliveryCauseResponse};
 use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::WRITE;
+use super::require_worker;
 use crate::{Notification, entity::delivery, error::Error};
 
 /// Returns the event that asked for a delivery, so that the email can be resent in the same way. Needs the scope
@@ -14,9 +14,7 @@ pub(crate) async fn get_delivery_cause(
 ) -> Result<GetDeliveryCauseResponse, Error> {
     let GetDeliveryCauseRequest { delivery_id } = request;
     let id = Fields::only("delivery_id", parse_id(&delivery_id))?;
-    if !caller.has_scope(WRITE) {
-        return Err(Error::ScopeMissing(WRITE));
-    }
+    require_worker(caller)?;
     let row = delivery::find(notification.database.read(), id).await?;
     let row = row.ok_or(Error::DeliveryNotFound)?;
     Ok(GetDeliveryCauseResponse {

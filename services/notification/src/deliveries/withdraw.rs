@@ -2,7 +2,7 @@ use api::notification::v1::{WithdrawDeliveryRequest, WithdrawDeliveryResponse, W
 use kernel::{Fields, Malformed, parse_id};
 use service::Caller;
 
-use super::{WRITE, publish};
+use super::{publish, require_worker};
 use crate::{
     Notification,
     domain::delivery::Reason,
@@ -32,9 +32,7 @@ pub(crate) async fn withdraw_delivery(
     let (Some(event_id), Some(reason)) = (event_id, reason) else {
         return Err(Error::Invalid(fields));
     };
-    if !caller.has_scope(WRITE) {
-        return Err(Error::ScopeMissing(WRITE));
-    }
+    require_worker(caller)?;
     let now = notification.clock.now();
 
     let tx = notification.database.begin().await?;
