@@ -43,7 +43,7 @@ pub(crate) async fn get_client(
     call: &Call,
     request: GetClientRequest,
 ) -> Result<GetClientResponse, Error> {
-    require_scope(call)?;
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let query = parse(request)?;
     let database = service.database.read();
     let now = service.clock.now();
@@ -83,7 +83,7 @@ pub(crate) async fn get_clients(
 ) -> Result<BatchGetClientsResponse, Error> {
     let BatchGetClientsRequest { requests } = request;
     batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
-    require_scope(call)?;
+    call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let (indices, queries) = batch::parse(requests, parse);
     let answers = answer_all(service.database.read(), &queries, service.clock.now()).await?;
     let responses = batch::responses(indices, answers.unwrap_or_default());
@@ -150,10 +150,6 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
     Ok(ClientQuery { application, secret: client_secret, user, only_at, access_only })
-}
-
-fn require_scope(call: &Call) -> Result<(), Error> {
-    call.require_scope(SCOPE).map_err(Error::ScopeMissing)
 }
 
 /// An application with its default role and its root.

@@ -36,7 +36,7 @@ pub(crate) async fn get_mail(
     request: GetInvitationMailRequest,
 ) -> Result<GetInvitationMailResponse, Error> {
     let mail = parse(request)?;
-    require_scope(call)?;
+    call.require_scope("invitations.mail").map_err(Error::ScopeMissing)?;
     batch::only(find_all(service, &[mail]).await?)
 }
 
@@ -48,7 +48,7 @@ pub(crate) async fn get_mails(
 ) -> Result<BatchGetInvitationMailsResponse, Error> {
     let BatchGetInvitationMailsRequest { requests } = request;
     batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
-    require_scope(call)?;
+    call.require_scope("invitations.mail").map_err(Error::ScopeMissing)?;
     let (indices, mails) = batch::parse(requests, parse);
     let outcomes = find_all(service, &mails).await?;
     Ok(BatchGetInvitationMailsResponse { responses: batch::responses(indices, outcomes) })
@@ -65,10 +65,6 @@ fn parse(request: GetInvitationMailRequest) -> Result<InvitationMail, Fields> {
     let GetInvitationMailRequest { invitation_id, issue, expired } = request;
     let id = Fields::only("invitation_id", parse_id(&invitation_id))?;
     Ok(InvitationMail { id, issue, state: if expired { State::Expired } else { State::Pending } })
-}
-
-fn require_scope(call: &Call) -> Result<(), Error> {
-    call.require_scope("invitations.mail").map_err(Error::ScopeMissing)
 }
 
 /// Returns an outcome for each email.
