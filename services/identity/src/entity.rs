@@ -1,5 +1,6 @@
 //! The tables of the service: users, sessions, tickets, directories, service accounts, and the keys of ID tokens.
 
+pub(crate) mod client_id;
 pub(crate) mod client_session;
 pub(crate) mod device_login;
 pub(crate) mod directory;

@@ -126,6 +126,7 @@ service::rpcs! {
 
     ServiceAccountService {
         create_service_account => service_accounts::create::create;
+        reserve_client_id => service_accounts::reserve_client_id::reserve_client_id;
         get_service_account => service_accounts::get::get;
         list_service_accounts => service_accounts::list::list;
         rotate_service_account_secret => service_accounts::rotate_secret::rotate_secret;

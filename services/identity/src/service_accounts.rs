@@ -10,6 +10,7 @@ pub(crate) mod issue_token;
 pub(crate) mod issuers;
 pub(crate) mod list;
 pub(crate) mod provisioning;
+pub(crate) mod reserve_client_id;
 pub(crate) mod rotate_secret;
 pub(crate) mod seed;
 pub(crate) mod set_scopes;

@@ -95,3 +95,9 @@ CREATE TABLE former_addresses (
     PRIMARY KEY (user_id, held_until, email)
 );
 CREATE INDEX former_addresses_email ON former_addresses (email, held_until);
+
+-- Keeps the client IDs of applications and the names of service accounts apart.
+CREATE TABLE client_ids (
+    id uuid PRIMARY KEY,
+    is_reserved boolean NOT NULL
+);

@@ -1,9 +1,6 @@
-use api::{
-    identity::v1::{
-        CreateServiceAccountRequest, CreateServiceAccountResponse, ServiceAccountChange,
-        ServiceAccountChanged,
-    },
-    organisation::v1::{GetClientRequest, application_service_client::ApplicationServiceClient},
+use api::identity::v1::{
+    CreateServiceAccountRequest, CreateServiceAccountResponse, ServiceAccountChange,
+    ServiceAccountChanged,
 };
 use kernel::{Fields, Malformed, parse_chosen_secret, parse_id, parse_key};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
@@ -16,10 +13,13 @@ use super::{
 use crate::{
     Identity,
     domain::scope,
-    entity::{resource_key, service_account},
+    entity::{client_id, resource_key, service_account},
     error::Error,
     users::organisation_path,
 };
+
+const NOT_RESERVED: Malformed =
+    Malformed("a name that is not reserved as the client ID of an application");
 
 /// Creates a service account and returns its secret, which is shown only once. Only the operator may do this.
 ///
@@ -49,9 +49,9 @@ pub(crate) async fn create(
     let authorised = require_operator(identity, caller).await;
     if let Some(name) = &name
         && authorised.is_ok()
-        && is_client_id(identity, name).await?
+        && client_id::is_reserved(identity.database.read(), name).await?
     {
-        fields.reject("name", "an application has this name as its client ID");
+        fields.reject("name", NOT_RESERVED);
     }
     let (Some(name), Some(organisation_id), true) =
         (name, organisation, fields.violations().is_empty())
@@ -72,6 +72,10 @@ pub(crate) async fn create(
     let secret = secret.map_or_else(new_secret, Ok)?;
     let tx = identity.database.begin().await?;
     workload::require_upgraded(&tx, &workload_issuer).await?;
+    client_id::lock(&tx, &name, false).await?;
+    if client_id::is_reserved(&tx, &name).await? {
+        return Err(Fields::rejected("name", NOT_RESERVED).into());
+    }
     resource_key::claim(&tx, resource_key::SERVICE_ACCOUNT, key.as_deref(), id).await?;
     let account = service_account::Model {
         id,
@@ -103,16 +107,4 @@ pub(crate) async fn create(
     publish_event(identity, &tx, account.id, &event).await?;
     tx.commit().await?;
     Ok(CreateServiceAccountResponse { service_account: Some(account.into()), secret })
-}
-
-/// Returns true if an application has this client ID. The token endpoint takes an account's name in the same parameter.
-async fn is_client_id(identity: &Identity, name: &str) -> Result<bool, Error> {
-    let auth = identity.own_auth("clients.read")?;
-    let mut applications = ApplicationServiceClient::new(identity.peers.organisation(auth));
-    let request = GetClientRequest { client_id: name.to_owned(), ..Default::default() };
-    match applications.get_client(request).await {
-        Ok(_) => Ok(true),
-        Err(status) if status.code() == Code::NotFound => Ok(false),
-        Err(status) => Err(Error::Peer(Box::new(status))),
-    }
 }

@@ -1,11 +1,12 @@
 use api::identity::v1::{GetServiceAccountRequest, GetServiceAccountResponse};
-use kernel::Fields;
+use kernel::{Fields, parse_id};
+use sea_orm::EntityTrait as _;
 use service::Caller;
 
 use super::require_operator;
 use crate::{Identity, entity::service_account, error::Error, permissions::require_scope_or};
 
-/// Returns one service account by id or name, without its secret. Needs the scope `users.read`, or the operator.
+/// Returns one service account by id, without its secret. Needs the scope `users.read`, or the operator.
 ///
 /// The same scope covers users and service accounts, because both tell who made a call.
 pub(crate) async fn get(
@@ -14,9 +15,9 @@ pub(crate) async fn get(
     request: GetServiceAccountRequest,
 ) -> Result<GetServiceAccountResponse, Error> {
     let GetServiceAccountRequest { id } = request;
-    let query = Fields::only("id", service_account::of_id_or_name(&id))?;
+    let id = Fields::only("id", parse_id(&id))?;
     require_scope_or(caller, "users.read", require_operator(identity, caller)).await?;
-    let account = query.one(identity.database.read()).await?;
+    let account = service_account::Entity::find_by_id(id).one(identity.database.read()).await?;
     let account = account.ok_or(Error::ServiceAccountNotFound)?;
     Ok(GetServiceAccountResponse { service_account: Some(account.into()) })
 }

@@ -2,12 +2,12 @@
 
 use api::{
     identity::v1::{
-        GetServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
+        ReserveClientIdRequest, service_account_service_client::ServiceAccountServiceClient,
     },
     organisation::v1::CreateApplicationRequest,
 };
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_client_id};
+use kernel::{Fields, Malformed, Time, Uuid, parse_chosen_secret, parse_client_id, parse_id};
 use sea_orm::entity::prelude::*;
 use tonic::Code;
 
@@ -27,7 +27,7 @@ pub(super) const NEVER_USED: Malformed =
 pub(super) struct Chosen {
     /// The identifier that follows from the client ID.
     pub id: Option<Uuid>,
-    /// The client ID, unless Usher writes the identifier in the same way. Clients compare `aud` as text.
+    /// The client ID, unless it is a UUID.
     pub client_id: Option<String>,
     pub client_secret: Option<String>,
     pub callback_secret: Option<[u8; 32]>,
@@ -42,7 +42,7 @@ impl Chosen {
         let id = fields.read_optional("client_id", client_id, parse_client_id).flatten();
         Self {
             id,
-            client_id: id.filter(|id| id.to_string() != *client_id).map(|_| client_id.clone()),
+            client_id: id.filter(|_| parse_id(client_id).is_err()).map(|_| client_id.clone()),
             client_secret: fields
                 .read_optional("client_secret", client_secret, parse_chosen_secret)
                 .flatten(),
@@ -52,29 +52,32 @@ impl Chosen {
         }
     }
 
-    /// Returns true if a service account has the client ID as its name. Only the operator learns that.
+    /// Reserves the client ID at the identity service, or rejects the field if a service account has that name.
     ///
-    /// This is a remote call. A concurrent creation can escape it, but opens nothing: each grant type accepts only
-    /// accounts or only applications, and tokens name an account by its UUID.
-    pub(super) async fn names_service_account(
+    /// It only checks if other fields are wrong, and does nothing unless the caller is the operator. This is a remote
+    /// call, so no transaction may be open.
+    pub(super) async fn reserve_client_id(
         &self,
         service: &Organisations,
         call: &Call,
-    ) -> Result<bool, Error> {
-        let Some(name) = self.client_id.clone() else { return Ok(false) };
+        fields: &mut Fields,
+    ) -> Result<(), Error> {
+        let Some(client_id) = self.client_id.clone() else { return Ok(()) };
         match require_operator(service.database.read(), call, service.clock.now()).await {
-            Err(Error::ScopeMissing(_)) => return Ok(false),
+            Err(Error::ScopeMissing(_)) => return Ok(()),
             other => other?,
         }
         let auth = service.peers.own().await.map_err(|status| Error::Peer(Box::new(status)))?;
         let mut accounts = ServiceAccountServiceClient::new(service.peers.identity(auth));
-        match accounts.get_service_account(GetServiceAccountRequest { id: name }).await {
-            Ok(_) => Ok(true),
-            Err(status) if matches!(status.code(), Code::NotFound | Code::InvalidArgument) => {
-                Ok(false)
-            }
-            Err(status) => Err(Error::Peer(Box::new(status))),
+        let validate_only = !fields.violations().is_empty();
+        let request = ReserveClientIdRequest { client_id, validate_only };
+        let Err(status) = accounts.reserve_client_id(request).await else { return Ok(()) };
+        match status.code() {
+            Code::AlreadyExists => fields.reject("client_id", "a service account has this name"),
+            Code::Unimplemented => return Err(Error::UpgradeInProgress),
+            _ => return Err(Error::Peer(Box::new(status))),
         }
+        Ok(())
     }
 
     /// Requires the operator if anything is chosen. Returns false if the client ID has been used.

@@ -47,11 +47,9 @@ pub(crate) async fn create(
     let public = request.public;
     let resource_key = resource_keys::read(&mut fields, &request.resource_key);
     let chosen = Chosen::read(&mut fields, &request);
-    if chosen.names_service_account(service, call).await? {
-        fields.reject("client_id", "a service account has this name");
-    }
     let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
     check_access_host(&mut fields, "access_url", &settings.row, None);
+    chosen.reserve_client_id(service, call, &mut fields).await?;
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())
     else {

@@ -247,13 +247,23 @@ impl ServiceAccountService for Accounts {
         Ok(Response::new(IssueServiceTokenResponse { access_token, expires_in }))
     }
 
+    async fn reserve_client_id(
+        &self,
+        request: Request<ReserveClientIdRequest>,
+    ) -> Result<Response<ReserveClientIdResponse>, Status> {
+        let name = request.into_inner().client_id;
+        if self.services.lock().unwrap().values().any(|it| it.name == name) {
+            return Err(Status::already_exists("a service account has this name"));
+        }
+        Ok(Response::new(ReserveClientIdResponse {}))
+    }
+
     async fn get_service_account(
         &self,
         request: Request<GetServiceAccountRequest>,
     ) -> Result<Response<GetServiceAccountResponse>, Status> {
         let GetServiceAccountRequest { id } = request.into_inner();
-        let is_named = |it: &&ServiceAccount| it.id == id || it.name == id;
-        let account = self.services.lock().unwrap().values().find(is_named).cloned();
+        let account = self.services.lock().unwrap().get(&id).cloned();
         let account = account.ok_or_else(|| Status::not_found("no such service account"))?;
         Ok(Response::new(GetServiceAccountResponse { service_account: Some(account) }))
     }

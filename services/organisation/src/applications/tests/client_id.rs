@@ -30,15 +30,14 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
     let found = tenant.applications().list_applications(search).await.unwrap().into_inner();
     assert_eq!(Vec::from_iter(found.applications.iter().map(|it| &it.id)), [&api.id]);
 
-    for text in [
-        "https://shop.example:8443/web",
-        "Shop Web",
-        "5b0c6f0e8d0a4d0f9a530e7c1c1f6a07",
-        "5B0C6F0E-8D0A-4D0F-9A53-0E7C1C1F6A07",
-    ] {
+    for text in ["https://shop.example:8443/web", "Shop Web", "5b0c6f0e8d0a4d0f9a530e7c1c1f6a07"] {
         let created = operator.create_application(named(&root, text)).await.unwrap();
         assert_eq!(created.into_inner().application.unwrap().client_id, text);
     }
+
+    let uuid = "5B0C6F0E-8D0A-4D0F-9A53-0E7C1C1F6A07";
+    let created = operator.create_application(named(&root, uuid)).await.unwrap().into_inner();
+    assert_eq!(created.application.unwrap().effective_client_id(), uuid.to_lowercase());
 
     let removal = RemoveApplicationRequest { id: api.id.clone(), ..Default::default() };
     tenant.applications().remove_application(removal).await.unwrap();
@@ -63,7 +62,7 @@ async fn a_text_client_id_waits_for_the_upgrade_on_postgres() {
     released.execute_unprepared(rename).await.unwrap();
     let refused = operator.create_application(named(&root, "shop-web")).await;
     assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
-    let uuid = "7d1f3c9e-52b4-4c8a-9e06-3a5b8f21d470";
+    let uuid = "7D1F3C9E-52B4-4C8A-9E06-3A5B8F21D470";
     operator.create_application(named(&root, uuid)).await.unwrap();
     released.commit().await.unwrap();
     operator.create_application(named(&root, "shop-web")).await.unwrap();
