@@ -195,7 +195,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
         ("AccessRequest", "may_reopen" | "reserved_role")
         | ("Application", "removal_reserved")
-        | ("Organisation", "archiving_reserved" | "may_delete")
+        | ("Organisation", "archiving_reserved" | "may_delete" | "may_choose_client_id")
         | ("Directory", "client_secret" | "ldap_password")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_update")

@@ -158,6 +158,7 @@ impl Model {
             archiving_reserved: false,
             delete_at: None,
             may_delete: false,
+            may_choose_client_id: false,
             may_set_external_id: false,
             help_text: self.help_text,
             has_sub_organisations: false,

@@ -45,6 +45,7 @@ pub(crate) async fn get(
         let row = row.ok_or(Error::OrganisationNotFound)?;
         let mut platform = row.clone().into_proto(Vec::new());
         platform.effective_appearance.clone_from(&platform.appearance);
+        platform.may_choose_client_id = is_platform_owner(call, &rights, 0);
         add_sign_in_policy(database, &mut platform, &row, &rights).await?;
         return Ok(GetOrganisationResponse {
             organisation: Some(platform),
@@ -63,6 +64,7 @@ pub(crate) async fn get(
         organisation.delete_at = deletion.map(|it| api::timestamp(it.due_at));
         organisation.may_delete = call.is_person() && is_platform_owner(call, &rights, depth);
     }
+    organisation.may_choose_client_id = is_platform_owner(call, &rights, depth);
     organisation.can_have_sub_organisations = super::require_depth(service, depth + 1).is_ok();
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
     add_subtree(database, &mut organisation, &chain[0], &rights).await?;

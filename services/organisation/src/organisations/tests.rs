@@ -47,6 +47,7 @@ fn as_listed(organisation: Organisation) -> Organisation {
         root: false,
         may_move: false,
         may_delete: false,
+        may_choose_client_id: false,
         has_sub_organisations: false,
         may_set_external_id: false,
         ..organisation

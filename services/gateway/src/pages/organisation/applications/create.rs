@@ -1,6 +1,5 @@
 use api::organisation::v1::{
     Application, ApplicationRegistration, CreateApplicationRequest, CreateApplicationResponse,
-    ListSubjectPermissionsRequest,
 };
 use askama::Template;
 use axum::{
@@ -8,8 +7,7 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use kernel::{Permission, Uuid};
-use service::Auth;
+use kernel::Permission;
 
 use super::{ApplicationForm, audience, has_rare_error, lines, list_possible_apis};
 use crate::{
@@ -28,23 +26,11 @@ struct New {
     public: bool,
     /// Empty if Usher generates it.
     client_id: String,
-    offers_client_id: bool,
     /// The applications that can be its API.
     others: Vec<Application>,
     /// Sent with the form, so that a second click creates no second application.
     request_id: String,
     errors: FormErrors,
-}
-
-/// Returns true if the person has the role of an owner at the platform. No permission lets them choose a client ID.
-async fn owns_platform(gateway: &Gateway, person: Auth) -> bool {
-    let request = ListSubjectPermissionsRequest {
-        subject_id: String::new(),
-        organisation_id: Uuid::nil().to_string(),
-    };
-    let answer = gateway.permissions(person).list_subject_permissions(request).await;
-    let held = answer.map(|it| it.into_inner().permissions).unwrap_or_default();
-    held.into_iter().filter_map(|it| it.grounds).any(|it| it.role == "owner")
 }
 
 /// The page that shows new secrets of an application. Nobody can see them again.
@@ -84,9 +70,7 @@ pub(super) async fn show(
     };
     let errors = FormErrors::default();
     let client_id = String::new();
-    let offers_client_id = owns_platform(&gateway, person).await;
-    let content =
-        New { tabs, typed, public: false, client_id, offers_client_id, others, request_id, errors };
+    let content = New { tabs, typed, public: false, client_id, others, request_id, errors };
     Ok(page(StatusCode::OK, content))
 }
 
@@ -132,7 +116,7 @@ pub(super) async fn create(
         ..Default::default()
     };
     let rejection =
-        match form.submit(gateway.applications(person.clone()).create_application(request)).await {
+        match form.submit(gateway.applications(person).create_application(request)).await {
             Ok(answer) => {
                 let CreateApplicationResponse { application, callback_secret, client_secret } =
                     answer.into_inner();
@@ -159,9 +143,5 @@ pub(super) async fn create(
     })?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    let offers_client_id = owns_platform(&gateway, person).await;
-    Ok(page(
-        errors.status(),
-        New { tabs, typed, public, client_id, offers_client_id, others, request_id, errors },
-    ))
+    Ok(page(errors.status(), New { tabs, typed, public, client_id, others, request_id, errors }))
 }
