@@ -107,7 +107,7 @@ impl Account {
         Self::new(credentials, Arc::new(crate::now), Identity::Plain(identity))
     }
 
-    /// Gets a token if there is none, or if it expires soon. Fails with the identity service's status.
+    /// Requests a new access token if the cached one is missing or about to expire.
     pub async fn renew_if_due(self: &Arc<Self>) -> Result<(), Status> {
         let guard = self.renewing.clone().lock_owned().await;
         self.clone().renew(guard, None).await

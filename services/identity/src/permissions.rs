@@ -103,14 +103,8 @@ fn read_user(caller: &Caller, user_id: &str) -> Result<(Uuid, bool), Error> {
     Ok((id, id == caller.subject && caller.is_person()))
 }
 
-/// Requires the organisation service. Of Usher's own services, only this one invites users.
 pub(crate) fn require_organisation_service(caller: &Caller) -> Result<(), Error> {
-    for scope in ["users.read", "users.invite"] {
-        if !caller.is_own_service() || !caller.has_scope(scope) {
-            return Err(Error::ScopeMissing(scope));
-        }
-    }
-    Ok(())
+    if caller.is_organisation_service() { Ok(()) } else { Err(Error::ScopeMissing("users.invite")) }
 }
 
 /// Requires the operator: the platform owner or the provisioning account.

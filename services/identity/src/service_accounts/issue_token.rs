@@ -5,7 +5,7 @@ use super::{hash, workload};
 use crate::{Identity, domain::scope, entity::service_account, error::Error};
 
 /// Exchanges a service account's name and secret for an access token. An unknown name and a wrong secret get
-/// the same answer. A bound workload may send its JWT in `assertion`, in place of the secret.
+/// the same answer. With workload identity, a JWT in `assertion` replaces the secret.
 pub(crate) async fn issue_token(
     identity: &Identity,
     request: IssueServiceTokenRequest,

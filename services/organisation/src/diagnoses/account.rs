@@ -30,7 +30,7 @@ pub(super) struct Account {
     pub is_enrolled: bool,
     /// True if the person has registered at an application, and needs no membership for it.
     pub has_signed_up: bool,
-    /// The directory that provisions the account by SCIM. Empty if there is none, or if the reader may not know it.
+    /// The ID of the account's SCIM directory. Empty if it has none, or the caller is not authorised to see it.
     pub directory_id: String,
     pub diagnoses: Vec<Diagnosis>,
     pub is_complete: bool,
