@@ -151,6 +151,7 @@ impl Side<'_> {
             Self::BetterAuth(peer) => vec![("better-auth", peer.process.id())],
         };
         watched.extend(processes::servers()?);
+        processes::wait_until_idle().await?;
         let earlier_emails = sink.taken();
         let before = Usage::of(&watched)?;
         let begun = Instant::now();

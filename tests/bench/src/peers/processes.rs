@@ -5,7 +5,7 @@ use std::{fs, os::unix::process::parent_id, time::Duration};
 use anyhow::{Context as _, Result};
 use reqwest::Client;
 use stories::Process;
-use tokio::time::{interval, timeout};
+use tokio::time::{interval, sleep, timeout};
 
 /// The unit of times in `/proc`.
 const TICK_MILLISECONDS: f64 = 10.0;
@@ -20,6 +20,18 @@ pub(super) async fn wait_for(process: &mut Process, http: &Client, url: &str) ->
         }
     };
     timeout(Duration::from_secs(600), ready).await.with_context(|| format!("waiting for {url}"))
+}
+
+/// Waits for up to ten seconds until the machine is idle. Java goes on compiling after its turn.
+pub(super) async fn wait_until_idle() -> Result<()> {
+    for _ in 0..40 {
+        let before = Usage::of(&[])?;
+        sleep(Duration::from_millis(250)).await;
+        if Usage::of(&[])?.idle_since(&before) > 80.0 {
+            break;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the servers that `cargo xtask` has started beside this process, with their process IDs.
