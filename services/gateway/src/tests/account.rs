@@ -120,6 +120,8 @@ async fn a_form_comes_back_filled_to_the_same_person() {
     page.says("name=\"kept.display_name\" value=\"Ada &#60;L&#62;\"");
     page.says("name=\"next\" value=\"/account\"");
     page.does_not_say("secret");
+    let page = submit_at_device(&double, "/account?page_token=2", form, "device").await;
+    page.says("name=\"next\" value=\"/account?page_token=2\"");
 
     let kept = "kept.display_name=Ada+%3CL%3E&kept.locale=de";
     let signing_in = format!("next=%2Faccount&email=ada%40example.com&password=x&{kept}");

@@ -164,7 +164,7 @@ impl FromRequest<Gateway> for Submitted {
         let (mut parts, body) = request.into_parts();
         let session = Session::from_request_parts(&mut parts, at).await;
         let Session(session) = session.map_err(Problem::into_response)?;
-        let path = parts.uri.path().to_owned();
+        let path = parts.uri.path_and_query().map(ToString::to_string).unwrap_or_default();
         let form = Form::from_request(Request::from_parts(parts, body), at).await;
         let form = form.map_err(Problem::into_response)?;
         let Some(person) = session else {
