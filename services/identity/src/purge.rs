@@ -1,7 +1,7 @@
 //! Deletes the data of a deleted root. The organisation service repeats each call until it succeeds.
 
 use api::{
-    identity::v1::{DeleteServiceAccountRequest, EraseUserRequest},
+    identity::v1::DeleteServiceAccountRequest,
     operations::v1::{
         PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
         PurgeOrganisationsResponse,
@@ -12,9 +12,7 @@ use sea_orm::{Condition, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 use service::{Caller, Purge};
 
 use crate::{
-    Identity,
-    device::network::ClientNetwork,
-    directories,
+    Identity, directories,
     entity::{client_session, directory, service_account, sign_in, ticket, user},
     error::Error,
     permissions::require_organisation_service,
@@ -57,19 +55,25 @@ pub(crate) async fn purge_account(
     caller: &Caller,
     request: PurgeAccountRequest,
 ) -> Result<PurgeAccountResponse, Error> {
-    let PurgeAccountRequest { user_id } = request;
+    let PurgeAccountRequest { user_id, updated_at, expires_at } = request;
     let id = Fields::only("user_id", parse_id(&user_id))?;
     require_organisation_service(caller)?;
 
     if users::disposal::find_unused(identity, [id]).await?.is_empty() {
         return Ok(PurgeAccountResponse {});
     }
-    let usher = Caller::usher(identity.clock.now());
-    let request = EraseUserRequest { id: user_id, ..Default::default() };
-    match users::erase::erase(identity, &usher, ClientNetwork::PLATFORM, request).await {
-        Ok(_) | Err(Error::UserNotFound | Error::PlatformOwner) => Ok(PurgeAccountResponse {}),
-        Err(error) => Err(error),
+    let tx = identity.database.begin().await?;
+    let user = user::lock(&tx, id).await?.filter(|it| !it.is_platform_owner);
+    let Some(user) = user else { return Ok(PurgeAccountResponse {}) };
+    let now = identity.clock.now();
+    // In both cases another tenant may have gained the person, so the caller must decide again.
+    let has_changed = updated_at != Some(api::timestamp(user.updated_at));
+    let is_late = expires_at.as_ref().and_then(api::time).is_none_or(|end| end <= now);
+    if has_changed || is_late {
+        return Err(Error::EtagMismatch);
     }
+    users::erasure::erase_account(identity, tx, &user, &Caller::usher(now)).await?;
+    Ok(PurgeAccountResponse {})
 }
 
 /// Deletes service accounts that are bound to the organisations. Returns true if there were any.

@@ -10,7 +10,7 @@ pub(crate) mod dispose_unused;
 pub(crate) mod enrol;
 pub(crate) mod erase;
 pub(crate) mod erase_invitee;
-mod erasure;
+pub(crate) mod erasure;
 pub(crate) mod erasure_queue;
 pub(crate) mod get;
 pub(crate) mod get_current;

@@ -136,6 +136,7 @@ async fn store_name(
         is_email_unverified: NotSet,
         provisioned_by: NotSet,
         is_deactivated: NotSet,
+        erasing_until: NotSet,
     };
     let upsert = OnConflict::column(Column::UserId)
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])

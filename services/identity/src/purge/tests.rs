@@ -64,14 +64,33 @@ async fn a_purge_erases_only_an_account_that_is_still_unused(test_infra: TestInf
     let (_issuer, _) = fixture.with_directory(false).await;
     let owner = fixture.id_of(OWNER.0).await;
     let member = fixture.id_of(STAFF.0).await;
+    let now = fixture.test_infra.infra.clock.now();
+    let account = user::Entity::find_by_id(parse_id(&member).unwrap());
+    let account = account.one(fixture.database.read()).await.unwrap().unwrap();
+    let decision = PurgeAccountRequest {
+        user_id: member.clone(),
+        updated_at: Some(api::timestamp(account.updated_at)),
+        expires_at: Some(api::timestamp(now + kernel::Duration::minutes(1))),
+    };
     let purge = async |scopes: &str, id: &str| {
-        let request = PurgeAccountRequest { user_id: id.to_owned() };
+        let request = PurgeAccountRequest { user_id: id.to_owned(), ..decision.clone() };
         reason(fixture.account(scopes).purge().purge_account(request).await)
     };
     let count = async || user::Entity::find().count(fixture.database.read()).await.unwrap();
     assert_eq!(purge("users.read", &member).await, "SCOPE_MISSING");
     assert_eq!(purge(SCOPES, &member).await, "OK");
     assert_eq!(count().await, 2);
+
+    let unused = UnusedUser { user_id: member.clone(), ..Default::default() };
+    fixture.organisations().unused.insert(member.clone(), unused);
+    let past = Some(api::timestamp(now - kernel::Duration::days(1)));
+    for outdated in [
+        PurgeAccountRequest { updated_at: past, ..decision.clone() },
+        PurgeAccountRequest { expires_at: past, ..decision.clone() },
+    ] {
+        let answer = fixture.account(SCOPES).purge().purge_account(outdated).await;
+        assert_eq!(reason(answer), "ETAG_MISMATCH");
+    }
 
     let unknown = fixture.new_id().to_string();
     for (id, left) in [(&owner, 2), (&unknown, 2), (&member, 1), (&member, 1)] {

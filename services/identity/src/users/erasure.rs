@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// Erases a locked account, and commits. Event: `identity.user.changed.v1`.
-pub(super) async fn erase_account(
+pub(crate) async fn erase_account(
     identity: &Identity,
     tx: Transaction,
     user: &user::Model,

@@ -18,7 +18,9 @@ mod batch;
 mod rights;
 mod sign_in;
 
-pub(crate) use batch::{read_rights_of_all, rights_of_all, roles_not_ended};
+pub(crate) use batch::{
+    lock_invitees_and_read_roles, read_rights_of_all, rights_of_all, roles_not_ended,
+};
 pub(crate) use rights::{
     join_held_roles, join_membership, lock_rights, read_rights, rights, rights_and_chain,
 };

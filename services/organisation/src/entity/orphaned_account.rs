@@ -10,6 +10,8 @@ pub(crate) struct Model {
     pub user_id: Uuid,
     /// The account with the fewest attempts is next, so that a failing one delays no other.
     pub attempts: i32,
+    /// The directory that provisioned the account when the deletion was confirmed.
+    pub provisioned_by: Option<Uuid>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]

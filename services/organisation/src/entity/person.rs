@@ -3,7 +3,7 @@ use std::collections::HashMap;
 use db::Words;
 use kernel::{Time, Uuid, fold, search_terms};
 use sea_orm::{
-    QuerySelect as _, QueryTrait as _,
+    QuerySelect as _, QueryTrait as _, RuntimeErr,
     entity::prelude::*,
     sea_query::{LockType, SelectStatement},
 };
@@ -43,6 +43,8 @@ pub(crate) struct Model {
     pub provisioned_by: Option<Uuid>,
     /// True if that directory has deactivated them. Then their groups give nothing.
     pub is_deactivated: bool,
+    /// Until this time, the deletion of a root may erase the account. See [`require_not_erasing`].
+    pub erasing_until: Option<DateTimeUtc>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -80,6 +82,21 @@ impl Model {
 /// Returns a copy, and locks it.
 pub(crate) async fn lock(tx: &db::Transaction, id: Uuid) -> Result<Option<Model>, DbErr> {
     Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(&**tx).await
+}
+
+/// Selects copies with the weakest lock, which conflicts only with the start of an erasure.
+pub(crate) fn lock_against_erasure(ids: &[Uuid]) -> Select<Entity> {
+    Entity::find().filter(Column::UserId.is_in(ids.iter().copied())).lock(LockType::KeyShare)
+}
+
+/// Refuses a new membership or invitation by the `erasing_until` of a locked copy.
+///
+/// [`db::is_unavailable`] accepts the error, because a retry finds the account erased or spared.
+pub(crate) fn require_not_erasing(until: Option<Time>, now: Time) -> Result<(), DbErr> {
+    if until > Some(now) {
+        return Err(DbErr::Conn(RuntimeErr::Internal("an account is being erased".to_owned())));
+    }
+    Ok(())
 }
 
 /// Makes the timer read a person's account.

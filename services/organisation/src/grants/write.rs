@@ -81,7 +81,7 @@ impl Grant {
                 continue;
             };
             let holding = grant.holding();
-            let mut row = new_row(new, holding, people.get(&new.subject), now);
+            let mut row = new_row(new, holding, people.get(&new.subject), now)?;
             row.last_name_key = last_name::key("", &row.search_name);
             members.push(row.into_active_model());
             holdings.push(((new.subject, new.organisation), holding));
@@ -153,7 +153,7 @@ async fn insert(
 ) -> Result<(), Error> {
     // The lock waits for a change of the account, and makes the next one wait.
     let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(&**tx).await?;
-    let mut row = new_row(new, holding, person.as_ref(), now);
+    let mut row = new_row(new, holding, person.as_ref(), now)?;
     row.last_name_key = last_name::key_of_member(tx, &row).await?;
     let is_new = db::insert_all(tx, vec![row.into_active_model()]).await?;
     if is_new { Ok(()) } else { Err(Error::AlreadyMember { user: Some(new.subject) }) }
@@ -165,8 +165,9 @@ fn new_row(
     holding: &Holding,
     person: Option<&person::Model>,
     now: Time,
-) -> membership::Model {
-    membership::Model {
+) -> Result<membership::Model, DbErr> {
+    person::require_not_erasing(person.and_then(|it| it.erasing_until), now)?;
+    Ok(membership::Model {
         subject_id: new.subject,
         organisation_id: new.organisation,
         id: new.id,
@@ -182,7 +183,7 @@ fn new_row(
         version: 1,
         created_at: new.joined_at,
         updated_at: Some(now),
-    }
+    })
 }
 
 async fn save(

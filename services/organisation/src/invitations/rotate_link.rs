@@ -16,7 +16,7 @@ use crate::{
     entity::{
         audit_record,
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
-        membership, organisation, queued_mail,
+        membership, organisation, person, queued_mail,
     },
     error::Error,
     mail_queue, offers,
@@ -89,6 +89,10 @@ pub(super) async fn begin<'a>(
     let now = change.now;
     // An invitation that has expired is a new offer.
     let has_expired = found.state_at(now) == State::Expired;
+    if has_expired || invitee.id != found.invitee_id {
+        let copy = person::lock_against_erasure(&[invitee.id]).one(change.connection()).await?;
+        person::require_not_erasing(copy.and_then(|it| it.erasing_until), now)?;
+    }
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
     let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
     let expires_at = now + policy.life().unwrap_or(service.link_lifetime);

@@ -99,11 +99,14 @@ async fn build<'a>(
     wanted: Vec<(&'a Call, Draft, User)>,
 ) -> Result<Vec<Result<NewInvitation<'a>, Error>>, Error> {
     let mut pairs = Vec::with_capacity(wanted.len());
+    let mut enrolled = Vec::new();
     for (_, draft, account) in &wanted {
         let invitee = parse_id(&account.id).map_err(|it| Error::Internal(it.to_string()))?;
         pairs.push((invitee, draft.organisation));
+        enrolled.extend((account.status() != UserStatus::Invited).then_some(invitee));
     }
-    let held = membership::roles_not_ended(change, &pairs, change.now).await?;
+    let held =
+        membership::lock_invitees_and_read_roles(change, &enrolled, &pairs, change.now).await?;
     let invitee_access =
         wanted.iter().zip(&pairs).filter_map(|((_, it, _), pair)| it.access_of(pair.0));
     let access = application_access::held(change, &invitee_access.collect::<Vec<_>>()).await?;

@@ -66,6 +66,7 @@ CREATE TABLE orphaned_accounts (
     organisation_id uuid NOT NULL REFERENCES root_deletions (organisation_id) ON DELETE CASCADE,
     user_id uuid NOT NULL,
     attempts integer NOT NULL,
+    provisioned_by uuid,
     PRIMARY KEY (organisation_id, user_id)
 );
 CREATE INDEX orphaned_accounts_next ON orphaned_accounts (organisation_id, attempts);
@@ -76,6 +77,8 @@ CREATE INDEX lapsed_memberships_organisation ON lapsed_memberships (organisation
 
 -- These columns have no default, so no row is rewritten, and their tables are locked only for a moment.
 ALTER TABLE people ADD COLUMN suspended_at timestamptz;
+ALTER TABLE group_queue ADD COLUMN deactivated_at timestamptz;
+ALTER TABLE people ADD COLUMN erasing_until timestamptz;
 ALTER TABLE directories ADD COLUMN unchecked_after uuid;
 ALTER TABLE group_mappings ADD COLUMN disabled_group_id uuid REFERENCES directory_groups (id) ON DELETE SET NULL;
 

@@ -3,7 +3,7 @@
 use api::identity::v1::{
     BatchGetUsersRequest, GetUserRequest, user_service_client::UserServiceClient,
 };
-use kernel::parse_id;
+use kernel::{Time, parse_id};
 use sea_orm::{
     ExprTrait as _, Iterable as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*, sea_query::Query,
@@ -85,7 +85,8 @@ pub(super) async fn store(tx: &db::Connection, root: Uuid, spared: &[Uuid]) -> R
         .select_only()
         .expr(Expr::value(root))
         .column(UserId)
-        .expr(Expr::value(0));
+        .expr(Expr::value(0))
+        .column(person::Column::ProvisionedBy);
     let insert = Query::insert()
         .into_table(orphaned_account::Entity)
         .columns(orphaned_account::Column::iter())
@@ -93,6 +94,25 @@ pub(super) async fn store(tx: &db::Connection, root: Uuid, spared: &[Uuid]) -> R
         .map_err(|error| DbErr::Custom(error.to_string()))?
         .to_owned();
     tx.execute(&insert).await.map(drop)
+}
+
+/// Keeps a person from joining and from being invited until a time. Returns false if they belong elsewhere already.
+///
+/// The mark expires, so nothing has to clear it after a crash, or if the identity service keeps the account.
+pub(super) async fn mark(
+    tx: &db::Transaction,
+    root: Uuid,
+    user: Uuid,
+    until: Time,
+) -> Result<bool, DbErr> {
+    // The lock waits for grants and invitations in progress. Only a later statement sees their rows.
+    let copy = person::Entity::find_by_id(user).lock_exclusive().one(&**tx).await?;
+    let until = Ord::max(Some(until), copy.and_then(|it| it.erasing_until));
+    let mark = person::Entity::update_many()
+        .col_expr(person::Column::ErasingUntil, Expr::value(until))
+        .filter(UserId.eq(user))
+        .filter(belongs_elsewhere(root).not());
+    Ok(mark.exec(&**tx).await?.rows_affected > 0)
 }
 
 /// Returns the condition that a person has a membership, a pending invitation or a pending request outside a tree.

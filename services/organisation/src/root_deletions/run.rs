@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use api::{
-    identity::v1::{GetUserRequest, user_service_client::UserServiceClient},
+    identity::v1::{GetUserRequest, User, user_service_client::UserServiceClient},
     operations::v1::{
         PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
     },
@@ -22,7 +22,7 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::{
-        application, audit_fact, audit_record, organisation, orphaned_account, person,
+        application, audit_fact, audit_record, organisation, orphaned_account,
         root_deletion::{Column, Entity},
     },
 };
@@ -30,6 +30,10 @@ use crate::{
 const POLL: Duration = Duration::from_secs(5);
 /// The most applications that `PurgeOrganisations` accepts.
 const APPLICATIONS_PER_CALL: usize = 100;
+/// The time in which the identity service may act on the decision to erase an account.
+const ERASURE_WINDOW: Duration = Duration::from_secs(60);
+/// How much longer the person stays marked, for the erasure's commit and for clocks that differ.
+const ERASURE_MARGIN: Duration = Duration::from_secs(60);
 
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.roots-delete", service, |it| Box::pin(run(it))).every(POLL)
@@ -178,27 +182,46 @@ async fn erase_next_or_finish(service: &Organisations, root: Uuid) -> Result<(),
         .filter(orphaned_account::Column::UserId.eq(next.user_id))
         .exec(database)
         .await?;
-    let staying = person::Entity::find_by_id(next.user_id).filter(orphans::belongs_elsewhere(root));
-    if !has_signed_up_elsewhere(service, next.user_id).await?
-        && staying.one(database).await?.is_none()
-    {
-        let auth = service.peers.own().await.map_err(peer_error)?;
-        let mut identity = PurgeServiceClient::new(service.peers.identity(auth));
-        let request = PurgeAccountRequest { user_id: next.user_id.to_string() };
-        identity.purge_account(request).await.map_err(peer_error)?;
-    }
+    erase_unless_used(service, &next).await?;
     orphaned_account::Entity::delete_by_id((root, next.user_id)).exec(database).await.map(drop)
 }
 
-/// Returns true if a person signed up at an application of a remaining tenant. They use it without a membership.
-async fn has_signed_up_elsewhere(service: &Organisations, user: Uuid) -> Result<bool, DbErr> {
+/// Erases an account, unless another tenant has gained its person since the confirmation.
+async fn erase_unless_used(
+    service: &Organisations,
+    orphan: &orphaned_account::Model,
+) -> Result<(), DbErr> {
     let auth = service.peers.own().await.map_err(peer_error)?;
-    let mut users = UserServiceClient::new(service.peers.identity(auth));
-    let user = match users.get_user(GetUserRequest { id: user.to_string() }).await {
-        Err(status) if status.code() == Code::NotFound => None,
-        answer => answer.map_err(peer_error)?.into_inner().user,
+    let mut users = UserServiceClient::new(service.peers.identity(auth.clone()));
+    let user = match users.get_user(GetUserRequest { id: orphan.user_id.to_string() }).await {
+        Err(status) if status.code() == Code::NotFound => return Ok(()),
+        answer => answer.map_err(peer_error)?.into_inner().user.unwrap_or_default(),
     };
-    let Some(id) = user.and_then(|it| parse_id(&it.sign_up?.application_id).ok()) else {
+    let has_new_directory =
+        parse_id(&user.provisioned_by_id).is_ok_and(|it| Some(it) != orphan.provisioned_by);
+    if has_new_directory || has_signed_up_elsewhere(service, &user).await? {
+        return Ok(());
+    }
+
+    let tx = service.database.begin().await?;
+    let expires_at = service.clock.now() + ERASURE_WINDOW;
+    let until = expires_at + ERASURE_MARGIN;
+    if !orphans::mark(&tx, orphan.organisation_id, orphan.user_id, until).await? {
+        return Ok(());
+    }
+    tx.commit().await?;
+    let request = PurgeAccountRequest {
+        user_id: user.id,
+        updated_at: user.updated_at,
+        expires_at: Some(api::timestamp(expires_at)),
+    };
+    let mut identity = PurgeServiceClient::new(service.peers.identity(auth));
+    identity.purge_account(request).await.map(drop).map_err(peer_error)
+}
+
+/// Returns true if a person signed up at an application of a remaining tenant. They use it without a membership.
+async fn has_signed_up_elsewhere(service: &Organisations, user: &User) -> Result<bool, DbErr> {
+    let Some(id) = user.sign_up.as_ref().and_then(|it| parse_id(&it.application_id).ok()) else {
         return Ok(false);
     };
     let found = application::Entity::find_by_id(id).one(service.database.read()).await?;

@@ -100,5 +100,6 @@ fn row_of(account: &Account) -> Model {
         is_email_unverified: account.is_email_unverified,
         provisioned_by: None,
         is_deactivated: false,
+        erasing_until: None,
     }
 }

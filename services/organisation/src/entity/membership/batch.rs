@@ -2,7 +2,9 @@ use std::collections::{HashMap, HashSet};
 
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, QueryTrait, entity::prelude::*,
+    ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, QueryTrait,
+    entity::prelude::*,
+    sea_query::{Query, UnionType},
 };
 
 use super::{
@@ -11,7 +13,7 @@ use super::{
 };
 use crate::{
     domain::rights::Rights,
-    entity::{ancestor, membership_role, organisation},
+    entity::{ancestor, membership_role, organisation, person},
 };
 
 #[derive(FromQueryResult)]
@@ -73,13 +75,43 @@ pub(crate) async fn roles_not_ended(
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), HashSet<Uuid>>, DbErr> {
+    lock_invitees_and_read_roles(connection, &[], pairs, now).await
+}
+
+/// Returns [`roles_not_ended`]. The same statement keeps the deletion of a root from erasing the invitees.
+///
+/// Errors: one of them is being erased already.
+pub(crate) async fn lock_invitees_and_read_roles(
+    connection: &db::Connection,
+    invitees: &[Uuid],
+    pairs: &[(Uuid, Uuid)],
+    now: Time,
+) -> Result<HashMap<(Uuid, Uuid), HashSet<Uuid>>, DbErr> {
     let key = [membership_role::Column::SubjectId, membership_role::Column::OrganisationId];
     let held = db::by_keys::<membership_role::Entity, _>(connection, &key, pairs.iter().copied())
         .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)));
-    let rows = join_membership(connection, held).all(connection).await?;
+    let null = || Expr::cust("NULL");
+    let mut rows = join_membership(connection, held)
+        .select_only()
+        .columns(key)
+        .column(membership_role::Column::RoleId)
+        .expr(null());
+    if !invitees.is_empty() {
+        // PostgreSQL allows a lock in a union only inside a subquery.
+        let marks = Query::select()
+            .exprs([null(), null(), null()])
+            .column(person::Column::ErasingUntil)
+            .from_subquery(person::lock_against_erasure(invitees).into_query(), "invitees")
+            .take();
+        QueryTrait::query(&mut rows).union(UnionType::All, marks);
+    }
+    let rows = rows.into_tuple::<(Option<Uuid>, Option<Uuid>, Option<Uuid>, Option<Time>)>();
     let mut held = HashMap::<_, HashSet<_>>::new();
-    for row in rows {
-        held.entry((row.subject_id, row.organisation_id)).or_default().insert(row.role_id);
+    for (subject, organisation, role, erasing_until) in rows.all(connection).await? {
+        person::require_not_erasing(erasing_until, now)?;
+        if let Some(pair) = subject.zip(organisation) {
+            held.entry(pair).or_default().extend(role);
+        }
     }
     Ok(held)
 }

@@ -1,7 +1,8 @@
 //! Data outside a tree that its deletion must reach, or spare.
 
 use api::organisation::v1::{
-    CreateRootDeletionRequest, GetPersonAccessRequest, RemoveApplicationRequest, RootDeletionState,
+    CreateAccessReviewRequest, CreateRootDeletionRequest, GetPersonAccessRequest,
+    RemoveApplicationRequest, RootDeletionState,
 };
 use kernel::Duration;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
@@ -9,7 +10,10 @@ use testkit::TestInfra;
 
 use super::{Scene, applications, confirmation, create, finish, run, schedule, state};
 use crate::{
-    entity::{audit_fact, audit_record, imported_role, invitation, removed_application},
+    entity::{
+        access_review_item, audit_fact, audit_record, imported_role, invitation,
+        removed_application,
+    },
     testing::{TestService, reason},
 };
 
@@ -18,9 +22,10 @@ testkit::on_both_databases!(
     a_deleted_roots_application_ends_like_a_removed_one,
     a_failing_erasure_holds_up_no_other_account,
     a_sign_up_at_another_tenant_keeps_the_account,
+    a_review_of_the_platform_loses_only_the_deleted_tree,
 );
 
-async fn schedule_with_erasure(fixture: &TestService, root: &str) {
+pub(super) async fn schedule_with_erasure(fixture: &TestService, root: &str) {
     let request = confirmation(fixture, root).await;
     let request = CreateRootDeletionRequest { erase_accounts: true, ..request };
     create(&fixture.operator(), request).await.unwrap();
@@ -121,4 +126,24 @@ async fn a_sign_up_at_another_tenant_keeps_the_account(test_infra: TestInfra) {
     assert_eq!(shown.account_count, 1);
     finish(&fixture).await;
     assert_eq!([owner.id, ada.id].map(|id| fixture.purges(&id.to_string())), [1, 0]);
+}
+
+async fn a_review_of_the_platform_loses_only_the_deleted_tree(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let (_, staying) = fixture.root("Staying").await;
+    let (_, leaving) = fixture.root("Leaving").await;
+    let review = CreateAccessReviewRequest {
+        organisation_id: Uuid::nil().to_string(),
+        recursive: true,
+        due_at: Some(api::timestamp(fixture.now() + Duration::days(1))),
+        ..Default::default()
+    };
+    fixture.operator().access_reviews().create_access_review(review).await.unwrap();
+    schedule(&fixture, &leaving).await;
+    finish(&fixture).await;
+    let items =
+        access_review_item::Entity::find().all(fixture.service.database.read()).await.unwrap();
+    let places = Vec::from_iter(items.iter().map(|it| it.organisation_id.to_string()));
+    assert!(places.contains(&staying) && !places.contains(&leaving), "{places:?}");
 }
