@@ -15,7 +15,10 @@ use crate::{
     Organisations,
     audit::list_own::require_recent_sign_in,
     call::Call,
-    entity::{former_subject, group, group_member, invitation, organisation},
+    consequences::erasure::exclude_earlier_holders,
+    entity::{
+        access_review_item as item, former_subject, group, group_member, invitation, organisation,
+    },
     error::Error,
     invitations::list_own::{Row, build_own, find_names},
 };
@@ -34,8 +37,9 @@ pub(crate) async fn get(
     request: GetOwnDataRequest,
 ) -> Result<GetOwnDataResponse, Error> {
     let GetOwnDataRequest {} = request;
-    let addresses = require_recent_sign_in(service, call).await?.addresses;
+    let mut addresses = require_recent_sign_in(service, call).await?.addresses;
     let database = service.database.read();
+    exclude_earlier_holders(database, call.subject, &mut addresses).await?;
     let limit = ENTRIES as u64 + 1;
     let mut truncated = Vec::new();
 

@@ -5,8 +5,8 @@ use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::p
 
 use super::user;
 
-/// Former email addresses that an account keeps for its erasure.
-const MAX_FORMER_ADDRESSES: u64 = 100;
+/// Internal: former email addresses that an account keeps for its erasure.
+pub(super) const MAX_FORMER_ADDRESSES: u64 = 100;
 
 /// An address that an account has given up. It tells an erasure whose data a row with that address is.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]

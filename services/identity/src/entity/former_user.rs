@@ -1,6 +1,6 @@
 use api::identity::v1 as proto;
 use kernel::Time;
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{former_address, imported_person, user};
 
@@ -58,6 +58,39 @@ pub(crate) async fn remove_user(
     Entity::insert(former.into_active_model()).exec_without_returning(&**tx).await?;
     imported_person::clear(tx, user.id).await?;
     user::Entity::delete_by_id(user.id).exec(&**tx).await.map(drop)
+}
+
+/// Records as removed those accounts that only other services know, because a restore has lost them.
+pub(crate) async fn record_lost(
+    tx: &db::Transaction,
+    ids: &[Uuid],
+    now: Time,
+) -> Result<(), DbErr> {
+    let present = db::by_keys::<user::Entity, _>(tx, &[user::Column::Id], ids.to_vec());
+    let present: Vec<Uuid> =
+        present.select_only().column(user::Column::Id).into_tuple().all(&**tx).await?;
+    let rows = ids.iter().filter(|id| !present.contains(id)).map(|&id| Model {
+        id,
+        created_at: now,
+        removed_at: now,
+        is_erased: false,
+        replaced_by: None,
+        erased_at: None,
+        clear_at: None,
+    });
+    // Accounts that were removed in another way keep their rows.
+    let rows = Vec::from_iter(rows.map(ActiveModel::from));
+    db::insert_all(tx, rows).await.map(drop)
+}
+
+/// Returns the latest unused accounts whose address a user has taken.
+pub(crate) async fn replaced_by(
+    connection: &db::Connection,
+    id: Uuid,
+) -> Result<Vec<Model>, DbErr> {
+    let replaced =
+        Entity::find().filter(Column::ReplacedBy.eq(id)).order_by_desc(Column::RemovedAt);
+    replaced.limit(former_address::MAX_FORMER_ADDRESSES).all(connection).await
 }
 
 /// Queues the erasure of the matching accounts that were only removed so far, and returns them.

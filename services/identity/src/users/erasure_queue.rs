@@ -17,7 +17,7 @@ use crate::{
     Identity,
     entity::{
         former_address,
-        former_user::{Column, Entity},
+        former_user::{self, Column, Entity},
     },
     error::Error,
     permissions::require_organisation_service,
@@ -83,7 +83,7 @@ pub(crate) async fn claim(
     Ok(ClaimErasureResponse { erasure: Some(erasure) })
 }
 
-/// Ends a pass, and queues the person's earlier, unused accounts. Event: `identity.user.changed.v1` for each of those.
+/// Ends a pass, and queues the person's unused and lost accounts. Event: `identity.user.changed.v1` for each of those.
 pub(crate) async fn finish(
     identity: &Identity,
     caller: &Caller,
@@ -100,6 +100,7 @@ pub(crate) async fn finish(
     let former = former.ok_or(Error::UserNotFound)?;
     let erased_at = former.erased_at.unwrap_or(former.removed_at);
     if is_erased {
+        former_user::record_lost(&tx, &earlier, erased_at).await?;
         // An account that another user has replaced was that user's.
         let was_unused = Column::Id.is_in(earlier).and(Column::ReplacedBy.is_null());
         let usher = Caller::usher(identity.clock.now());

@@ -25,6 +25,8 @@ use crate::{
 
 /// The most deliveries that one transaction deletes.
 const BATCH_SIZE: u64 = 200;
+/// The most other accounts that a response names.
+const OTHER_USERS: usize = 100;
 /// The emails that name no account, or a removed one. Only their address tells whose they are.
 const WITHOUT_ACCOUNT: [Template; 5] = [
     Template::AccountCreation,
@@ -50,7 +52,7 @@ pub(crate) async fn erase_deliveries(
     let database = &notification.database;
     // 0.3.0 would send emails to a hashed address.
     if db::migration::has_process_without_log(database).await? {
-        return Ok(EraseDeliveriesResponse { is_done: false });
+        return Ok(EraseDeliveriesResponse::default());
     }
     let mut recipients = BTreeSet::new();
     for held in &person.addresses {
@@ -68,7 +70,31 @@ pub(crate) async fn erase_deliveries(
     for email in &recipients {
         is_done &= erase_recipient(notification, &person, email).await?;
     }
-    Ok(EraseDeliveriesResponse { is_done })
+    let other_user_ids = find_other_users(database.read(), &person).await?;
+    Ok(EraseDeliveriesResponse { is_done, other_user_ids })
+}
+
+/// Returns the other accounts that were emailed at the person's addresses. Only the identity service knows their fate.
+async fn find_other_users(
+    connection: &db::Connection,
+    person: &ErasedPerson,
+) -> Result<Vec<String>, DbErr> {
+    let mut ids = Vec::new();
+    for held in &person.addresses {
+        let (since, until) = held.period().into_inner();
+        let others = Entity::find()
+            .select_only()
+            .column(Column::UserId)
+            .distinct()
+            .filter(Column::Recipient.eq(&held.email))
+            .filter(Column::EventAt.between(since, until))
+            // Any account can have this email sent to a stranger.
+            .filter(Column::Template.ne(Template::AddressConfirmation.key()))
+            .limit((OTHER_USERS - ids.len()) as u64);
+        let others: Vec<Option<Uuid>> = others.into_tuple().all(connection).await?;
+        ids.extend(others.iter().flatten().map(Uuid::to_string));
+    }
+    Ok(ids)
 }
 
 /// All that tells a person's rows from those of other holders of their addresses.

@@ -2,8 +2,9 @@
 
 use std::ops::RangeInclusive;
 
+use api::operations::v1::HeldAddress;
 use db::Transaction;
-use kernel::{Duration, Time};
+use kernel::{AuditAction, Duration, Time};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -12,15 +13,15 @@ use sea_orm::{
 
 use crate::{
     entity::{
-        access_request,
+        access_request, audit_record,
         invitation::{Column, Entity, State},
-        invitation_import, invitation_import_row as import_row, invitation_word,
+        invitation_import, invitation_import_row as import_row, invitation_word, person,
     },
     writers::Update,
 };
 
-/// Time after its end in which an erased person's invitation keeps what its webhook needs. The second pass of the
-/// erasure comes later.
+/// Internal: time after its end in which an erased person's invitation keeps what its webhook needs. The second pass of
+/// the erasure comes later.
 const ERASED_CALLBACK_RETENTION: Duration = Duration::hours(1);
 
 /// Clears a user's settled invitations, their rows in uploaded files, and the reasons of their access requests.
@@ -71,6 +72,43 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
         .exec(&**tx)
         .await
         .map(drop)
+}
+
+/// Lets each of a user's periods begin after the last proof that the address was another person's.
+///
+/// The identity service does not know who gave up an address under a release up to 0.3.0. An invitation tells, if
+/// another account has accepted it, or lives on with another address. It counts until their next change of address.
+pub(crate) async fn exclude_earlier_holders(
+    connection: &db::Connection,
+    user: Uuid,
+    addresses: &mut [HeldAddress],
+) -> Result<(), DbErr> {
+    for held in addresses {
+        let (since, until) = held.period().into_inner();
+        let moved = person::Entity::find()
+            .filter(person::Column::UserId.into_expr().eq(Column::InviteeId.into_expr()))
+            .filter(person::Column::Email.is_not_in(["", held.email.as_str()]));
+        // The correction of an address that was never the account's revokes its invitations.
+        let has_moved = Column::State.ne(State::Revoked).and(Expr::exists(moved.into_query()));
+        let proofs = Entity::find()
+            .filter(Column::Email.eq(&held.email))
+            .filter(Column::InviteeId.ne(user))
+            .filter(Column::CreatedAt.gte(since))
+            // A later reissue can have given the invitation to the next holder.
+            .filter(Column::UpdatedAt.lte(until))
+            .filter(Column::State.eq(State::Accepted).or(has_moved))
+            .order_by_desc(Column::CreatedAt);
+        let Some(proof) = proofs.one(connection).await? else { continue };
+        let changes = audit_record::Entity::find()
+            .filter(audit_record::Column::TargetId.eq(proof.invitee_id))
+            .filter(audit_record::Column::Action.eq(AuditAction::UsersChangeEmail.as_str()))
+            .filter(audit_record::Column::Refusal.eq(""))
+            .filter(audit_record::Column::At.between(proof.created_at, until))
+            .order_by_asc(audit_record::Column::Id);
+        let change = changes.one(connection).await?;
+        held.since = Some(api::timestamp(change.map_or(proof.created_at, |it| it.at)));
+    }
+    Ok(())
 }
 
 /// Clears the rows with an address in the files that were uploaded in a period.

@@ -11,7 +11,7 @@ use api::{
         ClaimErasureRequest, FinishErasureRequest, copy_service_client::CopyServiceClient,
     },
     notification::v1::{EraseDeliveriesRequest, delivery_service_client::DeliveryServiceClient},
-    operations::v1::Erasure,
+    operations::v1::{Erasure, HeldAddress},
     organisation::v1::{
         CreateAccessRequestResponse, CreateInvitationImportResponse, CreateInvitationResponse,
         OnboardOrganisationResponse,
@@ -25,7 +25,7 @@ use tonic::Code;
 use super::{identity, peer_error};
 use crate::{
     Organisations,
-    consequences::erasure::{erase_address, erase_user},
+    consequences::erasure::{erase_address, erase_user, exclude_earlier_holders},
     entity::{
         access_request, audit_fact, audit_record,
         invitation::{Column, Entity, State},
@@ -50,8 +50,8 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
         answer => answer.map_err(peer_error)?.into_inner().erasure,
     };
     let Some(erasure) = claimed else { return Ok(false) };
-    let found = clear(service, &erasure).await?;
-    if let Some(found) = &found
+    let mut found = clear(service, &erasure).await?;
+    if let Some(found) = &mut found
         && !erase_deliveries(service, &erasure, found).await?
     {
         return Ok(false);
@@ -67,9 +67,11 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
 /// The invitations of an erased person, and those of other accounts to the same addresses.
 #[derive(Default)]
 struct FoundInvitations {
+    /// The person's addresses, without the times of earlier holders.
+    addresses: Vec<HeldAddress>,
     own: Vec<String>,
     of_others: Vec<String>,
-    /// The other accounts that were invited while the address counts as the person's.
+    /// The other accounts that were invited or emailed while the address counts as the person's.
     earlier_users: BTreeSet<String>,
 }
 
@@ -100,8 +102,10 @@ async fn clear(
     })
     .await?;
 
-    let mut found = FoundInvitations { own, ..Default::default() };
-    for held in &erasure.addresses {
+    let mut addresses = erasure.addresses.clone();
+    exclude_earlier_holders(database.read(), user, &mut addresses).await?;
+    let mut found = FoundInvitations { addresses, own, ..Default::default() };
+    for held in &found.addresses {
         let period = held.period();
         erase_address(database.write(), &held.email, period.clone()).await?;
         let others = Entity::find()
@@ -156,19 +160,21 @@ async fn was_erased(connection: &db::Connection, user: Uuid) -> Result<bool, DbE
 async fn erase_deliveries(
     service: &Organisations,
     erasure: &Erasure,
-    found: &FoundInvitations,
+    found: &mut FoundInvitations,
 ) -> Result<bool, DbErr> {
     let auth = service.peers.own().await.map_err(peer_error)?;
     let mut client = DeliveryServiceClient::new(service.peers.notification(auth));
     // A person without invitations needs a call too.
     for start in (0..=found.own.len()).step_by(BATCH_SIZE) {
         let request = EraseDeliveriesRequest {
-            erasure: Some(erasure.clone()),
+            erasure: Some(Erasure { addresses: found.addresses.clone(), ..erasure.clone() }),
             invitation_ids: found.own[start..].iter().take(BATCH_SIZE).cloned().collect(),
             other_invitation_ids: found.of_others.clone(),
         };
         match client.erase_deliveries(request).await.map_err(|status| status.code()) {
-            Ok(answer) if answer.get_ref().is_done => {}
+            Ok(answer) if answer.get_ref().is_done => {
+                found.earlier_users.extend(answer.into_inner().other_user_ids);
+            }
             Ok(_) | Err(Code::Unimplemented) => return Ok(false),
             Err(code) => {
                 return Err(DbErr::Custom(format!("the notification service answered {code:?}")));

@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     an_erasure_is_overdue_although_others_finish,
     an_erasure_has_each_address_for_the_time_that_it_was_held,
     an_account_that_was_removed_as_unused_can_be_erased,
+    an_account_that_a_restore_has_lost_is_erased_with_its_address,
     only_the_platform_erases_by_address_and_only_invitees,
     removals_of_earlier_releases_and_restores_are_queued,
     directory_logs_lose_a_former_address_but_not_its_next_holder,
@@ -95,6 +96,17 @@ async fn an_account_that_was_removed_as_unused_can_be_erased(test_infra: TestInf
     assert_eq!(claim(&fixture).await, None);
     erase(&fixture, &id).await;
     assert!(claim(&fixture).await.is_some_and(|it| it.user_id == id && it.is_certain));
+}
+
+async fn an_account_that_a_restore_has_lost_is_erased_with_its_address(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let present = invite(&fixture, "eve@example.com").await;
+    let lost = fixture.new_id().to_string();
+    let request = EraseInviteeRequest { email: ADA.to_owned() };
+    fixture.manager().users().erase_invitee(request).await.unwrap();
+    finish(&fixture, &claim(&fixture).await.unwrap().user_id, vec![present, lost.clone()]).await;
+    assert!(claim(&fixture).await.is_some_and(|it| it.user_id == lost && it.is_certain));
+    assert_eq!(claim(&fixture).await, None);
 }
 
 async fn only_the_platform_erases_by_address_and_only_invitees(test_infra: TestInfra) {

@@ -15,6 +15,7 @@ use crate::{
 
 testkit::on_both_databases!(
     the_deliveries_of_other_holders_of_an_address_stay,
+    an_erasure_names_other_accounts_from_the_time_of_the_address,
     an_erasure_without_addresses_finds_deliveries_by_identifiers,
     a_hashed_suppression_still_suppresses_and_can_be_lifted,
     the_hash_of_an_address_survives_key_rotations,
@@ -68,6 +69,23 @@ async fn the_deliveries_of_other_holders_of_an_address_stay(test_infra: TestInfr
     assert_eq!(reason(mailer.erase_deliveries(request.clone()).await), "SCOPE_MISSING");
     assert!(erase(&fixture, request).await);
     assert_eq!(left(&fixture).await, [earlier.id, foreign.id, later.id]);
+}
+
+async fn an_erasure_names_other_accounts_from_the_time_of_the_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mail = |template: &str| ClaimDeliveryRequest {
+        invitation_id: String::new(),
+        user_id: fixture.id().to_string(),
+        template: template.to_owned(),
+        ..fixture.new_mail()
+    };
+    send(&fixture, mail("password-reset")).await;
+    fixture.pass(Duration::minutes(1));
+    send(&fixture, mail("address-confirmation")).await;
+    let lost = send(&fixture, mail("password-reset")).await;
+    let mut client = fixture.account("users.read users.invite").deliveries();
+    let answer = client.erase_deliveries(erasure_of_holder(&fixture)).await.unwrap();
+    assert_eq!(answer.into_inner().other_user_ids, [lost.user_id]);
 }
 
 async fn an_erasure_without_addresses_finds_deliveries_by_identifiers(test_infra: TestInfra) {

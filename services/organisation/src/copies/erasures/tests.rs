@@ -8,9 +8,9 @@ use testkit::TestInfra;
 
 use super::{clear, was_erased};
 use crate::{
-    audit::write::{Record, usher_row},
+    audit::write::{Record, insert, usher_row},
     entity::{access_request, audit_fact, invitation, organisation::PLATFORM},
-    invitations::tests::{accept, get},
+    invitations::tests::{accept, get, revoke},
     testing::{TestService, reason},
 };
 
@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     a_retry_outlives_the_erasure_of_the_inviter,
     what_an_earlier_erasure_left_is_cleared,
     only_invitations_from_the_time_of_an_address_count,
+    an_address_counts_from_the_last_proof_of_another_holder,
     an_erasure_is_known_after_its_audit_record_was_pruned,
 );
 
@@ -103,6 +104,51 @@ async fn only_invitations_from_the_time_of_an_address_count(test_infra: TestInfr
             assert_eq!(get(&owner, id).await.email, email);
         }
     }
+}
+
+async fn an_address_counts_from_the_last_proof_of_another_holder(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let service = &fixture.service;
+    let (owner, root) = fixture.root("ABC").await;
+    let invite_in_vain = async || {
+        fixture.remove_account(ADA);
+        fixture.pass(Duration::seconds(1));
+        revoke(&owner, &fixture.invite(&owner, &root, ADA).await).await.unwrap();
+        let unused = fixture.person(ADA).id.to_string();
+        fixture.remove_account(ADA);
+        fixture.pass(Duration::seconds(1));
+        unused
+    };
+    let of_predecessor = invite_in_vain().await;
+    let (chair, club) = fixture.root("Club").await;
+    let accepted = fixture.invite(&chair, &club, ADA).await;
+    let predecessor = fixture.person(ADA);
+    accept(&predecessor, &accepted).await.unwrap();
+    fixture.pass(Duration::seconds(1));
+    let moved_at = fixture.now();
+    let own = invite_in_vain().await;
+
+    let held = HeldAddress {
+        email: ADA.to_owned(),
+        since: Some(Default::default()),
+        until: Some(api::timestamp(fixture.now())),
+    };
+    let erasure = Erasure {
+        user_id: service.clock.new_id().to_string(),
+        is_certain: true,
+        addresses: vec![held],
+        ..Default::default()
+    };
+    let found = clear(service, &erasure).await.unwrap().unwrap();
+    assert!(found.earlier_users.contains(&own) && !found.earlier_users.contains(&of_predecessor));
+
+    let record = Record::of("user", predecessor.id, PLATFORM);
+    let record = usher_row(service, AuditAction::UsersChangeEmail, record, moved_at);
+    let tx = service.database.begin().await.unwrap();
+    insert(&tx, vec![record]).await.unwrap();
+    tx.commit().await.unwrap();
+    let found = clear(service, &erasure).await.unwrap().unwrap();
+    assert_eq!(*found.addresses[0].period().start(), moved_at);
 }
 
 async fn an_erasure_is_known_after_its_audit_record_was_pruned(test_infra: TestInfra) {

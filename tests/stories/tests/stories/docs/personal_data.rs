@@ -12,8 +12,9 @@ has them, and what [erasure](../admin/erasure.md) does within two hours. A perio
 Other rows name a person only by their account's identifier, with times, states, roles and languages. These can outlive \
 an erasure. A suppression stays as a keyed hash, so that the address still gets no email.
 
-An invitation whose unused account was removed may have been for an earlier holder of the address. The download has \
-it without names, institution, phone and message.
+An address counts as the person's since another account last provably had it. A later invitation whose unused account \
+was removed may still have been for somebody else. Erasure clears it, and the download has it without names, \
+institution, phone and message.
 
 Erasure does not reach backups, sent emails or the copies that applications keep. Nor does it search texts about \
 something else, even if the person wrote them: a message to another invitee, the reason for deciding another \
