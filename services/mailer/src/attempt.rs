@@ -52,10 +52,14 @@ pub(crate) struct MailRequest<'a> {
 
 /// The entity that an email is about, by its id.
 pub(crate) enum MailTopic {
-    /// An invitation, and the number of one of its issues.
-    Invitation(String, i32),
+    /// An invitation, the number of one of its issues, and its invitee.
+    Invitation {
+        id: String,
+        issue: i32,
+        invitee_id: String,
+    },
     AccessRequest(String),
-    /// A new member, or the owner of an account.
+    /// A new member, a reviewer, or the owner of an account.
     User(String),
 }
 
@@ -128,7 +132,11 @@ pub(crate) async fn deliver(
         ..Default::default()
     };
     match about {
-        MailTopic::Invitation(id, issue) => (request.invitation_id, request.issue) = (id, issue),
+        MailTopic::Invitation { id, issue, invitee_id } => {
+            request.invitation_id = id;
+            request.issue = issue;
+            request.invitee_id = invitee_id;
+        }
         MailTopic::AccessRequest(id) => request.access_request_id = id,
         MailTopic::User(id) => request.user_id = id,
     }

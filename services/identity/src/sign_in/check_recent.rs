@@ -8,7 +8,7 @@ use super::{
 use crate::{
     Identity,
     domain::next_step::{Goal, Step},
-    entity::{former_address, scim_user},
+    entity::{former_address, former_user, scim_user},
     error::Error,
     sessions::methods::Methods,
 };
@@ -35,7 +35,9 @@ pub(crate) async fn check_recent(
     }
     let database = identity.database.read();
     let user = challenge.user;
+    let replaced = former_user::replaced_by(database, user.id).await?;
     Ok(CheckRecentSignInResponse {
+        replaced_user_ids: replaced.iter().map(|it| it.id.to_string()).collect(),
         scim_records: scim_user::records_of(database, user.id).await?,
         addresses: former_address::periods_until(database, &user, identity.clock.now()).await?,
         directory_subject: user.directory_subject.clone(),

@@ -109,7 +109,11 @@ pub(super) async fn invitation_issued(
         organisation_id: invitation.organisation_id,
         organisation_path: mail.organisation_path,
         application_id: invitation.application_id,
-        about: MailTopic::Invitation(invitation.id, issue),
+        about: MailTopic::Invitation {
+            id: invitation.id,
+            issue,
+            invitee_id: invitation.invitee_id,
+        },
         recipient,
         name,
         reply_to: mail.reply_to,

@@ -20,6 +20,7 @@ pub(super) struct ClaimRequest {
     pub event_id: Uuid,
     organisation_id: Uuid,
     topic: MailTopic,
+    invitee_id: Option<Uuid>,
     pub recipient: EmailAddress,
     pub template: Template,
     pub locale: Locale,
@@ -42,6 +43,7 @@ impl ClaimRequest {
             locale,
             access_request_id,
             user_id,
+            invitee_id,
             issue,
             event_time,
             cause_routing_key,
@@ -52,6 +54,7 @@ impl ClaimRequest {
         let event_id = fields.read("event_id", parse_id(&event_id));
         let organisation_id = fields.read("organisation_id", parse_id(&organisation_id));
         let topic = MailTopic::parse(&mut fields, &invitation_id, &access_request_id, &user_id);
+        let invitee_id = fields.read_optional("invitee_id", &invitee_id, parse_id);
         let recipient = fields.read("recipient", EmailAddress::parse(&recipient));
         let template = fields.read("template", TemplateKey::parse(&template));
         let locale = fields.read("locale", Locale::parse(&locale));
@@ -60,11 +63,11 @@ impl ClaimRequest {
         let event_at = event_time.as_ref().and_then(api::time).ok_or(Malformed("a timestamp"));
         let event_at = fields.read("event_time", event_at);
         let cause = Cause::parse(&mut fields, cause_routing_key, cause_payload);
-        let ids = event_id.zip(organisation_id).zip(topic);
+        let ids = event_id.zip(organisation_id).zip(topic).zip(invitee_id);
         let mail = recipient.zip(template).zip(locale);
         let origin = issue.zip(event_at).zip(cause);
         let (
-            Some(((event_id, organisation_id), topic)),
+            Some((((event_id, organisation_id), topic), invitee_id)),
             Some(((recipient, template), locale)),
             Some(((issue, event_at), cause)),
         ) = (ids, mail, origin)
@@ -76,6 +79,7 @@ impl ClaimRequest {
             event_id,
             organisation_id,
             topic,
+            invitee_id,
             recipient,
             template: Template::find(&template).ok_or(Error::TemplateNotFound)?,
             locale,
@@ -99,6 +103,7 @@ impl ClaimRequest {
             invitation_id,
             access_request_id,
             user_id,
+            invitee_id: self.invitee_id,
             template: self.template.key().to_owned(),
             locale: self.locale.as_str().to_owned(),
             state: State::Queued,

@@ -32,8 +32,8 @@ const INVITATION_PAGES: usize = 10;
 
 /// Returns the emails to the caller's present and former addresses, the newest first, and their suppressions.
 ///
-/// An address may have belonged to somebody else. So emails about other accounts are left out, and those from before
-/// the caller's account. Needs no permission, but a recent sign-in, which the identity service confirms.
+/// An address may have belonged to somebody else. So emails about other accounts are left out, unless the caller has
+/// replaced them. Needs no permission, but a recent sign-in, which the identity service confirms.
 pub(crate) async fn list_own_deliveries(
     notification: &Notification,
     caller: &Caller,
@@ -60,7 +60,8 @@ pub(crate) async fn list_own_deliveries(
     let held = checked.addresses;
     let emails = BTreeSet::from_iter(held.iter().map(|it| it.email.as_str()).chain(present));
     let since = user.created_at.as_ref().and_then(api::time).unwrap_or_default();
-    // Emails about invitations and access requests name no account. An identity service of 0.3.0 sends no periods.
+    // Emails about access requests name no account, nor do invitations that 0.3.0 has sent. Its identity service
+    // sends no periods.
     let fallback = held.is_empty().then(|| Column::Recipient.eq(&user.email));
     let was_held = held.iter().fold(Condition::any().add_option(fallback), |any, it| {
         let (start, end) = it.period().into_inner();
@@ -70,13 +71,21 @@ pub(crate) async fn list_own_deliveries(
                 .add(Column::EventAt.between(start, end)),
         )
     });
-    let is_unnamed = Condition::all().add(Column::UserId.is_null()).add(was_held);
     let invitations = Column::InvitationId.is_in(list_invitations(notification, caller).await?);
-    let own = delivery::Entity::find()
-        .filter(Condition::any().add(Column::InvitationId.is_null()).add(invitations))
-        .filter(Column::Recipient.is_in(emails.clone()))
-        .filter(Condition::any().add(Column::UserId.eq(caller.subject)).add(is_unnamed))
-        .filter(Column::CreatedAt.gte(since));
+    let is_unnamed = Condition::all()
+        .add(Column::UserId.is_null())
+        .add(Column::InviteeId.is_null())
+        .add(Condition::any().add(Column::InvitationId.is_null()).add(invitations))
+        .add(Column::CreatedAt.gte(since))
+        .add(was_held);
+    let replaced = checked.replaced_user_ids.iter().filter_map(|it| parse_id(it).ok());
+    let accounts = Vec::from_iter(replaced.chain([caller.subject]));
+    let is_own = Condition::any()
+        .add(Column::UserId.is_in(accounts.clone()))
+        .add(Column::InviteeId.is_in(accounts))
+        .add(is_unnamed);
+    let own =
+        delivery::Entity::find().filter(Column::Recipient.is_in(emails.clone())).filter(is_own);
     let database = notification.database.read();
     let rows = page.apply(own, None::<Column>, Column::Id).all(database).await?;
     let mut page = page.cut(rows, |row| row.id);

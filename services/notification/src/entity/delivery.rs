@@ -28,6 +28,8 @@ pub(crate) struct Model {
     pub access_request_id: Option<Uuid>,
     /// A new member, or the owner of an account.
     pub user_id: Option<Uuid>,
+    /// The account that an invitation was for. Releases up to 0.3.0 do not store it.
+    pub invitee_id: Option<Uuid>,
     pub template: String,
     pub locale: String,
     pub state: State,

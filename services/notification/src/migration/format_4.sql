@@ -17,3 +17,6 @@ CREATE TABLE suppression_keys (
     masked_key bytea NOT NULL,
     created_at timestamptz NOT NULL
 );
+
+-- For the download of personal data. No row is rewritten, so the table is locked only for a moment.
+ALTER TABLE deliveries ADD COLUMN invitee_id uuid;

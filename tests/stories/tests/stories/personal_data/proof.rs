@@ -47,6 +47,7 @@ testkit::on_both_databases!(
     with super::Site::on_sqlite, super::Site::on_postgres;
     #[long] markers_are_in_the_download_and_nowhere_after_erasure,
     #[long] the_download_has_nothing_of_the_previous_holder,
+    #[long] the_download_has_emails_whose_invitation_is_gone,
 );
 
 async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
@@ -122,6 +123,30 @@ async fn the_download_has_nothing_of_the_previous_holder(mut site: Site) {
     assert_eq!(file["earlier_invitations"][0]["email"], DISPOSED);
     let file = file.to_string();
     assert!(!file.contains("PlantedDisposed") && !file.contains("2079460456"), "{file}");
+}
+
+/// One invitation was for the person's account, and one for an account that they have replaced.
+async fn the_download_has_emails_whose_invitation_is_gone(site: Site) {
+    let Scene { platform, owner, trust, .. } = &site.scene;
+    let moved = "moved@example.com";
+    let person = platform.anonymous().sign_in(ADA, PASSWORD).await;
+    let cookie = person.sign_in_at_the_page(ADA, PASSWORD).await;
+    let change = json!({ "email": moved, "password": PASSWORD });
+    person.post("/api/me/email", &change).await.expect(204);
+    let link = platform.link_mailed_to(moved).await;
+    owner.invite(trust, moved, "user").await;
+    eventually("the invitation's email", async || {
+        (platform.texts_mailed_to(moved).await.len() > 1).then_some(())
+    })
+    .await;
+    assert!(person.submit_with_cookie(&link, &[], &cookie).await.status < 400);
+    // As after pruning, the emails refer to no invitation.
+    let detach = "UPDATE deliveries SET invitation_id = id WHERE invitation_id IS NOT NULL";
+    site.execute("notification", detach).await;
+
+    let person = platform.anonymous().sign_in(moved, PASSWORD).await;
+    let emails = person.get("/api/me/data").await.expect(200)["emails"].to_string();
+    assert_eq!(emails.matches("invitation-new-user").count(), 2, "{emails}");
 }
 
 async fn download_of_next_holder(site: &Site, club: &str, email: &str) -> Value {
