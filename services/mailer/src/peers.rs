@@ -35,6 +35,17 @@ pub(crate) fn call_error(call: &'static str, status: &Status) -> HandlerError {
     if is_temporary(status) { HandlerError::Retry(what) } else { HandlerError::Reject(what) }
 }
 
+/// Returns an answer, or `None` if the email's topic was pruned, or deleted with its root. A replay would not help.
+pub(crate) fn unless_deleted<T>(
+    call: &'static str,
+    answer: Result<T, Status>,
+) -> Result<Option<T>, HandlerError> {
+    match answer {
+        Err(status) if status.code() == Code::NotFound => Ok(None),
+        answer => answer.map(Some).map_err(|status| call_error(call, &status)),
+    }
+}
+
 /// Refuses a message because the mailer got no token. The message is fine, so it is tried again. An operator
 /// may have to repair the service account first.
 pub(crate) fn token_error(status: &Status) -> HandlerError {

@@ -15,7 +15,7 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
+    peers::{self, incomplete, rfc3339, role_names, unless_deleted, withdraw},
     turns::Turn,
 };
 
@@ -111,7 +111,8 @@ async fn get_mail(
     };
     let mut client = AccessRequestServiceClient::new(mailer.peers.organisation(auth));
     let answer = client.get_access_request_mail(request).await;
-    Ok(answer.map_err(|status| call_error(CALL, &status))?.into_inner())
+    let superseded = GetAccessRequestMailResponse { superseded: true, ..Default::default() };
+    Ok(unless_deleted(CALL, answer)?.map_or(superseded, tonic::Response::into_inner))
 }
 
 /// The variables of a template. It gets no others, because a template refuses unknown variables.
@@ -345,12 +346,20 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
+    async fn the_event_of_a_deleted_request_is_dropped() {
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().failures.insert("GetAccessRequestMail", VecDeque::from([Code::NotFound]));
+        assert_eq!(fixture.consume(fixture.request(Asked)).await, Ok(()));
+        assert_eq!(fixture.world().withdrawn.len(), 1);
+        assert!(fixture.sink.commands().is_empty());
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
     async fn temporary_errors_are_retried_and_permanent_ones_reject_the_event() {
         let fixture = TestService::set(World::default()).await;
         for (call, code, retried) in [
             ("GetAccessRequestMail", Code::Unavailable, true),
             ("GetAccessRequestMail", Code::Unimplemented, true),
-            ("GetAccessRequestMail", Code::NotFound, false),
             ("GetUser", Code::NotFound, false),
             ("ClaimDelivery", Code::Unavailable, true),
         ] {

@@ -17,7 +17,7 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
+    peers::{self, incomplete, rfc3339, role_names, unless_deleted, withdraw},
     turns::Turn,
 };
 
@@ -49,11 +49,10 @@ pub(super) async fn invitation_issued(
         issue,
         expired: kind == MailKind::Expired,
     };
-    let mail = mailer.call(auth.clone(), request).await;
-    let mail = mail.map_err(|status| call_error("GetInvitationMail", &status))?;
-    if mail.superseded {
+    let mail = unless_deleted("GetInvitationMail", mailer.call(auth.clone(), request).await)?;
+    let Some(mail) = mail.filter(|it| !it.superseded) else {
         return withdraw(mailer, auth, message, WithdrawalReason::Superseded).await;
-    }
+    };
     let invitation = mail.invitation.ok_or_else(|| incomplete("GetInvitationMail"))?;
     let expires_at = rfc3339(invitation.expires_at);
     let expires_at = expires_at.ok_or_else(|| incomplete("GetInvitationMail"))?;
@@ -437,13 +436,21 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
+    async fn the_event_of_a_deleted_invitation_is_dropped() {
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().failures.insert("GetInvitationMail", VecDeque::from([Code::NotFound]));
+        assert_eq!(fixture.consume(fixture.event()).await, Ok(()));
+        assert_eq!(fixture.world().withdrawn.len(), 1);
+        assert!(fixture.sink.commands().is_empty());
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
     async fn the_code_of_a_failed_call_decides_about_a_retry() {
         let fixture = TestService::set(World::default()).await;
         for (call, code, retried) in [
             ("IssueServiceToken", Code::Unavailable, true),
             ("IssueServiceToken", Code::NotFound, true),
             ("GetInvitationMail", Code::Unavailable, true),
-            ("GetInvitationMail", Code::NotFound, false),
             ("GetInvitationMail", Code::PermissionDenied, true),
             ("GetUser", Code::DeadlineExceeded, true),
             ("GetUser", Code::NotFound, false),

@@ -160,8 +160,8 @@ async fn poison_becomes_dead_letters_and_other_invitations_are_mailed() {
         must_arrive: true,
         has_priority: false,
     };
-    let unknown = InvitationCreated {
-        invitation_id: Clock::System.new_id().to_string(),
+    let malformed = InvitationCreated {
+        invitation_id: "7".to_owned(),
         organisation_id: root.clone(),
         issue: 1,
         ..Default::default()
@@ -169,7 +169,7 @@ async fn poison_becomes_dead_letters_and_other_invitations_are_mailed() {
     // After this mail the mailer's queue exists.
     owner.invite(&root, "ada@example.com", "user").await;
     platform.link_mailed_to("ada@example.com").await;
-    for poison in [b"\xff\xff\xff".to_vec(), unknown.encode_to_vec()] {
+    for poison in [b"\xff\xff\xff".to_vec(), malformed.encode_to_vec()] {
         let answers = bus.publish(vec![message(poison)]).await;
         assert_eq!(answers, [Ok(())]);
         owner
