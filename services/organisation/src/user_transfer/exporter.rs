@@ -44,7 +44,7 @@ pub struct Exporter {
 }
 
 impl Exporter {
-    /// Prepares an export, and records it in the audit log. `root` is the key or the identifier of the only root.
+    /// Prepares an export, and records it in the audit log. `root` is the name, external ID, key or ID of the only root.
     pub async fn open(
         infra: &Infra,
         has_credentials: bool,

@@ -15,7 +15,32 @@ use crate::{
     testing::TestService,
 };
 
-testkit::on_both_databases!(a_root_takes_along_only_the_credentials_of_its_own_people);
+testkit::on_both_databases!(
+    an_export_takes_a_roots_name_unless_it_is_ambiguous,
+    a_root_takes_along_only_the_credentials_of_its_own_people
+);
+
+async fn an_export_takes_a_roots_name_unless_it_is_ambiguous(test_infra: TestInfra) {
+    use crate::entity::organisation::{Column, Entity};
+
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Acme").await;
+    fixture.organisation(&owner, "School", &root).await;
+    fixture.root("Other").await;
+    for (external_id, reference, is_found) in [
+        ("", "ACME", true),
+        ("", "School", false),
+        ("crm-7", "crm-7", true),
+        ("Other", "Other", false),
+    ] {
+        let update = Entity::update_many()
+            .col_expr(Column::ExternalId, Expr::value(external_id))
+            .filter(Column::Id.eq(root.parse::<Uuid>().unwrap()));
+        update.exec(fixture.service.database.write()).await.unwrap();
+        let opened = Exporter::open(&fixture.test_infra.infra, false, Some(reference)).await;
+        assert_eq!(opened.is_ok(), is_found, "{reference}");
+    }
+}
 
 async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: TestInfra) {
     let mut fixture = TestService::set(test_infra).await;

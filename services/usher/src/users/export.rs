@@ -21,8 +21,9 @@ pub struct ExportOptions {
     /// Include password hashes and TOTP secrets.
     #[arg(long)]
     credentials: bool,
-    /// Only this root, which may be archived. People who also belong elsewhere are exported without credentials.
-    #[arg(long, value_name = "KEY_OR_ID")]
+    /// Name, external ID, key or ID of the only root, which may be archived. People who also belong elsewhere are
+    /// exported without credentials.
+    #[arg(long, value_name = "NAME_OR_ID")]
     organisation: Option<String>,
     #[command(flatten)]
     databases: Databases,

@@ -1,10 +1,13 @@
 //! Limits an export to what one tenant may take along.
+//!
+//! Platform applications are left out, as are sub-organisations that were archived on their own. A pending invitation
+//! or request in another root withholds a person's credentials, as a membership there does.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use anyhow::{Context as _, ensure};
 use db::by_keys;
-use kernel::Uuid;
+use kernel::{Uuid, fold, parse_id};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _, QuerySelect as _,
 };
@@ -15,7 +18,7 @@ use crate::{
     entity::{
         ancestor,
         membership::{self, Column as Member},
-        person, root_deletion,
+        organisation, person, root_deletion,
     },
     root_deletions::orphans::belongs_elsewhere,
     user_transfer::catalogue::Catalogue,
@@ -79,16 +82,30 @@ impl Exporter {
     }
 }
 
-/// Returns the root that has this key or identifier.
+/// Returns the root that has this name, external ID, key or ID.
+///
+/// Only an ID takes precedence, because another tenant can choose its name and its external ID.
 pub(super) async fn find(connection: &db::Connection, reference: &str) -> anyhow::Result<Uuid> {
     let none = Catalogue::default();
     let catalogue = Catalogue::read(connection, &none, [reference].into(), HashSet::new()).await?;
     let found = catalogue.find_chain(reference).and_then(<[_]>::first);
-    let found =
-        found.with_context(|| format!("no organisation has the key or ID {reference:?}"))?;
-    ensure!(found.depth == 1, "the organisation {reference:?} is not a root");
-    require_whole(connection, found.id).await?;
-    Ok(found.id)
+    let mut roots = BTreeSet::from_iter(found.filter(|it| it.depth == 1).map(|it| it.id));
+    if parse_id(reference).is_err() && reference != transfer::PLATFORM {
+        let has_name = organisation::Column::SearchName.eq(fold(reference).into_bytes());
+        for is_match in [has_name, organisation::has_external_id(reference)] {
+            let named = organisation::Entity::find()
+                .filter(is_match)
+                .filter(organisation::Column::Depth.eq(1))
+                .limit(2);
+            roots.extend(named.all(connection).await?.iter().map(|it| it.id));
+        }
+    }
+    ensure!(roots.len() <= 1, "several roots match {reference:?}, such as {roots:?}; use an ID");
+    let root = roots.pop_first();
+    let root = root
+        .with_context(|| format!("no root has the name, external ID, key or ID {reference:?}"))?;
+    require_whole(connection, root).await?;
+    Ok(root)
 }
 
 async fn require_whole(connection: &db::Connection, root: Uuid) -> anyhow::Result<()> {
