@@ -9,7 +9,7 @@ pub(crate) mod begin_and_end;
 mod consent;
 pub(crate) mod count_managers;
 pub(crate) mod create;
-mod departure;
+pub(crate) mod departure;
 pub(crate) mod find_unused;
 pub(crate) mod get;
 pub(crate) mod get_mail;

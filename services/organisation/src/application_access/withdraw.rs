@@ -1,19 +1,14 @@
 use api::organisation::v1::{WithdrawApplicationAccessRequest, WithdrawApplicationAccessResponse};
 use kernel::{Fields, parse_id};
-use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
 use crate::{
     Organisations,
     call::Call,
-    consequences::{self, Cause},
-    domain::{permission::Permission, rights::Denied},
-    entity::{
-        application,
-        application_access::{self, Column as Access},
-        group_queue,
-    },
+    domain::permission::Permission,
+    entity::{application, application_access},
     error::Error,
-    grants::{Member, withdrawal},
+    grants::Member,
+    memberships::departure,
 };
 
 /// Removes a member's access to an application. Removing it twice has the same effect as removing it once.
@@ -52,22 +47,9 @@ pub(crate) async fn withdraw(
     if !application_access::etag_matches(&etag, access.map(|access| &access.roles)) {
         return Err(Error::EtagMismatch);
     }
-    if let Some((member, access)) = member.as_ref().zip(access)
-        && access.roles.iter().any(|role| member.bound_roles().contains(&role.id))
-    {
-        return Err(Denied::FromGroup.into());
-    }
-    let held = Access::SubjectId
-        .eq(subject)
-        .and(Access::OrganisationId.eq(organisation))
-        .and(Access::ApplicationId.eq(application));
-    let difference = withdrawal::delete_access(&change, held).await?;
-    if difference.0.is_empty() {
+    if !departure::withdraw_access(&change, member.as_ref(), application).await? {
         let usable = application::find_usable(&change, application, organisation).await?;
         usable.ok_or(Error::ApplicationNotFound)?;
-    } else {
-        group_queue::add_if_provisioned(&change, subject, change.now).await?;
     }
-    consequences::apply(&change, difference, Cause::Withdrawal).await?;
     change.commit(WithdrawApplicationAccessResponse {}).await
 }

@@ -1,30 +1,37 @@
-//! Ends a membership, and keeps what it gave for an undo or a move.
+//! Ends or suspends a membership, or withdraws its access. An ended one is kept for an undo or a move.
+//!
+//! All checks come before the first write, so the transaction can continue after a refusal.
 
 use std::collections::BTreeMap;
 
 use kernel::{Time, parse_id};
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
 
 use super::rules::Rules;
 use crate::{
     call::Call,
     change::Change,
-    consequences::{Cause, endings},
-    domain::{rights::Rights, role::Role, validity::Validity},
+    consequences::{self, Cause, endings},
+    domain::{
+        rights::{Denied, Rights},
+        role::Role,
+        validity::Validity,
+    },
     entity::{
         application,
+        application_access::Column as Access,
+        group_queue,
         membership::{self, Column, State},
         removal, role,
     },
     error::Error,
-    grants::{Holding, Member, ownership},
+    grants::{Holding, Member, ownership, withdrawal},
 };
 
 /// Removes a member from one organisation. Returns false if the subject is not a member of it.
 ///
-/// `rights` are the caller's rights at that organisation. All checks come before the first write, so the transaction
-/// can continue after a refusal.
-pub(super) async fn end(
+/// `rights` are the caller's rights at that organisation.
+pub(crate) async fn end(
     call: &Call,
     change: &Change<'_>,
     rights: &Rights,
@@ -37,11 +44,7 @@ pub(super) async fn end(
     };
     Rules { call, rights, member, now: change.now }.remove()?;
     let roles = &member.holding().roles;
-    if ownership::lock_if_owner_is_needed(change, member.row(), roles, change.now).await? {
-        let owners = membership::permanent_owners(change, organisation, change.now);
-        let other = owners.filter(Column::SubjectId.ne(subject)).one(change.connection()).await?;
-        other.ok_or(Error::LastOwner)?;
-    }
+    require_other_owner(change, member).await?;
     let cause = if is_move { Cause::MemberMove(roles) } else { Cause::Removal(roles) };
     endings::end(change, member.row(), cause).await?;
     if subject != call.subject {
@@ -50,6 +53,62 @@ pub(super) async fn end(
             .await?;
     }
     Ok(true)
+}
+
+/// Suspends a membership, unless it is suspended already.
+pub(crate) async fn suspend(
+    call: &Call,
+    change: &Change<'_>,
+    rights: &Rights,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), Error> {
+    let member = Member::lock(change, subject, organisation).await?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    Rules { call, rights, member, now: change.now }.suspend()?;
+    if !member.holding().is_suspended {
+        require_other_owner(change, member).await?;
+        let difference = withdrawal::suspend(change, member.row(), change.now).await?;
+        consequences::apply(change, difference, Cause::Suspension).await?;
+    }
+    Ok(())
+}
+
+/// Withdraws a locked member's access to an application. Returns false if there was none.
+pub(crate) async fn withdraw_access(
+    change: &Change<'_>,
+    member: Option<&Member>,
+    application: Uuid,
+) -> Result<bool, Error> {
+    let Some(member) = member else { return Ok(false) };
+    if let Some(access) = member.holding().access.get(&application)
+        && access.roles.iter().any(|role| member.bound_roles().contains(&role.id))
+    {
+        return Err(Denied::FromGroup.into());
+    }
+    let subject = member.row().subject_id;
+    let held = Access::SubjectId
+        .eq(subject)
+        .and(Access::OrganisationId.eq(member.row().organisation_id))
+        .and(Access::ApplicationId.eq(application));
+    let difference = withdrawal::delete_access(change, held).await?;
+    if difference.0.is_empty() {
+        return Ok(false);
+    }
+    group_queue::add_if_provisioned(change, subject, change.now).await?;
+    consequences::apply(change, difference, Cause::Withdrawal).await?;
+    Ok(true)
+}
+
+/// Refuses to take the last permanent owner from a root.
+async fn require_other_owner(change: &Change<'_>, member: &Member) -> Result<(), Error> {
+    let row = member.row();
+    if ownership::lock_if_owner_is_needed(change, row, &member.holding().roles, change.now).await? {
+        let owners = membership::permanent_owners(change, row.organisation_id, change.now);
+        let others = owners.filter(Column::SubjectId.ne(row.subject_id));
+        others.one(change.connection()).await?.ok_or(Error::LastOwner)?;
+    }
+    Ok(())
 }
 
 /// Returns all that undoing the removal needs.

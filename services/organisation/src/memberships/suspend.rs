@@ -1,13 +1,9 @@
 use api::organisation::v1::{SuspendMembershipRequest, SuspendMembershipResponse};
 
-use super::{parse_key, rules::Rules, view};
+use super::{departure, parse_key, view};
 use crate::{
-    Organisations,
-    call::Call,
-    consequences::{self, Cause, settlement},
-    domain::permission::Permission,
+    Organisations, call::Call, consequences::settlement, domain::permission::Permission,
     error::Error,
-    grants::{Member, ownership, withdrawal},
 };
 
 /// Suspends a membership: it gives no rights until it is resumed. If it is already suspended, nothing
@@ -30,17 +26,7 @@ pub(crate) async fn suspend(
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersSuspend)?;
     settlement::lock_offered_below(&change, subject, organisation).await?;
-    let member = Member::lock(&change, subject, organisation).await?;
-    let member = &member.ok_or(Error::MembershipNotFound)?;
-    Rules { call, rights: &rights, member, now: change.now }.suspend()?;
-    if !member.holding().is_suspended {
-        let difference = withdrawal::suspend(&change, member.row(), change.now).await?;
-        let roles = &member.holding().roles;
-        if !ownership::lock_and_check_owner(&change, member.row(), roles, change.now).await? {
-            return Err(Error::LastOwner);
-        }
-        consequences::apply(&change, difference, Cause::Suspension).await?;
-    }
+    departure::suspend(call, &change, &rights, subject, organisation).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(SuspendMembershipResponse { membership }).await
 }
