@@ -39,7 +39,8 @@ pub(crate) async fn get(
         })?;
     }
     let mut membership = found.ok_or(Error::MembershipNotFound)?;
-    membership.role_origins = origins::of(database, subject, organisation).await?;
+    let origins = origins::of_all(database, vec![(subject, organisation)]).await?;
+    membership.role_origins = origins.into_values().flatten().collect();
     let membership = Some(membership);
     let allowed_changes = match show_allowed_changes {
         true => Some(allowed_changes(service, call, subject, organisation).await?),
