@@ -1,4 +1,5 @@
 mod denied;
+mod sources;
 mod status;
 
 use std::time::Duration;
@@ -6,7 +7,6 @@ use std::time::Duration;
 use api::organisation::v1::ReservedRole;
 use db::DbErr;
 use kernel::{Fields, Uuid};
-use service::RequestKeyError;
 use tonic::{
     Code::{self, *},
     Status,
@@ -367,31 +367,4 @@ fn of_state(state: State) -> Option<Refusal> {
         State::Pending => return None,
     };
     plain(FailedPrecondition, reason, message)
-}
-
-impl From<RequestKeyError> for Error {
-    fn from(error: RequestKeyError) -> Self {
-        match error {
-            RequestKeyError::Reused => Self::RequestIdReused,
-            RequestKeyError::Database(error) => Self::Database(error),
-        }
-    }
-}
-
-impl From<Fields> for Error {
-    fn from(fields: Fields) -> Self {
-        Self::Invalid(fields)
-    }
-}
-
-impl From<DbErr> for Error {
-    fn from(error: DbErr) -> Self {
-        Self::Database(error)
-    }
-}
-
-impl From<Denied> for Error {
-    fn from(denied: Denied) -> Self {
-        Self::Denied(denied)
-    }
 }
