@@ -102,6 +102,11 @@ impl Call {
         }
     }
 
+    /// Creates a call by the same caller for a step that the audit log records as another action.
+    pub(crate) fn with_action(&self, action: AuditAction) -> Self {
+        Self { action, ..self.for_row() }
+    }
+
     /// The key by which a retry is recognised.
     ///
     /// # Errors

@@ -1,6 +1,8 @@
 //! The tables, with the queries that several use cases share.
 
 pub(crate) mod access_request;
+pub(crate) mod access_review;
+pub(crate) mod access_review_item;
 pub(crate) mod ancestor;
 pub(crate) mod application;
 pub(crate) mod application_access;

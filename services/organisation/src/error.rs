@@ -150,6 +150,13 @@ pub(crate) enum Error {
         state: &'static str,
     },
     OwnRequest,
+    AccessReviewNotFound,
+    AccessReviewNotOpen,
+    TooManyAccessReviews,
+    SelfReview,
+    TooManyReminders {
+        retry_after: Duration,
+    },
     AlreadyGranted,
     MemberRequired,
     RequesterRequired,
@@ -346,6 +353,14 @@ impl Error {
             Self::AccessRequestPending { id } => with(AlreadyExists, "ACCESS_REQUEST_PENDING", "there is already a pending request for this", "access_request_id", id),
             Self::AccessRequestSettled { state } => with(FailedPrecondition, "ACCESS_REQUEST_SETTLED", "the request is no longer pending", "state", state),
             Self::OwnRequest => plain(PermissionDenied, "OWN_REQUEST", "you cannot decide a request that you made or proposed, or the request of a person whom you invited"),
+            Self::AccessReviewNotFound => plain(NotFound, "ACCESS_REVIEW_NOT_FOUND", "there is no such access review"),
+            Self::AccessReviewNotOpen => plain(FailedPrecondition, "ACCESS_REVIEW_NOT_OPEN", "the review is closed, or is still being filled"),
+            Self::TooManyAccessReviews => plain(ResourceExhausted, "TOO_MANY_ACCESS_REVIEWS", "the organisation has 10 reviews that are open, repeat, or began within a day"),
+            Self::SelfReview => plain(PermissionDenied, "SELF_REVIEW", "you cannot review your own access"),
+            Self::TooManyReminders { retry_after } => Some(Refusal {
+                retry_after: Some(*retry_after),
+                ..plain(ResourceExhausted, "TOO_MANY_REMINDERS", "the reviewers were reminded less than a day ago")?
+            }),
             Self::AlreadyGranted => plain(AlreadyExists, "ALREADY_GRANTED", "the requester already has this"),
             Self::MemberRequired => plain(FailedPrecondition, "MEMBER_REQUIRED", "only an active member of the organisation can request or get this"),
             Self::NothingToUndo => plain(FailedPrecondition, "NOTHING_TO_UNDO", "there was no such removal or rejection within the last day"),

@@ -6,7 +6,7 @@ use kernel::AuditAction::*;
 use tonic::{Response, Status};
 
 use crate::{
-    Organisations, access_requests, application_access, applications,
+    Organisations, access_requests, access_reviews, application_access, applications,
     audit::{self, write::record_refusal},
     call::{
         Call,
@@ -33,6 +33,19 @@ service::rpcs! {
         get_access_request_mail => access_requests::get_mail::get_mail, AccessRequestsGetMail;
         reopen_access_request => access_requests::reopen::reopen, AccessRequestsReopen;
         count_access_requests => access_requests::count::count, AccessRequestsList;
+    }
+
+    AccessReviewService {
+        create_access_review => access_reviews::create::create, AccessReviewsCreate;
+        get_access_review => access_reviews::get::get, AccessReviewsRead;
+        list_access_reviews => access_reviews::list::list, AccessReviewsRead;
+        update_access_review => access_reviews::update::update, AccessReviewsUpdate;
+        remind_access_review => access_reviews::remind::remind, AccessReviewsRemind;
+        close_access_review => access_reviews::close::close, AccessReviewsClose;
+        list_access_review_progress => access_reviews::list_progress::list_progress, AccessReviewsRead;
+        list_access_review_items => access_reviews::list_items::list_items, AccessReviewsRead;
+        decide_access_review_items => access_reviews::decide::decide, AccessReviewsDecide;
+        get_access_review_mail => access_reviews::get_mail::get_mail, AccessReviewsRead;
     }
 
     ApplicationService {

@@ -13,7 +13,7 @@
 //! - `feed`: the change feed, for services that keep a copy.
 //! - `application_lookup`, `webhooks`: who may see an application, and the requests that it gets.
 //! - `mail_queue`: the emails about invitations that wait for their turn.
-//! - `retention`: prunes old invitations, access requests and audit records.
+//! - `retention`: prunes old invitations, access requests, access reviews and audit records.
 //! - `approvals`: opens and settles access requests, and finds their approvers.
 //! - `consequences`: all that follows from a change of rights, and the order of locks.
 //! - `people`: copies of the identity service's accounts.
@@ -26,6 +26,7 @@
 //! - `copies`: keeps the copies of accounts and directories in sync, after events and by a full sync.
 //! - `group_mappings`: which roles a group gives.
 //! - `memberships`: the members of organisations.
+//! - `access_reviews`: administrators confirm or remove their members.
 //! - `invitations`, `invitation_imports`: Usher's main job, for one person or for a whole file.
 //! - `own_data`: the parts of a person's download that no list gives them.
 //! - `member_list`: members and invited people in one list.
@@ -50,6 +51,7 @@
 #![deny(unused_must_use)]
 
 mod access_requests;
+mod access_reviews;
 mod after_restore;
 mod application_access;
 mod application_lookup;

@@ -4,7 +4,7 @@ use bus::Bus;
 use service::Timer;
 
 use crate::{
-    Organisations, access_requests, audit, consequences, copies,
+    Organisations, access_requests, access_reviews, audit, consequences, copies,
     entity::{
         directory_loss, feed_entry, group_mapping_change, lapsed_membership, ownerless_root,
         removal, removed_application,
@@ -21,6 +21,7 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
     };
     vec![
         access_requests::remind_and_expire::timer(service.clone()),
+        access_reviews::schedule::timer(service.clone()),
         audit::seal::timer(service.clone()),
         consequences::deferred::timer(service.clone()),
         copies::deleted_directories::timer(service.clone()),

@@ -21,7 +21,7 @@ use crate::{
 
 /// Approvers who are asked to decide on one access request. The longest-standing members come first.
 const MAX_APPROVERS: usize = 100;
-/// Members of one organisation who are considered as approvers of an access request.
+/// Members of one organisation who are considered as approvers of an access request, or as reviewers.
 const MAX_CANDIDATES: u64 = 500;
 
 /// The people who can decide on a request.
@@ -55,7 +55,9 @@ pub(crate) async fn find_approvers(
         .all(connection)
         .await?;
     for node in nodes {
-        let holders = find_holders(connection, node.ancestor_id, &excluded, now).await?;
+        let holders =
+            find_holders(connection, node.ancestor_id, Permission::RequestsDecide, &excluded, now)
+                .await?;
         let places: Vec<_> = holders.iter().map(|it| (*it, organisation)).collect();
         let mut rights = membership::rights_of_all(connection, &places, now).await?;
         let mut people = holders;
@@ -70,16 +72,18 @@ pub(crate) async fn find_approvers(
             return Ok(Approvers { people, none_near: false, excluded });
         }
     }
-    let mut people = find_holders(connection, PLATFORM, &excluded, now).await?;
+    let mut people =
+        find_holders(connection, PLATFORM, Permission::RequestsDecide, &excluded, now).await?;
     people.truncate(MAX_APPROVERS);
     Ok(Approvers { people, none_near: true, excluded })
 }
 
-/// Returns the people with a role at exactly this organisation that allows `requests.decide`. Those who have
+/// Returns the people with a role at exactly this organisation that has a permission. Those who have
 /// been members longest come first.
-async fn find_holders(
+pub(crate) async fn find_holders(
     connection: &db::Connection,
     node: Uuid,
+    permission: Permission,
     excluded: &[Uuid],
     now: Time,
 ) -> Result<Vec<Uuid>, DbErr> {
@@ -93,7 +97,7 @@ async fn find_holders(
         .filter(membership_role::Column::SubjectId.is_not_in(excluded.iter().copied()))
         .filter(is_active(now))
         .filter(membership::Column::IsServiceAccount.eq(false))
-        .filter(role::allowing(Permission::RequestsDecide))
+        .filter(role::allowing(permission))
         .order_by_asc(membership::Column::Id)
         .limit(MAX_CANDIDATES);
     let rows =

@@ -71,7 +71,7 @@ pub(crate) async fn build_protos(
 }
 
 /// Returns the roles of each membership, sorted by key.
-async fn roles_of(
+pub(crate) async fn roles_of(
     connection: &db::Connection,
     rows: &[Model],
 ) -> Result<HashMap<(Uuid, Uuid), Vec<role::Model>>, DbErr> {

@@ -161,3 +161,46 @@ CREATE INDEX invitations_address ON invitations (email);
 CREATE INDEX invitation_import_rows_address ON invitation_import_rows (lower(email));
 CREATE INDEX invitation_import_rows_invitation ON invitation_import_rows (invitation_id)
     WHERE invitation_id IS NOT NULL;
+
+-- Access reviews. Their evidence outlives applications, memberships and accounts, so those have no foreign keys.
+CREATE TABLE access_reviews (
+    id uuid NOT NULL PRIMARY KEY,
+    organisation_id uuid NOT NULL,
+    is_recursive boolean NOT NULL,
+    application_id uuid,
+    application_name text NOT NULL,
+    starter_id uuid NOT NULL,
+    state varchar(16) NOT NULL,
+    repeat_months integer NOT NULL,
+    version integer NOT NULL,
+    created_at timestamptz NOT NULL,
+    due_at timestamptz NOT NULL,
+    closed_at timestamptz,
+    scan_at timestamptz,
+    scan_organisation_id uuid,
+    scan_after uuid,
+    step_at timestamptz,
+    ask_after uuid,
+    remind_after uuid,
+    reminded_at timestamptz,
+    reported_at timestamptz
+);
+CREATE INDEX access_reviews_organisation ON access_reviews (organisation_id, id);
+CREATE INDEX access_reviews_step ON access_reviews (step_at) WHERE step_at IS NOT NULL;
+CREATE TABLE access_review_items (
+    review_id uuid NOT NULL REFERENCES access_reviews (id) ON DELETE CASCADE,
+    id uuid NOT NULL,
+    organisation_id uuid NOT NULL,
+    subject_id uuid NOT NULL,
+    reviewer_organisation_id uuid,
+    priority bytea NOT NULL,
+    rights bytea NOT NULL,
+    decision varchar(16) NOT NULL,
+    decider_id uuid,
+    decided_at timestamptz,
+    is_outdated boolean NOT NULL,
+    PRIMARY KEY (review_id, id)
+);
+CREATE UNIQUE INDEX access_review_items_member ON access_review_items (review_id, organisation_id, subject_id);
+CREATE INDEX access_review_items_subject ON access_review_items (subject_id, review_id);
+CREATE INDEX access_review_items_reviewer ON access_review_items (review_id, reviewer_organisation_id, priority, id);

@@ -183,6 +183,11 @@ pub(super) fn effects(
         | AccessRequestsReject
         | AccessRequestsReopen
         | AccessRequestsWithdraw
+        | AccessReviewsClose
+        | AccessReviewsCreate
+        | AccessReviewsDecide
+        | AccessReviewsRemind
+        | AccessReviewsUpdate
         | ApplicationsCreate
         | ApplicationsResendFailedCallbacks
         | DirectoriesCreate
@@ -217,6 +222,7 @@ pub(super) fn effects(
         | AccessRequestsGetMail
         | AccessRequestsList
         | AccessRequestsListOwn
+        | AccessReviewsRead
         | ApplicationsFindLostAccess
         | ApplicationsGet
         | ApplicationsGetClient

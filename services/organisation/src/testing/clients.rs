@@ -1,6 +1,7 @@
 use api::operations::v1::resource_key_service_client::ResourceKeyServiceClient;
 use api::organisation::v1::{
     access_request_service_client::AccessRequestServiceClient,
+    access_review_service_client::AccessReviewServiceClient,
     application_service_client::ApplicationServiceClient, audit_service_client::AuditServiceClient,
     change_service_client::ChangeServiceClient,
     group_mapping_service_client::GroupMappingServiceClient,
@@ -49,6 +50,10 @@ impl Account {
 
     pub(crate) fn access_requests(&self) -> AccessRequestServiceClient<Connection> {
         AccessRequestServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn access_reviews(&self) -> AccessReviewServiceClient<Connection> {
+        AccessReviewServiceClient::new(self.connection.clone())
     }
 
     pub(crate) fn applications(&self) -> ApplicationServiceClient<Connection> {

@@ -15,9 +15,9 @@ const UPDATING: [&str; 2] = ["Set", "Update"];
 const LISTING: [&str; 2] = ["List", "Search"];
 /// The verbs that have no convention. A verb that is in no list fails the test.
 const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authorise Begin Cancel Change Check \
-    Claim Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
+    Claim Close Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
     Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
-    Propose Protect Purge Read Receive Record Refresh Reject Remove Rename Render Renew Reopen Repeat Replay Report \
+    Propose Protect Purge Read Receive Record Refresh Reject Remind Remove Rename Render Renew Reopen Repeat Replay Report \
     Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
     Unsubscribe Watch Withdraw";
 

@@ -31,6 +31,8 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
     match action {
         AccessRequestsApprove | AccessRequestsCreate | AccessRequestsReject | AccessRequestsRemindAndExpire
         | AccessRequestsReopen | AccessRequestsWithdraw => kind == "access_request",
+        AccessReviewsClose | AccessReviewsCreate | AccessReviewsRemind | AccessReviewsUpdate => kind == "organisation",
+        AccessReviewsDecide => kind == "membership",
         ApplicationsCreate | ApplicationsRemove | ApplicationsResendFailedCallbacks
         | ApplicationsRotateCallbackSecret | ApplicationsRotateClientSecret
         | ApplicationsUpdate => kind == "application",
@@ -60,7 +62,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         | UsersUnlock | UsersUpdate | UsersVerifyEmail => kind == "user",
         ResourceKeysAdopt => true,
         // These are recorded only if they are refused.
-        AccessRequestsGet | AccessRequestsGetMail | AccessRequestsList | AccessRequestsListOwn
+        AccessRequestsGet | AccessRequestsGetMail | AccessRequestsList | AccessRequestsListOwn | AccessReviewsRead
         | ApplicationsFindLostAccess | ApplicationsGet | ApplicationsGetClient | ApplicationsGetPersonAccess
         | ApplicationsList | ApplicationsListAccess | ApplicationsListFailedCallbacks | ApplicationsListOwn
         | AuditExport | AuditList | ChangesList | DirectoriesGetNotices | GroupMappingsGet | GroupMappingsList
@@ -85,6 +87,9 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("membership", MembersRemove, "account_deleted") if is_own => "history-erased",
         ("membership", MembersRemove, "organisation_moved") => "history-binding-left",
         ("membership", MembersRemove, _) if is_own => "history-left",
+        ("membership", AccessReviewsDecide, _) if detail(record, "decision") == "keep" => {
+            "history-access-reviews-keep"
+        }
         ("membership", AccessRequestsApprove, _) => "history-gave",
         ("membership", UsersErase | UsersDispose | ServiceAccountsDelete, _) => "history-erased",
         (

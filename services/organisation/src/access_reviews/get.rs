@@ -1,0 +1,24 @@
+use api::organisation::v1::{AccessReview, GetAccessReviewRequest, GetAccessReviewResponse};
+use kernel::{Fields, parse_id};
+
+use super::{find_readable, view};
+use crate::{Organisations, call::Call, entity::access_review_item as item, error::Error};
+
+/// Returns a review with the counts of all items, or of those that one organisation decides.
+pub(crate) async fn get(
+    service: &Organisations,
+    call: &Call,
+    request: GetAccessReviewRequest,
+) -> Result<GetAccessReviewResponse, Error> {
+    let GetAccessReviewRequest { id, reviewer_organisation_id: reviewer } = request;
+    let mut fields = Fields::default();
+    let id = fields.read("id", parse_id(&id));
+    let reviewer = fields.read_optional("reviewer_organisation_id", &reviewer, parse_id);
+    let (id, reviewer) = id.zip(reviewer).ok_or(fields)?;
+
+    let review = find_readable(service, call, id, reviewer).await?;
+    let database = service.database.read();
+    let counts = Some(view::count(database, &review, item::assigned(id, reviewer)).await?);
+    let found = view::build_protos(database, call, &[review], service.clock.now()).await?.pop();
+    Ok(GetAccessReviewResponse { access_review: found.map(|it| AccessReview { counts, ..it }) })
+}

@@ -1,0 +1,164 @@
+//! The rights that the members of a review have now.
+
+use std::collections::HashMap;
+
+use api::organisation::v1::{Membership, MembershipState};
+use kernel::{Time, Uuid};
+use prost::Message as _;
+use sea_orm::{DbErr, Select};
+
+use crate::{
+    domain::role::{BuiltIn, Roles},
+    entity::{
+        access_review::Model,
+        access_review_item::{self as item, Decision},
+        membership,
+        organisation::{self, PLATFORM},
+        role,
+    },
+    grants::MemberKey,
+    memberships::view,
+};
+
+/// The present state of some items. It has nothing about organisations that have moved out of the review.
+pub(super) struct Present {
+    chains: Chains,
+    /// `None` for a member without the reviewed application.
+    pub members: HashMap<MemberKey, Option<Held>>,
+}
+
+/// Organisations, each with those above it up to its root.
+pub(super) type Chains = HashMap<Uuid, Vec<organisation::Model>>;
+
+/// A membership as the member list shows it. In an application's review, it has only that application.
+pub(super) struct Held {
+    pub subject: Uuid,
+    pub membership: Membership,
+    pub roles: Roles,
+}
+
+impl Present {
+    /// Reads the state with the same few queries for any number of items.
+    pub async fn read(
+        connection: &db::Connection,
+        review: &Model,
+        items: &[item::Model],
+        now: Time,
+    ) -> Result<Self, DbErr> {
+        let rows = memberships_of(connection, items).all(connection).await?;
+        let mut roles = view::roles_of(connection, &rows).await?;
+        let applications = view::applications_of(connection, &rows).await?;
+        let protos = view::build_protos(connection, rows.clone(), now).await?;
+        let places = items.iter().map(|it| it.organisation_id).collect();
+        let chains = covered(connection, review, places).await?;
+        let only = review.application_id.map(|id| id.to_string());
+        let mut members = HashMap::new();
+        for ((row, mut membership), mut applications) in rows.iter().zip(protos).zip(applications) {
+            let Some(chain) = chains.get(&row.organisation_id) else { continue };
+            applications.retain(|it| only.as_ref().is_none_or(|id| *id == it.id));
+            let has_access = only.is_none() || !applications.is_empty();
+            membership.applications = applications;
+            membership.organisation_display_name.clone_from(&chain[0].display_name);
+            let key = (row.subject_id, row.organisation_id);
+            let roles = roles.remove(&key).unwrap_or_default();
+            let roles = roles.iter().map(role::Model::role).collect();
+            let held = Held { subject: row.subject_id, membership, roles };
+            members.insert(key, has_access.then_some(held));
+        }
+        Ok(Self { chains, members })
+    }
+
+    /// Returns the membership of an item. `None` if the reviewed access has ended.
+    pub fn held(&self, row: &item::Model) -> Option<&Held> {
+        self.members.get(&row.member())?.as_ref()
+    }
+
+    /// Returns an organisation and those above it. Empty if it is archived or has moved away.
+    pub fn open_chain(&self, place: Uuid) -> Vec<Uuid> {
+        let chain = self.chains.get(&place).filter(|it| it[0].archived_by.is_none());
+        chain.into_iter().flatten().map(|it| it.id).collect()
+    }
+
+    /// Sets whether an item's decision is outdated, or why it has none.
+    pub fn compare(&self, row: &mut item::Model) -> Result<(), DbErr> {
+        // Nobody can decide it again, and the old decision must not count as standing.
+        if row.is_outdated && !self.chains.contains_key(&row.organisation_id) {
+            row.decider_id = None;
+            row.decided_at = None;
+        }
+        let held = self.held(row).map(|it| &it.membership);
+        if row.decided_at.is_none() {
+            row.decision = match (held, row.reviewer_organisation_id) {
+                (None, _) => Decision::Gone,
+                (_, None) => Decision::NotReviewable,
+                _ => Decision::Undecided,
+            };
+        }
+        row.is_outdated = match (row.decision, held) {
+            (Decision::Keep, Some(held)) => etag(held) != etag(&row.recorded()?),
+            (Decision::Suspend, Some(held)) => held.state() != MembershipState::Suspended,
+            (Decision::Remove, Some(_)) => true,
+            _ => false,
+        };
+        Ok(())
+    }
+}
+
+impl Held {
+    /// Returns the rights as an item stores them, without personal data.
+    pub fn encode(&self) -> Vec<u8> {
+        let all = self.membership.clone();
+        let rights = Membership {
+            organisation_display_name: all.organisation_display_name,
+            is_service_account: all.is_service_account,
+            roles: all.roles,
+            role_display_names: all.role_display_names,
+            applications: all.applications,
+            state: all.state,
+            valid_from: all.valid_from,
+            expires_at: all.expires_at,
+            ..Default::default()
+        };
+        rights.encode_to_vec()
+    }
+
+    pub fn is_administrator(&self) -> bool {
+        let user = BuiltIn::User;
+        let mut others = self.roles.iter().filter(|it| !it.key.eq_ignore_ascii_case(user.key()));
+        others.any(|it| !it.permissions.is_subset_of(user.permissions()))
+    }
+}
+
+/// Returns a hash of a membership's roles, applications, dates and suspension. A new name does not change it.
+pub(super) fn etag(membership: &Membership) -> String {
+    let applications = membership.applications.iter();
+    let mut parts =
+        Vec::from_iter(applications.map(|it| format!("{} {}", it.id, it.roles.join(" "))));
+    parts.sort_unstable();
+    parts.push(membership.roles.join(" "));
+    parts.push((membership.state() == MembershipState::Suspended).to_string());
+    let dates = [membership.valid_from, membership.expires_at];
+    parts.extend(dates.map(|it| it.unwrap_or_default().seconds.to_string()));
+    let hash = kernel::sha256(parts.join("\n").as_bytes());
+    hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Returns those of some organisations that are still in the subtree of a review.
+pub(super) async fn covered(
+    connection: &db::Connection,
+    review: &Model,
+    places: Vec<Uuid>,
+) -> Result<Chains, DbErr> {
+    let top = review.organisation_id;
+    let mut chains = organisation::chains(connection, places).await?;
+    chains.retain(|_, chain| top == PLATFORM || chain.iter().any(|it| it.id == top));
+    Ok(chains)
+}
+
+pub(super) fn memberships_of(
+    connection: &db::Connection,
+    items: &[item::Model],
+) -> Select<membership::Entity> {
+    let key = [membership::Column::SubjectId, membership::Column::OrganisationId];
+    db::by_keys::<membership::Entity, _>(connection, &key, items.iter().map(item::Model::member))
+}

@@ -1,0 +1,100 @@
+use api::organisation::v1::*;
+use kernel::Duration;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
+use testkit::TestInfra;
+
+use super::{Scene, close, create, finish_scans, get, item_of, items, member, new, remove};
+use crate::{
+    entity::{membership, person},
+    testing::{Account, reason},
+};
+
+testkit::on_both_databases!(
+    a_row_goes_to_the_nearest_level_that_may_decide_it,
+    inactive_people_and_administrators_come_first,
+    a_school_reads_only_its_own_part,
+);
+
+async fn names(by: &Account, id: &str, reviewer: &str) -> Vec<String> {
+    let found = items(by, id, reviewer).await.unwrap();
+    found.iter().map(|it| member(it).display_name.clone()).collect()
+}
+
+async fn pending(by: &Account, organisation: &str) -> Vec<i32> {
+    let request = ListAccessReviewsRequest {
+        organisation_id: organisation.to_owned(),
+        only_open: true,
+        ..Default::default()
+    };
+    let listed = by.access_reviews().list_access_reviews(request).await.unwrap().into_inner();
+    listed.access_reviews.iter().map(|it| it.pending_count).collect()
+}
+
+async fn a_row_goes_to_the_nearest_level_that_may_decide_it(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, head, .. } = Scene::set(test_infra).await;
+    let id = create(&head, new(&fixture, &school)).await.unwrap().id;
+    assert_eq!(names(&head, &id, &school).await, ["ada"]);
+    assert_eq!(names(&owner, &id, &root).await, ["head"]);
+    assert_eq!(pending(&owner, &root).await, [1]);
+
+    remove(&owner, &school, &head).await;
+    fixture.pass(Duration::hours(1));
+    finish_scans(&fixture).await;
+    let owner = fixture.renew(&owner);
+    assert_eq!(names(&owner, &id, &root).await, ["head", "ada"]);
+    let counts = get(&owner, &id, "").await.unwrap().counts.unwrap();
+    assert_eq!((counts.undecided, counts.gone), (1, 1));
+    close(&owner, &id).await.unwrap();
+    assert!(pending(&owner, &root).await.is_empty());
+}
+
+async fn inactive_people_and_administrators_come_first(test_infra: TestInfra) {
+    let Scene { fixture, school, head, ada, .. } = Scene::set(test_infra).await;
+    fixture.member("deputy@example.com", &school, &["admin"]).await;
+    let leaver = fixture.member("leaver@example.com", &school, &["user"]).await;
+    let database = fixture.service.database.write();
+    let long_ago = person::Entity::update_many()
+        .col_expr(person::Column::LastSignInOn, Expr::value(fixture.now() - Duration::days(91)))
+        .filter(person::Column::UserId.is_in([leaver.id, ada.id]));
+    long_ago.exec(database).await.unwrap();
+    let unasked = membership::Entity::update_many()
+        .col_expr(membership::Column::LacksConsent, Expr::value(true))
+        .filter(membership::Column::SubjectId.eq(ada.id));
+    unasked.exec(database).await.unwrap();
+
+    let id = create(&head, new(&fixture, &school)).await.unwrap().id;
+    assert_eq!(names(&head, &id, &school).await, ["leaver", "head", "deputy", "ada"]);
+    assert_eq!(pending(&head, &school).await, [3]);
+    for (who, is_shown) in [(&leaver, true), (&ada, false)] {
+        let item = item_of(&head, &id, who).await;
+        assert_eq!(item.is_inactive, is_shown);
+        assert_ne!(member(&item).last_sign_in_date.is_empty(), is_shown);
+    }
+}
+
+async fn a_school_reads_only_its_own_part(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, head, ada } = Scene::set(test_infra).await;
+    let (stranger, elsewhere) = fixture.root("Other").await;
+    let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
+    let part = get(&head, &id, &school).await.unwrap();
+    assert!(!part.may_manage && !part.may_read_all && part.starter_display_name.is_empty());
+    assert_eq!(part.counts.unwrap().total, 1);
+    assert_eq!(reason(items(&ada, &id, &school).await), "PERMISSION_MISSING");
+    let progress = ListAccessReviewProgressRequest { id: id.clone(), ..Default::default() };
+    for (who, reviewer) in [(&head, ""), (&head, root.as_str()), (&stranger, elsewhere.as_str())] {
+        let refusals = [
+            reason(get(who, &id, reviewer).await),
+            reason(items(who, &id, reviewer).await),
+            reason(who.access_reviews().list_access_review_progress(progress.clone()).await),
+            reason(close(who, &id).await),
+        ];
+        assert_eq!(refusals, ["ACCESS_REVIEW_NOT_FOUND"; 4]);
+    }
+    assert!(pending(&stranger, &elsewhere).await.is_empty());
+
+    let listed = owner.access_reviews().list_access_review_progress(progress).await.unwrap();
+    let parts = listed.get_ref().organisations.iter();
+    let parts =
+        parts.map(|it| (it.organisation_display_name.as_str(), it.counts.unwrap().undecided));
+    assert_eq!(Vec::from_iter(parts), [("Trust", 2), ("Hillside", 2)]);
+}

@@ -1,0 +1,44 @@
+use api::organisation::v1::{UpdateAccessReviewRequest, UpdateAccessReviewResponse};
+use kernel::{Fields, parse_id};
+
+use super::{lock_to_manage, read_due_date, read_repetition, record, require_open, save, view};
+use crate::{Organisations, call::Call, error::Error};
+
+/// Extends a review, or changes its repetition. Needs the same rights as starting it.
+pub(crate) async fn update(
+    service: &Organisations,
+    call: &Call,
+    request: UpdateAccessReviewRequest,
+) -> Result<UpdateAccessReviewResponse, Error> {
+    let id = Fields::only("id", parse_id(&request.id))?;
+
+    let change = service.begin(call).await?;
+    let mut review = lock_to_manage(call, &change, id).await?;
+    if !db::etag_matches(&request.etag, review.version) {
+        return Err(Error::EtagMismatch);
+    }
+    let mut fields = Fields::default();
+    let mut due_at = Some(review.due_at);
+    if request.due_at.is_some() {
+        require_open(&review)?;
+        review.scan_at = Some(change.now);
+        due_at = read_due_date(&mut fields, request.due_at, change.now);
+    }
+    let months =
+        read_repetition(&mut fields, request.repeat_months.unwrap_or(review.repeat_months));
+    let (due_at, months) = due_at.zip(months).ok_or(fields)?;
+    if due_at < review.due_at {
+        return Err(Fields::rejected("due_at", "is before the present due date").into());
+    }
+    if months > 0 && review.repeat_months == 0 {
+        require_open(&review)?;
+    }
+    review.due_at = due_at;
+    review.repeat_months = months;
+    review.version += 1;
+    save(&change, &review).await?;
+    let details = format!("due_at={}\nrepeat_months={months}", due_at.to_rfc3339());
+    change.record(record(&review).detail(details)).await?;
+    let access_review = view::build_protos(&change, call, &[review], change.now).await?.pop();
+    change.commit(UpdateAccessReviewResponse { access_review }).await
+}

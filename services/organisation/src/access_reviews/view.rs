@@ -1,0 +1,100 @@
+use api::organisation::v1::{AccessReview, AccessReviewCounts, AccessReviewState};
+use kernel::Time;
+use sea_orm::{QuerySelect as _, entity::prelude::*};
+
+use super::{require_to_manage, require_to_read, reviewers::rights_at_each};
+use crate::{
+    call::Call,
+    domain::permission::Permission,
+    entity::{
+        access_review::{Model, State},
+        access_review_item::{Column, Decision, Entity},
+        organisation, person,
+    },
+};
+
+/// Converts reviews to their protobuf form, without counts. The order stays the same.
+pub(super) async fn build_protos(
+    connection: &db::Connection,
+    call: &Call,
+    rows: &[Model],
+    now: Time,
+) -> Result<Vec<AccessReview>, DbErr> {
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
+    let rights = rights_at_each(connection, call, &places, now).await?;
+    let names = organisation::names(connection, &places).await?;
+    let starters = Vec::from_iter(rows.iter().map(|it| it.starter_id));
+    let starters = person::of(connection, &starters).await?;
+    let show = |row: &Model| {
+        let rights = &rights[&row.organisation_id];
+        let may_read_all = require_to_read(rights).is_ok();
+        let is_visible = rights.allow(Permission::OrganisationsRead);
+        let name = names.get(&row.organisation_id).filter(|_| is_visible);
+        let starter = starters.get(&row.starter_id).filter(|_| may_read_all);
+        let state = match row.state {
+            State::Filling => AccessReviewState::Filling,
+            State::Open => AccessReviewState::Open,
+            State::Closing => AccessReviewState::Closing,
+            State::Closed => AccessReviewState::Closed,
+        };
+        AccessReview {
+            id: row.id.to_string(),
+            organisation_id: row.organisation_id.to_string(),
+            organisation_display_name: name.cloned().unwrap_or_default(),
+            recursive: row.is_recursive,
+            application_id: row.application_id.map(|id| id.to_string()).unwrap_or_default(),
+            application_display_name: row.application_name.clone(),
+            state: state.into(),
+            created_at: Some(api::timestamp(row.created_at)),
+            due_at: Some(api::timestamp(row.due_at)),
+            repeat_months: row.repeat_months,
+            starter_id: row.starter_id.to_string(),
+            starter_display_name: starter.map(name_of).unwrap_or_default(),
+            closed_at: row.closed_at.map(api::timestamp),
+            etag: db::etag(row.version),
+            may_manage: require_to_manage(rights).is_ok(),
+            may_read_all,
+            ..Default::default()
+        }
+    };
+    Ok(rows.iter().map(show).collect())
+}
+
+/// Returns a person's name or, without one, their address.
+pub(super) fn name_of(person: &person::Model) -> String {
+    if person.display_name.is_empty() { person.email.clone() } else { person.display_name.clone() }
+}
+
+/// Counts some items of a review by decision.
+pub(super) async fn count(
+    connection: &db::Connection,
+    review: &Model,
+    items: Select<Entity>,
+) -> Result<AccessReviewCounts, DbErr> {
+    let groups = items
+        .select_only()
+        .columns([Column::Decision, Column::IsOutdated])
+        .column_as(Column::Id.count(), "size")
+        .group_by(Column::Decision)
+        .group_by(Column::IsOutdated);
+    let groups: Vec<(Decision, bool, i64)> = groups.into_tuple().all(connection).await?;
+    let mut counts = AccessReviewCounts::default();
+    for (decision, is_outdated, size) in groups {
+        let size = i32::try_from(size).unwrap_or_default();
+        let counter = match decision {
+            _ if is_outdated && review.state == State::Open => &mut counts.undecided,
+            Decision::Undecided => &mut counts.undecided,
+            Decision::Keep => &mut counts.kept,
+            Decision::Remove => &mut counts.removed,
+            Decision::Suspend => &mut counts.suspended,
+            Decision::NotReviewable => &mut counts.not_reviewable,
+            Decision::Gone => &mut counts.gone,
+        };
+        *counter += size;
+        counts.total += size;
+    }
+    Ok(counts)
+}

@@ -1,0 +1,107 @@
+use api::organisation::v1::{AccessReviewDecision, AccessReviewItem, Membership};
+use prost::Message as _;
+use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+
+/// One membership in an access review. Lock the review before changing it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "access_review_items")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub review_id: Uuid,
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: Uuid,
+    pub organisation_id: Uuid,
+    pub subject_id: Uuid,
+    /// The nearest organisation where somebody may decide. `None` if there is none.
+    pub reviewer_organisation_id: Option<Uuid>,
+    /// The sort key: one byte that is 0 for inactive people, and one that is 0 for administrators.
+    pub priority: Vec<u8>,
+    /// The encoded [`Self::recorded`].
+    pub rights: Vec<u8>,
+    pub decision: Decision,
+    pub decider_id: Option<Uuid>,
+    pub decided_at: Option<DateTimeUtc>,
+    /// True if the decision no longer stands: the member is back, or has other rights.
+    pub is_outdated: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
+#[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
+pub(crate) enum Decision {
+    #[default]
+    Undecided,
+    Keep,
+    Remove,
+    Suspend,
+    NotReviewable,
+    Gone,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+impl Model {
+    /// The key of the membership.
+    pub(crate) fn member(&self) -> (Uuid, Uuid) {
+        (self.subject_id, self.organisation_id)
+    }
+
+    /// Returns the stored fields, without the membership and the decider.
+    pub(crate) fn to_proto(&self) -> AccessReviewItem {
+        AccessReviewItem {
+            id: self.id.to_string(),
+            decision: self.decision.to_proto().into(),
+            decided_at: self.decided_at.map(api::timestamp),
+            is_outdated: self.is_outdated,
+            is_inactive: matches!(self.priority[..], [0, _]),
+            is_administrator: matches!(self.priority[..], [_, 0]),
+            ..Default::default()
+        }
+    }
+
+    /// Returns the membership at the decision or, without one, at the start. It has no name, address or sign-in.
+    pub(crate) fn recorded(&self) -> Result<Membership, DbErr> {
+        let rights = Membership::decode(self.rights.as_slice());
+        Ok(Membership {
+            organisation_id: self.organisation_id.to_string(),
+            user_id: self.subject_id.to_string(),
+            ..rights.map_err(|error| DbErr::Custom(error.to_string()))?
+        })
+    }
+}
+
+impl Decision {
+    pub(crate) fn to_proto(self) -> AccessReviewDecision {
+        match self {
+            Self::Undecided => AccessReviewDecision::Undecided,
+            Self::Keep => AccessReviewDecision::Keep,
+            Self::Remove => AccessReviewDecision::Remove,
+            Self::Suspend => AccessReviewDecision::Suspend,
+            Self::NotReviewable => AccessReviewDecision::NotReviewable,
+            Self::Gone => AccessReviewDecision::Gone,
+        }
+    }
+}
+
+/// Selects the items of a review.
+pub(crate) fn of(review: Uuid) -> Select<Entity> {
+    Entity::find().filter(Column::ReviewId.eq(review))
+}
+
+/// Selects the items that an organisation decides or, without one, all items.
+pub(crate) fn assigned(review: Uuid, reviewer: Option<Uuid>) -> Select<Entity> {
+    of(review).apply_if(reviewer, |rows, id| rows.filter(Column::ReviewerOrganisationId.eq(id)))
+}
+
+/// Selects the items of several reviews.
+pub(crate) fn of_all(reviews: Select<super::access_review::Entity>) -> Select<Entity> {
+    let ids = reviews.select_only().column(super::access_review::Column::Id);
+    Entity::find().filter(Column::ReviewId.in_subquery(ids.into_query()))
+}
+
+/// Returns the condition that an item has no decision that stands.
+pub(crate) fn is_pending() -> Expr {
+    Column::Decision.eq(Decision::Undecided).or(Column::IsOutdated.eq(true))
+}
