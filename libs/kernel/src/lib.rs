@@ -56,7 +56,7 @@ pub use wording::{
 };
 
 /// A duration, of the type that arithmetic with [`Time`] uses.
-pub use chrono::Duration;
+pub use chrono::{Duration, Months};
 
 /// Parses a duration: a whole number and `s`, `m`, `h` or `d`, such as `90m`.
 pub fn parse_duration(text: &str) -> Option<Duration> {

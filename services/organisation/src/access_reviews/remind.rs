@@ -1,0 +1,31 @@
+use api::organisation::v1::{RemindAccessReviewRequest, RemindAccessReviewResponse};
+use kernel::{Fields, parse_id};
+
+use super::{
+    lock_to_manage, record, require_open, save,
+    schedule::{MIN_REMINDER_INTERVAL, start_reminders},
+};
+use crate::{Organisations, call::Call, error::Error};
+
+/// Lets the timer email the reviewers who have undecided items. Needs the same rights as starting the review.
+pub(crate) async fn remind(
+    service: &Organisations,
+    call: &Call,
+    request: RemindAccessReviewRequest,
+) -> Result<RemindAccessReviewResponse, Error> {
+    let RemindAccessReviewRequest { id, request_id: _ } = request;
+    let id = Fields::only("id", parse_id(&id))?;
+
+    let change = service.begin(call).await?;
+    let mut review = lock_to_manage(call, &change, id).await?;
+    require_open(&review)?;
+    let allowed_at = review.reminded_at.map_or(change.now, |at| at + MIN_REMINDER_INTERVAL);
+    if change.now < allowed_at {
+        let retry_after = (allowed_at - change.now).to_std().unwrap_or_default();
+        return Err(Error::TooManyReminders { retry_after });
+    }
+    start_reminders(&mut review, change.now);
+    save(&change, &review).await?;
+    change.record(record(&review)).await?;
+    change.commit(RemindAccessReviewResponse {}).await
+}
