@@ -1746,6 +1746,9 @@ mail-template-access-request-reminded = Erinnerung an einen Antrag
 mail-template-access-request-decided = Über einen Antrag wurde entschieden
 mail-template-access-request-settled = Ein Antrag ist erledigt
 mail-template-access-request-undecidable = Niemand kann über einen Antrag entscheiden
+mail-template-access-review-asked = Eine Zugriffsprüfung hat begonnen
+mail-template-access-review-reminded = Erinnerung an eine Zugriffsprüfung
+mail-template-access-review-ended = Eine Zugriffsprüfung ist fällig
 ## Requests
 
 default = Standard

@@ -1746,6 +1746,9 @@ mail-template-access-request-reminded = Reminder of a request
 mail-template-access-request-decided = A request was decided
 mail-template-access-request-settled = A request needs no decision any more
 mail-template-access-request-undecidable = Nobody can decide on a request
+mail-template-access-review-asked = An access review has started
+mail-template-access-review-reminded = Reminder of an access review
+mail-template-access-review-ended = An access review is due
 ## Requests
 
 default = default

@@ -80,6 +80,9 @@ const SOURCES: &[(&str, &str, &str)] = sources![
     "access-request-decided",
     "access-request-settled",
     "access-request-undecidable",
+    "access-review-asked",
+    "access-review-reminded",
+    "access-review-ended",
 ];
 
 /// Returns the built-in template in a language, if there is one.

@@ -69,11 +69,17 @@ pub(crate) enum Template {
     AccessRequestSettled,
     /// To the inviter: nobody can approve the person who accepted.
     AccessRequestUndecidable,
+    /// To a reviewer: an access review has started.
+    AccessReviewAsked,
+    /// To a reviewer: some of their decisions are missing.
+    AccessReviewReminded,
+    /// To the starter of an access review: its due date has passed.
+    AccessReviewEnded,
 }
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 32] = [
+    pub(crate) const ALL: [Self; 35] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -106,6 +112,9 @@ impl Template {
         Self::AccessRequestDecided,
         Self::AccessRequestSettled,
         Self::AccessRequestUndecidable,
+        Self::AccessReviewAsked,
+        Self::AccessReviewReminded,
+        Self::AccessReviewEnded,
     ];
 
     /// Returns the name of the template in the API and in the database.
@@ -143,6 +152,9 @@ impl Template {
             Self::AccessRequestDecided => "access-request-decided",
             Self::AccessRequestSettled => "access-request-settled",
             Self::AccessRequestUndecidable => "access-request-undecidable",
+            Self::AccessReviewAsked => "access-review-asked",
+            Self::AccessReviewReminded => "access-review-reminded",
+            Self::AccessReviewEnded => "access-review-ended",
         }
     }
 
@@ -150,7 +162,9 @@ impl Template {
     ///
     /// People can unsubscribe only from reminders. Every other email tells its reader something new.
     pub(crate) fn is_reminder(key: &str) -> bool {
-        [Self::InvitationReminder, Self::AccessRequestReminded].iter().any(|it| it.key() == key)
+        [Self::InvitationReminder, Self::AccessRequestReminded, Self::AccessReviewReminded]
+            .iter()
+            .any(|it| it.key() == key)
     }
 
     /// Returns the template of a name, if there is one.

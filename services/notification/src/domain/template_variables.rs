@@ -97,6 +97,13 @@ const UNDECIDABLE: &[Variable] = &[
     optional("recipient_name", Kind::Line),
 ];
 
+const REVIEW: &[Variable] = &[
+    required("organisation_name", Kind::Line),
+    required("due_at", Kind::Timestamp),
+    required("link", Kind::Link),
+    optional("recipient_name", Kind::Line),
+];
+
 const EXPIRED: &[Variable] = &[
     required("organisation_name", Kind::Line),
     optional("recipient_name", Kind::Line),
@@ -289,6 +296,9 @@ impl Template {
             Self::AccessRequestDecided => DECIDED,
             Self::AccessRequestSettled => SETTLED,
             Self::AccessRequestUndecidable => UNDECIDABLE,
+            Self::AccessReviewAsked | Self::AccessReviewReminded | Self::AccessReviewEnded => {
+                REVIEW
+            }
         }
     }
 }

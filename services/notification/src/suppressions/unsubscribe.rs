@@ -136,7 +136,8 @@ mod tests {
         for template in crate::domain::template::Template::ALL.map(|it| it.key()) {
             let claim = fixture.claim(&mail(&fixture, template, "ada@example.com")).await;
             let is_reminder =
-                ["invitation-reminder", "access-request-reminded"].contains(&template);
+                ["invitation-reminder", "access-request-reminded", "access-review-reminded"]
+                    .contains(&template);
             assert_eq!(!claim.unsubscribe_url.is_empty(), is_reminder, "{template}");
         }
         let token = link(&fixture, "ada@example.com").await;
