@@ -3,8 +3,8 @@
 use api::{
     identity::v1::{AccountMail, AccountMailDue},
     organisation::v1::{
-        AccessRequestMail, AccessRequestMailDue, InvitationCreated, InvitationExpired,
-        InvitationReissued, InvitationReminded, MembershipMailDue,
+        AccessRequestMail, AccessRequestMailDue, AccessReviewMailDue, InvitationCreated,
+        InvitationExpired, InvitationReissued, InvitationReminded, MembershipMailDue,
     },
 };
 use service::Message;
@@ -18,7 +18,7 @@ pub(crate) enum Class {
     Urgent,
     /// Single invitations and notices.
     Single,
-    /// Imports, reminders, expiry notices and resends.
+    /// Imports, access reviews, reminders, expiry notices and resends.
     Bulk,
 }
 
@@ -63,6 +63,9 @@ impl Flow {
             api::events::INVITATION_EXPIRED => {
                 let data: InvitationExpired = decode(event);
                 Self::of_tenant(Class::Bulk, data.root_id, data.organisation_id)
+            }
+            api::events::ACCESS_REVIEW_MAIL => {
+                Self { class: Class::Bulk, tenant: decode::<AccessReviewMailDue>(event).root_id }
             }
             key if member_added::KEYS.contains(&key) => {
                 let data: MembershipMailDue = decode(event);

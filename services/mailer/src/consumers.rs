@@ -1,6 +1,7 @@
 //! The events that the mailer consumes, with one file for each kind of email.
 
 pub(crate) mod access_request_mail;
+mod access_review_mail;
 pub(crate) mod account_mail;
 mod delivery_resent;
 pub(crate) mod invitation_issued;
@@ -23,7 +24,7 @@ use crate::{
 /// The routing keys of each of the [`MAIL_QUEUES`].
 const BINDINGS: [&[&str]; 5] = [
     invitation_issued::KEYS,
-    access_request_mail::KEYS,
+    &[api::events::ACCESS_REQUEST_MAIL, api::events::ACCESS_REVIEW_MAIL],
     member_added::KEYS,
     account_mail::KEYS,
     delivery_resent::KEYS,
@@ -141,6 +142,8 @@ async fn send(mailer: &Mailer, turn: &Turn, mail: &DueMail) -> Result<(), Handle
         invitation_issued::invitation_issued(mailer, auth, turn, event, only_to).await
     } else if access_request_mail::KEYS.contains(&key) {
         access_request_mail::access_request_mail(mailer, auth, turn, event, only_to).await
+    } else if key == api::events::ACCESS_REVIEW_MAIL {
+        access_review_mail::access_review_mail(mailer, auth, turn, event, only_to).await
     } else if member_added::KEYS.contains(&key) {
         member_added::member_added(mailer, auth, turn, event, only_to).await
     } else if account_mail::KEYS.contains(&key) {

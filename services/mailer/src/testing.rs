@@ -340,7 +340,7 @@ impl TestService {
         self.message("notification.delivery.queued.v1", &payload)
     }
 
-    fn message(&self, routing_key: &str, payload: &impl prost::Message) -> Message {
+    pub(crate) fn message(&self, routing_key: &str, payload: &impl prost::Message) -> Message {
         Message {
             id: self.infra.clock.new_id(),
             routing_key: routing_key.to_owned(),

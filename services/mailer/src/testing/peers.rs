@@ -20,6 +20,7 @@ use api::{
         self as organisation, GetAccessRequestMailResponse, GetInvitationMailResponse,
         GetMembershipMailResponse,
         access_request_service_server::{AccessRequestService, AccessRequestServiceServer},
+        access_review_service_server::{AccessReviewService, AccessReviewServiceServer},
         invitation_service_server::{InvitationService, InvitationServiceServer},
         membership_service_server::{MembershipService, MembershipServiceServer},
     },
@@ -41,6 +42,7 @@ pub(super) fn serve(world: Arc<Mutex<World>>, listener: TcpListener) {
         .add_service(UserServiceServer::new(fakes.clone()))
         .add_service(InvitationServiceServer::new(fakes.clone()))
         .add_service(AccessRequestServiceServer::new(fakes.clone()))
+        .add_service(AccessReviewServiceServer::new(fakes.clone()))
         .add_service(MembershipServiceServer::new(fakes.clone()))
         .add_service(DeliveryServiceServer::new(fakes.clone()))
         .add_service(TemplateServiceServer::new(fakes));
@@ -148,6 +150,26 @@ impl AccessRequestService for FakePeers {
         let mut world = self.answer("GetAccessRequestMail")?;
         world.asked.push(request.mail());
         Ok(Response::new(world.request.clone()))
+    }
+}
+
+impl AccessReviewService for FakePeers {
+    async fn get_access_review_mail(
+        &self,
+        _: Request<organisation::GetAccessReviewMailRequest>,
+    ) -> Answer<organisation::GetAccessReviewMailResponse> {
+        let mail = self.answer("GetAccessReviewMail")?.request.clone();
+        let request = mail.access_request.unwrap();
+        Ok(Response::new(organisation::GetAccessReviewMailResponse {
+            superseded: mail.superseded,
+            organisation_id: request.organisation_id,
+            organisation_display_name: mail.organisation_display_name,
+            organisation_path: mail.organisation_path,
+            recipient_email: mail.recipient_email,
+            locale: mail.locale,
+            link: mail.link,
+            due_at: request.due_at,
+        }))
     }
 }
 
