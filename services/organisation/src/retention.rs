@@ -1,4 +1,4 @@
-//! Prunes invitations, access requests and audit records, if the settings limit their retention.
+//! Prunes invitations, access requests, access reviews and audit records, if the settings limit their retention.
 
 #[cfg(test)]
 mod tests;
@@ -16,6 +16,8 @@ use crate::{
     Organisations, audit,
     entity::{
         access_request::{self, Column as Request},
+        access_review::{self, Column as Review},
+        access_review_item,
         invitation::{self, Column, State},
         pruned_locale, queued_mail,
     },
@@ -27,7 +29,7 @@ pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::hourly("organisation.retention-prune", service, |it| Box::pin(prune(it)))
 }
 
-async fn prune(service: &Organisations) -> Result<(), DbErr> {
+pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
     let database = &service.database;
     // Release 0.3.0 relies on old rows, and does not read what pruning keeps of them.
     if db::migration::has_process_without_log(database).await? {
@@ -41,6 +43,7 @@ async fn prune(service: &Organisations) -> Result<(), DbErr> {
         prune_requests(database, now - retention).await?;
     }
     if let Some(retention) = service.audit_retention {
+        prune_reviews(database, now - retention).await?;
         audit::prune::prune(service, now - retention).await?;
     }
     Ok(())
@@ -102,6 +105,16 @@ async fn prune_requests(database: &Database, until: Time) -> Result<(), DbErr> {
         .filter(is_settled_before(until))
         .filter(Expr::exists(offer.into_query()).not());
     db::prune(database, old.order_by_asc(Request::Id)).await
+}
+
+/// A review that repeats stays until it has started the next one.
+async fn prune_reviews(database: &Database, until: Time) -> Result<(), DbErr> {
+    let old = access_review::Entity::find()
+        .filter(Review::Id.lt(first_id(until)))
+        .filter(Review::ClosedAt.lt(until))
+        .filter(Review::RepeatMonths.eq(0));
+    db::prune(database, access_review_item::of_all(old.clone())).await?;
+    db::prune(database, old).await
 }
 
 fn is_settled_before(until: Time) -> Expr {

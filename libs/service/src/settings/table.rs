@@ -276,7 +276,7 @@ settings! {
         "Retention of a settled access request. Without it, all are kept";
     audit_retention: Option<kernel::Duration> = |it| it.optional(parse_retention_from(90));
         plain("a duration from 90d to 36500d", "", &[Organisation]),
-        "Retention of an audit record. Without it, all are kept";
+        "Retention of an audit record, and of a closed access review. Without it, all are kept";
     rpc_timeout: Duration = |it| it.parse(parse_timeout);
         plain("a duration from 1s to 60s such as 10s", "10s", ALL),
         "Timeout of a call. A caller's shorter deadline takes precedence";

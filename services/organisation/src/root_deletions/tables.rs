@@ -9,9 +9,10 @@ use crate::{
     change::Change,
     consequences::{self, Cause},
     entity::{
-        access_request, application, group_mapping, group_mapping_change, imported_membership,
-        imported_role, invitation, invitation_import, invitation_import_row, lapsed_membership,
-        logo, onboarding, organisation, ownerless_root, queued_mail, removal, role,
+        access_request, access_review, access_review_item, application, group_mapping,
+        group_mapping_change, imported_membership, imported_role, invitation, invitation_import,
+        invitation_import_row, lapsed_membership, logo, onboarding, organisation, ownerless_root,
+        queued_mail, removal, role,
     },
     grants::withdrawal,
     webhooks::failed_callback,
@@ -21,15 +22,23 @@ use crate::{
 /// The invitations or roles that one transaction deletes.
 const BATCH: u64 = 200;
 
-/// Deletes a batch of an organisation's members, invitations and requests, and of the rows that lead to or from them.
+/// Deletes a batch of an organisation's members, invitations, requests and reviews, and of the rows around them.
 pub(super) async fn delete_people(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
     let imports =
         invitation_import::Entity::find().filter(invitation_import::Column::OrganisationId.eq(id));
     let import_ids = imports.clone().select_only().column(invitation_import::Column::Id);
     let import_rows = invitation_import_row::Entity::find()
         .filter(invitation_import_row::Column::ImportId.in_subquery(import_ids.into_query()));
+    let reviews_of = |owner: Uuid| {
+        access_review::Entity::find().filter(access_review::Column::OrganisationId.eq(owner))
+    };
+    let in_platform_reviews = access_review_item::of_all(reviews_of(organisation::PLATFORM))
+        .filter(access_review_item::Column::OrganisationId.eq(id));
     Ok(db::prune_batch(change, import_rows).await?
         || db::prune_batch(change, imports).await?
+        || db::prune_batch(change, access_review_item::of_all(reviews_of(id))).await?
+        || db::prune_batch(change, reviews_of(id)).await?
+        || db::prune_batch(change, in_platform_reviews).await?
         || delete_of::<group_mapping::Entity>(change, id).await?
         || delete_of::<group_mapping_change::Entity>(change, id).await?
         || delete_of::<onboarding::Entity>(change, id).await?

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api::organisation::v1::CreateRoleRequest;
+use api::organisation::v1::{CreateAccessReviewRequest, CreateRoleRequest};
 use sea_orm::{ConnectionTrait as _, Statement};
 use testkit::TestInfra;
 
@@ -12,7 +12,8 @@ use crate::{TABLES, testing::TestService};
 testkit::on_both_databases!(a_deletion_empties_each_table_of_only_its_own_tree);
 
 /// The tables that lose all rows of the tree.
-const DELETED: &str = "access_requests application_access application_words applications failed_callbacks
+const DELETED: &str = "access_requests access_review_items access_reviews
+    application_access application_words applications failed_callbacks
     group_mapping_changes group_mappings imported_memberships imported_roles invitation_import_rows invitation_imports
     invitation_words invitations lapsed_memberships logos mail_queue mapped_applications membership_roles memberships
     onboardings organisation_ancestors organisation_words organisations ownerless_roots removals roles";
@@ -102,6 +103,13 @@ async fn add_tenant(fixture: &TestService, name: &str) -> String {
     owner.applications().grant_application_access(access).await.unwrap();
     applications::add_role(fixture, &application, name, true).await;
     map_staff(fixture, &school).await;
+    let review = CreateAccessReviewRequest {
+        organisation_id: root.clone(),
+        recursive: true,
+        due_at: Some(api::timestamp(fixture.now() + kernel::Duration::days(1))),
+        ..Default::default()
+    };
+    owner.access_reviews().create_access_review(review).await.unwrap();
     fixture.invite(&owner, &school, &format!("{name}@example.com")).await;
     let rows = ROWS.replace("INVITATION", "FROM invitations WHERE email = 'NAME@example.com'");
     fixture.service.database.write().execute_unprepared(&rows.replace("NAME", name)).await.unwrap();
