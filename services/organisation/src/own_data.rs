@@ -7,7 +7,9 @@ use api::{
         BatchGetUsersRequest, GetUserRequest, UserStatus, user_service_client::UserServiceClient,
     },
     operations::v1::HeldAddress,
-    organisation::v1::{FormerSubject, GetOwnDataRequest, GetOwnDataResponse, OwnGroup},
+    organisation::v1::{
+        AccessReviewItem, FormerSubject, GetOwnDataRequest, GetOwnDataResponse, OwnGroup,
+    },
 };
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
@@ -28,7 +30,7 @@ const ENTRIES: usize = 1_000;
 /// The most users in one call to the identity service.
 const USERS_PER_CALL: usize = 100;
 
-/// Returns the caller's SCIM groups, their former subjects, and their invitations from before their account.
+/// Returns the caller's SCIM groups, former subjects and review items, and their invitations from before their account.
 ///
 /// Needs no permission, but a recent sign-in.
 pub(crate) async fn get(
@@ -60,6 +62,10 @@ pub(crate) async fn get(
     let subjects =
         subjects.into_iter().map(|it| FormerSubject { source: it.source, subject: it.subject });
 
+    let items = item::Entity::find().filter(item::Column::SubjectId.eq(call.subject));
+    let items = items.order_by_desc(item::Column::ReviewId).limit(limit).all(database).await?;
+    let items = cut("access_review_items", items, &mut truncated);
+
     let invitations = invitation::Entity::find()
         .filter(was_sent_to(&addresses))
         .filter(invitation::Column::InviteeId.ne(call.subject))
@@ -76,8 +82,13 @@ pub(crate) async fn get(
         earlier_invitations: invitations.collect(),
         scim_groups: groups.collect(),
         former_subjects: subjects.collect(),
+        access_review_items: items.iter().map(build_item).collect::<Result<_, _>>()?,
         truncated,
     })
+}
+
+fn build_item(row: &item::Model) -> Result<AccessReviewItem, DbErr> {
+    Ok(AccessReviewItem { membership: Some(row.recorded()?), ..row.to_proto() })
 }
 
 /// Returns the condition for invitations to an address while it was the person's. Without addresses, it is false.

@@ -148,6 +148,7 @@ async fn collect(gateway: &Gateway, person: &Auth) -> Result<PersonalData, Statu
         earlier_invitations: own.earlier_invitations,
         scim_groups: own.scim_groups,
         former_subjects: own.former_subjects,
+        access_review_items: own.access_review_items,
         suppressions,
     })
 }

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 20] = [
+const OPAQUE: [&str; 24] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -35,6 +35,10 @@ const OPAQUE: [&str; 20] = [
     "identity.users.leaver_external_id_hash",
     "identity.users.locale",
     "identity.users.password_hash",
+    "organisation.access_review_items.decider_id",
+    "organisation.access_review_items.priority",
+    "organisation.access_review_items.rights",
+    "organisation.access_review_items.subject_id",
     "organisation.audit_records.actor_id",
     "organisation.audit_records.details",
     "organisation.audit_records.target_id",
@@ -57,6 +61,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
 
     let provisioned = Box::pin(site.provisioned_person()).await;
     let enrolled = Box::pin(site.enrolled_person()).await;
+    let evidence = Box::pin(site.review()).await;
     let mut faults = lasting_faults(async || {
         let dump = Dump::read(&url).await;
         let by_rest = enrolled.get("/api/me/data").await.expect(200).to_string();
@@ -64,6 +69,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
         let by_page = enrolled.submit_with_cookie(&button, &[], &site.scene.cookie).await.page;
         assert!(by_page.contains("Night shift") && !by_page.contains("Day shift"), "{by_page}");
         assert!(by_rest.contains(r#""reason":"manual""#), "no suppression in {by_rest}");
+        assert!(by_rest.contains(r#""decision":"keep""#), "no access review in {by_rest}");
         for (file, other) in [(&by_rest, PROVISIONED), (&by_page, ENROLLED)] {
             assert!(
                 ![other, ADA, "$argon2", "PlantedNote", "PlantedCallback"]
@@ -88,6 +94,12 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     site.erase(&provisioned.id).await;
     site.erase(&disputed).await;
     site.erase(&registered).await;
+    let items = eventually("the review no longer names the person", async || {
+        let items = site.scene.owner.get(&evidence).await.expect(200).to_string();
+        (!items.contains(ENROLLED) && !items.contains("Plántedown")).then_some(items)
+    })
+    .await;
+    assert!(items.contains(r#""decision":"keep""#), "{items}");
     site.scene
         .owner
         .post("/api/users/erase-invitee", &json!({ "email": BOUNCED }))

@@ -151,6 +151,26 @@ impl Site {
         person
     }
 
+    /// Keeps the enrolled person in an access review, after its email has arrived. Returns the path of its items.
+    pub async fn review(&self) -> String {
+        let Scene { platform, owner, school, .. } = &self.scene;
+        let review = json!({ "due_at": (Clock::System.now() + Duration::days(300)).to_rfc3339() });
+        let id = self
+            .create(owner, &format!("/api/organisations/{school}/access-reviews"), &review)
+            .await;
+        eventually("the reviewer's email", async || {
+            platform.texts_mailed_to(stories::OWNER).await.into_iter().find(|it| it.contains(&id))
+        })
+        .await;
+        let path = format!("/api/access-reviews/{id}/items");
+        let page = owner.get(&path).await.expect(200);
+        let mut items = page["items"].as_array().unwrap().iter();
+        let item = items.find(|it| it["membership"]["email"] == ENROLLED).unwrap();
+        let choices = json!({ "choices": [{ "item_id": item["id"], "etag": item["etag"], "decision": "keep" }] });
+        owner.post(&format!("/api/access-reviews/{id}/decisions"), &choices).await.expect(200);
+        path
+    }
+
     /// Enrols a person whose address is changed, replaced and disputed. Returns their identifier.
     pub async fn disputed_person(&self) -> String {
         let Scene { platform, owner, school, .. } = &self.scene;
