@@ -9,6 +9,7 @@
 //! - `invariants`: the three rules that must hold after each step.
 //! - `directory`: the steps of SCIM, and a model of what its groups give.
 //! - `origins`: the rules about the roles that groups give.
+//! - `reviews`: the decisions of access reviews, and their rules.
 //!
 //! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
 
@@ -16,6 +17,7 @@ mod consequences;
 mod directory;
 mod invariants;
 mod origins;
+mod reviews;
 mod snapshot;
 mod steps;
 
@@ -90,6 +92,8 @@ struct World {
     /// The directory counts as a manager.
     consents: HashSet<(Uuid, Uuid)>,
     directory: Directory,
+    /// The open access reviews, each with true if it is about an application.
+    reviews: Vec<(String, bool)>,
 }
 
 impl World {
@@ -102,6 +106,7 @@ impl World {
             accounts: BTreeMap::new(),
             consents: HashSet::new(),
             directory: Directory::default(),
+            reviews: Vec::new(),
         };
         let shared = create(&world.fixture.platform_owner().await, &PLATFORM.to_string()).await.id;
         add_role(&world.fixture, &shared, "chief", false).await;
@@ -148,6 +153,7 @@ impl World {
                 }
             }
         }
+        self.start_reviews(&owner, &root, &application).await;
     }
 
     /// Gives a member a role that their administrator may not grant, for a limited time.

@@ -34,6 +34,7 @@ pub(super) enum Kind {
     Accept,
     Request,
     Approve,
+    Review,
     SetSignInPolicy,
     SetApprovals,
     ChangeRole,
@@ -54,7 +55,7 @@ pub(super) enum Kind {
 }
 
 /// Each kind of step, and how often it is drawn.
-const WEIGHTS: [(Kind, usize); 29] = [
+const WEIGHTS: [(Kind, usize); 30] = [
     (Kind::Add, 8),
     (Kind::SetRoles, 4),
     (Kind::SetValidity, 6),
@@ -69,6 +70,7 @@ const WEIGHTS: [(Kind, usize); 29] = [
     (Kind::Accept, 4),
     (Kind::Request, 5),
     (Kind::Approve, 5),
+    (Kind::Review, 5),
     (Kind::SetSignInPolicy, 6),
     (Kind::SetApprovals, 2),
     (Kind::ChangeRole, 2),
@@ -254,6 +256,7 @@ impl World {
                     ApproveAccessRequestRequest { id: step.id.to_string(), ..Default::default() };
                 reason(by.access_requests().approve_access_request(request).await)
             }
+            Kind::Review => self.decide(by, step).await,
             Kind::PassTime => {
                 self.fixture.pass(Duration::days(1));
                 self.fixture.sweep_memberships().await;
@@ -502,6 +505,7 @@ impl Kind {
     fn permission(self) -> Permission {
         match self {
             Self::Approve | Self::GrantAccess | Self::Remove => Permission::ApplicationsGrant,
+            Self::Review => Permission::MembersRemove,
             Self::Move => Permission::OrganisationsMove,
             _ => Permission::MembersUpdate,
         }
