@@ -444,6 +444,8 @@ async fn the_example_has_people_in_every_state_and_starts_again() {
             values(invitations.clone(), "invitations", "status").await,
             "accepted declined pending revoked"
         );
+        let reviews = format!("/api/organisations/{root}/access-reviews");
+        assert_eq!(values(reviews, "access_reviews", "organisation_id").await, root);
         let undelivered = format!("{invitations}&status=pending&delivery_state=suppressed");
         eventually("an email is suppressed", async || {
             (values(undelivered.clone(), "invitations", "email").await

@@ -7,11 +7,12 @@ use api::{
     identity::v1::{UpdateUserRequest, User},
     notification::v1::CreateSuppressionRequest,
     organisation::v1::{
-        CreateInvitationRequest, DeclineInvitationLinkRequest, Invitation, Membership,
-        RevokeInvitationRequest, SuspendMembershipRequest, UpdateMembershipRequest,
+        CreateAccessReviewRequest, CreateInvitationRequest, DeclineInvitationLinkRequest,
+        Invitation, Membership, RevokeInvitationRequest, SuspendMembershipRequest,
+        UpdateMembershipRequest,
     },
 };
-use kernel::{SealKey, Sealed, Uuid};
+use kernel::{Clock, Duration, SealKey, Sealed, Uuid};
 use prost_types::FieldMask;
 use secrecy::{ExposeSecret as _, SecretString};
 use service::{RawSettings, Settings};
@@ -170,6 +171,13 @@ async fn act(
     });
     owner.send(RevokeInvitationRequest { id: undelivered, ..Default::default() }).await?;
     owner.send(CreateInvitationRequest { invitation, ..Default::default() }).await?;
+    let review = CreateAccessReviewRequest {
+        organisation_id: remote.id(Kind::Organisation, "northfield").context("no trust")?,
+        recursive: true,
+        due_at: Some(api::timestamp(Clock::System.now() + Duration::days(14))),
+        ..Default::default()
+    };
+    owner.send(review).await?;
     owner.session.sign_out().await;
     Ok(())
 }
