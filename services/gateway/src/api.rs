@@ -11,6 +11,7 @@
 //! [`api::descriptors`] turns messages into JSON, so a new field appears in REST and in its document by itself.
 
 mod access_requests;
+mod access_reviews;
 mod answer;
 mod applications;
 mod audit;
@@ -61,6 +62,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .add("invitations", invitations::endpoints())
         .add("invitations", invitation_imports::endpoints())
         .add("access requests", access_requests::endpoints())
+        .add("access reviews", access_reviews::endpoints())
         .add("applications", applications::endpoints())
         .add("history", audit::endpoints())
         .add("changes", changes::endpoints())

@@ -46,6 +46,8 @@ pub fn of_message(message: &MessageDescriptor) -> &str {
         "Invitation" => "FullInvitation",
         "InvitationImportRoleCount" => "ImportRoleCount",
         "InvitationImportRow" => "ImportRow",
+        "ListAccessReviewProgressResponse" => "AccessReviewOrganisations",
+        "DecideAccessReviewItemsResponse" => "AccessReviewRefusals",
         "ListApplicationAccessResponse" => "ApplicationAccesses",
         "ListInvitationImportRowsResponse" => "ImportRows",
         "ListMembershipsResponse" => "Members",
@@ -115,6 +117,8 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
             "decision_reason",
             "obstacle",
         ],
+        "AccessReview" => &["application_id", "counts"],
+        "AccessReviewItem" => &["decider_id"],
         "AuditRecord" => &[
             "sequence",
             "actor_id",

@@ -171,12 +171,14 @@ fn from_body(field: &Field, body: &mut Object) -> Option<Value> {
         }
         Some(Value::Message(message))
     };
+    let is_optional = proto.field_descriptor_proto().proto3_optional();
     match &field.kind {
         Kind::Text if proto.kind() == prost_reflect::Kind::Bytes => {
             Some(Value::Bytes(body.text(name).into()))
         }
         Kind::Text | Kind::Id => Some(Value::String(body.text(name))),
         Kind::Texts => Some(Value::List(body.texts(name).into_iter().map(Value::String).collect())),
+        Kind::Number if is_optional && body.present(&[name]).is_empty() => None,
         Kind::Number => number(proto, body.number(name)),
         Kind::Flag => body.optional_flag(name).map(Value::Bool),
         Kind::Time => Some(Value::Message(reflect(&body.time(name)?))),

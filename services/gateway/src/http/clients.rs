@@ -24,6 +24,7 @@ use api::{
     },
     organisation::v1::{
         CheckPermissionRequest, access_request_service_client::AccessRequestServiceClient,
+        access_review_service_client::AccessReviewServiceClient,
         application_service_client::ApplicationServiceClient,
         audit_service_client::AuditServiceClient,
         group_mapping_service_client::GroupMappingServiceClient,
@@ -191,6 +192,10 @@ impl Gateway {
 
     pub fn access_requests(&self, auth: Auth) -> AccessRequestServiceClient<Peer> {
         AccessRequestServiceClient::new(self.peers.organisation(auth))
+    }
+
+    pub fn access_reviews(&self, auth: Auth) -> AccessReviewServiceClient<Peer> {
+        AccessReviewServiceClient::new(self.peers.organisation(auth))
     }
 
     pub fn applications(&self, auth: Auth) -> ApplicationServiceClient<Peer> {

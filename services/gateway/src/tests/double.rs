@@ -2,6 +2,7 @@
 //!
 //! It records every call. It refuses the calls that a test has chosen, and answers all others successfully.
 
+mod access_review_service;
 mod delivery_service;
 mod device_login_service;
 mod directory_service;
@@ -38,6 +39,7 @@ use api::{
     },
     organisation::v1::{
         self as organisation, access_request_service_server::AccessRequestServiceServer,
+        access_review_service_server::AccessReviewServiceServer,
         application_service_server::ApplicationServiceServer,
         audit_service_server::AuditServiceServer, change_service_server::ChangeServiceServer,
         group_mapping_service_server::GroupMappingServiceServer,
@@ -124,6 +126,7 @@ struct State {
     /// The filter of the last call that read the audit log.
     history_filter: organisation::AuditFilter,
     import: InvitationImport,
+    review_items: Vec<organisation::AccessReviewItem>,
     /// The number of entries in the lists of organisations and of access to an application.
     entries: usize,
     /// The sender of the emails of every organisation.
@@ -248,6 +251,7 @@ impl Double {
             .add_service(RoleServiceServer::new(world.clone()))
             .add_service(PermissionServiceServer::new(world.clone()))
             .add_service(AccessRequestServiceServer::new(world.clone()))
+            .add_service(AccessReviewServiceServer::new(world.clone()))
             .add_service(ApplicationServiceServer::new(world.clone()))
             .add_service(AuditServiceServer::new(world.clone()))
             .add_service(ChangeServiceServer::new(world.clone()))
@@ -341,6 +345,10 @@ impl Double {
 
     pub fn import_is(&self, import: InvitationImport) {
         self.world.0.lock().unwrap().import = import;
+    }
+
+    pub fn review_items_are(&self, items: Vec<organisation::AccessReviewItem>) {
+        self.world.0.lock().unwrap().review_items = items;
     }
 
     pub fn roles_are(&self, keys: &[&'static str]) {

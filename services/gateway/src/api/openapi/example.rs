@@ -75,6 +75,7 @@ fn example(name: &str, schema: &Value, schemas: &Value) -> Value {
             let one = name.strip_suffix('s').unwrap_or(name);
             json!([example(one, &schema["items"], schemas)])
         }
+        Some("integer") if name == "repeat_months" => json!(6),
         Some("integer") => json!(1),
         Some("boolean") => json!(false),
         _ if schema["format"] == "date-time" => json!("2024-05-28T16:12:10.831Z"),
