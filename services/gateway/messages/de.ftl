@@ -3107,3 +3107,88 @@ conflict-resolved = Der Konflikt ist gelöst.
     .late-delete = Beim Identitätsanbieter ist nichts zu tun.
     .sso = Die Person muss sich jetzt erneut anmelden. Hat sie noch kein Konto, muss sie zuerst provisioniert oder eingeladen werden.
     .scim = Der Identitätsanbieter muss den Benutzer jetzt erneut senden. Stoßen Sie das dort an, oder warten Sie auf seinen nächsten Versuch.
+
+## Access reviews
+
+reviews = Zugriffsprüfungen
+    .none = Es gibt noch keine Zugriffsprüfungen.
+review = Prüfung der Mitglieder
+    .application = Prüfung des Zugriffs auf { $application }
+    .about = Wählen Sie „Entfernen“ für alle, die nicht mehr Mitglied sein sollen. Beim Speichern verlieren sie hier alle Rechte, und Einladungen an sie werden widerrufen. Das lässt sich einen Tag lang rückgängig machen.
+    .about-application = Wählen Sie „Entfernen“ für alle, die diese Anwendung nicht mehr brauchen. Beim Speichern verlieren sie diesen Zugriff und bleiben Mitglied.
+    .done = Auf dieser Seite wartet niemand auf Ihre Entscheidung.
+    .own = Eigene Mitglieder prüfen
+    .progress = Fortschritt
+    .started = Begonnen
+    .below = mit Unterorganisationen
+    .filling = Wird vorbereitet
+    .open = Offen
+    .overdue = Überfällig
+    .closing = Wird abgeschlossen
+    .closed = Abgeschlossen
+    .direct = Direkt vergeben
+    .service-account = Dienstkonto
+    .unnamed = Name nicht verfügbar
+    .not-open = Diese Prüfung ist nicht offen. Es wurde nichts geändert.
+    .sent-before = Dieses Formular wurde schon mit anderen Werten gesendet. Prüfen Sie die Seite, und senden Sie es erneut.
+review-waiting =
+    { $count ->
+        [one] Ein Mitglied wartet auf Ihre Prüfung
+       *[other] { $count } Mitglieder warten auf Ihre Prüfung
+    }
+review-start = Eine Prüfung beginnen
+    .about = Die Administratoren jeder Organisation erhalten eine E-Mail und behalten oder entfernen ihre Mitglieder. Ohne Entscheidung verliert niemand den Zugriff.
+    .what = Mitglieder oder Anwendung
+    .members = Alle Mitglieder
+    .button = Prüfung beginnen
+    .too-many = Hier sind zu viele Prüfungen offen, wiederkehrend oder neu. Beenden Sie eine, oder versuchen Sie es morgen erneut.
+    .upgrade = Diese Plattform wird gerade aktualisiert. Versuchen Sie es danach erneut.
+review-due = Frist
+    .extend = Verlängern
+    .wrong = Wählen Sie einen Tag in den nächsten zwölf Monaten. Eine Verlängerung muss nach der bisherigen Frist liegen.
+review-repeat = Wiederholung
+    .every =
+        { $count ->
+            [0] Keine
+           *[other] Alle { $count } Monate
+        }
+    .stop = Nicht mehr wiederholen
+    .about = Es beginnt keine weitere Prüfung von selbst.
+review-remind = Erinnerung senden
+    .done = Administratoren mit offenen Entscheidungen erhalten eine Erinnerung.
+    .too-soon = Die letzte Erinnerung ist weniger als einen Tag alt. Versuchen Sie es morgen erneut.
+review-close = Prüfung abschließen
+    .about = Der Abschluss schreibt die Entscheidungen endgültig fest. Mitglieder ohne Entscheidung behalten ihren Zugriff.
+    .button = Jetzt abschließen
+review-choice = Treffen Sie für mindestens eine Person eine Auswahl.
+    .keep = Behalten
+    .remove = Entfernen
+    .rest = Speichern, Übrige behalten
+    .save = Nur Auswahl speichern
+    .group = Um diesen Zugriff zu entfernen, ändern Sie die Gruppe beim Identitätsanbieter. Eine Sperre gilt sofort für die ganze Mitgliedschaft.
+    .others = Das entscheidet jemand anderes.
+review-answer = behalten.
+    .suspended = gesperrt. Auf der Seite des Mitglieds können Sie die Sperre aufheben.
+    .changed = hat sich geändert, seit Sie die Seite geöffnet haben. Prüfen Sie die Zeile, und entscheiden Sie erneut.
+    .refused = unverändert. Sie dürfen diese Entscheidung nicht treffen.
+    .undone = hat wieder Zugriff und braucht eine neue Entscheidung.
+    .late = Das Entfernen wurde schon rückgängig gemacht, oder das ist hier nicht mehr möglich.
+review-decision = Entscheidung
+    .undecided = Nicht entschieden
+    .kept = Behalten
+    .removed = Entfernt
+    .suspended = Gesperrt
+    .not-reviewable = Nicht prüfbar
+    .gone = Schon entfallen
+    .changed = Seit der Entscheidung geändert
+    .by = Entschieden von
+    .at = Entschieden am
+review-stands = Gilt noch
+    .closed = Galt beim Abschluss
+    .yes = Ja
+    .no = Nein
+review-evidence = Nachweis
+    .draft = Diese Prüfung ist noch nicht abgeschlossen. Ihr Nachweis kann sich noch ändern.
+    .part = Diese Seite zeigt nur einen Teil der Liste. Die CSV-Datei enthält alle Zeilen.
+    .member-id = ID des Mitglieds
+    .decider-id = ID der prüfenden Person

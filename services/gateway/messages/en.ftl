@@ -3107,3 +3107,88 @@ conflict-resolved = The conflict is resolved.
     .late-delete = Nothing needs to be done at the identity provider.
     .sso = The person must now sign in again. If they have no account yet, provision or invite them first.
     .scim = The identity provider must now send the user again. Provision them on demand there, or wait for its next attempt.
+
+## Access reviews
+
+reviews = Access reviews
+    .none = There are no access reviews yet.
+review = Review of members
+    .application = Review of access to { $application }
+    .about = Choose “Remove” for those who should no longer be members. When you save, they lose all rights here, and invitations to them are revoked. You can undo that for a day.
+    .about-application = Choose “Remove” for those who no longer need this application. When you save, they lose that access and stay members.
+    .done = Nobody on this page is waiting for your decision.
+    .own = Review your people
+    .progress = Progress
+    .started = Started
+    .below = with sub-organisations
+    .filling = Being prepared
+    .open = Open
+    .overdue = Overdue
+    .closing = Being closed
+    .closed = Closed
+    .direct = Granted directly
+    .service-account = Service account
+    .unnamed = Name not available
+    .not-open = This review is not open, so nothing was changed.
+    .sent-before = This form was already sent with other values. Check the page, and send it again.
+review-waiting =
+    { $count ->
+        [one] One member is waiting for your review
+       *[other] { $count } members are waiting for your review
+    }
+review-start = Start a review
+    .about = Each organisation’s administrators get an email, and keep or remove their own people. Nobody loses access without a decision.
+    .what = Members or application
+    .members = All members
+    .button = Start review
+    .too-many = Too many reviews here are open, repeating or new. End one, or try again tomorrow.
+    .upgrade = This platform is being upgraded. Try again afterwards.
+review-due = Due date
+    .extend = Extend
+    .wrong = Choose a day within the next year. An extension must be later than the present due date.
+review-repeat = Repeat
+    .every =
+        { $count ->
+            [0] Never
+           *[other] Every { $count } months
+        }
+    .stop = Stop repeating
+    .about = No further review starts by itself.
+review-remind = Send reminder
+    .done = Administrators with undecided members will get a reminder.
+    .too-soon = A reminder was sent less than a day ago. Try again tomorrow.
+review-close = Close review
+    .about = Closing freezes the decisions, and cannot be undone. Undecided members keep their access.
+    .button = Close now
+review-choice = Make a choice for at least one person.
+    .keep = Keep
+    .remove = Remove
+    .rest = Save and keep the rest
+    .save = Save only my choices
+    .group = To remove this access, change the group at the identity provider. A suspension blocks the whole membership at once.
+    .others = Somebody else decides.
+review-answer = kept.
+    .suspended = suspended. You can resume the membership on the member’s page.
+    .changed = has changed since you opened the page. Check the row, and decide again.
+    .refused = unchanged. You may not make this decision.
+    .undone = has access again, and needs a new decision.
+    .late = This removal is already undone, or can no longer be undone here.
+review-decision = Decision
+    .undecided = Undecided
+    .kept = Kept
+    .removed = Removed
+    .suspended = Suspended
+    .not-reviewable = Not reviewable
+    .gone = Already gone
+    .changed = Changed since the decision
+    .by = Decided by
+    .at = Decided at
+review-stands = Still stands
+    .closed = Stood at closing
+    .yes = Yes
+    .no = No
+review-evidence = Evidence
+    .draft = This review is not closed yet, so its evidence can still change.
+    .part = This page has only a part of the list. The CSV file has all rows.
+    .member-id = Member ID
+    .decider-id = Reviewer ID

@@ -25,6 +25,7 @@ mod platform;
 mod provisioning;
 mod requests;
 mod rest;
+mod reviews;
 mod scim;
 mod settings;
 mod status;

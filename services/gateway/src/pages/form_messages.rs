@@ -3,8 +3,9 @@
 //! The first row that fits counts. A rejection without a row becomes an error page.
 
 mod account;
+mod review;
 
-pub(super) use self::account::*;
+pub(super) use self::{account::*, review::*};
 use crate::web::form_rejection::Row;
 
 /// Creating an organisation.

@@ -17,6 +17,7 @@ mod own;
 mod propose_name;
 mod request_phone;
 mod requests;
+mod reviews;
 mod settings;
 mod sources;
 mod typos;
@@ -69,6 +70,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .merge(audit_log::routes())
         .merge(import::routes())
         .merge(requests::routes())
+        .merge(reviews::routes())
         .merge(settings::routes())
 }
 

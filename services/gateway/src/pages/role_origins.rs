@@ -10,18 +10,18 @@ use crate::{markup_with, translate, web::request_context::user};
 #[derive(Template)]
 #[template(path = "parts/role_origins.html")]
 pub(super) struct RoleOrigins {
-    rows: Vec<Row>,
+    pub rows: Vec<Row>,
     /// True if the reader can change mappings.
-    is_owner: bool,
+    pub is_owner: bool,
 }
 
-struct Row {
-    role: String,
+pub(super) struct Row {
+    pub role: String,
     /// The names of the application and of the organisation, as far as they are known.
     places: Vec<String>,
     /// The groups and their directory, as markup.
-    origin: String,
-    directory_id: String,
+    pub origin: String,
+    pub directory_id: String,
     is_also_direct: bool,
 }
 

@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// The tabs of an organisation. People see a tab if they have one of its permissions.
-static TABS: [Tab; 8] = [
+static TABS: [Tab; 9] = [
     Tab {
         name: "overview",
         icon: "home",
@@ -34,6 +34,7 @@ static TABS: [Tab; 8] = [
         permissions: &[InvitationsRead],
     },
     Tab { name: "requests", icon: "inbox", path: "/requests", permissions: &[OrganisationsRead] },
+    Tab { name: "reviews", icon: "ok", path: "/reviews", permissions: &[MembersRemove, AuditRead] },
     Tab {
         name: "organisations",
         icon: "tree",
@@ -63,7 +64,7 @@ static TABS: [Tab; 8] = [
 ];
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
-static PLATFORM_TABS: [Tab; 12] = [
+static PLATFORM_TABS: [Tab; 13] = [
     Tab {
         name: "status",
         icon: "pulse",
@@ -105,6 +106,12 @@ static PLATFORM_TABS: [Tab; 12] = [
         icon: "apps",
         path: "/organisations/00000000-0000-0000-0000-000000000000/applications",
         permissions: &[ApplicationsManage, ApplicationsGrant, AuditRead],
+    },
+    Tab {
+        name: "reviews",
+        icon: "ok",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/reviews",
+        permissions: &[MembersRemove, AuditRead],
     },
     Tab {
         name: "service-accounts",
@@ -365,8 +372,11 @@ impl Tabs {
         let organisation = &self.organisation;
         let has_below = organisation.has_sub_organisations
             || organisation.can_have_sub_organisations && self.may(OrganisationsCreate);
-        let is_useful =
-            move |tab: &&Tab| self.is_platform || has_below || tab.name != "organisations";
+        let is_useful = move |tab: &&Tab| match tab.name {
+            "organisations" => self.is_platform || has_below,
+            "reviews" => self.may(MembersRead),
+            _ => true,
+        };
         tabs.iter().filter(is_useful).filter(|tab| match tab.permissions {
             [] => self.is_platform_owner,
             permissions => permissions.iter().any(|it| self.may(*it)),

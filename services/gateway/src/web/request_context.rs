@@ -95,7 +95,7 @@ pub(crate) async fn expire_platform() {
 }
 
 /// Returns the time at which the request began.
-pub(super) fn now() -> Time {
+pub(crate) fn now() -> Time {
     CONTEXT.try_with(|context| context.now).unwrap_or_default()
 }
 

@@ -185,7 +185,7 @@ pub(super) fn key_of(member: &Membership, organisation: &str) -> String {
 }
 
 /// Names an application with a member's roles in it: "Gradebook: Teacher".
-fn access_in_words(application: &MemberApplication) -> String {
+pub(super) fn access_in_words(application: &MemberApplication) -> String {
     let name = kernel::isolate(&application.display_name);
     format!("{name}: {}", application_role_list(&application.role_display_names))
 }
@@ -263,6 +263,7 @@ pub(super) async fn show(
     let shows_removed = list.get("state") == "removed";
     if shows_removed {
         list.orders = &[];
+        list.filter.retain(|(name, _)| !matches!(*name, "application" | "sign_in"));
     }
     let mut memberships = gateway.memberships(person.clone());
     let listed = async {
@@ -275,6 +276,8 @@ pub(super) async fn show(
             return Ok(memberships.list_memberships(request).await?.into_inner());
         }
         let request = ListRemovedMembershipsRequest {
+            query: list.get("query").to_owned(),
+            role: list.get("role").to_owned(),
             organisation_id: id.to_owned(),
             recursive: !list.get("below").is_empty(),
             page_token: list.page_token.clone(),

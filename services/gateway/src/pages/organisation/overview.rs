@@ -2,7 +2,9 @@
 
 mod charts;
 
-use api::organisation::v1::{GetOrganisationOverviewResponse, ListOrganisationsRequest};
+use api::organisation::v1::{
+    AccessReview, GetOrganisationOverviewResponse, ListOrganisationsRequest,
+};
 use askama::Template;
 use axum::{
     extract::{Path, Request, State},
@@ -16,7 +18,7 @@ use super::{
     below::{Table, count, figure},
     members,
     orphans::Orphans,
-    own,
+    own, reviews,
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
@@ -33,6 +35,7 @@ const ROWS: i32 = 20;
 struct Overview {
     tabs: Tabs,
     tasks: Vec<Task>,
+    waiting_reviews: Vec<AccessReview>,
     orphans: Orphans,
     counted: GetOrganisationOverviewResponse,
     /// The totals, as a table with the organisation itself as its only row.
@@ -119,10 +122,13 @@ async fn show(
         }
     };
     let orphans = Orphans::read(&gateway, &person, &tabs, Vec::new());
-    let (counted, charts, orphans) = tokio::join!(counted, charts, orphans);
+    let waiting = reviews::waiting(&gateway, &person, &tabs);
+    let (counted, charts, orphans, waiting_reviews) =
+        tokio::join!(counted, charts, orphans, waiting);
     let (counted, below) = counted?;
     let content = Overview {
         orphans,
+        waiting_reviews,
         tasks: tasks(&tabs, &counted),
         totals: Table::new(&tabs, vec![tabs.organisation.clone()], &counted),
         table: Table::new(&tabs, below.organisations, &counted),

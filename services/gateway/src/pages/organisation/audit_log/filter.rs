@@ -12,10 +12,11 @@ use crate::{
 };
 
 /// The kinds of action: the value of `kind`, which begins the actions, and the words for people.
-const KINDS: [(&str, &str); 12] = [
+const KINDS: [(&str, &str); 13] = [
     ("members", "members"),
     ("invitations", "invitations"),
     ("access_requests", "requests"),
+    ("access_reviews", "reviews"),
     ("applications", "applications"),
     ("roles", "history-kind-roles"),
     ("organisations", "history-kind-organisations"),

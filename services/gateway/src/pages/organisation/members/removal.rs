@@ -42,7 +42,7 @@ pub(super) fn confirm(tabs: Tabs, list: List, form: &Form) -> Response {
 /// The next steps after members have lost rights.
 #[derive(Default, Template)]
 #[template(path = "organisation/member/leavers.html")]
-pub(super) struct Leavers {
+pub(in crate::pages) struct Leavers {
     orphans: Orphans,
     /// The names of the users who are still members elsewhere, if the reader can remove them from `top`.
     staying: BTreeMap<String, String>,

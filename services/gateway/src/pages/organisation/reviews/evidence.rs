@@ -1,0 +1,127 @@
+//! The evidence for an auditor: a page to print, and a CSV file.
+
+use api::organisation::v1::{AccessReview, AccessReviewState, ListAccessReviewItemsRequest};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::Response,
+};
+use service::Auth;
+use tonic::Status;
+
+use super::{
+    figures,
+    item::{Row, or_unnamed},
+    path, read, state, title,
+};
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
+    pages::{lists, tabs::Tabs},
+    web::{SignedIn, page},
+};
+
+/// Rows on one page of an access review's evidence.
+const MAX_EVIDENCE_ROWS: usize = 1_000;
+
+#[derive(Template)]
+#[template(path = "organisation/review/evidence.html")]
+struct Evidence {
+    tabs: Tabs,
+    review: AccessReview,
+    rows: Vec<Row>,
+    is_continued: bool,
+    /// Leads to the next page.
+    token: String,
+}
+
+/// `GET /organisations/{id}/reviews/{review_id}/evidence?page_token=`: shows who held what, and who decided what.
+///
+/// Errors: 303 to the sign-in page without a session; 404 if the person may not see the whole review.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path((organisation, id)): Path<(String, String)>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let (tabs, review) = tokio::try_join!(
+        Tabs::read(&gateway, &person, &organisation, "reviews"),
+        read(&gateway, &person, &id, ""),
+    )?;
+    let mut rows = Vec::new();
+    let mut token = parameters.text("page_token");
+    let is_continued = !token.is_empty();
+    loop {
+        let (more, next) = read_rows(gateway.clone(), person.clone(), id.clone(), token).await?;
+        rows.extend(more);
+        token = next;
+        if token.is_empty() || rows.len() >= MAX_EVIDENCE_ROWS {
+            return Ok(page(StatusCode::OK, Evidence { tabs, review, rows, is_continued, token }));
+        }
+    }
+}
+
+/// `GET /organisations/{id}/reviews/{review_id}/evidence.csv`: returns all items, with the errors of [`show`].
+pub(super) async fn export(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path((_, id)): Path<(String, String)>,
+) -> Result<Response, Problem> {
+    let review = read(&gateway, &person, &id, "").await?;
+    let titles = [
+        "organisation",
+        "import-name",
+        "address",
+        "role",
+        "applications",
+        "review-decision",
+        stands_title(&review),
+        "review-decision.by",
+        "review-decision.at",
+        "review-evidence.member-id",
+        "review-evidence.decider-id",
+    ];
+    let cells = |row: Row, _| {
+        [
+            row.member.organisation_display_name.clone(),
+            row.name(),
+            row.member.email.clone(),
+            row.roles(),
+            row.applications(),
+            row.decision(),
+            row.stands(),
+            row.decider(),
+            moment(row.item.decided_at).map(|at| api::stamp(&at)).unwrap_or_default(),
+            row.member.user_id,
+            row.item.decider_id,
+        ]
+    };
+    let rows = move |token| read_rows(gateway.clone(), person.clone(), id.clone(), token);
+    let name = match review.state() {
+        AccessReviewState::Closed => "access-review",
+        AccessReviewState::Filling => "access-review-incomplete",
+        _ => "access-review-draft",
+    };
+    lists::export(name, titles, rows, cells).await
+}
+
+async fn read_rows(
+    gateway: Gateway,
+    person: Auth,
+    id: String,
+    page_token: String,
+) -> Result<(Vec<Row>, String), Status> {
+    let request =
+        ListAccessReviewItemsRequest { id, page_size: 100, page_token, ..Default::default() };
+    let listed = gateway.access_reviews(person).list_access_review_items(request).await?;
+    let listed = listed.into_inner();
+    Ok((listed.items.into_iter().map(Row::of).collect(), listed.next_page_token))
+}
+
+fn is_final(review: &AccessReview) -> bool {
+    review.state() == AccessReviewState::Closed
+}
+
+fn stands_title(review: &AccessReview) -> &'static str {
+    if is_final(review) { "review-stands.closed" } else { "review-stands" }
+}

@@ -1,0 +1,95 @@
+//! An item of a review, in words.
+
+use api::organisation::v1::{AccessReviewDecision as Decision, AccessReviewItem, Membership};
+
+use crate::{
+    pages::{
+        organisation::members::{access_in_words, sign_in, state_in_words},
+        rights::role_list,
+        role_origins::RoleOrigins,
+        tabs::name_or_address,
+    },
+    translate,
+};
+
+pub(super) struct Row {
+    pub item: AccessReviewItem,
+    pub member: Membership,
+}
+
+impl Row {
+    pub fn of(mut item: AccessReviewItem) -> Self {
+        Self { member: item.membership.take().unwrap_or_default(), item }
+    }
+
+    /// Identifies the item in a form, together with the rights that the form has shown.
+    pub fn key(&self) -> String {
+        format!("{} {}", self.item.id, self.item.etag)
+    }
+
+    pub fn name(&self) -> String {
+        or_unnamed(name_or_address(&self.member.display_name, &self.member.email))
+    }
+
+    pub fn roles(&self) -> String {
+        role_list(&self.member.role_display_names)
+    }
+
+    pub fn applications(&self) -> String {
+        self.member.applications.iter().map(access_in_words).collect::<Vec<_>>().join("; ")
+    }
+
+    pub fn origins(&self) -> RoleOrigins {
+        RoleOrigins::of(std::slice::from_ref(&self.member))
+    }
+
+    /// Empty for a service account, and for an item that has only the recorded rights.
+    pub fn last_sign_in(&self) -> String {
+        let is_shown =
+            (self.item.is_pending || self.item.may_keep) && !self.member.is_service_account;
+        if is_shown { sign_in::last_sign_in(&self.member) } else { String::new() }
+    }
+
+    /// Says what is unusual about the member. Empty if nothing is.
+    pub fn mark(&self) -> String {
+        match state_in_words(&self.member) {
+            state if !state.is_empty() => state,
+            _ if self.member.is_service_account => translate("review.service-account"),
+            _ if self.item.is_inactive => translate("members-inactive"),
+            _ => String::new(),
+        }
+    }
+
+    pub fn decision(&self) -> String {
+        translate(match self.item.decision() {
+            Decision::Undecided | Decision::Unspecified => "review-decision.undecided",
+            Decision::Keep => "review-decision.kept",
+            Decision::Remove => "review-decision.removed",
+            Decision::Suspend => "review-decision.suspended",
+            Decision::NotReviewable => "review-decision.not-reviewable",
+            Decision::Gone => "review-decision.gone",
+        })
+    }
+
+    fn is_decided(&self) -> bool {
+        matches!(self.item.decision(), Decision::Keep | Decision::Remove | Decision::Suspend)
+    }
+
+    pub fn decider(&self) -> String {
+        if self.is_decided() { or_unnamed(&self.item.decider_display_name) } else { String::new() }
+    }
+
+    /// Says whether the decision stands, or did at closing. Empty without a decision.
+    pub fn stands(&self) -> String {
+        match self.item.is_outdated {
+            _ if !self.is_decided() => String::new(),
+            true => translate("review-stands.no"),
+            false => translate("review-stands.yes"),
+        }
+    }
+}
+
+/// Replaces the empty name of a person who was erased, or whom the reader may no longer see.
+pub(super) fn or_unnamed(name: &str) -> String {
+    if name.is_empty() { translate("review.unnamed") } else { name.to_owned() }
+}

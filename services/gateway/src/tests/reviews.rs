@@ -1,0 +1,99 @@
+//! Access reviews.
+
+use api::organisation::v1::{AccessReviewDecision::*, *};
+
+use super::{
+    double::Double,
+    invite::{browse_signed_in, submit_signed_in},
+    *,
+};
+
+const PATH: &str = "/organisations/o1/reviews/r1";
+
+fn item(name: &str) -> AccessReviewItem {
+    AccessReviewItem {
+        id: name.to_lowercase(),
+        etag: "v1".to_owned(),
+        membership: Some(Membership { display_name: name.to_owned(), ..Default::default() }),
+        is_pending: true,
+        may_keep: true,
+        may_remove: true,
+        ..Default::default()
+    }
+}
+
+#[tokio::test]
+async fn a_review_decides_only_the_rows_and_rights_that_were_shown() {
+    let double = Double::start().await;
+    double.review_items_are(["A", "B", "C", "D"].map(item).into());
+    let shown = "pending=a+v0&a+v0=remove&pending=b+v0&decided=c+v0";
+    for (button, expected) in
+        [("", &[("a", Remove)][..]), ("&rest=keep", &[("a", Remove), ("b", Keep)][..])]
+    {
+        let page = submit_signed_in(&double.gateway, PATH, &format!("{shown}{button}")).await;
+        page.is_page(StatusCode::OK);
+        let choices = double.last_request::<DecideAccessReviewItemsRequest>().choices;
+        assert_eq!(
+            Vec::from_iter(choices.iter().map(|it| (&*it.item_id, it.decision()))),
+            expected
+        );
+        assert!(choices.iter().all(|it| it.etag == "v0"));
+    }
+    let page = submit_signed_in(&double.gateway, PATH, "pending=a+v1").await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+
+    // After a new sign-in, the choices are back but not saved.
+    let page = submit_signed_in(&double.gateway, PATH, "kept.pending=a+v1&kept.a+v1=remove").await;
+    page.says("\"Remove: A\" checked");
+    page.does_not_say("removed.");
+}
+
+#[tokio::test]
+async fn a_review_shows_risks_first_and_offers_to_suspend_a_group_member() {
+    let double = Double::start().await;
+    let mut ada = AccessReviewItem { may_remove: false, may_suspend: true, ..item("Ada") };
+    let origin = RoleOrigin { groups: vec!["Teachers".to_owned()], ..Default::default() };
+    ada.membership.as_mut().unwrap().role_origins.push(origin);
+    double.review_items_are(vec![
+        item("Bob"),
+        ada,
+        AccessReviewItem { is_administrator: true, ..item("Eve") },
+        AccessReviewItem { is_inactive: true, ..item("Zoe") },
+    ]);
+    let page = browse_signed_in(&double.gateway, PATH).await;
+    let places =
+        ["Zoe", "Eve", "Ada", "Bob"].map(|it| page.text.find(&format!("Keep: {it}")).unwrap());
+    assert!(places.is_sorted());
+    page.says("From the group Teachers");
+    page.says("change the group at the identity provider");
+    page.says("Suspend: Ada");
+    page.does_not_say("Remove: Ada");
+}
+
+#[tokio::test]
+async fn the_evidence_has_no_formula_and_says_if_a_removal_stands() {
+    let double = Double::start().await;
+    let undone = AccessReviewItem { decision: Remove.into(), is_outdated: true, ..item("=1+1") };
+    double.review_items_are(vec![undone]);
+    let file = browse_signed_in(&double.gateway, &format!("{PATH}/evidence.csv")).await;
+    file.says(",Decision,Still stands,");
+    file.says(",'=1+1,");
+    file.says(",Removed,No,Name not available,");
+    assert!(file.headers["content-disposition"].to_str().unwrap().contains("-draft.csv"));
+    let whole = browse_signed_in(&double.gateway, &format!("{PATH}/evidence")).await;
+    whole.says("is not closed yet");
+    whole.does_not_say("only a part");
+    let last = browse_signed_in(&double.gateway, &format!("{PATH}/evidence?page_token=t")).await;
+    last.says("only a part");
+}
+
+#[tokio::test]
+async fn extending_a_review_over_rest_leaves_its_repetition() {
+    let double = Double::start().await;
+    for (body, months) in
+        [(r#"{"due_at":"2030-01-01T00:00:00Z"}"#, None), (r#"{"repeat_months":0}"#, Some(0))]
+    {
+        call(&double.gateway, "PATCH", "/api/access-reviews/r1", body).await;
+        assert_eq!(double.last_request::<UpdateAccessReviewRequest>().repeat_months, months);
+    }
+}
