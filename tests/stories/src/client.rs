@@ -136,6 +136,18 @@ impl Client {
         ids
     }
 
+    /// Starts an access review of a new organisation and all below it, and returns its id.
+    pub async fn start_review(&self, organisation: &str) -> String {
+        let path = format!("/api/organisations/{organisation}");
+        // The platform may have a clock of its own.
+        let found = self.get(&path).await.expect(200);
+        let now: kernel::Time =
+            found["created_at"].as_str().expect("a text").parse().expect("a time");
+        let due_at = api::stamp(&(now + kernel::Duration::days(14)));
+        let review = json!({ "recursive": true, "due_at": due_at, "repeat_months": 6 });
+        id_of(&self.post(&format!("{path}/access-reviews"), &review).await.expect(201))
+    }
+
     /// Invites a person, and returns the id of the invitation.
     pub async fn invite(&self, organisation: &str, email: &str, role: &str) -> String {
         id_of(&self.try_invite(organisation, email, role).await.expect(201))

@@ -229,10 +229,11 @@ impl Browser {
         list.expect(name).select_by_label(entry).await.expect(entry);
     }
 
-    /// Ticks the box with this value or label, or removes its tick.
+    /// Ticks the box with this value or label, or removes its tick. A radio button is found by its label.
     pub async fn tick(&self, value: &str) {
-        let selector =
-            format!("input[type=checkbox]:is([value='{value}'], [aria-label='{value}'])");
+        let selector = format!(
+            "input[type=checkbox]:is([value='{value}'], [aria-label='{value}']), [type=radio][aria-label='{value}']"
+        );
         let found = self.client.find(Locator::Css(&selector)).await;
         self.count(true);
         found.expect(value).click().await.expect(value);
@@ -324,8 +325,7 @@ impl Browser {
 
     /// Checks that the buttons of the page's form are on the first screen of a small telephone.
     pub async fn check_first_screen(&self) {
-        let size = json!({ "width": 360, "height": 640, "deviceScaleFactor": 1, "mobile": false });
-        self.tell("Emulation.setDeviceMetricsOverride", size).await;
+        self.narrow().await;
         let end = "return document.querySelector('main button').getBoundingClientRect().bottom";
         let end = self.client.execute(end, Vec::new()).await.expect("a button");
         assert!(end.as_f64().expect("a number") <= 640.0, "the button ends at {end}");
@@ -357,6 +357,12 @@ impl Browser {
             "{name} at 200 %"
         );
         self.widen().await;
+    }
+
+    /// Gives the window the size of a small telephone.
+    pub async fn narrow(&self) {
+        let size = json!({ "width": 360, "height": 640, "deviceScaleFactor": 1, "mobile": false });
+        self.tell("Emulation.setDeviceMetricsOverride", size).await;
     }
 
     /// Gives the window the size of a computer.

@@ -28,6 +28,7 @@ mod portals;
 mod readme;
 mod registered;
 mod requests;
+mod reviews;
 mod schools;
 mod scim;
 mod settings;

@@ -35,6 +35,7 @@ async fn every_other_page_is_free_of_barriers() {
     let (organisation, ada) =
         (format!("/organisations/{root}"), me["id"].as_str().expect("an id").to_owned());
     let request = format!("/access-requests/{}", request["id"].as_str().expect("an id"));
+    let review = format!("{organisation}/reviews/{}", owner.start_review(&root).await);
     let url = |path: &str| platform.anonymous().url(path);
     let program = StartDeviceLoginRequest { device_name: "usher, build-7".to_owned() };
     let mut programs = DeviceLoginServiceClient::new(platform.identity());
@@ -69,6 +70,10 @@ async fn every_other_page_is_free_of_barriers() {
             ("requests-of-owner", "/requests"),
             ("organisation-requests", &*format!("{organisation}/requests")),
             ("ask-of-owner", &*format!("{organisation}/requests/new")),
+            ("reviews-under-way", &*format!("{organisation}/reviews")),
+            ("review-undecided", &*review),
+            ("review-repeating", &*format!("{review}/progress")),
+            ("review-draft", &*format!("{review}/evidence")),
             ("applications", &*format!("{organisation}/applications")),
             ("application-new", &*format!("{organisation}/applications/new")),
             ("application-people", &*format!("{organisation}/applications/{wages}")),

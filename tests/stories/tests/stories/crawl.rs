@@ -20,9 +20,9 @@ use visitor::{Visit, Visitor};
 const OF_A_KIND: usize = 3;
 
 /// Buttons with these words come last, in this order.
-const DESTRUCTIVE: [&str; 13] = [
-    "decline", "reject", "withdraw", "revoke", "secret", "suspend", "disable", "delete", "archive",
-    "move", "remove", "sign-out", "erase",
+const DESTRUCTIVE: [&str; 14] = [
+    "close", "decline", "reject", "withdraw", "revoke", "secret", "suspend", "disable", "delete",
+    "archive", "move", "remove", "sign-out", "erase",
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,6 +1,7 @@
 //! End-to-end tests. Each follows a workflow as its users experience it.
 
 mod acceptance;
+mod access_reviews;
 mod application_people;
 mod apply;
 mod backup;

@@ -32,6 +32,7 @@ pub(super) async fn set(platform: &Platform) -> Vec<String> {
     fill(&admin, &user, &root, &office).await;
     let billing = json!({ "display_name": "Billing", "redirect_urls": ["https://billing.example/"], "for_organisations_below": true });
     owner.post(&format!("/api/organisations/{PLATFORM}/applications"), &billing).await.expect(201);
+    admin.start_review(&root).await;
     let mut invitations = Vec::new();
     for email in ["eve@example.com", "mallory@example.com"] {
         owner.invite(&root, email, "user").await;
