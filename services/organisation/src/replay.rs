@@ -183,6 +183,7 @@ impl Replay {
                 return Ok(self.member(member, organisation).await?.is_some());
             }
             Loss::Task(_, id) => {
+                self.restore_issue(id, entry).await?;
                 return Ok(self.has::<organisation::Entity>(id).await?
                     || self.has::<application::Entity>(id).await?
                     || self.has::<role::Entity>(id).await?

@@ -29,6 +29,8 @@ pub struct Entry {
     /// The time of that record.
     pub at: Time,
     pub(super) stands: bool,
+    /// For the link of an invitation: its last issue.
+    pub(super) issue: Option<i32>,
     /// True if the membership has ended in between, so that only later grants count.
     has_ended: bool,
     /// The keys that are left: of roles in an application, or else of a member's roles or a role's permissions.
@@ -93,6 +95,8 @@ impl Plan {
             if !is_from_identity(record) || at >= entry.at {
                 entry.sequence = record.sequence;
                 entry.at = at;
+                entry.issue =
+                    detail(record, "issue").and_then(|it| it.parse().ok()).or(entry.issue);
                 entry.apply(effect);
             }
         }

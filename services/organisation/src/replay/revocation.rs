@@ -1,4 +1,4 @@
-//! Revokes the invitations that a restore has opened again.
+//! Revokes the invitations and links that a restore has opened again.
 
 use api::organisation::v1::RevokeInvitationRequest;
 use kernel::AuditAction;
@@ -10,6 +10,7 @@ use crate::{
     entity::invitation::{self, State},
     error::Error,
     invitations,
+    writers::Update,
 };
 
 /// The states in which an invitation can be accepted or renewed.
@@ -52,6 +53,19 @@ impl Replay {
             self.revoke(id).await?;
         }
         Ok(is_open)
+    }
+
+    /// Moves an invitation on to its last lost issue, so that no replaced link works now or after the next reissue.
+    pub(super) async fn restore_issue(&self, id: Uuid, entry: &Entry) -> Result<(), DbErr> {
+        let Some(issue) = entry.issue.filter(|_| !self.is_dry_run) else { return Ok(()) };
+        let change = self.service.begin_as_usher(AuditAction::InvitationsReissue).await?;
+        Update::new(invitation::Entity, invitation::Column::Id.eq(id), change.now)
+            .set(invitation::Column::Issue, issue)
+            .filter(invitation::Column::Issue.lt(issue))
+            .filter(invitation::Column::State.is_in(OPEN))
+            .exec(&change)
+            .await?;
+        change.commit_as_usher().await
     }
 
     pub(super) async fn has_open_invitation(&self, id: Uuid) -> Result<bool, DbErr> {

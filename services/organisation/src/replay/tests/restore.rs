@@ -434,3 +434,21 @@ async fn a_lost_rotation_and_protection_are_listed_and_applied_again() {
         "RESOURCE_PROTECTED"
     );
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_reissue_after_a_replay_revives_no_replaced_link() {
+    let mut scene = Scene::new().await;
+    let id = scene.fixture.invite(&scene.owner, &scene.root, "ada@example.com").await;
+    let reissue = async |by: &Account| {
+        let request = ReissueInvitationRequest { id: id.clone(), ..Default::default() };
+        let response = by.invitations().reissue_invitation(request).await.unwrap();
+        response.into_inner().invitation.unwrap().issue
+    };
+    scene.back_up().await;
+    assert_eq!([reissue(&scene.owner).await, reissue(&scene.owner).await], [2, 3]);
+    scene.restore().await;
+
+    assert_eq!(scene.replay(false).await, "Task");
+    assert_eq!(reissue(&scene.fixture.renew(&scene.owner)).await, 4);
+    assert_eq!(scene.replay(false).await, "");
+}
