@@ -1,12 +1,15 @@
 //! The end of a membership, and of all that an account has.
 
-use kernel::AuditAction;
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
+use kernel::{AuditAction, Time};
+use sea_orm::{
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType,
+};
 
 use super::{Cause, apply, requests, settlement};
 use crate::{
     change::Change,
     entity::{
+        access_request,
         membership::{self, Column, Entity, Model},
         organisation::PLATFORM,
         removal,
@@ -43,7 +46,7 @@ pub(crate) async fn end_pending_below(change: &Change<'_>, member: MemberKey) ->
 
 /// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.
 pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uuid>, DbErr> {
-    settlement::revoke_all_offered(change, subject).await?;
+    settlement::revoke_all_offered(change, subject, None).await?;
     let held = Entity::find().filter(Column::SubjectId.eq(subject));
     let held = held.order_by_asc(Column::OrganisationId).lock(LockType::NoKeyUpdate);
     let mut ownerless = Vec::new();
@@ -58,10 +61,20 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
 }
 
 /// Ends the pending invitations and access requests of a person whom their directory has deactivated.
-pub(crate) async fn end_pending(change: &mut Change<'_>, subject: Uuid) -> Result<(), DbErr> {
+///
+/// Those created after `until` stay.
+pub(crate) async fn end_pending(
+    change: &mut Change<'_>,
+    subject: Uuid,
+    until: Option<Time>,
+) -> Result<(), DbErr> {
     // An organisation that has only invited the person does not learn why.
     change.act_as_usher(AuditAction::InvitationsRevoke);
-    settlement::revoke_all_offered(change, subject).await?;
+    settlement::revoke_all_offered(change, subject, until).await?;
     change.act_as_usher(AuditAction::AccessRequestsWithdraw);
-    requests::withdraw(change, requests::is_below((subject, PLATFORM)), "membership_ended").await
+    let mut which = requests::is_below((subject, PLATFORM));
+    if let Some(until) = until {
+        which = which.and(access_request::Column::CreatedAt.lte(until));
+    }
+    requests::withdraw(change, which, "membership_ended").await
 }

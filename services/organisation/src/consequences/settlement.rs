@@ -3,7 +3,7 @@
 use api::organisation::v1::InvitationSettled;
 use kernel::{AuditAction, Time, Uuid};
 use sea_orm::{
-    ExprTrait as _, QueryOrder as _, QuerySelect as _,
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, LockType},
 };
@@ -81,9 +81,14 @@ pub(super) async fn revoke_offered(
     .await
 }
 
-/// Revokes all pending invitations of a user whose account ends.
-pub(super) async fn revoke_all_offered(change: &Change<'_>, invitee: Uuid) -> Result<(), DbErr> {
+/// Revokes all pending invitations of a user whose account ends, except those created after `until`.
+pub(super) async fn revoke_all_offered(
+    change: &Change<'_>,
+    invitee: Uuid,
+    until: Option<Time>,
+) -> Result<(), DbErr> {
     let offered = Entity::find()
+        .apply_if(until, |rows, until| rows.filter(Column::CreatedAt.lte(until)))
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))
         .order_by_asc(Column::Id)

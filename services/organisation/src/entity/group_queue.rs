@@ -20,6 +20,8 @@ pub(crate) struct Model {
     pub user_id: Uuid,
     /// True if the directory has just deactivated the person. It may have reactivated them since.
     pub is_deactivation: bool,
+    /// The time of that deactivation, if it was found only after the reactivation.
+    pub deactivated_at: Option<DateTimeUtc>,
     /// True if they were active at the directory, and a deactivation has ended that.
     pub was_active: bool,
     pub queued_at: DateTimeUtc,
@@ -56,9 +58,14 @@ pub(crate) async fn add_deactivated(
     tx: &db::Connection,
     directory: Uuid,
     user: Uuid,
+    deactivated_at: Option<Time>,
     now: Time,
 ) -> Result<(), DbErr> {
-    let row = ActiveModel { is_deactivation: Set(true), ..new_row(directory, user, now) };
+    let row = ActiveModel {
+        is_deactivation: Set(true),
+        deactivated_at: Set(deactivated_at),
+        ..new_row(directory, user, now)
+    };
     Entity::insert(row).exec_without_returning(tx).await.map(drop)
 }
 

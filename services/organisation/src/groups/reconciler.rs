@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kernel::AuditAction;
+use kernel::{AuditAction, Time};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
 };
@@ -145,6 +145,8 @@ async fn run(
 struct Person {
     copy: person::Model,
     is_deactivation: bool,
+    /// The time of their last deactivation, if it was found only after the reactivation.
+    deactivated_at: Option<Time>,
     /// True if they were active at the directory, and a deactivation has ended that.
     was_active: bool,
     /// The groups that count for them: none unless they are active at the directory.
@@ -172,8 +174,13 @@ async fn read(
     for (id, copy) in person::of(connection, &ids).await? {
         let is_active = copy.is_active_at(directory);
         let own = members.iter().filter(|it| is_active && it.user_id == id);
+        let deactivation = queued
+            .iter()
+            .filter(|it| it.user_id == id && it.is_deactivation)
+            .max_by_key(|it| it.queued_at);
         let person = Person {
-            is_deactivation: queued.iter().any(|it| it.user_id == id && it.is_deactivation),
+            is_deactivation: deactivation.is_some(),
+            deactivated_at: deactivation.and_then(|it| it.deactivated_at),
             was_active: queued.iter().any(|it| it.user_id == id && it.was_active),
             groups: own.map(|it| it.group_id).collect(),
             places: places.iter().filter(|it| it.0 == id).map(|it| it.1).collect(),
@@ -247,7 +254,7 @@ impl Person {
         }
         let mut has_lost = self.was_active;
         if self.is_deactivation {
-            endings::end_pending(change, subject).await?;
+            endings::end_pending(change, subject, self.deactivated_at).await?;
             let own = membership::Entity::find().filter(membership::Column::SubjectId.eq(subject));
             has_lost = has_lost || own.one(change.connection()).await?.is_some();
         }

@@ -21,6 +21,8 @@ pub(crate) struct Revision {
     pub after: Model,
     /// True if the directory has deactivated the person since `before`. It may have reactivated them, too.
     pub is_deactivation: bool,
+    /// The time of that deactivation, if they are reactivated.
+    deactivated_at: Option<Time>,
 }
 
 impl Revision {
@@ -44,7 +46,8 @@ impl Revision {
             ..sign_in::apply(before.clone(), user, now)
         };
         // Both times are values of the account's `updated_at`, which never goes back.
-        let is_missed = user.deactivated_at.as_ref().and_then(api::time) > before.suspension_as_of;
+        let deactivated_at = user.deactivated_at.as_ref().and_then(api::time);
+        let is_missed = deactivated_at > before.suspension_as_of;
         let directory = parse_id(&user.provisioned_by_id).ok();
         // An identity service that sets no etag knows nothing of provisioning.
         let is_released = may_release && !user.etag.is_empty();
@@ -58,19 +61,20 @@ impl Revision {
         }
         let is_deactivation = is_missed && directory.or(before.provisioned_by).is_some()
             || after.is_deactivated && !before.is_deactivated;
-        Self { before, after, is_deactivation }
+        let deactivated_at = deactivated_at.filter(|_| !after.is_deactivated);
+        Self { before, after, is_deactivation, deactivated_at }
     }
 
     /// Leaves a copy as it is, except that a missing or suspended account suspends it.
     pub(crate) fn of_conflict(before: Model, user: &User) -> Self {
         let is_out = matches!(user.status(), UserStatus::Unspecified | UserStatus::Suspended);
         let after = Model { is_suspended: before.is_suspended || is_out, ..before.clone() };
-        Self { before, after, is_deactivation: false }
+        Self { before, after, is_deactivation: false, deactivated_at: None }
     }
 
     /// Returns the fields of the account in which the copy differs, except those of the sign-in.
     pub(crate) fn fields(&self) -> Vec<&'static str> {
-        let Self { before, after, is_deactivation } = self;
+        let Self { before, after, is_deactivation, .. } = self;
         let fields = [
             ("email", before.email != after.email),
             ("display_name", before.display_name != after.display_name),
@@ -115,7 +119,7 @@ impl Revision {
     ///
     /// Returns the directory if its change should not wait for the timer. A joiner's can.
     pub(crate) async fn queue_roles(&self, change: &Change<'_>) -> Result<Option<Uuid>, DbErr> {
-        let Self { before, after, is_deactivation } = self;
+        let Self { before, after, is_deactivation, deactivated_at } = self;
         let id = after.user_id;
         let directory = after.provisioned_by;
         let mut urgent = None;
@@ -133,7 +137,7 @@ impl Revision {
             urgent = before.provisioned_by;
         }
         if let Some(by) = directory.or(before.provisioned_by).filter(|_| *is_deactivation) {
-            group_queue::add_deactivated(change, by, id, change.now).await?;
+            group_queue::add_deactivated(change, by, id, *deactivated_at, change.now).await?;
             urgent = Some(by);
         }
         Ok(urgent)

@@ -7,12 +7,13 @@ use testkit::TestInfra;
 
 use super::Trust;
 use crate::{
-    entity::{directory, person},
+    entity::{directory, invitation, person},
     testing::Account,
 };
 
 testkit::on_both_databases!(
     a_late_deactivation_takes_nothing_that_was_granted_since,
+    a_late_deactivation_revokes_only_earlier_invitations,
     a_full_sync_finds_joiners_leavers_and_released_people,
     a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role,
     a_directory_follows_a_restored_identity_service,
@@ -127,4 +128,21 @@ async fn a_directory_follows_a_restored_identity_service(test_infra: TestInfra) 
     assert_eq!(db::full_sync::read(database).await.unwrap().due_at, Some(kernel::Time::UNIX_EPOCH));
     assert_eq!(fixture.sync_copies().await, (1, 0));
     assert!(directory::has_domain(database, "example.com").await.unwrap());
+}
+
+async fn a_late_deactivation_revokes_only_earlier_invitations(test_infra: TestInfra) {
+    let (trust, [ada, _]) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    let (owner, root) = fixture.root("Other").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let earlier = fixture.invite(&owner, &root, &ada.email).await;
+    set_active_silently(&trust, &ada, false);
+    set_active_silently(&trust, &ada, true);
+    let later = fixture.invite(&owner, &school, &ada.email).await;
+    fixture.report_account(&ada, trust.directory, UserChange::Suspended).await;
+    for (id, state) in [(earlier, invitation::State::Revoked), (later, invitation::State::Pending)]
+    {
+        let found = invitation::Entity::find_by_id(id.parse::<kernel::Uuid>().unwrap());
+        assert_eq!(found.one(fixture.service.database.read()).await.unwrap().unwrap().state, state);
+    }
 }
