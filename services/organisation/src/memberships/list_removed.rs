@@ -5,12 +5,13 @@ use db::PageRequest;
 use kernel::{Fields, Malformed, Time, parse_id};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::LikeExpr,
 };
 
 use crate::{
     Organisations,
     call::Call,
-    domain::permission::Permission,
+    domain::{permission::Permission, role::RoleKey},
     entity::{ancestor, membership, organisation, person, removal},
     error::Error,
 };
@@ -21,8 +22,14 @@ pub(crate) async fn list_removed(
     call: &Call,
     request: ListRemovedMembershipsRequest,
 ) -> Result<ListRemovedMembershipsResponse, Error> {
-    let ListRemovedMembershipsRequest { organisation_id, page_size, page_token, recursive } =
-        request;
+    let ListRemovedMembershipsRequest {
+        organisation_id,
+        page_size,
+        page_token,
+        recursive,
+        query,
+        role,
+    } = request;
     // An application has no rights below the organisation that the person has chosen.
     let recursive = recursive && call.acts_only_in.is_none();
     let mut fields = Fields::default();
@@ -32,7 +39,10 @@ pub(crate) async fn list_removed(
     // The token of a recursive list also holds the organisation, because a leaver has several rows of one time.
     let order = if recursive { "removed_at desc" } else { "created_at desc" };
     let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, order, keys);
-    let (organisation, page) = organisation.zip(page).ok_or(Error::Invalid(fields))?;
+    let role_key = fields.read_optional("role", &role, RoleKey::parse);
+    let (Some(organisation), Some(page), Some(role_key)) = (organisation, page, role_key) else {
+        return Err(Error::Invalid(fields));
+    };
     let database = service.database.read();
     service.rights(call, database, organisation).await?.require(Permission::MembersRead)?;
 
@@ -47,8 +57,16 @@ pub(crate) async fn list_removed(
             Expr::col(membership::Column::SubjectId.as_column_ref())
                 .equals(removal::Column::SubjectId.as_column_ref()),
         );
-    let rows =
+    let mut rows =
         removal::undoable(service.clock.now()).filter(Expr::exists(members.into_query()).not());
+    if !query.is_empty() {
+        rows = rows.filter(removal::Column::SubjectId.in_subquery(person::named(&query)));
+    }
+    if let Some(key) = role_key {
+        let word = format!("% {} %", key.folded().replace('_', "!_"));
+        let held = Expr::cust("lower(' ' || removals.roles || ' ')");
+        rows = rows.filter(held.like(LikeExpr::new(word).escape('!')));
+    }
     let place = removal::Column::OrganisationId;
     let rows = if recursive {
         apply_recursive(&page, rows.filter(ancestor::is_within(place, organisation)))?

@@ -15,6 +15,7 @@ use crate::{
 testkit::on_both_databases!(
     a_removal_is_undone_with_roles_dates_state_and_access,
     removals_below_are_listed_once_each_across_pages,
+    removals_are_filtered_by_search_and_role,
     nobody_is_restored_after_a_day_or_after_leaving_by_themselves,
     t06_undoing_a_removal_is_checked_like_giving_its_rights,
 );
@@ -166,4 +167,29 @@ async fn t06_undoing_a_removal_is_checked_like_giving_its_rights(test_infra: Tes
     policy(&fixture, &root, |row| row.approval_required = true).await;
     assert_eq!(reason(restore(&admin, &root, &ada).await), "APPROVAL_REQUIRED");
     restore(&owner, &root, &ada).await.unwrap();
+}
+
+async fn removals_are_filtered_by_search_and_role(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["approver", "user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["admin"]).await;
+    remove(&owner, &root, &ada).await.unwrap();
+    remove(&owner, &root, &bob).await.unwrap();
+    for (query, role, expected) in [
+        ("bob@", "", "bob@example.com"),
+        ("", "user", "ada@example.com"),
+        ("", "use", ""),
+        ("bob@", "user", ""),
+    ] {
+        let request = ListRemovedMembershipsRequest {
+            organisation_id: root.clone(),
+            query: query.to_owned(),
+            role: role.to_owned(),
+            ..Default::default()
+        };
+        let page = owner.memberships().list_removed_memberships(request).await.unwrap();
+        let found = String::from_iter(page.into_inner().memberships.into_iter().map(|it| it.email));
+        assert_eq!(found, expected, "{query} {role}");
+    }
 }

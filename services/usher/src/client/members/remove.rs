@@ -129,7 +129,7 @@ pub(super) async fn restore(
                 organisation_id,
                 page_size,
                 page_token,
-                recursive: false,
+                ..Default::default()
             };
             let page = response(client.list_removed_memberships(request).await)?;
             Ok((page.memberships, page.next_page_token))
