@@ -1,15 +1,18 @@
-//! Finds the entries that cannot be applied, because somebody has deleted, archived or moved a resource.
+//! Finds the entries that cannot be applied, because somebody has deleted, archived, moved or taken something.
 
 use std::collections::BTreeMap;
 
+use api::organisation::v1::{ErrorReason, Organisation, UpdateOrganisationRequest};
+use prost_types::FieldMask;
 use tonic::Status;
 use tonic_types::StatusExt as _;
+use usher_client::Reason;
 
 use super::{
     file::{Entry, File, Given},
     kind::Kind,
     message::text,
-    remote::Remote,
+    remote::{Remote, has_reason},
 };
 use crate::client::plain;
 
@@ -26,7 +29,7 @@ impl Remote {
             }
         }
         self.skip_dependants(file, &mut skipped);
-        // An existing resource that only lacks a role is still of use to others.
+        // An existing resource that only lacks a role or its external ID is still of use to others.
         let mut usable = BTreeMap::new();
         for entry in &file.entries {
             let exists = self.id(entry.kind, entry.key()).is_some();
@@ -34,14 +37,45 @@ impl Remote {
                 continue;
             }
             let unknown = self.unknown_roles(file, entry).await?;
+            let list = if exists { &mut usable } else { &mut skipped };
             if let Some(roles) = unknown.iter().find(|it| it.may_be_deleted) {
-                let list = if exists { &mut usable } else { &mut skipped };
                 list.insert(entry.name.clone(), plain(&roles.description));
+            } else if self.is_external_id_taken(file, entry).await? {
+                let reason = "another organisation of its root has its external_id";
+                list.insert(entry.name.clone(), reason.to_owned());
             }
         }
         self.skip_dependants(file, &mut skipped);
         skipped.extend(usable);
         Ok(skipped)
+    }
+
+    /// Validates an update of the organisation, or of its nearest existing ancestor. Provisioning cannot list them.
+    async fn is_external_id_taken(&mut self, file: &File, entry: &Entry) -> anyhow::Result<bool> {
+        let wanted = entry.text("external_id").filter(|_| entry.kind == Kind::Organisation);
+        let Some(wanted) = wanted else { return Ok(false) };
+        let nearest = file.chain(entry.key()).into_iter().find_map(|it| {
+            let id = self.id(it.kind, it.key()).or(it.given_id().map(|id| id.to_string()))?;
+            Some((it, id))
+        });
+        let Some((nearest, id)) = nearest else { return Ok(false) };
+        let Some(found) = self.get(entry.kind, id.clone()).await? else { return Ok(false) };
+        if text(&found, "external_id") == wanted {
+            return Ok(nearest.name != entry.name);
+        }
+        let request = UpdateOrganisationRequest {
+            organisation: Some(Organisation {
+                id,
+                external_id: wanted.to_owned(),
+                ..Default::default()
+            }),
+            update_mask: Some(FieldMask { paths: vec!["external_id".to_owned()] }),
+            validate_only: true,
+            ..Default::default()
+        };
+        // The entry's own step reports any other error.
+        let taken = [Reason::Organisation(ErrorReason::ExternalIdExists)];
+        Ok(self.send(request).await.is_err_and(|error| has_reason(&error, &taken)))
     }
 
     fn skip_dependants(&self, file: &File, skipped: &mut BTreeMap<String, String>) {

@@ -221,3 +221,26 @@ async fn a_deleted_root_is_not_created_again() {
     let plan = pipeline.expect(0, &["--keep-going"]).await;
     assert!(plan.contains("service_accounts.billing is skipped"), "{plan}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_taken_external_id_stops_no_run() {
+    const ROOT: &str = "[organisations.acme]\ndisplay_name = 'Acme'\n";
+    const OFFICE: &str = "[organisations.office]\ndisplay_name = 'Office'\nparent = 'acme'\n";
+    let platform = embedded().await;
+    let owner = platform.owner().await;
+    let pipeline = Pipeline::new(&platform, ROOT);
+    let root = pipeline.ids().await["organisations.acme"].clone();
+    let body = json!({ "display_name": "Shop", "parent_id": root, "external_id": "7" });
+    owner.post("/api/organisations", &body).await.expect(201);
+
+    // The office is new in the first round, and exists in the second.
+    for _ in 0..2 {
+        pipeline.write(&format!("{ROOT}{OFFICE}external_id = '7'"));
+        pipeline.expect(1, &[]).await;
+        let plan = pipeline.expect(0, &["--keep-going"]).await;
+        assert!(plan.contains("organisations.office is skipped: another organisation"), "{plan}");
+        pipeline.write(&format!("{ROOT}{OFFICE}external_id = '8'"));
+        assert!(!pipeline.expect(0, &["--keep-going"]).await.contains("is skipped"));
+    }
+}
