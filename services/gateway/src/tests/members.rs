@@ -28,6 +28,18 @@ async fn the_list_counts_people_and_keeps_its_filter_on_the_next_page() {
 }
 
 #[tokio::test]
+async fn the_removed_list_shows_no_filter_that_it_ignores() {
+    let double = Double::start().await;
+    for (state, has_filters) in [("active", true), ("removed", false)] {
+        let path = format!("/organisations/o1/members?query=ada&state={state}");
+        let page = browse_signed_in(&double.gateway, &path).await;
+        page.says("<select id=\"state\"");
+        page.says("type=\"search\" value=\"ada\"");
+        assert_eq!(page.text.contains("<select id=\"sign_in\""), has_filters, "{state}");
+    }
+}
+
+#[tokio::test]
 async fn the_list_shows_and_filters_by_sign_in_and_two_step_verification() {
     let double = Double::start().await;
     for (choice, sent) in [("", (0, false)), ("inactive", (90, false)), ("without-mfa", (0, true))]
