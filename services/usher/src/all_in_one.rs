@@ -210,6 +210,15 @@ impl Running {
         format!("http://{}", connectable(self.addresses.http))
     }
 
+    /// Ends a start that has not become ready. A signal is no failure, and a service's own error says more than `error`.
+    pub(crate) async fn abandon_start(self, error: anyhow::Error) -> anyhow::Result<()> {
+        if self.stop.is_cancelled() || self.done.is_finished() {
+            self.join().await
+        } else {
+            Err(error)
+        }
+    }
+
     /// Waits until the services have stopped.
     pub async fn join(self) -> anyhow::Result<()> {
         self.done.await?
@@ -320,6 +329,18 @@ mod tests {
         // The strict mask would hide a readable file from later tests in this process.
         rustix::process::umask(before);
         assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o077, 0);
+    }
+
+    #[tokio::test]
+    async fn a_signal_during_the_start_is_no_failure() {
+        let running = Running {
+            addresses: Addresses::free(),
+            owner: Owner { email: String::new(), generated_password: None },
+            stop: CancellationToken::new(),
+            done: tokio::spawn(async { anyhow::Ok(()) }),
+        };
+        running.stop.cancel();
+        running.abandon_start(anyhow::anyhow!("not ready")).await.unwrap();
     }
 
     #[tokio::test]

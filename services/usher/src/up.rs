@@ -115,7 +115,11 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
         println!("  USHER_OWNER_PASSWORD have no effect. To start afresh, choose another");
         println!("  --data-dir and database.\n");
     }
-    running.ready().await?;
+    if let Err(error) = running.ready().await {
+        let outcome = running.abandon_start(error).await;
+        telemetry.stop();
+        return outcome;
+    }
     if let Err(error) = Box::pin(provision(&options, &running, &settings)).await {
         running.stop().await?;
         return Err(error);
