@@ -80,7 +80,8 @@ fn a_wrong_row_is_named_by_its_line() {
         [
             "users:3 the user has no email address",
             "users:4 suspended: expected true, false, t, f, 1 or 0",
-            "users:5 expected 3 cells, but the row has 2",
+            "users:5 expected 3 cells, but the row has 2: add a separator for each empty cell, \
+             and quote cells with line breaks",
             "users:6 the row has a stray quote",
             "users:7 the row is not valid UTF-8",
             "users:8 6",
