@@ -107,6 +107,7 @@ pub(crate) async fn resend_failed_deliveries(
     requeue(&tx, notification, &mut resent, Model::bulk_reason).await?;
     let response = key.commit(tx, response).await?;
 
+    tracing::info!(actor_id = %caller.subject, count = resent.len(), "failed emails were resent");
     resent.iter().for_each(|row| notification.instruments.delivery(row));
     Ok(response)
 }

@@ -21,5 +21,9 @@ pub(crate) async fn delete_suppression(
     for form in [notification.suppression_key.hash(email.as_str()), email.into()] {
         was_there |= suppression::delete(notification.database.write(), &form).await?;
     }
-    if was_there { Ok(DeleteSuppressionResponse {}) } else { Err(Error::SuppressionNotFound) }
+    if !was_there {
+        return Err(Error::SuppressionNotFound);
+    }
+    tracing::info!(actor_id = %caller.subject, count = 1, "suppressions were lifted");
+    Ok(DeleteSuppressionResponse {})
 }

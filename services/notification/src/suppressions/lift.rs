@@ -73,6 +73,8 @@ pub(crate) async fn lift_suppressions(
     }
     if let Some(tx) = tx {
         tx.commit().await?;
+        let count = results.iter().filter(|it| it.skip_reason.is_empty()).count();
+        tracing::info!(actor_id = %caller.subject, count, "suppressions were lifted");
     }
     Ok(LiftSuppressionsResponse { results, next_page_token: page.next_page_token })
 }
