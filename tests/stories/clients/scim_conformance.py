@@ -4,7 +4,12 @@
     SCIM_TOKEN=usher_scim_... python3 scim_conformance.py http://127.0.0.1:8080/scim/v2 --domain staff.example
 
 The tester invents user names and mail domains, which a directory's token cannot reach. `--domain` moves them to a
-domain of the directory, and changes no check. The run leaves deactivated accounts behind, so use a test installation.
+domain of the directory, and changes no check. The run leaves deactivated accounts behind, so use a test installation
+with fewer than 100 users.
+
+Without `--domain`, Usher refuses 27 checks with 400 `invalidValue`: the 17 of `User` that create a user, and the 10 of
+`Group` that create one as a member. The checks of `/.search` at the root are skipped.
+`cargo xtask test -- scim::conformance` runs the tester both ways.
 """
 
 import argparse
