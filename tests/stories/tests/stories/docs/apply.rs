@@ -10,11 +10,9 @@ use super::{code_blocks, read, up};
 
 const SECRET: &str = "a-secret-of-the-manual-0123456789abcdef";
 
-/// Applies the first TOML block of a page to an empty platform. An invitation that names only an application must
+/// Applies the text of a TOML file to an empty platform. An invitation that names only an application must
 /// then end at its sign-in, with access.
-async fn apply(page: &str, variables: &[(&str, &str)]) {
-    let blocks = code_blocks(&read(page));
-    let (_, file) = blocks.iter().find(|(language, _)| language == "toml").expect("a TOML block");
+async fn apply(file: &str, variables: &[(&str, &str)]) {
     let variables =
         [variables, &[("USHER_OWNER_EMAIL", OWNER), ("USHER_OWNER_PASSWORD", PASSWORD)]].concat();
     let start = async |file: &str| {
@@ -71,7 +69,9 @@ async fn invite_and_enrol(visitor: &Client, application_id: &str, email: &str) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_file_that_introduces_usher_apply_admits_invitees() {
     let variables = [("SHOP_SECRET", SECRET), ("BILLING_SECRET", SECRET)];
-    apply("docs/setup/apply.md", &variables).await;
+    let blocks = code_blocks(&read("docs/setup/apply.md"));
+    let (_, file) = blocks.iter().find(|(language, _)| language == "toml").expect("a TOML block");
+    apply(file, &variables).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -80,5 +80,5 @@ async fn the_file_for_portals_and_subscribers_admits_invitees() {
         ["ADMIN_SECRET", "PARTNERS_SECRET", "PUBLIC_SECRET", "SSO_SECRET", "LDAP_PASSWORD"];
     let mut variables = vec![("USHER_ORGANISATION_DEPTH", "4")];
     variables.extend(secrets.map(|name| (name, SECRET)));
-    apply("docs/admin/portals.md", &variables).await;
+    apply(&read("deploy/examples/portals.toml"), &variables).await;
 }
