@@ -51,11 +51,17 @@ async fn the_example_shows_what_the_manuals_pictures_need() {
         .await;
     }
 
+    let mary = visitor.sign_in(MARY, EXAMPLE_PASSWORD).await.get("/api/me").await.expect(200);
+    let mary = mary["id"].as_str().unwrap();
     let grace = Browser::start("en").await;
     grace.open(&visitor.url("/sign-in")).await;
     sign_in(&grace, GRACE).await;
     grace.open(&visitor.url("/")).await;
     take(&grace, "home", 520, "Emmy Noether").await;
+    grace.open(&visitor.url(&format!("/organisations/{school}"))).await;
+    take(&grace, "overview", 640, "Needs attention").await;
+    grace.open(&visitor.url(&format!("/organisations/{school}/members/{mary}"))).await;
+    take(&grace, "member", 1000, "Mary Somerville").await;
     grace.open(&visitor.url(&format!("/organisations/{school}/members"))).await;
     take(&grace, "members", 700, "Mary Somerville").await;
     grace.open(&visitor.url(&format!("/organisations/{school}/invitations"))).await;
@@ -67,8 +73,6 @@ async fn the_example_shows_what_the_manuals_pictures_need() {
     let staff = Browser::start("en").await;
     staff.open(&visitor.url("/sign-in")).await;
     staff.sign_in(OWNER).await;
-    let mary = visitor.sign_in(MARY, EXAMPLE_PASSWORD).await.get("/api/me").await.expect(200);
-    let mary = mary["id"].as_str().unwrap();
     eventually("Mary is locked out", async || {
         visitor.try_sign_in(MARY, "not the password of Mary").await;
         let status = owner.get(&format!("/api/users/{mary}/sign-in-status")).await.expect(200);
