@@ -39,6 +39,8 @@ fixedUser: true
 
 # Lets pods of this cluster sign in without a secret: docs/integrate/workload-identity.md. The identity service gets a
 # token with which it reads the cluster's public keys. That needs no role of its own.
+# If your own policies limit egress, let the identity and doctor pods reach the API server. With `use_https_proxy`, add
+# kubernetes.default.svc to NO_PROXY.
 workloadIdentity:
   enabled: false
 
