@@ -3,6 +3,7 @@
 mod apply;
 mod change_feed;
 mod example;
+mod grpc;
 mod limits;
 mod links;
 mod personal_data;

@@ -15,13 +15,13 @@ fn descriptors() -> DescriptorPool {
 }
 
 /// Returns the comment above an element of a proto file.
-fn comment(file: &FileDescriptor, path: &[i32]) -> String {
+pub(super) fn comment(file: &FileDescriptor, path: &[i32]) -> String {
     let source = file.file_descriptor_proto().source_code_info.as_ref().expect("comments");
     let location = source.location.iter().find(|it| it.path == path).expect("the element");
     location.leading_comments().to_owned()
 }
 
-fn one_line(text: &str) -> String {
+pub(super) fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ").replace('|', "\\|")
 }
 

@@ -1,0 +1,116 @@
+//! The gRPC reference, which is generated from the comments in the protos.
+
+use std::{collections::BTreeSet, fmt::Write as _, sync::LazyLock};
+
+use api::descriptors::{POOL, own_message};
+use prost_reflect::{FileDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor};
+use regex::Regex;
+use testkit::docs::assert_generated;
+
+use super::{
+    GENERATED,
+    reference::{comment, one_line},
+};
+
+/// The sentence that reserves an RPC, or a whole service, for a part of Usher.
+static OWN_CALLER: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new("Only (the [a-z]+ service|that service|Usher's own services|the gateway) (may call|calls) it").unwrap()
+});
+
+/// The sentence that names a scope without an alternative.
+static ONLY_SCOPE: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"Needs the scope `([^`]+)`(\.|, which)").unwrap());
+
+#[test]
+fn the_grpc_reference_is_current() {
+    let mut services: Vec<_> =
+        POOL.services().filter(|it| it.package_name().starts_with("usher.")).collect();
+    services.sort_by(|a, b| a.full_name().cmp(b.full_name()));
+    let mut contents = String::new();
+    let mut platform = String::new();
+    let mut internal = String::new();
+    for service in &services {
+        let name = service.name();
+        let about = markdown(&service.parent_file(), service.path());
+        let (reserved, open): (Vec<_>, Vec<_>) = service.methods().partition(is_internal);
+        if !open.is_empty() {
+            let anchor = name.to_lowercase();
+            writeln!(contents, "| [{name}](#{anchor}) | `{}` |", service.package_name()).unwrap();
+            platform.push_str(&section(name, service, &about, &open));
+        }
+        if !reserved.is_empty() {
+            let about = if open.is_empty() { about.as_str() } else { "Its other RPCs are above." };
+            internal.push_str(&section(&format!("{name} (internal)"), service, about, &reserved));
+        }
+    }
+    for name in ["ListPermittedOrganisations", "OnboardOrganisation", "RetryDeliveries"] {
+        assert!(platform.contains(&format!("#### {name}\n")), "{name} is for platform services");
+    }
+    for name in ["GetClient", "ClaimDelivery", "GetInvitationMail", "CreateGroup", "PurgeAccount"] {
+        assert!(internal.contains(&format!("#### {name}\n")), "{name} is internal");
+    }
+    let page = format!(
+        "# gRPC reference\n\n{GENERATED}\n\n\
+         [Call the API](../integrate/api.md) explains tokens, errors, retries and pagination. The name of a message \
+         links to its proto file, where comments describe the fields. [Internal RPCs](#internal-rpcs) come last.\n\n\
+         The identity, organisation and notification services each serve the package of their name. They also serve \
+         their part of `usher.operations.v1`, `grpc.health.v1`, and reflection (`v1` and `v1alpha`).\n\n\
+         ## RPCs for platform services\n\n\
+         | Service | Package |\n|---|---|\n{contents}{platform}\n\
+         ## Internal RPCs\n\n\
+         Usher's own processes call each other with these RPCs. Your services do not need them.\n{internal}"
+    );
+    assert_generated("reference/grpc.md", &page);
+}
+
+/// Returns true if the comments name a part of Usher as the only caller, or a scope that only Usher needs.
+fn is_internal(rpc: &MethodDescriptor) -> bool {
+    let file = rpc.parent_file();
+    let comments = [comment(&file, rpc.parent_service().path()), comment(&file, rpc.path())];
+    let text = one_line(&comments.concat());
+    OWN_CALLER.is_match(&text) || ONLY_SCOPE.captures(&text).is_some_and(|it| is_own_scope(&it[1]))
+}
+
+/// Returns true for the mailer's scopes, and for those that no service account can be given.
+fn is_own_scope(scope: &str) -> bool {
+    matches!(scope.split_once('.'), Some(("deliveries", "write") | (_, "mail")))
+        || !kernel::SCOPES.contains(&scope)
+}
+
+fn section(
+    title: &str,
+    service: &ServiceDescriptor,
+    about: &str,
+    rpcs: &[MethodDescriptor],
+) -> String {
+    let file = service.parent_file();
+    let mut text = format!("\n### {title}\n\n{}\n\n{about}\n", link(service.full_name(), &file));
+    for rpc in rpcs {
+        let name = rpc.name();
+        let about = markdown(&file, rpc.path());
+        assert!(!about.is_empty(), "{name} has no comment");
+        let request = message(&rpc.input(), rpc.is_client_streaming());
+        let response = message(&rpc.output(), rpc.is_server_streaming());
+        writeln!(text, "\n#### {name}\n\n{about}\n\nTakes {request}. Returns {response}.").unwrap();
+    }
+    text
+}
+
+/// Links to a message, and to the messages in its fields, which other files may define.
+fn message(descriptor: &MessageDescriptor, is_stream: bool) -> String {
+    let parts = descriptor.fields().filter_map(|it| own_message(&it));
+    let parts: BTreeSet<_> = parts.map(|it| link(it.name(), &it.parent_file())).collect();
+    let stream = if is_stream { "a stream of " } else { "" };
+    let with = if parts.is_empty() { "" } else { " with " };
+    let whole = link(descriptor.name(), &descriptor.parent_file());
+    format!("{stream}{whole}{with}{}", Vec::from_iter(parts).join(", "))
+}
+
+fn link(name: &str, file: &FileDescriptor) -> String {
+    format!("[`{name}`](../../proto/{})", file.name())
+}
+
+/// Returns a comment with its paragraphs and lists.
+fn markdown(file: &FileDescriptor, path: &[i32]) -> String {
+    comment(file, path).replace("\n ", "\n").trim().to_owned()
+}
