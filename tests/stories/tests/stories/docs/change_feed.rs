@@ -14,7 +14,7 @@ fn first_block(page: &str) -> String {
 async fn catch_up(folder: &Path, reader: &Client, top: &str, expected: &[&str]) {
     testkit::eventually(&format!("the copy is {expected:?}"), async || {
         let mut python = Command::new("python3");
-        python.args(["-c", &first_block("docs/integrate/change-feed.md")]).current_dir(folder);
+        python.arg(super::root().join("deploy/examples/change-feed/follow.py")).current_dir(folder);
         python.env("USHER_API", reader.url("/api")).env("USHER_TOKEN", reader.token());
         let ran = python.env("ORGANISATION", top).env("no_proxy", "*").output().await.unwrap();
         assert_eq!(ran.status.success(), !expected.is_empty(), "{ran:?}");

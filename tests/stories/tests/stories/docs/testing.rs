@@ -4,17 +4,15 @@ use std::{env, fs};
 
 use tokio::process::Command;
 
-use super::{code_blocks, read};
+use super::root;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs Python, pytest: cargo xtask test"]
 async fn the_pytest_example_passes() {
     let folder = tempfile::tempdir().unwrap();
-    // Each file begins with its name, as a comment.
-    for (_, text) in code_blocks(&read("docs/integrate/testing.md")) {
-        if let Some(name) = text.lines().next().and_then(|line| line.strip_prefix("# ")) {
-            fs::write(folder.path().join(name), &text).unwrap();
-        }
+    for name in ["fixtures.toml", "conftest.py", "test_invitations.py"] {
+        let example = root().join("deploy/examples/pytest").join(name);
+        fs::copy(example, folder.path().join(name)).unwrap();
     }
     let mut path = vec![stories::binary().parent().unwrap().to_owned()];
     path.extend(env::split_paths(&env::var_os("PATH").unwrap()));
