@@ -6,6 +6,9 @@ use super::MigrationError;
 use crate::{Connection, Database};
 
 /// Fails while a service of 0.2.0 or earlier is connected to the database. Only PostgreSQL can tell.
+///
+/// Those releases take every imported address for verified. They also ignore newer request fields, such as `etag`,
+/// `request_id`, `validate_only` and `recursive`. A gateway has no database connection, so an old one goes unseen.
 pub async fn require_none_older(database: &Database) -> Result<(), MigrationError> {
     let Some(name) = find_connected(database.write(), "").await? else { return Ok(()) };
     Err(MigrationError::Refused(format!(
@@ -14,6 +17,25 @@ pub async fn require_none_older(database: &Database) -> Result<(), MigrationErro
 }
 
 /// Returns true while a service of 0.3.0 or earlier, which has no event log, is connected to the database.
+///
+/// Meanwhile, these are refused with `UPGRADE_IN_PROGRESS`, because 0.3.0 would mishandle them:
+///
+/// - Access reviews, phone requests, and the deletion of a root.
+/// - Draft directories, a 101st directory, and moves that disable group mappings.
+/// - Platform applications, `organisations_claim`, workload bindings, and client IDs that are not UUIDs.
+/// - In `usher apply`, `protected` and the rotation of a webhook secret by `secret_version`.
+///
+/// Archives, restores, moves and role deletions then lock all tenants. If 0.3.0 starts during one, it answers
+/// `UNAVAILABLE`.
+///
+/// The check does not change what the old processes do themselves:
+///
+/// - They accept a removed key until they restart.
+/// - Their lost events cannot be fetched again, and they do not prune the event log.
+/// - They send each email once, but ignore the send rate, and do not extend the links of waiting invitations.
+/// - They let tenants set callbacks of platform applications. Newer releases do not send those.
+/// - An old gateway hides the import notice `quoted_rows`. It can also refuse a newer gateway's invitation form, until
+///   the inviter chooses the application again.
 pub async fn has_process_without_log(database: &Database) -> Result<bool, DbErr> {
     sees_process_without_log(database.write()).await
 }
@@ -52,6 +74,8 @@ async fn find_connected(connection: &Connection, version: &str) -> Result<Option
 }
 
 /// Makes 0.2.0 refuse to start on these tables, from now on. Later releases are unaffected.
+///
+/// 0.1.0 still starts, and would take the unverified addresses of imported people for verified.
 pub async fn lock_out_older(database: &Database) -> Result<(), DbErr> {
     // Not the newest format: every release from format 3 on knows imported people.
     let update = "UPDATE formats SET oldest_reader = 3 WHERE format = 3";
