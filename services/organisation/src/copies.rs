@@ -5,6 +5,7 @@
 //!
 //! An original that is missing or older than its copy is a [conflict](crate::entity::repair::confirm_conflict): the identity
 //! service may be on an outdated database by mistake. Until it is confirmed, it can only suspend an account.
+//! It is confirmed after a day, or by `usher after-restore`.
 
 pub(crate) mod deleted_directories;
 pub(crate) mod directories;

@@ -20,9 +20,15 @@ pub struct AfterRestoreOptions {
     dry_run: bool,
     /// Unfiltered output of `usher audit export` from before the restore. The erasures, suspensions, removals and
     /// revocations that the backup lacks are repeated. The command exits with 1 if changes are left to you.
+    /// A last owner is suspended instead of erased. So is a member whose roles were all replaced, unless it was a
+    /// promotion among built-in roles. A person who is only invited in the backup loses their invitations. Removals
+    /// from a group are repeated for up to 20 people in one record. Secrets, MFA factors, addresses, membership dates,
+    /// settings and moves are only listed. A dry run may not foresee a refusal. Another run keeps the grants and
+    /// passwords from after the restore.
     #[arg(long, value_name = "FILE", conflicts_with = "emails")]
     audit_export: Option<PathBuf>,
     /// Treat this as a new restore, even if the data show one in the last 24 hours.
+    /// Otherwise a repeated run ends all sessions again, but leaves newer emails and links alone.
     #[arg(long)]
     new: bool,
     /// Only release or drop the emails that an earlier run has held. The services may be running.
