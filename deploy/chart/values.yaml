@@ -12,6 +12,12 @@ image:
   pullSecrets: []
 
 # The Secret with the server URLs, passwords and keys. docs/setup/kubernetes.md has the command that creates it.
+# Optional entries are bus_ca, cache_ca, smtp_ca, otlp_ca, callback_proxy_url, sms_url, bounce_webhook, dkim_key and
+# provisioning_secret.
+# For PostgreSQL with a private CA, add database_ca, and append
+# `?sslmode=verify-full&sslrootcert=/run/authorities/database.crt` to database_url.
+# During a key rotation, old keys go into identity_earlier_keys, organisation_earlier_keys and
+# notification_earlier_keys.
 secret: usher
 # Entries that come from other Secrets, as in `database_url: { name: postgres-app, key: uri }`.
 # The trial reads only these, and names them as the settings, such as `secret_key`.
@@ -60,23 +66,31 @@ services:
   gateway:
     # Every Service takes annotations. Those of gateway and keycloak also take a `type`, such as LoadBalancer.
     service: { annotations: {} }
-  # Keycloak sync. docs/setup/kubernetes.md lists what it needs.
+  # Keycloak sync. It needs its `settings`, and the Secret's entries keycloak_secret (that of its service account),
+  # keycloak_client_secret and keycloak_callback_secret. `ingress` and `httpRoute` send /access to it.
   keycloak:
     enabled: false
   # The Job that runs `usher migrate`.
   migrate: {}
   # The Job that runs `usher apply`. Its `extraEnv` and `extraEnvFrom` give the file its variables and secrets.
+  # For example: `extraEnvFrom: [{ secretRef: { name: shop } }]`.
   apply: {}
 
 # A file that `usher apply` applies after each install and upgrade. Set one of these, and add the entry
 # `provisioning_secret` to the Secret.
+# Only the Job and the identity service get that secret. The Job retries for about ten minutes. If it has not succeeded
+# within Helm's `--timeout`, the release is marked as failed, and the services keep running. `helm rollback` neither
+# runs the Job nor undoes its changes.
+# The trial needs no such secret and has no Job. Its pod applies the file after each upgrade, and stops if that fails.
 apply:
   # The file's text, as from `--set-file apply.file=usher-apply.toml`.
+  # Helm does not treat it as a template.
   file: ""
   # An existing ConfigMap with the key `usher-apply.toml`, and any logos.
   configMap: ""
 
 # 0 stops a service, even with autoscaling.
+# Scale with this value: after `kubectl scale`, Helm would report a conflict.
 replicas: 2
 resources:
   requests: { cpu: 50m, memory: 64Mi }
@@ -134,6 +148,8 @@ networkPolicy:
   callers: []
 
 # Mutual TLS (mTLS) between the services, with certificates from cert-manager.
+# Your gRPC clients need a certificate from the same issuer. cert-manager writes only one CA into certificates, so to
+# change the issuer, switch this off and on, with brief downtime.
 tls:
   enabled: false
   issuer: { kind: Issuer, name: "" }
@@ -154,4 +170,5 @@ monitoring:
 # Runs everything in one pod with a volume, for evaluation. See values-trial.yaml.
 trial:
   enabled: false
+  # `helm uninstall` keeps the volume.
   storage: 1Gi

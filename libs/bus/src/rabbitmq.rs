@@ -39,6 +39,7 @@ const REPUBLISH_WAIT: Duration = Duration::from_secs(60);
 /// Time to connect to a RabbitMQ node, before the next one is tried.
 const NODE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The heartbeat interval in seconds. Both sides close a silent connection after two of them.
+/// `?heartbeat=SECONDS` in `bus_url` overrides it.
 const HEARTBEAT: u16 = 15;
 
 /// The size of a frame in bytes. lapin keeps buffers for 64 frames, which would be 8 MiB for each connection

@@ -1,4 +1,7 @@
 //! The connection to Redis. It is replaced when the server is gone, silent, or no longer the primary.
+//!
+//! Besides the commands for counters and marks, an ACL must allow `SELECT` for a database other than 0, `ROLE` with
+//! Sentinel, and `CLUSTER SLOTS` in a cluster. `INFO` and `CLUSTER INFO` only check the eviction policy and the shards.
 
 use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},

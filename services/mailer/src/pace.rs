@@ -8,6 +8,9 @@
 //! So the most urgent email of all mailers wins, and a dead mailer holds nothing up.
 //!
 //! All times are in microseconds.
+//!
+//! The pace stays 4% below `mail_rate`. With a full queue, the three classes get 72%, 18% and 10% of the turns. An SMS
+//! needs no turn. On RabbitMQ 3, codes overtake a flood of resets only below about 100 emails a second.
 
 pub(crate) mod shared;
 

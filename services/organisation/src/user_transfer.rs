@@ -1,4 +1,8 @@
 //! Organisations, roles and rights move into and out of Usher. This is for the operator, who has the database.
+//!
+//! The audit log gets `users.import` for each new or changed account, and a second run adds the records that a stopped
+//! one has left out. Memberships also appear in the change feed, and publish only its events. Each application's access
+//! webhook is called once, at the end.
 
 mod catalogue;
 mod copies;

@@ -168,6 +168,9 @@ enum Command {
     /// The command prints a plan and carries it out. It changes only the fields that the file names, and deletes
     /// nothing. With USHER_PROVISIONING_SECRET or USHER_PROVISIONING_SECRET_FILE it signs in as the provisioning
     /// account. Otherwise it needs the platform owner.
+    ///
+    /// With `--output json`, a successful run prints `resources`, each with `name`, `action`, `id`, `changes` (`field`,
+    /// `old`, `new`), `note` and `impact` (`gaining`, `losing`). Errors are always text.
     Apply {
         #[command(flatten)]
         options: client::Options,

@@ -1,4 +1,8 @@
 //! Checks the login at PostgreSQL, and explains permanent failures.
+//!
+//! The schema and the time limits go in the startup parameter `options`. RDS Proxy, which was not tried, is reported to
+//! refuse it, and such session state would pin each connection. `PgBouncer` works from 1.24 on, but the settings that
+//! Usher needs expose it to arbitrary SQL before 1.25.1 (with `auth_user`), and to hangs before 1.26.1.
 
 use std::io::ErrorKind;
 

@@ -1,6 +1,8 @@
 //! Chooses among profiles with one address, which Auth0 allows in different connections.
 //!
 //! They are never merged: anybody can sign up there with another person's address.
+//!
+//! A verified profile wins, then one with a password, then the first.
 
 use std::{
     collections::HashMap,

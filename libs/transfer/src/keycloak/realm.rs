@@ -1,4 +1,6 @@
 //! The roles, groups and organisations of a realm. They are held in memory, with the names of the members.
+//!
+//! That takes about 150 bytes for each membership. The memberships of a disabled organisation arrive suspended.
 
 use std::collections::{BTreeMap, HashMap, hash_map::Entry};
 

@@ -2,6 +2,8 @@
 //!
 //! Such a hash is stored in its standard spelling, after a prefix, until the first sign-in replaces it. The import
 //! and each sign-in read it with the same parser, so the bounds in [`formats`] hold for both.
+//!
+//! MD5, plain SHA, phpass, Drupal's hashes, SHA-crypt, yescrypt and Firebase's scrypt are unsupported.
 
 use std::num::NonZeroU32;
 

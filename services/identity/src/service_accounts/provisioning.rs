@@ -1,4 +1,8 @@
 //! The provisioning account, with which `usher apply` needs no person.
+//!
+//! It has no membership, and can call only the RPCs that a file needs. It deletes nothing, makes no platform owners,
+//! and changes a person's membership only through group mappings. Those need no approval, and can grant `approver`,
+//! which its invitations cannot. Its `actor_id` in the audit log is `00000000-0000-0000-0000-000000000100`.
 
 use kernel::{PROVISIONING_ID, PROVISIONING_NAME, Uuid};
 use secrecy::ExposeSecret as _;

@@ -6,6 +6,9 @@
 //! | an account with its address | joins that account, if its own address is verified and [`matching`] sees no conflict |
 //! | only an invitation to its address | creates an account, which takes the invitation over, if it is verified |
 //! | neither | creates an account |
+//!
+//! An update keeps a password or factor that the line lacks. An erased person is recognised by the name of the source
+//! and a keyed hash of the subject, which stay with their identifier.
 
 use std::collections::{HashMap, HashSet};
 

@@ -1,4 +1,8 @@
 //! The plan: what a file would change, or all its errors. Making it changes nothing.
+//!
+//! Some refusals of a new resource show only at its creation, such as a webhook host on a private network. Invitations
+//! come last, so none is sent before its policies are in place. To pass an `external_id` or a domain between resources,
+//! one run must free it, and the next one take it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -1,4 +1,6 @@
 //! Reads the values of a file: texts with variables, lists, times and secrets.
+//!
+//! Empty list items are left out. It is an error if that empties roles, domains, required fields or scopes.
 
 use std::{io::Read as _, path::Path};
 
