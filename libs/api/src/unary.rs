@@ -56,7 +56,7 @@ where
     Call(call_encoded(client, request.map(encode), PathAndQuery::from_static(path)), PhantomData)
 }
 
-/// Size of the response behind a REST call. Only the list of all directories can come near it.
+/// Internal: size of the response behind a REST call. Only the list of all directories can come near it.
 pub const MAX_RPC_RESPONSE_BYTES: usize = 64 << 20;
 
 /// Calls the unary RPC at a path with an encoded request, and returns the encoded response.

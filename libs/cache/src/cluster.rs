@@ -10,7 +10,7 @@ use tokio::task::JoinSet;
 
 use crate::{LOGIN_KEY, connection::open};
 
-/// Nodes of a Redis Cluster that a process remembers for a failover.
+/// Internal: nodes of a Redis Cluster that a process remembers for a failover.
 const MAX_NODES: usize = 9;
 
 /// The server that `cache_url` names.

@@ -28,7 +28,7 @@ const DNS_TTL: Duration = Duration::from_secs(20);
 const LOOKUP_INTERVAL: Duration = Duration::from_secs(1);
 /// How long an unreachable instance is tried last.
 const BACKOFF: Duration = Duration::from_secs(5);
-/// Time to connect to an instance of another service, before the next one is tried.
+/// Internal: time to connect to an instance of another service, before the next one is tried.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns the present addresses of a name.

@@ -25,7 +25,7 @@ use crate::{
 
 /// Size of an access token that the Rust client will verify.
 const MAX_TOKEN_BYTES: usize = 64 * 1024;
-/// Time for the identity service to send its signing keys to the Rust client.
+/// Internal: time for the identity service to send its signing keys to the Rust client.
 const KEY_FETCH_TIMEOUT: Duration = Duration::from_secs(3);
 /// The shortest time between two fetches for unknown keys, so that forged tokens cause little traffic.
 const FETCH_INTERVAL: TimeDelta = TimeDelta::seconds(1);

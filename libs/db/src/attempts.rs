@@ -58,7 +58,7 @@ pub struct FailedAttempt<'a> {
     pub why: &'a str,
 }
 
-/// Characters that are stored of the error of a consumer's failed attempt.
+/// Internal: characters that are stored of the error of a consumer's failed attempt.
 const MAX_ERROR_CHARS: usize = 500;
 
 /// Counts a failed attempt, in its own transaction. Returns the number of the attempt, from 1.

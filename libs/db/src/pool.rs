@@ -25,13 +25,13 @@ const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Time for PostgreSQL to respond before it counts as unavailable. A working server cancels the statement earlier.
 pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(12);
 const CLOSE_WAIT: Duration = Duration::from_secs(1);
-/// Lifetime of a connection to PostgreSQL. Its process on the server grows with time.
+/// Internal: lifetime of a connection to PostgreSQL. Its process on the server grows with time.
 const CONNECTION_LIFETIME: Duration = Duration::from_secs(30 * 60);
-/// Idle time after which a surplus connection to PostgreSQL is closed. A firewall might otherwise forget it.
+/// Internal: idle time after which a surplus connection to PostgreSQL is closed. A firewall might otherwise forget it.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 /// Idle time after which a connection is pinged before its next use. A load balancer may have closed it.
 const PING_AFTER: Duration = Duration::from_secs(5);
-/// Time for an idle connection to PostgreSQL to answer a ping, before it is replaced.
+/// Internal: time for an idle connection to PostgreSQL to answer a ping, before it is replaced.
 const PING_TIMEOUT: Duration = Duration::from_secs(1);
 /// The shortest time between two refused writes that retire connections. A server can be read-only for long.
 const REFUSAL_INTERVAL: Duration = Duration::from_secs(5);

@@ -5,7 +5,7 @@ use reqwest::{RequestBuilder, Response};
 use serde_json::Value;
 use url::Url;
 
-/// Size of a response from an SMS gateway or from the mail server's token endpoint.
+/// Internal: size of a response from an SMS gateway or from the mail server's token endpoint.
 const MAX_PROVIDER_RESPONSE_BYTES: usize = 65_536;
 
 /// Parses a URL that may receive credentials: `https://`, or `http://` on this machine.

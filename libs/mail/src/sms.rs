@@ -18,7 +18,7 @@ pub use provider::SmsProvider;
 const ABOUT_THE_ACCOUNT: [u16; 2] = [401, 402];
 /// The other client errors after which a retry may succeed.
 const TEMPORARY: [u16; 5] = [403, 408, 409, 425, 429];
-/// Time for an SMS gateway to answer a health check.
+/// Internal: time for an SMS gateway to answer a health check.
 const SMS_PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The destination of SMS.

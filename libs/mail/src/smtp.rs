@@ -50,7 +50,7 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(2 * 60);
 const ENVELOPE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 /// Time for the mail server to receive and confirm an email. The RFC asks for 3 and 10 minutes.
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(13 * 60);
-/// Idle time after which a connection to the mail server is closed.
+/// Internal: idle time after which a connection to the mail server is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 const QUIT_WAIT: Duration = Duration::from_secs(5);
 

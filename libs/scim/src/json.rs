@@ -10,10 +10,10 @@ pub const MAX_BODY_BYTES: usize = 4 << 20;
 /// Characters in the value of a SCIM attribute.
 pub const MAX_TEXT_CHARS: usize = 256;
 
-/// JSON objects in a SCIM request. Parsed, a body of tiny objects takes a hundred times its size.
+/// Internal: JSON objects in a SCIM request. Parsed, a body of tiny objects takes a hundred times its size.
 const MAX_OBJECTS: usize = 50_000;
 
-/// Array elements and object members in a SCIM request.
+/// Internal: array elements and object members in a SCIM request.
 const MAX_ELEMENTS: usize = 250_000;
 
 pub(crate) type Object = Map<String, Value>;

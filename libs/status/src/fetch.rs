@@ -14,7 +14,7 @@ use crate::Metrics;
 
 /// Time that the status waits for a DNS lookup, or for the metrics of one process.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(3);
-/// Metrics of one process that the status reads. Usher's own are less than a third of this.
+/// Internal: metrics of one process that the status reads. Usher's own are less than a third of this.
 const MAX_METRICS_BYTES: usize = 32 << 20;
 
 /// The result of scraping all targets once.

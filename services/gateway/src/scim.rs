@@ -24,10 +24,10 @@ use crate::http::{bearer, clients::Gateway, problem::Problem};
 
 const BASE_PATH: &str = "/scim/v2";
 
-/// Size of a SCIM body that is read before its token is checked.
+/// Internal: size of a SCIM body that is read before its token is checked.
 const MAX_UNCHECKED_BYTES: usize = 64 << 10;
 
-/// Size of a SCIM response.
+/// Internal: size of a SCIM response.
 const MAX_RESPONSE_BYTES: usize = 32 << 20;
 
 /// The seconds that a client should wait while the identity service is unavailable.

@@ -10,7 +10,7 @@ use service::{Auth, deadline};
 
 use crate::Identity;
 
-/// Time to read the name of the platform, or the URL of an application, for a code or an authenticator app.
+/// Internal: time to read the name of the platform, or the URL of an application, for a code or an authenticator app.
 const APPEARANCE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Returns the name of the platform, and the URL of an application if one is named. Both are empty if the

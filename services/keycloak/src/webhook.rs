@@ -20,9 +20,9 @@ use crate::{Service, reconcile::Reconciler};
 
 /// Time for the Keycloak service to apply one access webhook. It responds before Usher stops waiting.
 const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(25);
-/// Time for a whole request to the Keycloak service, including its body.
+/// Internal: time for a whole request to the Keycloak service, including its body.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
-/// Body of a request to the Keycloak service.
+/// Internal: body of a request to the Keycloak service.
 const MAX_BODY_BYTES: usize = 4096;
 
 pub(crate) fn routes(service: Arc<Service>) -> Router {

@@ -20,8 +20,8 @@ use crate::{class::Flow, pace::Outcome};
 use scheduler::Scheduler;
 pub(crate) use waiting::Capacity;
 
-/// Time for which a mailer holds a message that waits for its turn. Then the message is deferred, which keeps it within
-/// the broker's consumer timeout and uses no retry step.
+/// Internal: time for which a mailer holds a message that waits for its turn. Then the message is deferred, which keeps
+/// it within the broker's consumer timeout and uses no retry step.
 const TURN_TIMEOUT: Duration = Duration::from_secs(180);
 /// Time for which a mailer holds a redelivered message. It is short, because each crash of the mailer meanwhile adds to
 /// the message's delivery count. Deferring the message resets that count.

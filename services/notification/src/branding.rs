@@ -40,7 +40,7 @@ pub(crate) struct BrandingCache(moka::future::Cache<Uuid, Branding>);
 
 const CACHE_TTL: Duration = Duration::from_secs(5);
 const CACHE_CAPACITY: u64 = 200;
-/// Time to read an organisation's branding for an email. After it, the email gets Usher's own.
+/// Internal: time to read an organisation's branding for an email. After it, the email gets Usher's own.
 const BRANDING_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl BrandingCache {

@@ -23,7 +23,7 @@ use crate::{FailureReason, Message, PublishError, QueueDepth};
 
 /// The longest routing key or queue name that AMQP allows, in bytes.
 const SHORT_STRING_BYTES: usize = 255;
-/// Characters of the error text of a dead letter in RabbitMQ.
+/// Internal: characters of the error text of a dead letter in RabbitMQ.
 const MAX_ERROR_CHARS: usize = 500;
 
 /// Publishes messages over a connection of its own.

@@ -14,7 +14,7 @@ use crate::{Database, DatabaseUrl, Engine, reported};
 
 /// Time for which a migration waits for a lock before it retries. Meanwhile, all later statements wait behind it.
 const LOCK_TIMEOUT: Duration = Duration::from_secs(2);
-/// Attempts of a migration that does not get its locks.
+/// Internal: attempts of a migration that does not get its locks.
 const MAX_ATTEMPTS: u32 = 100;
 /// Time for which a migration waits for another one of the same service.
 const OTHER_MIGRATION_TIMEOUT: Duration = Duration::from_secs(3_600);

@@ -7,7 +7,7 @@ use crate::{fold, is_cjk_name, visible};
 
 /// Words of a name or a query that a search considers.
 const MAX_WORDS: usize = 32;
-/// Spellings and parts of words by which a search finds one name.
+/// Internal: spellings and parts of words by which a search finds one name.
 const MAX_SPELLINGS: usize = 96;
 /// Size of the part of each word that a search considers.
 const MAX_WORD_BYTES: usize = 64;

@@ -43,9 +43,9 @@ struct Inner {
 const FETCH_INTERVAL: Duration = Duration::from_secs(1);
 /// The time between two fetches in the background, which notice that a key was removed.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
-/// Time for the identity service to send its key set to another service.
+/// Internal: time for the identity service to send its key set to another service.
 const KEY_FETCH_TIMEOUT: Duration = Duration::from_secs(3);
-/// Size of an access token that Usher will verify. Its own have about 700 bytes.
+/// Internal: size of an access token that Usher will verify. Its own have about 700 bytes.
 const MAX_TOKEN_BYTES: usize = 4_096;
 /// Clock skew between instances that is tolerated at the start of an access token's lifetime.
 const MAX_CLOCK_SKEW: kernel::Duration = kernel::Duration::seconds(5);

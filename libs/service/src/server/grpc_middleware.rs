@@ -50,7 +50,7 @@ pub(crate) struct GrpcMiddleware {
     pub backoff_until: Mutex<Option<Instant>>,
 }
 
-/// Time for the identity service to check a session while Redis is unavailable.
+/// Internal: time for the identity service to check a session while Redis is unavailable.
 const SESSION_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 /// The backoff after a session check has failed. Otherwise every call would wait for the identity service.
 const SESSION_CHECK_BACKOFF: Duration = Duration::from_secs(5);

@@ -116,10 +116,10 @@ pub struct Consumer {
     pub(crate) is_urgent: Option<IsUrgent>,
 }
 
-/// Time for a consumer to handle one message. It outlasts a database failover, because an unrecorded effect is
-/// repeated. It is well below the half hour after which the broker closes the channel.
+/// Internal: time for a consumer to handle one message. It outlasts a database failover, because an unrecorded effect
+/// is repeated. It is well below the half hour after which the broker closes the channel.
 pub(crate) const HANDLER_TIMEOUT: Duration = Duration::from_secs(300);
-/// Time for a consumer to handle one message if it waits for an external server.
+/// Internal: time for a consumer to handle one message if it waits for an external server.
 pub(crate) const LONG_HANDLER_TIMEOUT: Duration = Duration::from_secs(25 * 60);
 
 impl Consumer {

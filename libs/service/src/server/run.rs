@@ -44,7 +44,8 @@ const GRPC_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const DATABASE_CLOSE_WAIT: Duration = Duration::from_millis(500);
 /// Lifetime of a gRPC connection. The client then finishes its calls there, and reconnects.
 const CONNECTION_LIFETIME: Duration = Duration::from_secs(1_800);
-/// Retention of the records by which consumers deduplicate events and count attempts. It exceeds any retry backoff.
+/// Internal: retention of the records by which consumers deduplicate events and count attempts. It exceeds any retry
+/// backoff.
 const INBOX_RETENTION: kernel::Duration = kernel::Duration::days(7);
 const _: () = assert!(EVENT_LOG_RETENTION.num_days() < INBOX_RETENTION.num_days());
 

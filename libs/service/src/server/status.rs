@@ -26,10 +26,10 @@ pub fn refusal(
     Status::with_error_details(code, message, details)
 }
 
-/// Size of the field violations in one error. They are sent in a header, where Base64 makes them a third longer. All
-/// headers of a response have at most 16 KiB together.
+/// Internal: size of the field violations in one error. They are sent in a header, where Base64 makes them a third
+/// longer. All headers of a response have at most 16 KiB together.
 const MAX_VIOLATION_BYTES: usize = 7 * 1024;
-/// Size of the message of a validation error. In a header, each byte can take three.
+/// Internal: size of the message of a validation error. In a header, each byte can take three.
 const MAX_MESSAGE_BYTES: usize = 1_000;
 
 /// The reason of an `INVALID_ARGUMENT` that has no more specific one. All services give it in the domain `usher`.

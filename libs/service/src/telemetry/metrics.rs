@@ -9,7 +9,7 @@ use opentelemetry_sdk::metrics::{Instrument, Stream};
 
 use crate::telemetry::label;
 
-/// Series of `usher_scim_requests_total` in one process: five for each directory, with room for deleted ones.
+/// Internal: series of `usher_scim_requests_total` in one process: five for each directory, with room for deleted ones.
 const MAX_SCIM_SERIES: usize = 55_000;
 
 /// Raises the SDK's limit of 2,000 series, beyond which SCIM requests would lose their label `directory`.

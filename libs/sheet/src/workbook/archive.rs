@@ -12,7 +12,7 @@ use crate::{Cancellation, SheetError};
 
 /// Files in the ZIP archive of an imported workbook.
 const MAX_PARTS: usize = 10_000;
-/// Estimated memory for the styles, shared strings and other tables of an imported workbook.
+/// Internal: estimated memory for the styles, shared strings and other tables of an imported workbook.
 const MAX_TABLE_BYTES: usize = 96 * 1_024 * 1_024;
 /// The largest read. It unpacks to at most 1 MB, so a cancellation takes effect soon.
 const READ_CHUNK_BYTES: usize = 1_024;

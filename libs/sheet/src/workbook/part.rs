@@ -8,12 +8,13 @@ use std::io::{BufReader, Read};
 
 use quick_xml::{Reader, events::Event};
 
-/// Size of one XML tag, text, cell or table entry of an imported workbook, and of all open tags together. A cell of
-/// Excel has at most 32,767 characters.
+/// Internal: size of one XML tag, text, cell or table entry of an imported workbook, and of all open tags together. A
+/// cell of Excel has at most 32,767 characters.
 const MAX_ITEM_BYTES: usize = 1_024 * 1_024;
-/// Relationships in one part of an imported workbook. Calamine reads those that lead to other parts, and no hyperlinks.
+/// Internal: relationships in one part of an imported workbook. Calamine reads those that lead to other parts, and no
+/// hyperlinks.
 const MAX_RELATIONSHIPS: usize = 10_000;
-/// Size of the XML tag of a relationship in an imported workbook.
+/// Internal: size of the XML tag of a relationship in an imported workbook.
 const MAX_RELATIONSHIP_BYTES: usize = 1_024;
 
 /// The reason why calamine must not read a part.

@@ -44,7 +44,7 @@ use tonic::Status;
 
 use super::token_calls::{IntrospectionCall, UserInfoCall};
 
-/// Time that a page waits for an optional part, such as its branding or navbar.
+/// Internal: time that a page waits for an optional part, such as its branding or navbar.
 pub(crate) const OPTIONAL_CALL_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The state that most handlers share: clients for the other services, and a few settings.

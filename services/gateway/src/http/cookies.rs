@@ -11,15 +11,15 @@ use kernel::Duration;
 
 use super::clients::Gateway;
 
-/// Lifetime of the session cookie.
+/// Internal: lifetime of the session cookie.
 pub(crate) const SESSION_COOKIE_LIFETIME: Duration = Duration::days(90);
 /// Lifetime of the cookie that marks a known device.
 pub(crate) const DEVICE_COOKIE_LIFETIME: Duration = Duration::days(180);
-/// Lifetime of the cookie of an MFA challenge.
+/// Internal: lifetime of the cookie of an MFA challenge.
 pub(crate) const CHALLENGE_COOKIE_LIFETIME: Duration = Duration::minutes(30);
-/// Lifetime of the cookie of a browser that is remembered for MFA.
+/// Internal: lifetime of the cookie of a browser that is remembered for MFA.
 pub(crate) const REMEMBERED_COOKIE_LIFETIME: Duration = Duration::days(30);
-/// Lifetime of the cookie that ties an SSO sign-in to its browser.
+/// Internal: lifetime of the cookie that ties an SSO sign-in to its browser.
 pub(crate) const SSO_COOKIE_LIFETIME: Duration = Duration::minutes(15);
 /// Lifetime of the cookie that ties a password reset or sign-up link to its browser.
 pub(crate) const LINK_COOKIE_LIFETIME: Duration = Duration::hours(1);

@@ -25,7 +25,7 @@ use crate::{
 };
 
 const PROBE_INTERVAL: Duration = Duration::from_secs(30);
-/// Directories whose health one process checks every 30 seconds.
+/// Internal: directories whose health one process checks every 30 seconds.
 const MAX_PROBES: usize = 100;
 /// Invalid tokens in a row from an SSO provider, above which it fails its health check.
 const MAX_INVALID_TOKENS: u8 = 2;

@@ -8,7 +8,7 @@ use sea_orm::{
 
 use super::client_session;
 
-/// Retention of an ended session.
+/// Internal: retention of an ended session.
 const ENDED_SESSION_RETENTION: Duration = Duration::days(1);
 
 /// The generation of the refresh token that a browser keeps in a cookie. It never changes, because two tabs

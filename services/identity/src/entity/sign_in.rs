@@ -7,7 +7,7 @@ use sea_orm::{
     sea_query::{Expr, OnConflict},
 };
 
-/// Entries in an account's sign-in history in two hours, above which it is cut to the newest thousand.
+/// Internal: entries in an account's sign-in history in two hours, above which it is cut to the newest thousand.
 const MAX_RECENT_ENTRIES: i64 = 100;
 const KEPT_ENTRIES: u64 = 1_000;
 

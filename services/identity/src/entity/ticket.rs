@@ -22,7 +22,7 @@ const SIGN_UP_LINK_LIFETIME: Duration = Duration::hours(48);
 /// Lifetime of a link that confirms a proposed name.
 const NAME_LINK_LIFETIME: Duration = Duration::days(7);
 
-/// Retention of an expired link or code. Until then, the link says that it has expired.
+/// Internal: retention of an expired link or code. Until then, the link says that it has expired.
 const EXPIRED_LINK_RETENTION: Duration = Duration::days(7);
 
 /// A single-use ticket: an emailed link, a code, a notice, an MFA challenge or a pending SSO sign-in.

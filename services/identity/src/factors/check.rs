@@ -8,7 +8,7 @@ use crate::{
     sign_in::metrics::locked_accounts,
 };
 
-/// Authenticator apps whose secrets `usher doctor` tries to decrypt, the oldest first.
+/// Internal: authenticator apps whose secrets `usher doctor` tries to decrypt, the oldest first.
 const MAX_CHECKED_APPS: u64 = 1_000;
 
 /// The obstacles to MFA.

@@ -19,7 +19,7 @@ use crate::{
     matching::{Candidates, Keys},
 };
 
-/// Directories that one process searches for twins in an hour.
+/// Internal: directories that one process searches for twins in an hour.
 const MAX_SEARCHED: u64 = 100;
 /// The time after which a search is repeated, so that its open conflicts do not expire.
 const RENEWAL: Duration = Duration::days(30);

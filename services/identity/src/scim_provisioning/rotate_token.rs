@@ -21,7 +21,7 @@ use crate::{
 /// Time for which a replaced SCIM token can stay valid.
 const MAX_SCIM_TOKEN_OVERLAP: Duration = Duration::days(30);
 const DEFAULT_OVERLAP: Duration = Duration::hours(24);
-/// Revoked SCIM tokens of a directory that a rotation keeps, to notice a provider that still sends one.
+/// Internal: revoked SCIM tokens of a directory that a rotation keeps, to notice a provider that still sends one.
 const MAX_REVOKED_SCIM_TOKENS: u64 = 4;
 
 /// Issues a SCIM token for a directory. The previous one works until the overlap ends, and an older one stops at once.

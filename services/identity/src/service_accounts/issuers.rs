@@ -22,7 +22,7 @@ use crate::{Identity, NAME};
 const ISSUER_TIMEOUT: Duration = Duration::from_secs(4);
 /// Time for which the keys of a workload issuer stay in use while it is unavailable.
 const ISSUER_KEYS_LIFETIME: kernel::Duration = kernel::Duration::hours(1);
-/// Time between two requests of one process for the keys of a workload issuer.
+/// Internal: time between two requests of one process for the keys of a workload issuer.
 const MIN_ISSUER_INTERVAL: kernel::Duration = kernel::Duration::seconds(10);
 
 /// One entry of the setting `workload_issuers`.

@@ -9,7 +9,7 @@ use kernel::{Uuid, first_id, sha256};
 
 use crate::entity::sign_in;
 
-/// Entries of the sign-in history that wait in one process to be written. Failures may fill half of them.
+/// Internal: entries of the sign-in history that wait in one process to be written. Failures may fill half of them.
 const MAX_BUFFERED_ENTRIES: usize = 20_000;
 
 /// The seconds in which equal attempts share an entry.

@@ -35,14 +35,14 @@ use crate::{
 
 /// The most accounts that are looked at or removed in one step.
 const BATCH: usize = 500;
-/// Emails about unused accounts that the hourly job queues at a time. Password resets share their queue, and overtake
-/// only those that fit into a mailer ([`service::max_waiting_mails`]).
+/// Internal: emails about unused accounts that the hourly job queues at a time. Password resets share their queue, and
+/// overtake only those that fit into a mailer ([`service::max_waiting_mails`]).
 const MAX_UNSENT_EXPIRY_EMAILS: u64 = 200;
 /// Time after an invitation before its unused account can be removed. The account exists before the invitation.
 const MIN_UNUSED_AGE: Duration = Duration::hours(1);
 /// Time that an unused account stays after the email about its expired invitation. The mailer retries for most of it.
 const EXPIRY_EMAIL_TIMEOUT: Duration = Duration::days(1);
-/// Retention of an unused account whose expiry email has no known outcome.
+/// Internal: retention of an unused account whose expiry email has no known outcome.
 const UNUSED_ACCOUNT_RETENTION: Duration = Duration::days(7);
 
 /// The accounts of one run.

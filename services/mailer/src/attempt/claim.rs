@@ -24,7 +24,7 @@ const EXTEND_INTERVAL: Duration = Duration::from_secs(20);
 /// as long as the message may be held. Nobody else gets the message meanwhile, so nobody takes over a claim that
 /// has lapsed.
 const RECORD_BACKOFF: [Duration; 2] = [Duration::from_millis(100), Duration::from_secs(3)];
-/// Time for one RPC of the mailer that records an attempt, extends a claim or renews a token.
+/// Internal: time for one RPC of the mailer that records an attempt, extends a claim or renews a token.
 const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Extends the claim while the email is being sent. Returns only when the claim is lost, for example because

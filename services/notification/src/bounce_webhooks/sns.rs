@@ -15,7 +15,7 @@ use url::Url;
 
 use crate::error::Error::{self, WebhookUnauthenticated};
 
-/// Time for which a signing certificate of Amazon SNS is cached.
+/// Internal: time for which a signing certificate of Amazon SNS is cached.
 const SNS_CERTIFICATE_LIFETIME: Duration = Duration::from_secs(60 * 60);
 const CACHED_CERTIFICATES: u64 = 16;
 

@@ -13,9 +13,9 @@ use crate::domain::bounce::{Kind, Report, parse_feedback, parse_status};
 
 /// Size of a bounce or complaint report.
 pub(super) const MAX_REPORT_BYTES: usize = 1_048_576;
-/// MIME parts that are read from a bounce report. A report has three.
+/// Internal: MIME parts that are read from a bounce report. A report has three.
 const MAX_REPORT_PARTS: usize = 10;
-/// Size of a header field in a bounce report. Parsing its parameters takes quadratic time.
+/// Internal: size of a header field in a bounce report. Parsing its parameters takes quadratic time.
 const MAX_FIELD_BYTES: usize = 4_096;
 
 /// Parses a report. Returns `None` if the email is not a report, or has neither a `Message-ID` nor a [`ReturnTag`].

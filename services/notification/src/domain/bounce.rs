@@ -47,7 +47,7 @@ pub(crate) enum Verdict {
     Complained,
 }
 
-/// Groups of status fields that are read from a bounce report. A report about Usher's email has two.
+/// Internal: groups of status fields that are read from a bounce report. A report about Usher's email has two.
 const MAX_STATUS_GROUPS: usize = 20;
 /// The fields that are read.
 const FIELDS: [&str; 6] = [

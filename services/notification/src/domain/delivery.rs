@@ -4,7 +4,7 @@ use kernel::{Duration, Fields, Malformed, Uuid, parse_id};
 
 use super::status::EnhancedStatus;
 
-/// Lifetime of a mailer's claim on a delivery, unless it is extended. It is short, because after a crash the
+/// Internal: lifetime of a mailer's claim on a delivery, unless it is extended. It is short, because after a crash the
 /// email waits until the claim expires.
 pub(crate) const CLAIM_LIFETIME: Duration = Duration::minutes(1);
 
@@ -28,7 +28,7 @@ pub(crate) const MAX_CRASHES: i32 = 20;
 /// Times that one email can be sent, including resends.
 pub(crate) const MAX_GENERATIONS: i32 = 20;
 
-/// Stored characters of a mail server's reply or of a dead letter's error.
+/// Internal: stored characters of a mail server's reply or of a dead letter's error.
 const MAX_REPLY_CHARS: usize = 500;
 
 /// The topic of an email: an invitation, an access request or a user. Exactly one field is set.

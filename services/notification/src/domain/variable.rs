@@ -55,7 +55,7 @@ pub(crate) enum Value {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Variables(pub(crate) BTreeMap<&'static str, Value>);
 
-/// Template variables of one email.
+/// Internal: template variables of one email.
 const MAX_VARIABLES: usize = 32;
 /// Characters in the value of a template variable.
 const MAX_VALUE_CHARS: usize = 2_000;

@@ -19,7 +19,7 @@ use crate::{
     error::Error,
 };
 
-/// Emails in one `BatchRenderMails` call. Each can have half a megabyte, and a gRPC client takes four.
+/// Internal: emails in one `BatchRenderMails` call. Each can have half a megabyte, and a gRPC client takes four.
 const MAX_MAILS: usize = 6;
 
 /// Fills the template that applies, and returns the email with its sender.

@@ -13,7 +13,7 @@ use crate::{
     error::Error,
 };
 
-/// People and open applications whose sign-ins are checked after an archive; with more, all sign-ins are.
+/// Internal: people and open applications whose sign-ins are checked after an archive; with more, all sign-ins are.
 const MAX_ACCESS_HOLDERS: u64 = 50_000;
 
 /// Returns the people and the open applications whose sign-ins depend on an organisation, or on one below it.

@@ -16,7 +16,7 @@ use crate::{
     error::Error,
 };
 
-/// Sign-ins in one check for lost application access.
+/// Internal: sign-ins in one check for lost application access.
 const MAX_SIGN_INS: usize = 500;
 
 struct SignIn {

@@ -1,7 +1,7 @@
 use kernel::{Duration, Time};
 use sea_orm::entity::prelude::*;
 
-/// Retention of a removed application whose last access webhook is neither delivered nor dead-lettered.
+/// Internal: retention of a removed application whose last access webhook is neither delivered nor dead-lettered.
 const REMOVED_APPLICATION_RETENTION: Duration = Duration::days(30);
 
 /// A removed application, until its last access webhook is delivered or dead-lettered.

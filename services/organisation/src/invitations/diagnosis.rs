@@ -23,7 +23,7 @@ use crate::{
     error::Error,
 };
 
-/// Wait for the notification service, before a resend or a diagnosis goes on without it.
+/// Internal: wait for the notification service, before a resend or a diagnosis goes on without it.
 pub(crate) const NOTIFICATION_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns those of the invitations whose email has waited since `limit`, and not just for its turn.

@@ -25,7 +25,7 @@ use crate::{
 
 /// How long an email is queued before its first check. The alert about waiting invitations fires after five minutes.
 const GRACE: Duration = Duration::minutes(3);
-/// Time between two checks of an invitation whose email is still queued.
+/// Internal: time between two checks of an invitation whose email is still queued.
 const MAX_CHECK_INTERVAL: Duration = Duration::hours(6);
 /// The time until the next check while the event may still be in a backlog.
 const BACKLOG_WAIT: Duration = Duration::minutes(1);

@@ -18,7 +18,7 @@ use crate::{
     },
 };
 
-/// Time for which an invitation's email counts as waiting in a mailer, unless it has an outcome.
+/// Internal: time for which an invitation's email counts as waiting in a mailer, unless it has an outcome.
 const IN_FLIGHT_TIMEOUT: Duration = Duration::days(5);
 /// How far the notification service's clock may be behind.
 const CLOCK_SKEW: Duration = Duration::minutes(1);

@@ -49,7 +49,7 @@ pub(crate) async fn get(
     Ok(GetMembershipResponse { membership, allowed_changes })
 }
 
-/// Roles that are considered for the allowed changes of a membership.
+/// Internal: roles that are considered for the allowed changes of a membership.
 const MAX_ROLES: u64 = 1_000;
 
 async fn allowed_changes(

@@ -1,9 +1,9 @@
 use kernel::{Duration, Time};
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*, sea_query::OnConflict};
 
-/// Retention of the last result of an application's webhooks. No retry step is longer.
+/// Internal: retention of the last result of an application's webhooks. No retry step is longer.
 const WEBHOOK_RESULT_RETENTION: Duration = Duration::days(1);
-/// Characters that are stored of the error of a webhook.
+/// Internal: characters that are stored of the error of a webhook.
 const MAX_WEBHOOK_ERROR_CHARS: usize = 200;
 
 /// The last results of one kind of webhook to one application.

@@ -13,7 +13,7 @@ use transfer::{Entry, Input, Outcome, Record, Row};
 use super::{password_trial::PasswordTrial, report::Report};
 use crate::{direct::Databases, lock};
 
-/// People, or memberships, that `usher users import` stores in one transaction.
+/// Internal: people, or memberships, that `usher users import` stores in one transaction.
 const MAX_BATCH: usize = 500;
 
 /// The options of `usher users import`.

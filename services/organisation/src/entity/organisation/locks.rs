@@ -9,7 +9,7 @@ use sea_orm::{
 use super::{Column, Entity, Model, PLATFORM};
 use crate::entity::ancestor;
 
-/// Attempts to lock a tree while moves keep changing it. Then the call fails as `UNAVAILABLE`.
+/// Internal: attempts to lock a tree while moves keep changing it. Then the call fails as `UNAVAILABLE`.
 const MAX_LOCK_ATTEMPTS: u32 = 100;
 
 /// Locks an organisation's row until the transaction ends.

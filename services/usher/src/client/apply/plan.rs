@@ -25,7 +25,7 @@ use super::{
 };
 use crate::client::{Out, plain};
 
-/// Plans that `usher apply` makes while their errors keep changing, because another run is at work.
+/// Internal: plans that `usher apply` makes while their errors keep changing, because another run is at work.
 const MAX_PLANS: usize = 5;
 
 /// One step for each entry of a file, in the same order. They are incomplete if there are problems.

@@ -19,7 +19,7 @@ use super::{
     remote::{Remote, describe, has_code, has_reason},
 };
 
-/// Attempts at one step of `usher apply` while something else changes the same resource.
+/// Internal: attempts at one step of `usher apply` while something else changes the same resource.
 const MAX_ATTEMPTS: u32 = 10;
 
 impl Remote {

@@ -1,7 +1,8 @@
 //! The reference page of limits, which comes from the constants in the source.
 //!
 //! A constant is a limit if it is a `RateLimit`, if its name begins with `MAX_` or `MIN_`, or if it ends with
-//! `_LIFETIME`, `_TIMEOUT` or `_RETENTION`. The first sentence of its doc comment describes it.
+//! `_LIFETIME`, `_TIMEOUT` or `_RETENTION`. The first sentence of its doc comment describes it. A comment that begins
+//! with `Internal:` keeps a limit off the page: no user or operator meets it, or another row already states it.
 
 use std::{collections::BTreeMap, fmt::Write as _};
 
@@ -52,7 +53,7 @@ fn the_reference_page_of_limits_is_current() {
             let text = read(&path);
             for found in constant.captures_iter(inline_tests.split(&text).next().unwrap()) {
                 let (whole, [doc, name, kind, value]) = found.extract();
-                if whole.contains("#[cfg(test)]") {
+                if whole.contains("#[cfg(test)]") || doc.trim_start().starts_with("/// Internal:") {
                     continue;
                 }
                 let what = first_sentence(doc);
