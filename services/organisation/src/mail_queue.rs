@@ -2,6 +2,23 @@
 //!
 //! A broker's queue knows neither classes nor tenants, and links would expire in it. So the events of bulk emails, and
 //! those of a flood of single ones, are held in the database. [`dispatch`] publishes them as earlier emails leave.
+//!
+//! Bulk emails are those of imports, reminders, expiry notices and bulk resends. Single invitations skip the queue
+//! until their root has a window of them in flight. Each class has a window of eight seconds at the send rate: at
+//! least five emails, and at most 192 (48 without RabbitMQ), plus those sent in the last half second. Roots share it
+//! equally, and some room stays free for a root that comes later.
+//!
+//! A greylisted email, or one to a full mailbox, leaves the window at once. The mailer reports it through the cache,
+//! unless 50 in a row were deferred. Other deferred emails count only against their own root. Without any outcomes,
+//! the release stops at a few hundred emails. Probes follow at intervals that grow to half an hour, and each further
+//! root gets one.
+//!
+//! A wait of a minute or more moves the expiry and the reminder by as much, in steps and at the release. A changed
+//! expiry moves only by the wait after the change. The etag and the membership's dates stay. A reminder extends no
+//! link, and is dropped if the link would expire first.
+//!
+//! A resend publishes the email's first event again, only for the mailers. Revoking, accepting or resending an
+//! invitation cancels its held email. Stopping an import, or archiving or moving an organisation, does not.
 
 pub(crate) mod backlog;
 pub(crate) mod dispatch;
