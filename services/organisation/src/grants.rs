@@ -11,6 +11,17 @@
 //!
 //! Each role remembers whether a directory's group has given it ([`origin`]). Nobody can take a role away while a
 //! group gives it ([`entitlements`]).
+//!
+//! `docs/concepts.md#grant-ceiling` has the main rules and the exceptions. These cases are rarer:
+//!
+//! An application's default role counts as `given_below` unless it is marked otherwise. Granting yourself access to
+//! an application requires `applications.manage` at its organisation. For the `given_below` roles of a platform
+//! application, your root is enough. An account that onboards a customer can invite that root's first owner.
+//!
+//! Giving yourself an organisation's role requires direct rights: roles from groups do not count. This covers
+//! changing your membership, inviting yourself, replacing or widening a role that you hold directly, and creating a
+//! root. Grants to other accounts, application access, and changes of other roles or of a root's `user` and
+//! `approver` outlive the grantor's group.
 
 pub(crate) mod bookkeeping;
 mod check;
