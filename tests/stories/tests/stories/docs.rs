@@ -10,6 +10,7 @@ mod personal_data;
 mod reference;
 mod testing;
 mod tutorial;
+mod words;
 
 use std::{fs, path::Path};
 
