@@ -180,6 +180,11 @@ impl Database {
         &self.custom_reader
     }
 
+    /// True if one statement can write several tables, with [`crate::cte`].
+    pub fn has_writable_ctes(&self) -> bool {
+        self.engine() == Engine::Postgres
+    }
+
     /// The connections for a single statement that writes.
     pub fn write(&self) -> &Connection {
         &self.writer

@@ -6,7 +6,6 @@ use api::notification::v1::{
 };
 use db::Transaction;
 use kernel::{Sealed, Time};
-use sea_orm::{ConnectionTrait as _, DbBackend};
 use service::{Caller, batch};
 
 use super::{claim_request::ClaimRequest, event, new_message_id, require_worker, to_api};
@@ -73,7 +72,7 @@ async fn claim_all(
     let later_restore =
         |mail: &ClaimRequest| notification.restore_id.filter(|id| mail.event_id < *id);
     if let [mail] = mails
-        && notification.database.write().get_database_backend() == DbBackend::Postgres
+        && notification.database.has_writable_ctes()
         && later_restore(mail).is_none()
         && let Some(answer) = claims.claim_new(mail).await?
     {
