@@ -87,6 +87,15 @@ async fn the_document_is_complete() {
 
 /// Without it, openapi-generator refuses the document.
 #[tokio::test]
+async fn a_client_id_need_not_be_a_uuid() {
+    let (_, document) = document().await;
+    let operations = operations(&document);
+    let field = "/requestBody/content/application~1json/schema/properties/client_id";
+    let fields = Vec::from_iter(operations.iter().filter_map(|(_, _, it)| it.pointer(field)));
+    assert!(!fields.is_empty() && fields.iter().all(|it| it["format"].is_null()), "{fields:?}");
+}
+
+#[tokio::test]
 async fn the_licence_has_an_identifier() {
     let (_, document) = document().await;
     assert_eq!(document["info"]["license"]["identifier"], "Apache-2.0");

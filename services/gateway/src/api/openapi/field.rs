@@ -79,6 +79,8 @@ impl Field {
                 Kind::Words(enumeration.values().filter_map(word).collect())
             }
             (Proto::String, _) if field.is_list() => Kind::Texts,
+            // An OAuth client ID need not be a UUID.
+            (Proto::String, _) if field.name() == "client_id" => Kind::Text,
             (Proto::String, _) if is_identifier(field.name()) => Kind::Id,
             (Proto::String | Proto::Bytes, _) => Kind::Text,
             (Proto::Bool, _) => Kind::Flag,
