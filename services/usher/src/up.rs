@@ -228,6 +228,10 @@ fn address_banner(running: &Running, settings: &Settings) -> String {
         let hint = "emails stay here; to send them, set USHER_SMTP_URL";
         lines.push(format!("  Mailbox              {url}/mailbox"));
         lines.push(format!("                       ({hint})"));
+        if settings.environment == Environment::Development {
+            let warning = "anybody who can reach this address can read them, and use their links";
+            lines.push(format!("                       Warning: {warning}"));
+        }
     }
     if settings.environment == Environment::Development {
         lines.push(format!("  Example application  {url}/example"));
@@ -265,6 +269,7 @@ mod tests {
             "USHER_PUBLIC_URL=https://usher.example usher accounts recover",
             "Pages and REST       https://usher.example\n",
             "https://usher.example/mailbox",
+            "Warning: anybody who can reach this address",
             "https://usher.example/example",
         ] {
             assert!(banner.contains(expected), "{expected}: {banner}");
