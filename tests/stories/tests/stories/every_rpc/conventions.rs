@@ -18,7 +18,7 @@ const OTHER: &str = "Accept Activate Adopt Allow Answer Approve Archive Authoris
     Claim Close Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
     Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Lift Move Prepare Preview \
     Propose Protect Purge Read Receive Record Refresh Reject Remind Remove Rename Render Renew Reopen Repeat Replay Report \
-    Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
+    Reserve Reset Resolve Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock \
     Unsubscribe Watch Withdraw";
 
 /// The released RPCs that break a convention. No other RPC can be added.
