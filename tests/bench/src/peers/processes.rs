@@ -5,7 +5,7 @@ use std::{fs, os::unix::process::parent_id, time::Duration};
 use anyhow::{Context as _, Result};
 use reqwest::Client;
 use stories::Process;
-use tokio::time::{interval, sleep, timeout};
+use tokio::time::{interval, timeout};
 
 /// The unit of times in `/proc`.
 const TICK_MILLISECONDS: f64 = 10.0;
@@ -24,9 +24,11 @@ pub(super) async fn wait_for(process: &mut Process, http: &Client, url: &str) ->
 
 /// Waits for up to ten seconds until the machine is idle. Java goes on compiling after its turn.
 pub(super) async fn wait_until_idle() -> Result<()> {
+    let mut ticks = interval(Duration::from_millis(250));
+    ticks.tick().await;
     for _ in 0..40 {
         let before = Usage::of(&[])?;
-        sleep(Duration::from_millis(250)).await;
+        ticks.tick().await;
         if Usage::of(&[])?.idle_since(&before) > 80.0 {
             break;
         }
