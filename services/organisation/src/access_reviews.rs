@@ -64,6 +64,7 @@ async fn find_readable(
         place = reviewer;
     }
     require_to_read(&service.rights(call, database, place).await?).map_err(hide)?;
+    schedule::scan_if_stale(service, &review).await?;
     Ok(review)
 }
 

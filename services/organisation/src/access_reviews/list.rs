@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{involving, require_to_read, reviewers, view};
+use super::{involving, require_to_read, reviewers, schedule, view};
 use crate::{
     Organisations,
     call::Call,
@@ -38,6 +38,7 @@ pub(crate) async fn list(
     let db::Page { rows, next_page_token } = page.cut(rows, |it| it.id);
     let mut access_reviews = view::build_protos(database, call, &rows, service.clock.now()).await?;
     for (row, shown) in rows.iter().zip(&mut access_reviews) {
+        schedule::scan_if_stale(service, row).await?;
         if row.state == State::Open && reviewers::require_permissions(row, &rights).is_ok() {
             let is_other = item::Column::SubjectId.ne(call.subject);
             let items = item::assigned(row.id, Some(place)).filter(is_other);

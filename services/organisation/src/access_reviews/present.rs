@@ -22,13 +22,10 @@ use crate::{
 
 /// The present state of some items. It has nothing about organisations that have moved out of the review.
 pub(super) struct Present {
-    chains: Chains,
+    chains: HashMap<Uuid, Vec<organisation::Model>>,
     /// `None` for a member without the reviewed application.
     pub members: HashMap<MemberKey, Option<Held>>,
 }
-
-/// Organisations, each with those above it up to its root.
-pub(super) type Chains = HashMap<Uuid, Vec<organisation::Model>>;
 
 /// A membership as the member list shows it. In an application's review, it has only that application.
 pub(super) struct Held {
@@ -143,12 +140,12 @@ pub(super) fn etag(membership: &Membership) -> String {
     hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Returns those of some organisations that are still in the subtree of a review.
+/// Returns those of some organisations that are still in the subtree of a review, each with those above it.
 pub(super) async fn covered(
     connection: &db::Connection,
     review: &Model,
     places: Vec<Uuid>,
-) -> Result<Chains, DbErr> {
+) -> Result<HashMap<Uuid, Vec<organisation::Model>>, DbErr> {
     let top = review.organisation_id;
     let mut chains = organisation::chains(connection, places).await?;
     chains.retain(|_, chain| top == PLATFORM || chain.iter().any(|it| it.id == top));

@@ -14,7 +14,7 @@ use crate::{
         permission::Permission,
         rights::{Denied, Rights},
     },
-    entity::{access_review::Model, membership},
+    entity::{access_review::Model, access_review_item as item, membership},
     error::Error,
 };
 
@@ -42,9 +42,11 @@ pub(super) async fn at(
     Ok(people.filter(|it| require_permissions(review, &it.rights).is_ok()).collect())
 }
 
-/// Returns the organisation of the first reviewer who may decide on a member.
-pub(super) fn nearest(people: &[Reviewer], review: &Model, member: &Held) -> Option<Uuid> {
-    people.iter().find(|it| require(review, it.id, &it.rights, member).is_ok()).map(|it| it.place)
+/// Leaves an item where it is while somebody there may decide it. Otherwise, it goes to the first reviewer who may.
+pub(super) fn assign(people: &[Reviewer], review: &Model, member: &Held, row: &mut item::Model) {
+    let allowed = people.iter().filter(|it| require(review, it.id, &it.rights, member).is_ok());
+    let chosen = allowed.min_by_key(|it| Some(it.place) != row.reviewer_organisation_id);
+    row.reviewer_organisation_id = chosen.map(|it| it.place);
 }
 
 /// Requires that a subject may decide on a member. Keeping needs the same rights as removing.

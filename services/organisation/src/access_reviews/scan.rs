@@ -4,7 +4,7 @@
 
 use std::collections::HashSet;
 
-use kernel::{AuditAction, Duration};
+use kernel::{AuditAction, Duration, Time};
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -64,13 +64,16 @@ pub(super) async fn advance(change: &Change<'_>, mut review: Model) -> Result<Mo
         }
         review.state = if is_open { State::Open } else { State::Closed };
         review.closed_at = (!is_open).then_some(change.now);
-        // A review that nobody closes is compared ever less often.
-        let pause = Ord::max(INTERVAL, (change.now - review.due_at) / 4);
-        review.scan_at = is_open.then_some(change.now + pause);
+        review.scan_at = is_open.then_some(next_at(&review, change.now));
         review.scan_after = None;
     }
     save(change, &review).await?;
     Ok(review)
+}
+
+/// Returns the time of the scan after the one at `last`. A review that nobody closes is compared ever less often.
+pub(super) fn next_at(review: &Model, last: Time) -> Time {
+    last + Ord::max(INTERVAL, (last - review.due_at) / 4)
 }
 
 /// Creates a batch of items. Returns true after the last one.
@@ -138,7 +141,7 @@ async fn insert_items(
         let is_active = !inactive.contains(&row.subject_id);
         row.priority = vec![u8::from(is_active), u8::from(!held.is_administrator())];
         row.rights = held.encode();
-        row.reviewer_organisation_id = reviewers::nearest(&people, review, held);
+        reviewers::assign(&people, review, held, &mut row);
         present.compare(&mut row)?;
         rows.push(row.into_active_model());
     }
@@ -163,7 +166,7 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
             if let Some(held) = present.held(&row)
                 && (row.decided_at.is_none() || row.is_outdated)
             {
-                row.reviewer_organisation_id = reviewers::nearest(&people, review, held);
+                reviewers::assign(&people, review, held, &mut row);
                 present.compare(&mut row)?;
             }
             if let Some(place) = row.reviewer_organisation_id

@@ -2,7 +2,7 @@
 //!
 //! Each step commits with its events, so it happens once, whatever crashes.
 
-use api::organisation::v1::{AccessReviewMail, AccessReviewMailDue};
+use api::organisation::v1::{AccessReviewMail as Mail, AccessReviewMailDue};
 use kernel::{AuditAction, Duration, Months, Time};
 use sea_orm::{
     ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
@@ -27,6 +27,7 @@ use crate::{
 pub(super) const MIN_REMINDER_INTERVAL: Duration = Duration::days(1);
 /// The emails of one transaction.
 const BATCH: usize = 100;
+const SMALL_REVIEW_ITEMS: u64 = 5_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Step {
@@ -96,40 +97,39 @@ pub(super) async fn scan_soon(service: &Organisations, id: Uuid) -> Result<(), D
     update.exec(service.database.write()).await.map(drop)
 }
 
+/// Brings the next scan of a small review forward if the last one is over a minute old.
+pub(super) async fn scan_if_stale(service: &Organisations, review: &Model) -> Result<(), DbErr> {
+    let limit = scan::next_at(review, service.clock.now() - Duration::minutes(1));
+    let is_stale = review.state == State::Open && review.scan_at.is_some_and(|at| at < limit);
+    let excess = item::of(review.id).offset(SMALL_REVIEW_ITEMS);
+    let is_due = is_stale && excess.one(service.database.read()).await?.is_none();
+    if is_due { scan_soon(service, review.id).await } else { Ok(()) }
+}
+
 /// Returns false if the step must wait until the organisation is restored.
 async fn try_step(service: &Organisations, due: &Model) -> Result<bool, DbErr> {
+    use Mail::{Asked, Reminded};
     let place = organisation::Entity::find_by_id(due.organisation_id);
     if place.one(service.database.read()).await?.is_none_or(|it| it.archived_by.is_some()) {
         return Ok(false);
     }
     let change = service.begin_as_usher(AuditAction::AccessReviewsUpdate).await?;
-    if let Some(review) = lock(&change, due.id).await? {
-        take_step(&change, review).await?;
-    }
-    change.commit_as_usher().await?;
-    Ok(true)
-}
-
-async fn take_step(change: &Change<'_>, mut review: Model) -> Result<(), DbErr> {
-    use AccessReviewMail::{Asked, Reminded};
+    let Some(mut review) = lock(&change, due.id).await? else { return Ok(true) };
     match next_step(&review).filter(|(at, _)| *at <= change.now).map(|(_, step)| step) {
-        Some(Step::Scan) => return scan::advance(change, review).await.map(drop),
-        Some(Step::Ask) => {
-            review.ask_after = email_batch(change, &review, review.ask_after, Asked).await?;
-        }
+        Some(Step::Scan) => review = scan::advance(&change, review).await?,
+        Some(Step::Ask) => review.ask_after = email_batch(&change, &review, Asked).await?,
         Some(Step::StartReminders) => start_reminders(&mut review, change.now),
-        Some(Step::Remind) => {
-            review.remind_after =
-                email_batch(change, &review, review.remind_after, Reminded).await?;
-        }
+        Some(Step::Remind) => review.remind_after = email_batch(&change, &review, Reminded).await?,
         Some(Step::Report) => {
-            report(change, &review).await?;
+            report(&change, &review).await?;
             review.reported_at = Some(change.now);
         }
-        Some(Step::Repeat) => review = repeat(change, review).await?,
+        Some(Step::Repeat) => review = repeat(&change, review).await?,
         None => {}
     }
-    save(change, &review).await
+    save(&change, &review).await?;
+    change.commit_as_usher().await?;
+    Ok(true)
 }
 
 pub(super) fn start_reminders(review: &mut Model, now: Time) {
@@ -166,9 +166,9 @@ pub(super) fn awaited(
 async fn email_batch(
     change: &Change<'_>,
     review: &Model,
-    after: Option<Uuid>,
-    mail: AccessReviewMail,
+    mail: Mail,
 ) -> Result<Option<Uuid>, DbErr> {
+    let after = if mail == Mail::Asked { review.ask_after } else { review.remind_after };
     let places = item::of(review.id).select_only().column(item::Column::ReviewerOrganisationId);
     let people = awaited(change, review.id, change.now)
         .column(Holder::SubjectId)
@@ -188,7 +188,7 @@ pub(super) async fn ask_late(change: &Change<'_>, review: &Model, to: Uuid) -> R
         return Ok(());
     }
     let people = Vec::from_iter(reviewers::at(change, review, &[to]).await?.iter().map(|it| it.id));
-    publish(change, review, &people, AccessReviewMail::Asked).await
+    publish(change, review, &people, Mail::Asked).await
 }
 
 /// Emails the starter about the due date. If they are no person or have lost their rights, administrators stand in.
@@ -200,14 +200,14 @@ async fn report(change: &Change<'_>, review: &Model) -> Result<(), DbErr> {
     if require_to_manage(&rights).is_err() || starter.is_none_or(|it| it.email.is_empty()) {
         people = reviewers::at(change, review, &[place]).await?.iter().map(|it| it.id).collect();
     }
-    publish(change, review, &people, AccessReviewMail::Ended).await
+    publish(change, review, &people, Mail::Ended).await
 }
 
 async fn publish(
     change: &Change<'_>,
     review: &Model,
     people: &[Uuid],
-    mail: AccessReviewMail,
+    mail: Mail,
 ) -> Result<(), DbErr> {
     let root = organisation::root(change, review.organisation_id).await?;
     let events = Vec::from_iter(people.iter().map(|recipient| {

@@ -12,7 +12,7 @@ pub(crate) struct Model {
     pub id: Uuid,
     pub organisation_id: Uuid,
     pub subject_id: Uuid,
-    /// The nearest organisation where somebody may decide. `None` if there is none.
+    /// The organisation that is asked to decide. `None` if nobody may.
     pub reviewer_organisation_id: Option<Uuid>,
     /// The sort key: one byte that is 0 for inactive people, and one that is 0 for administrators.
     pub priority: Vec<u8>,

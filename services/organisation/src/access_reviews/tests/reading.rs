@@ -3,7 +3,9 @@ use kernel::Duration;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
 use testkit::TestInfra;
 
-use super::{Scene, close, create, finish_scans, get, item_of, items, member, new, remove};
+use super::{
+    Scene, close, create, finish_scans, get, item_of, items, member, new, remove, restore,
+};
 use crate::{
     entity::{membership, person},
     testing::{Account, reason},
@@ -11,6 +13,8 @@ use crate::{
 
 testkit::on_both_databases!(
     a_row_goes_to_the_nearest_level_that_may_decide_it,
+    a_row_does_not_move_down_to_a_new_administrator,
+    reading_renews_counts_that_are_over_a_minute_old,
     inactive_people_and_administrators_come_first,
     a_school_reads_only_its_own_part,
 );
@@ -46,6 +50,35 @@ async fn a_row_goes_to_the_nearest_level_that_may_decide_it(test_infra: TestInfr
     assert_eq!((counts.undecided, counts.gone), (1, 1));
     close(&owner, &id).await.unwrap();
     assert!(pending(&owner, &root).await.is_empty());
+}
+
+async fn a_row_does_not_move_down_to_a_new_administrator(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, head, .. } = Scene::set(test_infra).await;
+    let id = create(&head, new(&fixture, &school)).await.unwrap().id;
+    fixture.member("deputy@example.com", &school, &["admin"]).await;
+    fixture.pass(Duration::hours(1));
+    finish_scans(&fixture).await;
+    assert_eq!(names(&fixture.renew(&owner), &id, &root).await, ["head"]);
+}
+
+async fn reading_renews_counts_that_are_over_a_minute_old(test_infra: TestInfra) {
+    let Scene { fixture, school, head, ada, .. } = Scene::set(test_infra).await;
+    let id = create(&head, new(&fixture, &school)).await.unwrap().id;
+    remove(&head, &school, &ada).await;
+    for (seconds, expected) in [(0, 1), (61, 0)] {
+        fixture.pass(Duration::seconds(seconds));
+        let head = fixture.renew(&head);
+        pending(&head, &school).await;
+        finish_scans(&fixture).await;
+        assert_eq!(pending(&head, &school).await, [expected]);
+    }
+
+    fixture.pass(Duration::seconds(61));
+    let head = fixture.renew(&head);
+    restore(&head, &school, &ada).await;
+    get(&head, &id, "").await.unwrap();
+    finish_scans(&fixture).await;
+    assert_eq!(get(&head, &id, "").await.unwrap().counts.unwrap().gone, 0);
 }
 
 async fn inactive_people_and_administrators_come_first(test_infra: TestInfra) {
