@@ -71,6 +71,19 @@ async fn a_review_shows_risks_first_and_offers_to_suspend_a_group_member() {
 }
 
 #[tokio::test]
+async fn a_review_shows_no_state_of_a_membership_that_has_ended() {
+    let double = Double::start().await;
+    for (decision, is_shown) in [(Keep, true), (Remove, false), (Gone, false)] {
+        let mut ada =
+            AccessReviewItem { decision: decision.into(), is_pending: false, ..item("Ada") };
+        ada.membership.as_mut().unwrap().set_state(MembershipState::NotYetValid);
+        double.review_items_are(vec![ada]);
+        let page = browse_signed_in(&double.gateway, PATH).await;
+        assert_eq!(page.text.contains("begins later"), is_shown);
+    }
+}
+
+#[tokio::test]
 async fn the_evidence_has_no_formula_and_says_if_a_removal_stands() {
     let double = Double::start().await;
     let undone = AccessReviewItem { decision: Remove.into(), is_outdated: true, ..item("=1+1") };
@@ -82,6 +95,8 @@ async fn the_evidence_has_no_formula_and_says_if_a_removal_stands() {
     assert!(file.headers["content-disposition"].to_str().unwrap().contains("-draft.csv"));
     let whole = browse_signed_in(&double.gateway, &format!("{PATH}/evidence")).await;
     whole.says("is not closed yet");
+    whole.says("are not covered");
+    whole.says("“Already gone” means");
     whole.does_not_say("only a part");
     let last = browse_signed_in(&double.gateway, &format!("{PATH}/evidence?page_token=t")).await;
     last.says("only a part");

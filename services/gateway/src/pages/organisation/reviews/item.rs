@@ -52,8 +52,9 @@ impl Row {
 
     /// Says what is unusual about the member. Empty if nothing is.
     pub fn mark(&self) -> String {
+        let has_left = matches!(self.item.decision(), Decision::Remove | Decision::Gone);
         match state_in_words(&self.member) {
-            state if !state.is_empty() => state,
+            state if !state.is_empty() && (!has_left || self.item.is_pending) => state,
             _ if self.member.is_service_account => translate("review.service-account"),
             _ if self.item.is_inactive => translate("members-inactive"),
             _ => String::new(),
