@@ -17,6 +17,10 @@ use crate::{
     users::suspension::add_cause,
 };
 
+/// The detail of a refusal that has suspended an account.
+pub(super) const SUSPENDED: &str = "An account that may belong to this inactive user is now suspended, \
+    and only an administrator can resume it. The conflict is listed on the directory's page in Usher.";
+
 /// Returns true if an active record may be another person's than the leaver who had it `before`.
 ///
 /// Okta deletes nobody. It reactivates a leaver's user for a successor with the same `userName`, and may send the new
@@ -56,7 +60,8 @@ pub(super) fn of_existing(
     candidates.decide(clock).err()
 }
 
-/// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended.
+/// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended, or `None`
+/// if it suspends nobody.
 ///
 /// Nobody provisions them, so an administrator can resume them.
 pub(super) async fn suspend_candidates(
@@ -65,8 +70,8 @@ pub(super) async fn suspend_candidates(
     candidates: &Candidates,
     domains: &[String],
     except: Option<Uuid>,
-) -> Result<Vec<Uuid>, Refusal> {
-    let mut ended = Vec::new();
+) -> Result<Option<Vec<Uuid>>, Refusal> {
+    let mut ended: Option<Vec<Uuid>> = None;
     let accounts = candidates.accounts.iter().map(|it| it.candidate);
     for candidate in accounts.filter(|it| Some(it.id) != except && may_be_leaver(it)) {
         if let Some(mut user) = user::lock(tx, candidate.id).await?
@@ -74,7 +79,7 @@ pub(super) async fn suspend_candidates(
             && user.is_at(domains)
             && !user.is_platform_owner
         {
-            ended.extend(
+            ended.get_or_insert_default().extend(
                 add_cause(call.identity, tx, &mut user, Actor::Directory(call.directory)).await?,
             );
         }

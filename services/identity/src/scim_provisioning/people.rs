@@ -116,13 +116,16 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 new
             }
             Err(conflict) => {
-                if !record.active {
-                    let ended =
+                let mut refusal = conflicts::refusal(conflict);
+                if !record.active
+                    && let Some(ended) =
                         conflicts::suspend_candidates(call, &tx, &candidates, &domains, None)
-                            .await?;
+                            .await?
+                {
                     commit(call, tx, Applied { ended, detail: "" }).await?;
+                    refusal.error.detail = conflicts::SUSPENDED;
                 }
-                return Err(conflicts::refusal(conflict));
+                return Err(refusal);
             }
         };
         // A new user is in no group, so the provider would never remove them from a leaver's.
@@ -282,7 +285,9 @@ async fn write(
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
     if before.active && !after.active {
         applied.ended.extend(
-            conflicts::suspend_candidates(call, tx, &candidates, &domains, Some(id)).await?,
+            conflicts::suspend_candidates(call, tx, &candidates, &domains, Some(id))
+                .await?
+                .unwrap_or_default(),
         );
     }
     // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.

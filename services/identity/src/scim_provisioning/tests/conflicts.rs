@@ -271,13 +271,17 @@ async fn t12_an_unverified_import_is_suspended_and_loses_its_credentials(test_in
         .unwrap();
     assert_eq!(scene.post(&named(STAFF.0)).await, 409);
     assert_eq!(scene.user(&ida).await.status(), UserStatus::Active);
-    assert_eq!(scene.post(&json!({"userName": STAFF.0, "active": false})).await, 409);
+    let (status, refusal) =
+        scene.send("POST /Users", json!({"userName": STAFF.0, "active": false})).await;
+    assert_eq!(status, 409);
+    assert!(refusal["detail"].as_str().unwrap().contains("is now suspended"), "{refusal}");
     assert_eq!(scene.user(&ida).await.status(), UserStatus::Suspended);
     assert_eq!(scene.doubts().await, [(Kind::Unverified, ida.clone())]);
 
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(scene.create(named(STAFF.0)).await, ida);
     let adopted = scene.user(&ida).await;
+    assert_eq!(Vec::from_iter(adopted.suspension_causes()), [SuspensionCause::Administrator]);
     assert_eq!(
         (adopted.has_password, &*adopted.phone, adopted.email_unverified),
         (Some(false), "", false)
