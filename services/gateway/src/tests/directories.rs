@@ -192,12 +192,17 @@ async fn same_person_first_shows_what_passes_and_what_is_removed() {
             ..Default::default()
         });
     });
-    let account = account("jane").map(|it| User { email_unverified: true, ..it });
+    let account = account("jane").map(|it| User {
+        email_unverified: true,
+        status: UserStatus::Suspended.into(),
+        ..it
+    });
     let page = ask(&double, DirectoryConflict { account, ..conflict(Kind::Unverified) }, "same");
     let page = page.await;
     for text in ["Hillside", ">Owner<", "Payroll</bdi>: Payee", "s-17", "number are removed"] {
         page.says(text);
     }
+    page.says("stays suspended, even if the directory sends the person as active");
     let request = double.last_request::<ListSubjectMembershipsRequest>();
     assert!(request.user_id == "jane" && request.show_applications && request.show_former_subjects);
     ask(&double, conflict(Kind::Alias), "same").await.does_not_say("number are removed");
