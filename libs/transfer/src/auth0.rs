@@ -63,11 +63,12 @@ fn read_profile(
 ) -> Result<Result<(Converted, Rights), String>, ReadError> {
     let mut losses = Vec::new();
     let profile = json::parse::<Profile>(bytes, &mut losses);
+    let no_hash = if hashes.is_some() { "--hashes has none" } else { "--hashes was not given" };
     let login = match (&profile, hashes) {
         (Ok(profile), Some(hashes)) => hashes.take(profile)?,
         _ => None,
     };
-    Ok(profile.and_then(|it| it.convert(login.unwrap_or_default(), losses)))
+    Ok(profile.and_then(|it| it.convert(login.unwrap_or_default(), no_hash, losses)))
 }
 
 /// A user. The aliases are the names in the export extension.
@@ -120,7 +121,13 @@ struct Identity {
 }
 
 impl Profile {
-    fn convert(self, login: Login, losses: Vec<String>) -> Result<(Converted, Rights), String> {
+    /// `no_hash` is the reason to give if the login has no password hash.
+    fn convert(
+        self,
+        login: Login,
+        no_hash: &str,
+        losses: Vec<String>,
+    ) -> Result<(Converted, Rights), String> {
         let subject = self
             .user_id
             .ok_or("the profile has no user_id; a file of password hashes belongs in --hashes")?;
@@ -164,7 +171,7 @@ impl Profile {
             if provider != "auth0" {
                 converted.losses.push(format!("the sign-in through {} is lost", quoted(&provider)));
             } else if converted.person.password_hash.0.is_empty() {
-                converted.losses.push("the password is lost: --hashes has none".to_owned());
+                converted.losses.push(format!("the password is lost: {no_hash}"));
             }
         }
         let mut roles = self.roles.unwrap_or_default();

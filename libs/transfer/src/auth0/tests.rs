@@ -3,7 +3,7 @@ use serde_json::json;
 use super::*;
 use crate::{
     Format,
-    testing::{Folder, grants, outcomes, person},
+    testing::{Folder, grants, outcomes, person, read_file},
 };
 
 fn read(profiles: &[Value], hashes: &[Value]) -> Result<Vec<Row>, String> {
@@ -47,6 +47,8 @@ fn hashes_join_by_their_identifier() {
     assert_eq!(grants(&rows[0]), "acme[]");
     assert_eq!(rows[2].losses, [r#"the sign-in through "github" is lost"#]);
     assert_eq!(rows[3].losses, ["the password is lost: --hashes has none"]);
+    let rows = read_file(Format::Auth0, profiles[3].to_string()).unwrap();
+    assert_eq!(rows[0].losses, ["the password is lost: --hashes was not given"]);
 }
 
 #[test]
