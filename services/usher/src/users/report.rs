@@ -100,17 +100,21 @@ impl Report {
 
     pub(super) fn print_summary(&self, is_dry_run: bool) -> io::Result<()> {
         let Self { created, updated, unchanged, refused, with_losses, unverified, .. } = self;
-        self.unprinted.print("further equal messages, which --all-messages prints");
-        self.without_password.print("new accounts without a password");
-        self.without_factor.print("people who lose a second factor");
+        self.unprinted.print("warning: further equal messages, which --all-messages prints");
+        self.without_password.print("note: new accounts without a password");
+        self.without_factor.print("warning: people who lose a second factor");
         if *unverified > 0 {
             eprintln!(
-                "warning: new accounts with an unverified address: {unverified}. SCIM lists a conflict instead \
+                "note: new accounts with an unverified address: {unverified}. SCIM lists a conflict instead \
                  of adopting such an account. If the source vouches for them, import with email_verified."
             );
         }
         let rows = self.rows();
+        if rows == 0 {
+            eprintln!("note: the file has no rows, so there is nothing to import");
+        }
         let end = if is_dry_run { " This was a dry run: nothing was changed." } else { "" };
+        // Scripts parse this line, so it says "rows" even for one.
         writeln!(
             io::stdout(),
             "{rows} rows: {created} created, {updated} updated, {unchanged} unchanged, {refused} refused; \
@@ -146,7 +150,7 @@ impl Tally {
 
     fn print(&self, title: &str) {
         if self.total > 0 {
-            eprintln!("warning: {title}: {}", self.total);
+            eprintln!("{title}: {}", self.total);
         }
         for (text, count) in &self.counts {
             eprintln!("  {count} × {}", printable(text));

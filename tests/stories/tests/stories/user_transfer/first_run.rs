@@ -37,6 +37,16 @@ async fn people_keep_their_passwords_subjects_and_rights(site: Site) {
         json!({ "type": "person", "subject": "9", "memberships": [{ "organisation": "acme", "roles": ["admin"] }] }),
         person("10", "eve", json!({ "password_hash": "5f4dcc3b5aa765d61d8327deb882cf99" })),
     ];
+    let unverified = vec![person("8", "cy", json!({ "email_verified": false }))];
+    for (rows, note) in [
+        (Vec::new(), "note: the file has no rows"),
+        (unverified, "note: new accounts with an unverified"),
+    ] {
+        site.write(&rows);
+        let mut process = site.start(&["import", "in.jsonl", "--source", "old", "--dry-run"], &[]);
+        assert!(process.exit().await.success(), "{}", process.stderr());
+        assert!(process.stderr().contains(note), "{}", process.stderr());
+    }
     let feed =
         site.owner.get(&format!("/api/changes?organisation_id={}", site.acme)).await.expect(200);
     let output = site.import(&lines, &[]).await;
