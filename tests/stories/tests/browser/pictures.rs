@@ -81,4 +81,6 @@ async fn the_example_shows_what_the_manuals_pictures_need() {
     .await;
     staff.open(&visitor.url(&format!("/platform/users/{mary}"))).await;
     take(&staff, "person", 860, "Locked after wrong passwords").await;
+    staff.press("Status").await;
+    take(&staff, "status", 860, "Services and dependencies").await;
 }
