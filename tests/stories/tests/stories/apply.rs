@@ -15,19 +15,19 @@ use testkit::{eventually, size, with_token};
 
 const FILE: &str = include_str!("apply/platform.toml");
 const SHOP: &str = "5b0c6f0e-8d0a-4d0f-9a53-0e7c1c1f6a01";
-const PROVISIONING: (&str, &str) =
+pub const PROVISIONING: (&str, &str) =
     ("USHER_PROVISIONING_SECRET", "secret-of-the-provisioning-account");
-const SHOP_SECRET: (&str, &str) = ("SHOP_SECRET", "secret-of-the-shop-0123456789abcdef");
-const BILLING_SECRET: &str = "secret-of-the-billing-service-0123456789";
+pub const SHOP_SECRET: (&str, &str) = ("SHOP_SECRET", "secret-of-the-shop-0123456789abcdef");
+pub const BILLING_SECRET: &str = "secret-of-the-billing-service-0123456789";
 
 /// A folder with a file and what it names, and the variables of a pipeline.
-struct Pipeline {
+pub struct Pipeline {
     folder: TempDir,
     variables: Vec<(&'static str, String)>,
 }
 
 impl Pipeline {
-    fn new(platform: &Platform, file: &str) -> Self {
+    pub fn new(platform: &Platform, file: &str) -> Self {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join("logo.png"), include_bytes!("../browser/logo.png")).unwrap();
         fs::write(folder.path().join("billing.secret"), format!("{BILLING_SECRET}\n")).unwrap();
@@ -66,7 +66,7 @@ impl Pipeline {
     }
 
     /// Applies the file, and returns the identifiers by name.
-    async fn ids(&self) -> BTreeMap<String, String> {
+    pub async fn ids(&self) -> BTreeMap<String, String> {
         let plan: Value =
             serde_json::from_str(&self.expect(0, &["--output", "json"]).await).unwrap();
         let id =

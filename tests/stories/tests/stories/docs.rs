@@ -1,7 +1,7 @@
 //! The manual: its links, its examples, and the reference pages that are generated from the code.
 
 mod apply;
-mod change_feed;
+pub mod change_feed;
 mod example;
 mod grpc;
 mod limits;

@@ -54,3 +54,4 @@ mod templates;
 mod three_tiers;
 mod user_transfer;
 mod ways_on;
+mod year;

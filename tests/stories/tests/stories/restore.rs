@@ -135,7 +135,7 @@ async fn restore_and_go_on(platform: Platform) {
 }
 
 /// Exports the audit log once it has these actions. Returns the file.
-async fn export_with(scene: &Scene, actions: &[&str]) -> String {
+pub async fn export_with(scene: &Scene, actions: &[&str]) -> String {
     let [_, server] = scene.platform.identity_and_organisation_urls();
     let export = eventually("the export has the actions", async || {
         let words = ["audit", "export", "--server", &server];
@@ -161,7 +161,7 @@ async fn after_restore(platform: &Platform, flags: &[&str]) -> Result<String, St
     if output.status.success() { Ok(text) } else { Err(text) }
 }
 
-async fn back_up(platform: &mut Platform) {
+pub async fn back_up(platform: &mut Platform) {
     let backup = path_of(platform, "backup");
     if is_embedded(platform) {
         stop(platform).await;
@@ -175,7 +175,7 @@ async fn back_up(platform: &mut Platform) {
 }
 
 /// Stops the services, and puts the backup back. RabbitMQ and Redis keep their contents.
-async fn restore(platform: &mut Platform) {
+pub async fn restore(platform: &mut Platform) {
     stop(platform).await;
     let backup = path_of(platform, "backup");
     if is_embedded(platform) {
@@ -196,7 +196,7 @@ async fn stop(platform: &mut Platform) {
     }
 }
 
-async fn start(platform: &mut Platform) {
+pub async fn start(platform: &mut Platform) {
     platform.processes.iter_mut().for_each(|(_, process)| process.start_again());
     platform.wait_until_ready().await;
 }

@@ -10,17 +10,22 @@ fn first_block(page: &str) -> String {
     super::code_blocks(&super::read(page)).swap_remove(0).1
 }
 
+/// Runs the client once. Returns its copy: the members by organisation and user.
+pub async fn follow(folder: &Path, reader: &Client, top: &str, succeeds: bool) -> Value {
+    let mut python = Command::new("python3");
+    python.arg(super::root().join("deploy/examples/change-feed/follow.py")).current_dir(folder);
+    python.env("USHER_API", reader.url("/api")).env("USHER_TOKEN", reader.token());
+    let ran = python.env("ORGANISATION", top).env("no_proxy", "*").output().await.unwrap();
+    assert_eq!(ran.status.success(), succeeds, "{ran:?}");
+    let copy: Value = serde_json::from_slice(&fs::read(folder.join("copy.json")).unwrap()).unwrap();
+    copy[1].clone()
+}
+
 /// Runs the client until its copy has exactly these addresses and states.
 async fn catch_up(folder: &Path, reader: &Client, top: &str, expected: &[&str]) {
     testkit::eventually(&format!("the copy is {expected:?}"), async || {
-        let mut python = Command::new("python3");
-        python.arg(super::root().join("deploy/examples/change-feed/follow.py")).current_dir(folder);
-        python.env("USHER_API", reader.url("/api")).env("USHER_TOKEN", reader.token());
-        let ran = python.env("ORGANISATION", top).env("no_proxy", "*").output().await.unwrap();
-        assert_eq!(ran.status.success(), !expected.is_empty(), "{ran:?}");
-        let copy: Value =
-            serde_json::from_slice(&fs::read(folder.join("copy.json")).unwrap()).unwrap();
-        let organisations = copy[1].as_object().unwrap().values();
+        let copy = follow(folder, reader, top, !expected.is_empty()).await;
+        let organisations = copy.as_object().unwrap().values();
         let members = organisations.flat_map(|it| it.as_object().unwrap().values());
         let show = |it: &Value| {
             format!("{} {}", it["email"].as_str().unwrap(), it["status"].as_str().unwrap())
