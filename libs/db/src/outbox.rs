@@ -198,7 +198,7 @@ pub fn due(now: Time) -> Select<Entity> {
         .filter(Expr::exists(ahead).not())
 }
 
-/// Returns the update that makes some events due at a time.
+/// Returns the update that makes the matching events due at `at`.
 fn reschedule(which: Expr, at: Time) -> sea_orm::UpdateMany<Entity> {
     Entity::update_many().col_expr(Column::AvailableAt, Expr::value(at)).filter(which)
 }

@@ -171,7 +171,7 @@ pub async fn with_half_deadline<T>(step: impl Future<Output = T>) -> anyhow::Res
     deadline::within(time, Box::pin(step)).await.context("no answer in time")
 }
 
-/// Returns the responses of a batch RPC in the order of its requests. A refused call then runs alone for its error.
+/// Returns a batch RPC's responses in request order. A refused call is `None`, and is retried alone to get its error.
 pub async fn in_order<T>(
     count: usize,
     call: impl Future<Output = Result<HashMap<u32, T>, Status>>,

@@ -1,6 +1,6 @@
 //! The lines of the format.
 //!
-//! `null` is absent, and an unknown field is an error. An unreadable name, locale, time zone, phone number or creation
+//! `null` means absent, and an unknown field is an error. An invalid name, locale, time zone, phone number or creation
 //! time is left out with a warning. Existing organisations and roles stay as they are. Ended memberships are skipped.
 
 use std::{collections::BTreeMap, fmt};

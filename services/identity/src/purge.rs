@@ -66,7 +66,7 @@ pub(crate) async fn purge_account(
     let user = user::lock(&tx, id).await?.filter(|it| !it.is_platform_owner);
     let Some(user) = user else { return Ok(PurgeAccountResponse {}) };
     let now = identity.clock.now();
-    // In both cases another tenant may have gained the person, so the caller must decide again.
+    // In both cases another tenant may have added the person, so the caller must decide again.
     let has_changed = updated_at != Some(api::timestamp(user.updated_at));
     let is_late = expires_at.as_ref().and_then(api::time).is_none_or(|end| end <= now);
     if has_changed || is_late {

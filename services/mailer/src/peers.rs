@@ -35,7 +35,7 @@ pub(crate) fn call_error(call: &'static str, status: &Status) -> HandlerError {
     if is_temporary(status) { HandlerError::Retry(what) } else { HandlerError::Reject(what) }
 }
 
-/// Returns an answer, or `None` if the email's topic was pruned, or deleted with its root. A replay would not help.
+/// Returns the response, or `None` if the resource was pruned, or deleted with its root. A replay would not help.
 pub(crate) fn unless_deleted<T>(
     call: &'static str,
     answer: Result<T, Status>,

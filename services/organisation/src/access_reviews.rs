@@ -101,7 +101,7 @@ async fn lock_to_manage(call: &Call, change: &Change<'_>, id: Uuid) -> Result<Mo
     Ok(review)
 }
 
-/// Writes a locked review, and plans its next step.
+/// Saves a locked review, and schedules its next step.
 async fn save(tx: &db::Transaction, review: &Model) -> Result<(), DbErr> {
     let step_at = schedule::next_step(review).map(|(at, _)| at);
     let review = Model { step_at, ..review.clone() };

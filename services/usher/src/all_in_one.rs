@@ -210,7 +210,7 @@ impl Running {
         format!("http://{}", connectable(self.addresses.http))
     }
 
-    /// Ends a start that has not become ready. A signal is no failure, and a service's own error says more than `error`.
+    /// Aborts an unfinished startup. A signal is not a failure, and a service's own error is preferred to `error`.
     pub(crate) async fn abandon_start(self, error: anyhow::Error) -> anyhow::Result<()> {
         if self.stop.is_cancelled() || self.done.is_finished() {
             self.join().await

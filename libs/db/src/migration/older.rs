@@ -7,7 +7,7 @@ use crate::{Connection, Database};
 
 /// Fails while a service of 0.2.0 or earlier is connected to the database. Only PostgreSQL can tell.
 ///
-/// Those releases take every imported address for verified. They also ignore newer request fields, such as `etag`,
+/// Those releases treat every imported address as verified. They also ignore newer request fields, such as `etag`,
 /// `request_id`, `validate_only` and `recursive`. A gateway has no database connection, so an old one goes unseen.
 pub async fn require_none_older(database: &Database) -> Result<(), MigrationError> {
     let Some(name) = find_connected(database.write(), "").await? else { return Ok(()) };
@@ -75,7 +75,7 @@ async fn find_connected(connection: &Connection, version: &str) -> Result<Option
 
 /// Makes 0.2.0 refuse to start on these tables, from now on. Later releases are unaffected.
 ///
-/// 0.1.0 still starts, and would take the unverified addresses of imported people for verified.
+/// 0.1.0 still starts, and would treat the unverified addresses of imported people as verified.
 pub async fn lock_out_older(database: &Database) -> Result<(), DbErr> {
     // Not the newest format: every release from format 3 on knows imported people.
     let update = "UPDATE formats SET oldest_reader = 3 WHERE format = 3";

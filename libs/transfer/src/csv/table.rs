@@ -121,7 +121,7 @@ impl<'a> Table<'a> {
             (State::Quoted | State::Broken, _) if later.is_empty() || Some(found) <= columns => {
                 "the row has a stray quote".to_owned()
             }
-            // Filling the row up could drop a suspension, or take a line of an unquoted name for a person.
+            // Padding the row could drop a suspension, or read one line of an unquoted name as a person.
             (_, Some(columns)) if found < columns && later.is_empty() => format!(
                 "expected {columns} cells, but the row has {found}: add a separator for each empty cell, \
                  and quote cells with line breaks"

@@ -1,5 +1,5 @@
 //! The token endpoint takes an application's client ID and a service account's name in the same parameter. Both are
-//! created under the lock of their row in this table, so no text can become both.
+//! created under the lock of their row in this table, so the same string cannot be both.
 
 use db::Transaction;
 use kernel::parse_client_id;
@@ -8,7 +8,7 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "client_ids")]
 pub struct Model {
-    /// The hash of the text. See [`parse_client_id`].
+    /// The hash of the client ID or service account name. See [`parse_client_id`].
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
     /// True if it is reserved for an application. That is permanent.
@@ -20,7 +20,7 @@ pub enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// Locks a text until the transaction ends, and reserves it if `reserve` is true.
+/// Locks a client ID or service account name until the transaction ends, and reserves it if `reserve` is true.
 pub(crate) async fn lock(tx: &Transaction, text: &str, reserve: bool) -> Result<(), DbErr> {
     let Ok(id) = parse_client_id(text) else { return Ok(()) };
     let written = if reserve { Column::IsReserved } else { Column::Id };

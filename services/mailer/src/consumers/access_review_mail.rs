@@ -17,7 +17,7 @@ use crate::{
     turns::Turn,
 };
 
-/// Sends one email to one person for each event, whatever crashes, unless they have nothing left to do.
+/// Sends one email to one person for each event, even after a crash, unless they have nothing left to do.
 pub(super) async fn access_review_mail(
     mailer: &Mailer,
     auth: Auth,

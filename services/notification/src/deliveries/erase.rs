@@ -74,7 +74,7 @@ pub(crate) async fn erase_deliveries(
     Ok(EraseDeliveriesResponse { is_done, other_user_ids })
 }
 
-/// Returns the other accounts that were emailed at the person's addresses. Only the identity service knows their fate.
+/// Returns the other accounts that were emailed at the person's addresses. Only the identity service knows their state.
 async fn find_other_users(
     connection: &db::Connection,
     person: &ErasedPerson,

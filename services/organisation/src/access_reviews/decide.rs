@@ -37,14 +37,14 @@ struct Choice {
     etag: String,
 }
 
-/// Decides items of a review, in one transaction. Each succeeds or is refused by itself.
+/// Decides items of a review, in one transaction. Each succeeds or is refused independently.
 pub(crate) async fn decide(
     service: &Organisations,
     call: &Call,
     request: DecideAccessReviewItemsRequest,
 ) -> Result<DecideAccessReviewItemsResponse, Error> {
     let id = Fields::only("id", parse_id(&request.id))?;
-    // The audit log gets the ordinary actions, which a restore repeats.
+    // The audit log records the ordinary actions, which are replayed after a restore.
     let removal = call.with_action(AuditAction::MembersRemove);
     let withdrawal = call.with_action(AuditAction::ApplicationsWithdrawAccess);
     let suspension = call.with_action(AuditAction::MembersSuspend);

@@ -111,7 +111,7 @@ async fn build_items(
                 membership.email_unverified = person.is_email_unverified;
                 membership.display_name.clone_from(&person.display_name);
             } else {
-                // The audit log shows no more of a former member.
+                // Show no more about a former member than the audit log does.
                 membership.display_name = view::name_of(person);
             }
         }

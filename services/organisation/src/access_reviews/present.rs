@@ -70,7 +70,7 @@ impl Present {
         self.members.get(&row.member())?.as_ref()
     }
 
-    /// Returns an organisation and those above it. Empty if it is archived or has moved away.
+    /// Returns an organisation and its ancestors. Empty if it is archived or has moved out of the review.
     pub fn open_chain(&self, place: Uuid) -> Vec<Uuid> {
         let chain = self.chains.get(&place).filter(|it| it[0].archived_by.is_none());
         chain.into_iter().flatten().map(|it| it.id).collect()
@@ -78,7 +78,7 @@ impl Present {
 
     /// Sets whether an item's decision is outdated, or why it has none.
     pub fn compare(&self, row: &mut item::Model) -> Result<(), DbErr> {
-        // Nobody can decide it again, and the old decision must not count as standing.
+        // Nobody can decide it again, and the old decision must not count as valid.
         if row.is_outdated && !self.chains.contains_key(&row.organisation_id) {
             row.decider_id = None;
             row.decided_at = None;
@@ -140,7 +140,7 @@ pub(super) fn etag(membership: &Membership) -> String {
     hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// Returns those of some organisations that are still in the subtree of a review, each with those above it.
+/// Returns the given organisations that are still in the review's subtree, each with its ancestors.
 pub(super) async fn covered(
     connection: &db::Connection,
     review: &Model,

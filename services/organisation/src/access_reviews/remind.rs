@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{Organisations, call::Call, error::Error};
 
-/// Lets the timer email the reviewers who have undecided items. Needs the same rights as starting the review.
+/// Schedules reminder emails to the reviewers who have undecided items. Needs the same rights as starting the review.
 pub(crate) async fn remind(
     service: &Organisations,
     call: &Call,

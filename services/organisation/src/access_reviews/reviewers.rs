@@ -42,7 +42,7 @@ pub(super) async fn at(
     Ok(people.filter(|it| require_permissions(review, &it.rights).is_ok()).collect())
 }
 
-/// Leaves an item where it is while somebody there may decide it. Otherwise, it goes to the first reviewer who may.
+/// Keeps an item's reviewing organisation if somebody there may decide it. Otherwise, uses the first reviewer who may.
 pub(super) fn assign(people: &[Reviewer], review: &Model, member: &Held, row: &mut item::Model) {
     let allowed = people.iter().filter(|it| require(review, it.id, &it.rights, member).is_ok());
     let chosen = allowed.min_by_key(|it| Some(it.place) != row.reviewer_organisation_id);

@@ -1,6 +1,6 @@
 //! Creates the items of a review, and compares them with the present rights: every hour, and at closing.
 //!
-//! Each batch commits with its cursor, so any process continues after a crash.
+//! Each batch commits with its cursor, so any process can resume after a crash.
 
 use std::collections::HashSet;
 
@@ -71,7 +71,7 @@ pub(super) async fn advance(change: &Change<'_>, mut review: Model) -> Result<Mo
     Ok(review)
 }
 
-/// Returns the time of the scan after the one at `last`. A review that nobody closes is compared ever less often.
+/// Returns the time of the scan after the one at `last`. The interval grows while an overdue review stays open.
 pub(super) fn next_at(review: &Model, last: Time) -> Time {
     last + Ord::max(INTERVAL, (last - review.due_at) / 4)
 }
@@ -148,7 +148,7 @@ async fn insert_items(
     db::insert_all(change, rows).await.map(drop)
 }
 
-/// Compares a batch of items, and reassigns those without a standing decision. Returns true after the last one.
+/// Compares a batch of items, and reassigns those without a valid decision. Returns true after the last batch.
 async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr> {
     let items = item::of(review.id)
         .apply_if(review.scan_after, |rows, id| rows.filter(item::Column::Id.gt(id)))
@@ -183,7 +183,7 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
     Ok(items.len() < BATCH_ITEMS && parts.len() <= BATCH_ORGANISATIONS)
 }
 
-/// Records with one statement whether each removal stands. A member may have returned since their batch.
+/// Records in one statement whether each removal is still in effect. A member may have rejoined since their batch.
 async fn recheck_removals(tx: &db::Connection, review: &Model) -> Result<(), DbErr> {
     use application_access::Column::ApplicationId;
     use item::Column::{Decision, IsOutdated, OrganisationId, ReviewId, SubjectId};

@@ -1,6 +1,6 @@
-//! The scans, the emails and the repetition of a review. No step changes a member's rights.
+//! The scans, the emails and the recurrence of a review. No step changes a member's rights.
 //!
-//! Each step commits with its events, so it happens once, whatever crashes.
+//! Each step commits with its events, so it happens exactly once, even after a crash.
 
 use api::organisation::v1::{AccessReviewMail as Mail, AccessReviewMailDue};
 use kernel::{AuditAction, Duration, Months, Time};
@@ -162,7 +162,7 @@ pub(super) fn awaited(
     membership::join_membership(connection, held)
 }
 
-/// Emails the next reviewers, and returns the cursor. It pages by person, so several organisations cause one email.
+/// Emails the next reviewers, and returns the cursor. It pages by person: one email covers all their organisations.
 async fn email_batch(
     change: &Change<'_>,
     review: &Model,
@@ -181,7 +181,7 @@ async fn email_batch(
     Ok(people.get(BATCH - 1).copied())
 }
 
-/// Emails an organisation's reviewers before an item passes to them, unless others are waiting there already.
+/// Emails an organisation's reviewers before an item is reassigned to them, unless they already have pending items.
 pub(super) async fn ask_late(change: &Change<'_>, review: &Model, to: Uuid) -> Result<(), DbErr> {
     let pending = item::assigned(review.id, Some(to)).filter(item::is_pending());
     if review.state != State::Open || pending.one(change.connection()).await?.is_some() {
@@ -191,7 +191,7 @@ pub(super) async fn ask_late(change: &Change<'_>, review: &Model, to: Uuid) -> R
     publish(change, review, &people, Mail::Asked).await
 }
 
-/// Emails the starter about the due date. If they are no person or have lost their rights, administrators stand in.
+/// Emails the starter about the due date or, if they have no email address or lost their rights, the administrators.
 async fn report(change: &Change<'_>, review: &Model) -> Result<(), DbErr> {
     let Model { starter_id, organisation_id: place, .. } = *review;
     let rights = membership::rights(change, starter_id, place, change.now).await?;

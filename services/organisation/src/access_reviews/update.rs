@@ -4,7 +4,7 @@ use kernel::{Fields, parse_id};
 use super::{lock_to_manage, read_due_date, read_repetition, record, require_open, save, view};
 use crate::{Organisations, call::Call, error::Error};
 
-/// Extends a review, or changes its repetition. Needs the same rights as starting it.
+/// Extends a review, or changes its recurrence. Needs the same rights as starting it.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,

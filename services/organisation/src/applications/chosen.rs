@@ -54,8 +54,8 @@ impl Chosen {
 
     /// Reserves the client ID at the identity service, or rejects the field if a service account has that name.
     ///
-    /// It only checks if other fields are wrong, and does nothing unless the caller is the operator. This is a remote
-    /// call, so no transaction may be open.
+    /// If other fields are invalid, it only validates. It does nothing unless the caller is the operator. This is a
+    /// remote call, so no transaction may be open.
     pub(super) async fn reserve_client_id(
         &self,
         service: &Organisations,

@@ -74,10 +74,10 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
         .map(drop)
 }
 
-/// Lets each of a user's periods begin after the last proof that the address was another person's.
+/// Moves the start of each period in which a user held an address past the last evidence that another person held it.
 ///
-/// The identity service does not know who gave up an address under a release up to 0.3.0. An invitation tells, if
-/// another account has accepted it, or lives on with another address. It counts until their next change of address.
+/// The identity service has no record of addresses given up under 0.3.0 or earlier. Another account's invitation is
+/// evidence if it was accepted, or that account now has another address. It counts until their next address change.
 pub(crate) async fn exclude_earlier_holders(
     connection: &db::Connection,
     user: Uuid,

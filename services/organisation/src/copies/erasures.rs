@@ -67,7 +67,7 @@ async fn advance(service: &Organisations) -> Result<bool, DbErr> {
 /// The invitations of an erased person, and those of other accounts to the same addresses.
 #[derive(Default)]
 struct FoundInvitations {
-    /// The person's addresses, without the times of earlier holders.
+    /// The person's addresses, excluding the periods in which others held them earlier.
     addresses: Vec<HeldAddress>,
     own: Vec<String>,
     of_others: Vec<String>,

@@ -21,11 +21,11 @@ pub(crate) struct Model {
     pub closed_at: Option<DateTimeUtc>,
     /// When the next batch of items is created, or compared with the present rights. `None` once closed.
     pub scan_at: Option<DateTimeUtc>,
-    /// The organisation that filling has reached.
+    /// The cursor of item creation: the organisation that it has reached.
     pub scan_organisation_id: Option<Uuid>,
     /// The last item of the running scan. While filling, the last membership of an unfinished organisation.
     pub scan_after: Option<Uuid>,
-    /// When the next scan, emails or repetition are due.
+    /// When the next scan, emails or recurrence are due.
     pub step_at: Option<DateTimeUtc>,
     /// The last reviewer who has been sent the first email. Nil before the first one, and `None` after the last.
     pub ask_after: Option<Uuid>,

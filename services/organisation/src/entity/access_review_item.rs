@@ -21,7 +21,7 @@ pub(crate) struct Model {
     pub decision: Decision,
     pub decider_id: Option<Uuid>,
     pub decided_at: Option<DateTimeUtc>,
-    /// True if the decision no longer stands: the member is back, or has other rights.
+    /// True if the decision is no longer valid: the member is back, or has different rights.
     pub is_outdated: bool,
 }
 
@@ -101,7 +101,7 @@ pub(crate) fn of_all(reviews: Select<super::access_review::Entity>) -> Select<En
     Entity::find().filter(Column::ReviewId.in_subquery(ids.into_query()))
 }
 
-/// Returns the condition that an item has no decision that stands.
+/// Returns the condition that an item is undecided, or that its decision is outdated.
 pub(crate) fn is_pending() -> Expr {
     Column::Decision.eq(Decision::Undecided).or(Column::IsOutdated.eq(true))
 }

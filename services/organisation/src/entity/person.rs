@@ -89,9 +89,9 @@ pub(crate) fn lock_against_erasure(ids: &[Uuid]) -> Select<Entity> {
     Entity::find().filter(Column::UserId.is_in(ids.iter().copied())).lock(LockType::KeyShare)
 }
 
-/// Refuses a new membership or invitation by the `erasing_until` of a locked copy.
+/// Refuses a new membership or invitation while the `erasing_until` of a locked copy is in the future.
 ///
-/// [`db::is_unavailable`] accepts the error, because a retry finds the account erased or spared.
+/// The error is transient ([`db::is_unavailable`]), because a retry finds the account either erased or kept.
 pub(crate) fn require_not_erasing(until: Option<Time>, now: Time) -> Result<(), DbErr> {
     if until > Some(now) {
         return Err(DbErr::Conn(RuntimeErr::Internal("an account is being erased".to_owned())));

@@ -13,7 +13,7 @@ use crate::{
     grants::{MemberKey, entitlements},
 };
 
-/// Returns the origin of each role that a group gives. It costs one query for people without a directory.
+/// Returns the origin of each role that a group grants. It costs one query for people without a directory.
 pub(crate) async fn of_all(
     connection: &db::Connection,
     mut members: Vec<MemberKey>,
@@ -71,7 +71,7 @@ pub(crate) async fn of_all(
     Ok(origins)
 }
 
-/// Returns the members' roles by application and key, and for each whether a group has given it.
+/// Returns the members' roles by application and key, and for each whether a group has granted it.
 async fn held_roles(
     connection: &db::Connection,
     members: Vec<MemberKey>,

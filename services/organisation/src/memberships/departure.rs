@@ -100,7 +100,7 @@ pub(crate) async fn withdraw_access(
     Ok(true)
 }
 
-/// Refuses to take the last permanent owner from a root.
+/// Refuses to remove the last permanent owner of a root.
 async fn require_other_owner(change: &Change<'_>, member: &Member) -> Result<(), Error> {
     let row = member.row();
     if ownership::lock_if_owner_is_needed(change, row, &member.holding().roles, change.now).await? {

@@ -55,7 +55,7 @@ impl Replay {
         Ok(is_open)
     }
 
-    /// Moves an invitation on to its last lost issue, so that no replaced link works now or after the next reissue.
+    /// Advances an invitation's issue number to the last one lost, so no replaced link works now or after a reissue.
     pub(super) async fn restore_issue(&self, id: Uuid, entry: &Entry) -> Result<(), DbErr> {
         let Some(issue) = entry.issue.filter(|_| !self.is_dry_run) else { return Ok(()) };
         let change = self.service.begin_as_usher(AuditAction::InvitationsReissue).await?;

@@ -96,7 +96,7 @@ pub(super) async fn store(tx: &db::Connection, root: Uuid, spared: &[Uuid]) -> R
     tx.execute(&insert).await.map(drop)
 }
 
-/// Keeps a person from joining and from being invited until a time. Returns false if they belong elsewhere already.
+/// Blocks a person from joining and from being invited before `until`. Returns false if they belong elsewhere already.
 ///
 /// The mark expires, so nothing has to clear it after a crash, or if the identity service keeps the account.
 pub(super) async fn mark(

@@ -186,7 +186,7 @@ async fn erase_next_or_finish(service: &Organisations, root: Uuid) -> Result<(),
     orphaned_account::Entity::delete_by_id((root, next.user_id)).exec(database).await.map(drop)
 }
 
-/// Erases an account, unless another tenant has gained its person since the confirmation.
+/// Erases an account, unless another tenant has added the person since the deletion was confirmed.
 async fn erase_unless_used(
     service: &Organisations,
     orphan: &orphaned_account::Model,

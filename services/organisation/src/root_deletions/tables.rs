@@ -22,7 +22,7 @@ use crate::{
 /// The invitations or roles that one transaction deletes.
 const BATCH: u64 = 200;
 
-/// Deletes a batch of an organisation's members, invitations, requests and reviews, and of the rows around them.
+/// Deletes a batch of an organisation's members, invitations, requests and reviews, and of their related rows.
 pub(super) async fn delete_people(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
     let imports =
         invitation_import::Entity::find().filter(invitation_import::Column::OrganisationId.eq(id));

@@ -1,4 +1,4 @@
-//! The rows for access reviews.
+//! The form error messages for access reviews.
 
 use crate::web::form_rejection::Row;
 

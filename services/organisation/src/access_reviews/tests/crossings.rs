@@ -1,4 +1,4 @@
-//! Emails and repetition, and what other features do to a review.
+//! Emails, recurrence, and how other features affect a review.
 
 use api::organisation::v1::{
     AccessReviewDecision::{Gone, Keep, Remove},
@@ -142,7 +142,7 @@ async fn each_reviewer_gets_one_email_and_one_reminder(test_infra: TestInfra) {
     assert!(item_of(&scene.owner, &id, &scene.ada).await.is_pending);
     assert!(scene.fixture.allows(&scene.ada, &scene.school, "organisations.read").await);
 
-    // A late email leads to what is left for its reader.
+    // A delayed email links to the recipient's remaining items.
     remove(&scene.owner, &scene.school, &scene.head).await;
     assert_eq!(scene.contents(&id, &scene.head, Reminded).await.organisation_id, second);
     close(&scene.owner, &id).await.unwrap();

@@ -1,4 +1,4 @@
-//! The decisions of access reviews. The reviews start with the world, so all other steps change their members.
+//! The decisions of access reviews. The reviews start during test setup, so all other steps change their members.
 
 use api::organisation::v1::{AccessReviewDecision::*, *};
 use kernel::Duration;

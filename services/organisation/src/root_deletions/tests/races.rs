@@ -1,4 +1,4 @@
-//! Another tenant gains a person whose account a deletion is about to erase.
+//! Another tenant adds a person whose account a deletion is about to erase.
 
 use api::organisation::v1::{CreateInvitationRequest, Invitation};
 use kernel::Duration;

@@ -1,8 +1,8 @@
 //! The settings that are stored with a key: the version of a resource's secrets, and its protection.
 //!
-//! A raised version replaces each secret that differs from the one in force. An older file or an adoption rotates
-//! nothing. Rotating again without an overlap ends an earlier overlap. A directory has none, since its provider
-//! decides.
+//! Increasing the version replaces each secret that differs from the current one. An older file or an adoption rotates
+//! nothing. Rotating again without an overlap ends an earlier overlap. A directory has no overlap, since its identity
+//! provider decides which secrets are valid.
 
 use api::operations::v1::{ProtectResourceRequest, RotateResourceSecretsRequest};
 use prost_reflect::{FieldDescriptor, Value};

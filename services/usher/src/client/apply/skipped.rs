@@ -29,7 +29,7 @@ impl Remote {
             }
         }
         self.skip_dependants(file, &mut skipped);
-        // An existing resource that only lacks a role or its external ID is still of use to others.
+        // Other entries can still depend on an existing resource that only lacks a role or its external ID.
         let mut usable = BTreeMap::new();
         for entry in &file.entries {
             let exists = self.id(entry.kind, entry.key()).is_some();
@@ -50,7 +50,7 @@ impl Remote {
         Ok(skipped)
     }
 
-    /// Validates an update of the organisation, or of its nearest existing ancestor. Provisioning cannot list them.
+    /// Dry-runs an update of the organisation or its nearest existing ancestor: provisioning cannot list organisations.
     async fn is_external_id_taken(&mut self, file: &File, entry: &Entry) -> anyhow::Result<bool> {
         let wanted = entry.text("external_id").filter(|_| entry.kind == Kind::Organisation);
         let Some(wanted) = wanted else { return Ok(false) };

@@ -31,7 +31,7 @@ struct Evidence {
     review: AccessReview,
     rows: Vec<Row>,
     is_continued: bool,
-    /// Leads to the next page.
+    /// The page token of the next page.
     token: String,
 }
 

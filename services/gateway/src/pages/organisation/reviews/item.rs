@@ -1,4 +1,4 @@
-//! An item of a review, in words.
+//! The display text of a review item.
 
 use api::organisation::v1::{AccessReviewDecision as Decision, AccessReviewItem, Membership};
 
@@ -80,7 +80,7 @@ impl Row {
         if self.is_decided() { or_unnamed(&self.item.decider_display_name) } else { String::new() }
     }
 
-    /// Says whether the decision stands, or did at closing. Empty without a decision.
+    /// Says whether the decision is still valid, or was at closing. Empty without a decision.
     pub fn stands(&self) -> String {
         match self.item.is_outdated {
             _ if !self.is_decided() => String::new(),

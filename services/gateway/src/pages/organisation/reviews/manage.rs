@@ -76,7 +76,7 @@ pub(super) async fn list(
     Ok(page(StatusCode::OK, Reviews::read(&gateway, &person, id, page_token).await?))
 }
 
-/// `POST /organisations/{id}/reviews`: starts a review, and leads to its progress (303).
+/// `POST /organisations/{id}/reviews`: starts a review, and redirects to its progress page (303).
 ///
 /// Errors: 422 with the page and the typed values.
 pub(super) async fn start(
