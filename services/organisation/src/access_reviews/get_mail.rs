@@ -79,7 +79,6 @@ async fn find_place(
         // After a move, items keep their reviewers until the next scan.
         let pending = item::assigned(review.id, Some(place))
             .filter(item::is_pending())
-            .filter(ancestor::is_within(item::Column::OrganisationId, place))
             .filter(ancestor::is_within(item::Column::OrganisationId, review.organisation_id));
         let has_items = pending.one(connection).await?.is_some();
         if has_items && reviewers::require_permissions(review, &rights).is_ok() {

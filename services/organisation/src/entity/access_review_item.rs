@@ -92,7 +92,10 @@ pub(crate) fn of(review: Uuid) -> Select<Entity> {
 
 /// Selects the items that an organisation decides or, without one, all items.
 pub(crate) fn assigned(review: Uuid, reviewer: Option<Uuid>) -> Select<Entity> {
-    of(review).apply_if(reviewer, |rows, id| rows.filter(Column::ReviewerOrganisationId.eq(id)))
+    let Some(id) = reviewer else { return of(review) };
+    // An item can keep its reviewer although its organisation has moved to another tenant.
+    let is_below = super::ancestor::is_within(Column::OrganisationId, id);
+    of(review).filter(Column::ReviewerOrganisationId.eq(id)).filter(is_below)
 }
 
 /// Selects the items of several reviews.

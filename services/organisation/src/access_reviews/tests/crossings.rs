@@ -12,7 +12,7 @@ use sea_orm::{
 };
 use testkit::TestInfra;
 
-use super::{Scene, close, create, decide, finish_scans, get, item_of, member, new, remove};
+use super::{Scene, close, create, decide, finish_scans, get, item_of, items, member, new, remove};
 use crate::{
     access_reviews::schedule,
     applications::tests as applications,
@@ -28,6 +28,7 @@ use crate::{
 
 testkit::on_both_databases!(
     each_reviewer_gets_one_email_and_one_reminder,
+    a_platform_review_hides_a_moved_school_from_its_old_tenant,
     a_round_of_emails_survives_a_restart_and_a_second_process,
     the_starter_reminds_at_most_once_a_day,
     the_level_above_hears_of_rows_that_pass_to_it,
@@ -311,6 +312,24 @@ async fn after_a_move_the_old_tenant_sees_and_decides_nothing_new(test_infra: Te
     finish_scans(&scene.fixture).await;
     close(&scene.owner, &of_trust).await.unwrap();
     assert_eq!(item_of(&scene.owner, &of_trust, &scene.ada).await, frozen);
+}
+
+async fn a_platform_review_hides_a_moved_school_from_its_old_tenant(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, .. } = Scene::without_timers(test_infra).await;
+    let (_, new_root) = fixture.root("Other").await;
+    let platform = fixture.platform_owner().await;
+    let id = create(&platform, new(&fixture, &kernel::Uuid::nil().to_string())).await.unwrap().id;
+    let sees_school = async || {
+        items(&owner, &id, &root)
+            .await
+            .unwrap()
+            .iter()
+            .any(|it| member(it).organisation_id == school)
+    };
+    assert!(sees_school().await);
+    let etag = preview(&platform, &school, &new_root).await.unwrap().etag;
+    move_organisation(&platform, &school, &new_root, &etag).await.unwrap();
+    assert!(!sees_school().await);
 }
 
 async fn retention_prunes_only_old_closed_reviews_that_do_not_repeat(test_infra: TestInfra) {
