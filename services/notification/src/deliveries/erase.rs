@@ -60,9 +60,11 @@ pub(crate) async fn erase_deliveries(
         db::idempotency::erase(database, texts, held.period(), |_, _| None).await?;
         recipients.insert(held.email.clone());
     }
-    for own in
-        [Column::UserId.eq(person.id), Column::InvitationId.is_in(person.invitations.clone())]
-    {
+    for own in [
+        Column::UserId.eq(person.id),
+        Column::InviteeId.eq(person.id),
+        Column::InvitationId.is_in(person.invitations.clone()),
+    ] {
         let found = Entity::find().select_only().column(Column::Recipient).distinct().filter(own);
         recipients.extend(found.into_tuple::<String>().all(database.read()).await?);
     }
@@ -132,7 +134,9 @@ impl ErasedPerson {
     fn has_received(&self, row: &Model) -> bool {
         let has_held = self.has_held(&row.recipient, row.event_at);
         if let Some(id) = &row.invitation_id {
-            self.invitations.contains(id) || has_held && !self.other_invitations.contains(id)
+            row.invitee_id == Some(self.id)
+                || self.invitations.contains(id)
+                || has_held && !self.other_invitations.contains(id)
         } else if let Some(id) = row.user_id {
             id == self.id || has_held && WITHOUT_ACCOUNT.iter().any(|it| it.key() == row.template)
         } else {

@@ -18,5 +18,6 @@ CREATE TABLE suppression_keys (
     created_at timestamptz NOT NULL
 );
 
--- For the download of personal data. No row is rewritten, so the table is locked only for a moment.
+-- For erasures, and the download of personal data. Deliveries wait while the table is read once more.
 ALTER TABLE deliveries ADD COLUMN invitee_id uuid;
+CREATE INDEX deliveries_invitee_id ON deliveries (invitee_id) WHERE invitee_id IS NOT NULL;

@@ -104,6 +104,12 @@ async fn an_erasure_without_addresses_finds_deliveries_by_identifiers(test_infra
         fixture.pass(Duration::seconds(1));
         others.push(send(&fixture, ClaimDeliveryRequest { user_id: id, ..mail() }).await.id);
     }
+    let of_pruned_invitation = ClaimDeliveryRequest {
+        invitee_id: user_id.clone(),
+        recipient: "ada@former.example".to_owned(),
+        ..fixture.new_mail()
+    };
+    send(&fixture, of_pruned_invitation).await;
     let sending = fixture.claim(&fixture.new_mail()).await.delivery.unwrap();
     let request = EraseDeliveriesRequest {
         erasure: Some(Erasure { user_id, ..Default::default() }),
