@@ -80,6 +80,7 @@ impl TestService {
             signer: test_infra.infra.signer(),
             users: Arc::default(),
             proposed_names: Arc::default(),
+            reserved_client_ids: Arc::default(),
             services: Arc::default(),
             answers_batches: Arc::default(),
             directories: Arc::default(),

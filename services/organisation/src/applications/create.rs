@@ -49,11 +49,11 @@ pub(crate) async fn create(
     let chosen = Chosen::read(&mut fields, &request);
     let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
     check_access_host(&mut fields, "access_url", &settings.row, None);
-    chosen.reserve_client_id(service, call, &mut fields).await?;
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())
     else {
         // The operator gets all wrong fields in one answer.
+        chosen.reserve_client_id(service, call, &mut fields).await?;
         let now = service.clock.now();
         if matches!(chosen.is_available(service.database.read(), call, now).await, Ok(false)) {
             fields.reject("client_id", NEVER_USED);
@@ -63,6 +63,16 @@ pub(crate) async fn create(
     require_callable(&service.webhooks, &settings.row, None)?;
     let client_secret = chosen.client_secret.clone().map_or_else(new_client_secret, Ok)?;
     let client_secret = (!public).then_some(client_secret);
+
+    if chosen.client_id.is_some() {
+        // A reservation is permanent, so a wrong organisation is refused first.
+        let rights = service.rights(call, service.database.read(), organisation).await?;
+        rights.require(Permission::ApplicationsManage)?;
+        chosen.reserve_client_id(service, call, &mut fields).await?;
+        if !fields.violations().is_empty() {
+            return Err(Error::Invalid(fields));
+        }
+    }
 
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;

@@ -26,6 +26,7 @@ pub(super) struct Accounts {
     pub users: Arc<Mutex<HashMap<String, User>>>,
     /// The names that were proposed to users.
     pub proposed_names: Arc<Mutex<Vec<String>>>,
+    pub reserved_client_ids: Arc<Mutex<Vec<String>>>,
     /// The service accounts by identifier.
     pub services: Arc<Mutex<HashMap<String, ServiceAccount>>>,
     /// False at first, so that the timer copies no sign-ins behind the back of a test.
@@ -232,6 +233,10 @@ impl super::TestService {
     pub(crate) fn proposed_names(&self) -> Vec<String> {
         self.accounts.proposed_names.lock().unwrap().clone()
     }
+
+    pub(crate) fn reserved_client_ids(&self) -> Vec<String> {
+        self.accounts.reserved_client_ids.lock().unwrap().clone()
+    }
 }
 
 impl ServiceAccountService for Accounts {
@@ -251,10 +256,11 @@ impl ServiceAccountService for Accounts {
         &self,
         request: Request<ReserveClientIdRequest>,
     ) -> Result<Response<ReserveClientIdResponse>, Status> {
-        let name = request.into_inner().client_id;
+        let ReserveClientIdRequest { client_id: name, validate_only } = request.into_inner();
         if self.services.lock().unwrap().values().any(|it| it.name == name) {
             return Err(Status::already_exists("a service account has this name"));
         }
+        self.reserved_client_ids.lock().unwrap().extend((!validate_only).then_some(name));
         Ok(Response::new(ReserveClientIdResponse {}))
     }
 

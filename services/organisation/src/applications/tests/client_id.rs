@@ -20,6 +20,10 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
     let web =
         CreateApplicationRequest { api_application_id: api.id.clone(), ..named(&root, "shop-web") };
     operator.create_application(web).await.unwrap();
+    for wrong in ["malformed", &kernel::Uuid::max().to_string()] {
+        operator.create_application(named(wrong, "refused")).await.unwrap_err();
+    }
+    assert_eq!(fixture.reserved_client_ids(), ["shop-api", "shop-web"]);
 
     let request = GetClientRequest { client_id: "shop-web".to_owned(), ..Default::default() };
     let mut identity = fixture.account("identity", "clients.read").applications();
