@@ -12,6 +12,10 @@ const ON_PURPOSE: &[&str] = &[
     // The document declares each field once, here in the body. The query still works, as the stories show.
     "gone: POST /api/access-requests ?organisation_id uuid",
     "gone: POST /api/organisation-invitations ?organisation_id uuid",
+    // The field stays, and still takes a UUID. It is now declared as any text, which directories have always taken.
+    "gone: PATCH /api/directories/{id} body.client_id uuid",
+    "gone: POST /api/directories body.client_id uuid",
+    "gone: POST /api/organisations/{id}/applications body.client_id uuid",
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
