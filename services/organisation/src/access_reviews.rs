@@ -58,24 +58,28 @@ async fn find_readable(
     let database = service.database.read();
     let review = Entity::find_by_id(id).one(database).await?.ok_or(Error::AccessReviewNotFound)?;
     let mut place = review.organisation_id;
-    if let Some(reviewer) = reviewer
-        && involving(reviewer).filter(Column::Id.eq(id)).one(database).await?.is_some()
-    {
-        place = reviewer;
+    if let Some(reviewer) = reviewer {
+        let found = related(reviewer).filter(Column::Id.eq(id)).filter(involves(reviewer));
+        place = found.one(database).await?.map_or(place, |_| reviewer);
     }
     require_to_read(&service.rights(call, database, place).await?).map_err(hide)?;
-    schedule::scan_if_stale(service, &review).await?;
+    scan::catch_up(service, vec![review.clone()]).await;
     Ok(review)
 }
 
-/// Selects an organisation's own reviews, and those above or below it in which it decides items.
-fn involving(organisation: Uuid) -> Select<Entity> {
+/// Selects the reviews of an organisation, and of those above and below it.
+fn related(organisation: Uuid) -> Select<Entity> {
     let above = ancestor::Entity::find()
         .select_only()
         .column(ancestor::Column::AncestorId)
         .filter(ancestor::Column::OrganisationId.eq(organisation));
     let mut related = ancestor::subtree(organisation);
     related.union(UnionType::All, above.into_query());
+    Entity::find().filter(Column::OrganisationId.in_subquery(related))
+}
+
+/// Returns the condition that an organisation has started a review, or decides items in it.
+fn involves(organisation: Uuid) -> Expr {
     let assigned = item::Entity::find()
         .select_only()
         .column(item::Column::Id)
@@ -83,9 +87,7 @@ fn involving(organisation: Uuid) -> Select<Entity> {
         .filter(item::Column::ReviewerOrganisationId.eq(organisation));
     // For `EXISTS`, PostgreSQL could read the items of all reviews.
     let has_items = Expr::from(assigned.limit(1).into_query()).is_not_null();
-    Entity::find()
-        .filter(Column::OrganisationId.in_subquery(related))
-        .filter(Column::OrganisationId.eq(organisation).or(has_items))
+    Column::OrganisationId.eq(organisation).or(has_items)
 }
 
 /// Locks a review, and with it its items, until the transaction ends.

@@ -18,7 +18,7 @@ const WRITERS: [(&str, &[&str]); 8] = [
 
 /// Names, with the modules that may use them.
 const RESERVED: [(&str, &[&str]); 8] = [
-    ("feed_queue", &["grants", "writers", "feed/seal"]),
+    ("feed_queue", &["grants", "writers", "feed/seal", "entity/feed_entry"]),
     ("withdrawal::delete", &["grants", "consequences"]),
     ("webhooks::access", &["consequences", "webhooks"]),
     ("AccessChanged", &["webhooks"]),

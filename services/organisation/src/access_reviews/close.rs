@@ -1,7 +1,7 @@
 use api::organisation::v1::{CloseAccessReviewRequest, CloseAccessReviewResponse};
 use kernel::{Fields, parse_id};
 
-use super::{lock_to_manage, require_open, scan, view};
+use super::{lock_to_manage, require_open, save, scan, view};
 use crate::{Organisations, call::Call, error::Error};
 
 /// Freezes the decisions of a review. Needs the same rights as starting it.
@@ -13,9 +13,10 @@ pub(crate) async fn close(
     let id = Fields::only("id", parse_id(&request.id))?;
 
     let change = service.begin(call).await?;
-    let review = lock_to_manage(call, &change, id).await?;
+    let mut review = lock_to_manage(call, &change, id).await?;
     require_open(&review)?;
-    let review = scan::close(&change, review).await?;
+    scan::close(&change, &mut review).await?;
+    save(&change, &review).await?;
     let access_review = view::build_protos(&change, call, &[review], change.now).await?.pop();
     change.commit(CloseAccessReviewResponse { access_review }).await
 }

@@ -8,7 +8,7 @@ use crate::{
     call::Call,
     entity::{
         access_review::{Column, Entity, Model},
-        application, organisation,
+        organisation,
     },
     error::Error,
 };
@@ -39,7 +39,7 @@ pub(crate) async fn create(
     if db::migration::sees_process_without_log(&change).await? {
         return Err(Error::UpgradeInProgress);
     }
-    let mut draft = Model {
+    let draft = Model {
         organisation_id: place,
         is_recursive: request.recursive,
         application_id,
@@ -48,10 +48,6 @@ pub(crate) async fn create(
         repeat_months,
         ..Default::default()
     };
-    if let Some(id) = application_id {
-        let found = application::find_usable(&change, id, place).await?;
-        draft.application_name = found.ok_or(Error::ApplicationNotFound)?.application.display_name;
-    }
     organisation::lock_organisation(&change, place).await?;
     let own = Entity::find().filter(Column::OrganisationId.eq(place));
     let is_new = Column::CreatedAt.gt(change.now - Duration::days(1));
@@ -59,7 +55,7 @@ pub(crate) async fn create(
     if db::count(&change, own.filter(is_active)).await? >= MAX_ACTIVE_REVIEWS {
         return Err(Error::TooManyAccessReviews);
     }
-    let review = scan::start(&change, draft).await?;
+    let review = scan::start(&change, draft).await?.ok_or(Error::ApplicationNotFound)?;
     let access_review = view::build_protos(&change, call, &[review], change.now).await?.pop();
     change.commit(CreateAccessReviewResponse { access_review }).await
 }

@@ -1,16 +1,16 @@
 use api::organisation::v1::{
     AccessReviewMail, GetAccessReviewMailRequest, GetAccessReviewMailResponse,
 };
-use kernel::{Fields, Time, in_language, parse_id};
+use kernel::{Fields, in_language, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{require_to_manage, reviewers, schedule};
+use super::{require_to_manage, reviewers, scan, schedule};
 use crate::{
     Organisations,
     call::Call,
     entity::{
-        access_review::{Entity, Model, State},
-        access_review_item as item, ancestor, invitation, membership,
+        access_review::{Entity, State},
+        invitation, membership,
         membership_role::Column as Holder,
         organisation, person,
     },
@@ -39,14 +39,21 @@ pub(crate) async fn get_mail(
     let person = person.filter(|it| !it.email.is_empty() && !it.is_email_unverified);
     let Some((review, person)) = review.zip(person) else { return Ok(superseded) };
     let is_report = request.mail() == AccessReviewMail::Ended;
-    let place = if is_report {
-        let rights = membership::rights(database, recipient, review.organisation_id, now).await?;
-        let is_due = review.due_at <= now && require_to_manage(&rights).is_ok();
-        is_due.then_some(review.organisation_id)
-    } else {
-        find_place(database, &review, recipient, now).await?
-    };
-    let Some(place) = place else { return Ok(superseded) };
+    let mut pairs = vec![(recipient, review.organisation_id)];
+    if !is_report {
+        scan::catch_up(service, vec![review.clone()]).await;
+        let places = schedule::awaited(database, id, now)
+            .columns([Holder::SubjectId, Holder::OrganisationId])
+            .filter(Holder::SubjectId.eq(recipient))
+            .order_by_asc(Holder::OrganisationId);
+        pairs = places.limit(PLACES).into_tuple().all(database).await?;
+    }
+    let mut rights = membership::rights_of_all(database, &pairs, now).await?;
+    rights.retain(|_, it| match is_report {
+        true => review.due_at <= now && require_to_manage(it).is_ok(),
+        false => reviewers::require_permissions(&review, it).is_ok(),
+    });
+    let Some((_, place)) = rights.into_keys().min() else { return Ok(superseded) };
     let page = if is_report { "/progress" } else { "" };
     let link = format!("{}/organisations/{place}/reviews/{id}{page}", service.public_url);
     let locale = invitation::language_of(database, recipient).await?.unwrap_or_default();
@@ -61,29 +68,4 @@ pub(crate) async fn get_mail(
         locale,
         due_at: Some(api::timestamp(review.due_at)),
     })
-}
-
-/// Returns the first organisation where an item waits for a reviewer.
-async fn find_place(
-    connection: &db::Connection,
-    review: &Model,
-    reviewer: Uuid,
-    now: Time,
-) -> Result<Option<Uuid>, DbErr> {
-    let places = schedule::awaited(connection, review.id, now)
-        .column(Holder::OrganisationId)
-        .filter(Holder::SubjectId.eq(reviewer))
-        .order_by_asc(Holder::OrganisationId);
-    for place in places.limit(PLACES).into_tuple::<Uuid>().all(connection).await? {
-        let rights = membership::rights(connection, reviewer, place, now).await?;
-        // After a move, items keep their reviewers until the next scan.
-        let pending = item::assigned(review.id, Some(place))
-            .filter(item::is_pending())
-            .filter(ancestor::is_within(item::Column::OrganisationId, review.organisation_id));
-        let has_items = pending.one(connection).await?.is_some();
-        if has_items && reviewers::require_permissions(review, &rights).is_ok() {
-            return Ok(Some(place));
-        }
-    }
-    Ok(None)
 }

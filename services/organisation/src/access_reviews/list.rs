@@ -1,9 +1,9 @@
 use api::organisation::v1::{ListAccessReviewsRequest, ListAccessReviewsResponse};
 use db::PageRequest;
 use kernel::{Fields, parse_id};
-use sea_orm::entity::prelude::*;
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{involving, require_to_read, reviewers, schedule, view};
+use super::{involves, related, require_to_read, reviewers, scan, view};
 use crate::{
     Organisations,
     call::Call,
@@ -13,6 +13,9 @@ use crate::{
     },
     error::Error,
 };
+
+/// The open reviews that one call updates. Those without items here come last: an item may have just passed here.
+const UPDATED_REVIEWS: u64 = 30;
 
 /// Lists the reviews that an organisation has started or decides items in, the newest first.
 pub(crate) async fn list(
@@ -30,19 +33,19 @@ pub(crate) async fn list(
     let database = service.database.read();
     let rights = service.rights(call, database, place).await?;
     require_to_read(&rights)?;
-    let mut rows = involving(place);
-    if only_open {
-        rows = rows.filter(Column::State.eq(State::Open));
-    }
+    let open = related(place).filter(Column::State.eq(State::Open));
+    let first = open.clone().order_by_desc(involves(place)).order_by_desc(Column::CreatedAt);
+    scan::catch_up(service, first.limit(UPDATED_REVIEWS).all(database).await?).await;
+    let rows = if only_open { open } else { related(place) }.filter(involves(place));
     let rows = page.apply(rows, None::<Column>, Column::Id).all(database).await?;
     let db::Page { rows, next_page_token } = page.cut(rows, |it| it.id);
     let mut access_reviews = view::build_protos(database, call, &rows, service.clock.now()).await?;
     for (row, shown) in rows.iter().zip(&mut access_reviews) {
-        schedule::scan_if_stale(service, row).await?;
         if row.state == State::Open && reviewers::require_permissions(row, &rights).is_ok() {
             let is_other = item::Column::SubjectId.ne(call.subject);
             let items = item::assigned(row.id, Some(place)).filter(is_other);
-            shown.pending_count = view::count(database, row, items).await?.undecided;
+            let counts = view::count(database, row, items, item::Column::ReviewId).await?;
+            shown.pending_count = counts.get(&row.id).map_or(0, |it| it.undecided);
         }
     }
     Ok(ListAccessReviewsResponse { access_reviews, next_page_token })

@@ -8,7 +8,7 @@ use sea_orm::entity::prelude::*;
 use super::{
     find_readable,
     present::{Present, etag},
-    reviewers, schedule, view,
+    reviewers, view,
 };
 use crate::{
     Organisations,
@@ -38,16 +38,11 @@ pub(crate) async fn list_items(
     let order = if reviewer.is_empty() { "" } else { PRIORITY };
     let reviewer = fields.read_optional("reviewer_organisation_id", &reviewer, parse_id);
     let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, order, &[PRIORITY]);
-    let (Some(id), Some(reviewer), Some(page)) = (id, reviewer, page) else {
-        return Err(Error::Invalid(fields));
-    };
+    let ((id, reviewer), page) = id.zip(reviewer).zip(page).ok_or(fields)?;
 
     let review = find_readable(service, call, id, reviewer).await?;
     let database = service.database.read();
-    let mut rows = item::assigned(id, reviewer);
-    if request.only_pending {
-        rows = rows.filter(item::is_pending());
-    }
+    let rows = item::assigned(id, reviewer);
     let rows = page.apply(rows, reviewer.and(Some(Column::Priority)), Column::Id);
     let page = page.cut_ordered(rows.all(database).await?, |it| (it.priority.clone(), it.id));
     let items = build_items(service, call, &review, page.rows).await?;
@@ -74,16 +69,13 @@ async fn build_items(
     let application = review.application_id.map(|id| id.to_string());
 
     let mut items = Vec::new();
-    let mut has_changed = false;
-    for stored in rows {
-        let mut row = stored.clone();
+    for mut row in rows {
+        if is_open {
+            present.compare(&mut row)?;
+        }
         let rights = &rights[&row.organisation_id];
         let is_visible = rights.require(Permission::MembersRead).is_ok();
         let person = |id: Uuid| people.get(&id).filter(|_| is_visible);
-        if is_open {
-            present.compare(&mut row)?;
-            has_changed |= row != stored;
-        }
         let decider = row.decider_id.and_then(person);
         let mut shown = AccessReviewItem {
             decider_id: row.decider_id.map(|id| id.to_string()).unwrap_or_default(),
@@ -117,9 +109,6 @@ async fn build_items(
         }
         shown.etag = etag(&membership);
         items.push(AccessReviewItem { membership: Some(membership), ..shown });
-    }
-    if has_changed {
-        schedule::scan_soon(service, review.id).await?;
     }
     Ok(items)
 }

@@ -31,20 +31,21 @@ pub(crate) async fn list_progress(
     let places: Vec<Uuid> = places.into_tuple().all(database).await?;
     let db::Page { rows, next_page_token } = page.cut(places, |it| *it);
     let chains = covered(database, &review, rows.clone()).await?;
+    let items = item::of(id).filter(Column::OrganisationId.is_in(rows.clone()));
+    let mut counts = view::count(database, &review, items, Column::OrganisationId).await?;
     let mut organisations = Vec::new();
     for place in rows {
-        let items = item::of(id).filter(Column::OrganisationId.eq(place));
         let organisation_display_name = match chains.get(&place) {
             Some(chain) => chain[0].display_name.clone(),
             None => {
-                let any = items.clone().one(database).await?.unwrap_or_default();
-                any.recorded()?.organisation_display_name
+                let items = item::of(id).filter(Column::OrganisationId.eq(place));
+                items.one(database).await?.unwrap_or_default().recorded()?.organisation_display_name
             }
         };
         organisations.push(AccessReviewProgress {
             organisation_id: place.to_string(),
             organisation_display_name,
-            counts: Some(view::count(database, &review, items).await?),
+            counts: counts.remove(&place),
         });
     }
     Ok(ListAccessReviewProgressResponse { organisations, next_page_token })

@@ -47,6 +47,7 @@ pub(super) fn assign(people: &[Reviewer], review: &Model, member: &Held, row: &m
     let allowed = people.iter().filter(|it| require(review, it.id, &it.rights, member).is_ok());
     let chosen = allowed.min_by_key(|it| Some(it.place) != row.reviewer_organisation_id);
     row.reviewer_organisation_id = chosen.map(|it| it.place);
+    row.reviewer_id = chosen.map(|it| it.id);
 }
 
 /// Requires that a subject may decide on a member. Keeping needs the same rights as removing.

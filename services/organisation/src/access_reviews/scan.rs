@@ -1,79 +1,139 @@
-//! Creates the items of a review, and compares them with the present rights: every hour, and at closing.
+//! Creates the items of a review, and keeps them up to date from the change feed. Closing scans them all.
 //!
 //! Each batch commits with its cursor, so any process can resume after a crash.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
-use kernel::{AuditAction, Duration, Time};
+use kernel::{AuditAction, Duration};
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
 };
 
 use super::{
+    lock,
     present::{Present, memberships_of},
     record, reviewers, save, save_item, schedule,
 };
 use crate::{
+    Organisations,
     change::Change,
     entity::{
         access_review::{Model, State},
-        access_review_item as item, ancestor, application_access, membership,
+        access_review_item as item, ancestor, application, feed_entry, membership,
     },
 };
 
 const INTERVAL: Duration = Duration::hours(1);
 const BATCH_ITEMS: usize = 500;
 const BATCH_ORGANISATIONS: usize = 20;
+const FEED_ENTRIES: i64 = 10_000;
 const INACTIVE_DAYS: i32 = 90;
 
-/// Stores a new review with the scope, the starter and the dates of a draft, and fills its first batch.
-pub(super) async fn start(change: &Change<'_>, draft: Model) -> Result<Model, DbErr> {
-    let review = Model {
-        id: change.service.clock.new_id(),
-        created_at: change.now,
-        version: 1,
-        ask_after: Some(Uuid::nil()),
-        ..draft
-    };
+/// Stores a draft as a new review, and fills its first batch. `None` if its application cannot be used there.
+pub(super) async fn start(change: &Change<'_>, mut review: Model) -> Result<Option<Model>, DbErr> {
+    if let Some(id) = review.application_id {
+        let found = application::find_usable(change, id, review.organisation_id).await?;
+        let Some(found) = found else { return Ok(None) };
+        review.application_name = found.application.display_name;
+    }
+    review.id = change.service.clock.new_id();
+    review.created_at = change.now;
+    review.version = 1;
+    review.ask_after = Some(Uuid::nil());
+    review.feed_position = feed_entry::last(change, i64::MAX).await?.map_or(0, |it| it.sequence);
     db::insert_all(change, vec![review.clone().into_active_model()]).await?;
     change.record(record(&review).action(AuditAction::AccessReviewsCreate)).await?;
-    Box::pin(advance(change, review)).await
+    Box::pin(advance(change, &mut review)).await?;
+    save(change, &review).await.map(|()| Some(review))
 }
 
-/// Freezes the decisions of a locked, open review, and compares its first batch.
-pub(super) async fn close(change: &Change<'_>, mut review: Model) -> Result<Model, DbErr> {
+/// Freezes the decisions of a locked, open review, and compares its first batch. The caller saves the review.
+pub(super) async fn close(change: &Change<'_>, review: &mut Model) -> Result<(), DbErr> {
     review.state = State::Closing;
     review.version += 1;
-    review.scan_after = None;
-    change.record(record(&review).action(AuditAction::AccessReviewsClose)).await?;
+    review.scan_after = Some(Uuid::nil());
+    review.feed_position = feed_entry::last(change, i64::MAX).await?.map_or(0, |it| it.sequence);
+    change.record(record(review).action(AuditAction::AccessReviewsClose)).await?;
     Box::pin(advance(change, review)).await
 }
 
-/// Runs the next batch of a locked review, and saves the review.
-pub(super) async fn advance(change: &Change<'_>, mut review: Model) -> Result<Model, DbErr> {
+/// Runs the next batch of a locked review. The caller saves the review.
+pub(super) async fn advance(change: &Change<'_>, review: &mut Model) -> Result<(), DbErr> {
     let is_done = match review.state {
-        State::Filling => fill(change, &mut review).await?,
-        _ => refresh(change, &mut review).await?,
+        State::Filling => fill(change, review).await?,
+        _ => refresh(change, review).await?,
     };
     review.scan_at = Some(change.now);
-    if is_done {
-        let is_open = review.state != State::Closing;
-        if !is_open {
-            recheck_removals(change, &review).await?;
-        }
-        review.state = if is_open { State::Open } else { State::Closed };
-        review.closed_at = (!is_open).then_some(change.now);
-        review.scan_at = is_open.then_some(next_at(&review, change.now));
-        review.scan_after = None;
+    if is_done && review.state != State::Closing {
+        review.state = State::Open;
+        review.scan_at = Some(change.now + INTERVAL);
+    } else if is_done && refresh(change, review).await? {
+        review.state = State::Closed;
+        review.closed_at = Some(change.now);
+        review.scan_at = None;
     }
-    save(change, &review).await?;
-    Ok(review)
+    Ok(())
 }
 
-/// Returns the time of the scan after the one at `last`. The interval grows while an overdue review stays open.
-pub(super) fn next_at(review: &Model, last: Time) -> Time {
-    last + Ord::max(INTERVAL, (last - review.due_at) / 4)
+/// Updates open reviews for a reader, until a batch is full. After a failure, the reader gets the stored state.
+pub(super) async fn catch_up(service: &Organisations, reviews: Vec<Model>) {
+    if let Err(error) = Box::pin(try_catch_up(service, reviews)).await {
+        tracing::warn!(%error, "an access review could not be updated for a reader");
+    }
+}
+
+async fn try_catch_up(service: &Organisations, mut reviews: Vec<Model>) -> Result<(), DbErr> {
+    reviews.retain(|it| it.state == State::Open);
+    let mut size = 0;
+    for mut seen in reviews {
+        let changed = read_feed(service.database.read(), &mut seen).await?.len();
+        if changed > 0 && size < BATCH_ITEMS {
+            let change = service.begin_as_usher(AuditAction::AccessReviewsUpdate).await?;
+            let locked = lock(&change, seen.id).await?.filter(|it| it.state == State::Open);
+            let Some(mut review) = locked else { continue };
+            advance(&change, &mut review).await?;
+            save(&change, &review).await?;
+            change.commit_as_usher().await?;
+            size += review.scan_after.map_or(changed, |_| BATCH_ITEMS);
+        }
+    }
+    Ok(())
+}
+
+/// Moves a review to the end of the change feed. Returns up to a batch of the items that the new entries may affect.
+async fn read_feed(tx: &db::Connection, review: &mut Model) -> Result<Vec<item::Model>, DbErr> {
+    use feed_entry::{Column as Entry, Kind, Kind::*};
+    use item::Column::{Decision, Id, OrganisationId, ReviewerId, SubjectId};
+    let end = feed_entry::last(tx, i64::MAX).await?.map_or(0, |it| it.sequence);
+    let start = std::mem::replace(&mut review.feed_position, end);
+    let is_pruned = start < end && feed_entry::last(tx, start + 1).await?.is_none();
+    let since = |kinds: &[Kind], column| feed_entry::since(start, kinds, column);
+    let is_below = |kinds: &[Kind]| {
+        let is_top = ancestor::Column::AncestorId.in_subquery(since(kinds, Entry::OrganisationId));
+        let places = ancestor::Entity::find().filter(is_top).select_only();
+        OrganisationId.in_subquery(places.column(ancestor::Column::OrganisationId).into_query())
+    };
+    let is_named = SubjectId.in_subquery(since(&[Membership, ApplicationAccess], Entry::SubjectId));
+    let is_removed = Decision.is_in([item::Decision::Remove, item::Decision::Suspend]);
+    let causes = match review.state {
+        // Steady changes of the other members would restart the last scan for ever.
+        State::Closing if !is_pruned => vec![is_named.and(is_removed)],
+        _ if is_pruned || end - start > FEED_ENTRIES => vec![Id.is_not_null()],
+        _ => vec![
+            is_named,
+            ReviewerId.in_subquery(since(&[Membership], Entry::SubjectId)),
+            is_below(&[Organisation, Role, Application]),
+            ReviewerId.is_null().and(is_below(&[Membership])),
+        ],
+    };
+    let mut items = BTreeMap::<Uuid, _>::new();
+    for cause in causes {
+        let rows = item::of(review.id).filter(cause.and(Id.is_not_in(items.keys().copied())));
+        let rows = rows.limit((BATCH_ITEMS - items.len()) as u64).all(tx).await?;
+        items.extend(rows.into_iter().map(|it| (it.id, it)));
+    }
+    Ok(items.into_values().collect())
 }
 
 /// Creates a batch of items. Returns true after the last one.
@@ -148,16 +208,20 @@ async fn insert_items(
     db::insert_all(change, rows).await.map(drop)
 }
 
-/// Compares a batch of items, and reassigns those without a valid decision. Returns true after the last batch.
+/// Compares a batch with the present rights, and reassigns items without a valid decision. True after the last batch.
+///
+/// It continues a running scan, or else takes the changed items. If those exceed a batch, it starts a scan.
 async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr> {
-    let items = item::of(review.id)
-        .apply_if(review.scan_after, |rows, id| rows.filter(item::Column::Id.gt(id)))
-        .order_by_asc(item::Column::Id)
-        .limit(BATCH_ITEMS as u64);
-    let items = items.all(change.connection()).await?;
-    let parts = Vec::from_iter(items.chunk_by(|a, b| a.organisation_id == b.organisation_id));
-    for &part in parts.iter().take(BATCH_ORGANISATIONS) {
-        let present = Present::read(change, review, part, change.now).await?;
+    let first = item::of(review.id).order_by_asc(item::Column::Id).limit(BATCH_ITEMS as u64);
+    let found = match review.scan_after {
+        Some(id) => first.filter(item::Column::Id.gt(id)).all(change.connection()).await?,
+        None => read_feed(change, review).await?,
+    };
+    let parts = found.chunk_by(|a, b| a.organisation_id == b.organisation_id);
+    let parts = Vec::from_iter(parts.take(BATCH_ORGANISATIONS));
+    let items = parts.concat();
+    let present = Present::read(change, review, &items, change.now).await?;
+    for part in parts {
         let chain = present.open_chain(part[0].organisation_id);
         let people = reviewers::at(change, review, &chain).await?;
         for stored in part {
@@ -177,26 +241,9 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
             if row != *stored {
                 save_item(change, row).await?;
             }
-            review.scan_after = Some(stored.id);
         }
     }
-    Ok(items.len() < BATCH_ITEMS && parts.len() <= BATCH_ORGANISATIONS)
-}
-
-/// Records in one statement whether each removal is still in effect. A member may have rejoined since their batch.
-async fn recheck_removals(tx: &db::Connection, review: &Model) -> Result<(), DbErr> {
-    use application_access::Column::ApplicationId;
-    use item::Column::{Decision, IsOutdated, OrganisationId, ReviewId, SubjectId};
-    let mut held = match review.application_id {
-        Some(id) => application_access::Entity::find().filter(ApplicationId.eq(id)).into_query(),
-        None => membership::Entity::find().into_query(),
-    };
-    for column in [SubjectId, OrganisationId] {
-        held.and_where(Expr::col(column).eq(column.into_expr()));
-    }
-    let update = item::Entity::update_many()
-        .col_expr(IsOutdated, Expr::exists(held))
-        .filter(ReviewId.eq(review.id).and(Decision.eq(item::Decision::Remove)))
-        .filter(ancestor::is_within(OrganisationId, review.organisation_id));
-    update.exec(tx).await.map(drop)
+    let cursor = review.scan_after.and(items.last()).map_or(Uuid::nil(), |it| it.id);
+    review.scan_after = (items.len() == BATCH_ITEMS || items.len() < found.len()).then_some(cursor);
+    Ok(review.scan_after.is_none())
 }

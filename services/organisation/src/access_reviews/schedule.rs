@@ -17,7 +17,7 @@ use crate::{
     domain::permission::Permission,
     entity::{
         access_review::{Column, Entity, Model, State},
-        access_review_item as item, application, membership,
+        access_review_item as item, membership,
         membership_role::{self, Column as Holder},
         organisation, person, role,
     },
@@ -27,7 +27,6 @@ use crate::{
 pub(super) const MIN_REMINDER_INTERVAL: Duration = Duration::days(1);
 /// The emails of one transaction.
 const BATCH: usize = 100;
-const SMALL_REVIEW_ITEMS: u64 = 5_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Step {
@@ -87,25 +86,6 @@ pub(super) async fn run(service: &Organisations) -> Result<bool, DbErr> {
     taken.map(|_| true)
 }
 
-/// Brings the next scan of an open review forward.
-pub(super) async fn scan_soon(service: &Organisations, id: Uuid) -> Result<(), DbErr> {
-    let now = service.clock.now();
-    let update = Entity::update_many()
-        .col_expr(Column::ScanAt, Expr::value(now))
-        .col_expr(Column::StepAt, Expr::value(now))
-        .filter(Column::Id.eq(id).and(Column::ScanAt.gt(now)));
-    update.exec(service.database.write()).await.map(drop)
-}
-
-/// Brings the next scan of a small review forward if the last one is over a minute old.
-pub(super) async fn scan_if_stale(service: &Organisations, review: &Model) -> Result<(), DbErr> {
-    let limit = scan::next_at(review, service.clock.now() - Duration::minutes(1));
-    let is_stale = review.state == State::Open && review.scan_at.is_some_and(|at| at < limit);
-    let excess = item::of(review.id).offset(SMALL_REVIEW_ITEMS);
-    let is_due = is_stale && excess.one(service.database.read()).await?.is_none();
-    if is_due { scan_soon(service, review.id).await } else { Ok(()) }
-}
-
 /// Returns false if the step must wait until the organisation is restored.
 async fn try_step(service: &Organisations, due: &Model) -> Result<bool, DbErr> {
     use Mail::{Asked, Reminded};
@@ -116,7 +96,7 @@ async fn try_step(service: &Organisations, due: &Model) -> Result<bool, DbErr> {
     let change = service.begin_as_usher(AuditAction::AccessReviewsUpdate).await?;
     let Some(mut review) = lock(&change, due.id).await? else { return Ok(true) };
     match next_step(&review).filter(|(at, _)| *at <= change.now).map(|(_, step)| step) {
-        Some(Step::Scan) => review = scan::advance(&change, review).await?,
+        Some(Step::Scan) => scan::advance(&change, &mut review).await?,
         Some(Step::Ask) => review.ask_after = email_batch(&change, &review, Asked).await?,
         Some(Step::StartReminders) => start_reminders(&mut review, change.now),
         Some(Step::Remind) => review.remind_after = email_batch(&change, &review, Reminded).await?,
@@ -124,7 +104,7 @@ async fn try_step(service: &Organisations, due: &Model) -> Result<bool, DbErr> {
             report(&change, &review).await?;
             review.reported_at = Some(change.now);
         }
-        Some(Step::Repeat) => review = repeat(&change, review).await?,
+        Some(Step::Repeat) => repeat(&change, &mut review).await?,
         None => {}
     }
     save(&change, &review).await?;
@@ -184,10 +164,14 @@ async fn email_batch(
 /// Emails an organisation's reviewers before an item is reassigned to them, unless they already have pending items.
 pub(super) async fn ask_late(change: &Change<'_>, review: &Model, to: Uuid) -> Result<(), DbErr> {
     let pending = item::assigned(review.id, Some(to)).filter(item::is_pending());
-    if review.state != State::Open || pending.one(change.connection()).await?.is_some() {
+    let is_due = review.state == State::Open && pending.one(change.connection()).await?.is_none();
+    if !is_due || db::migration::sees_process_without_log(change).await? {
         return Ok(());
     }
-    let people = Vec::from_iter(reviewers::at(change, review, &[to]).await?.iter().map(|it| it.id));
+    let people = reviewers::at(change, review, &[to]).await?;
+    let mut people = Vec::from_iter(people.iter().map(|it| it.id));
+    // The first round of emails will still reach the others.
+    people.retain(|id| review.ask_after.is_none_or(|last| *id <= last));
     publish(change, review, &people, Mail::Asked).await
 }
 
@@ -222,18 +206,18 @@ async fn publish(
     change.publish(events).await
 }
 
-/// Closes a review, and starts the next one unless its application is gone. Returns the closed one.
+/// Closes a review, and starts the next one unless its application is gone.
 ///
 /// The starter's rights do not matter: a review grants nothing, and must not stop unnoticed when they leave.
-async fn repeat(change: &Change<'_>, mut review: Model) -> Result<Model, DbErr> {
+async fn repeat(change: &Change<'_>, review: &mut Model) -> Result<(), DbErr> {
     let repeat_months = std::mem::take(&mut review.repeat_months);
     review.version += 1;
     if review.state == State::Open {
-        review = scan::close(change, review).await?;
+        scan::close(change, review).await?;
     }
     // Extensions must not add up until they delay each later review.
     let max_time = Duration::days(28) * repeat_months;
-    let mut draft = Model {
+    let draft = Model {
         organisation_id: review.organisation_id,
         is_recursive: review.is_recursive,
         application_id: review.application_id,
@@ -242,14 +226,8 @@ async fn repeat(change: &Change<'_>, mut review: Model) -> Result<Model, DbErr> 
         repeat_months,
         ..Default::default()
     };
-    if let Some(id) = review.application_id {
-        let Some(found) = application::find_usable(change, id, review.organisation_id).await?
-        else {
-            change.record(record(&review).detail("repeat_months=0")).await?;
-            return Ok(review);
-        };
-        draft.application_name = found.application.display_name;
+    if scan::start(change, draft).await?.is_none() {
+        change.record(record(review).detail("repeat_months=0")).await?;
     }
-    scan::start(change, draft).await?;
-    Ok(review)
+    Ok(())
 }

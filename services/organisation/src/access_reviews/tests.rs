@@ -35,7 +35,7 @@ impl Scene {
 }
 
 /// Returns the request for a review of a subtree, due in two weeks.
-fn new(fixture: &TestService, organisation: &str) -> CreateAccessReviewRequest {
+pub(crate) fn new(fixture: &TestService, organisation: &str) -> CreateAccessReviewRequest {
     CreateAccessReviewRequest {
         organisation_id: organisation.to_owned(),
         recursive: true,
@@ -44,7 +44,10 @@ fn new(fixture: &TestService, organisation: &str) -> CreateAccessReviewRequest {
     }
 }
 
-async fn create(by: &Account, request: CreateAccessReviewRequest) -> Result<AccessReview, Status> {
+pub(crate) async fn create(
+    by: &Account,
+    request: CreateAccessReviewRequest,
+) -> Result<AccessReview, Status> {
     Ok(by.access_reviews().create_access_review(request).await?.into_inner().access_review.unwrap())
 }
 
@@ -79,7 +82,7 @@ async fn items(by: &Account, id: &str, reviewer: &str) -> Result<Vec<AccessRevie
     }
 }
 
-async fn item_of(by: &Account, id: &str, who: &Account) -> AccessReviewItem {
+pub(crate) async fn item_of(by: &Account, id: &str, who: &Account) -> AccessReviewItem {
     let mut all = items(by, id, "").await.unwrap().into_iter();
     all.find(|it| member(it).user_id == who.id.to_string()).unwrap()
 }
@@ -89,7 +92,7 @@ fn member(item: &AccessReviewItem) -> &Membership {
 }
 
 /// Returns `OK`, or the reasons of the refusals.
-async fn decide(
+pub(crate) async fn decide(
     by: &Account,
     id: &str,
     items: &[&AccessReviewItem],

@@ -17,21 +17,17 @@ pub(crate) async fn update(
     if !db::etag_matches(&request.etag, review.version) {
         return Err(Error::EtagMismatch);
     }
-    let mut fields = Fields::default();
-    let mut due_at = Some(review.due_at);
-    if request.due_at.is_some() {
+    let begins_to_repeat = review.repeat_months == 0 && request.repeat_months > Some(0);
+    if request.due_at.is_some() || begins_to_repeat {
         require_open(&review)?;
-        review.scan_at = Some(change.now);
-        due_at = read_due_date(&mut fields, request.due_at, change.now);
     }
+    let mut fields = Fields::default();
+    let due_at = request.due_at.map(|at| read_due_date(&mut fields, Some(at), change.now));
     let months =
         read_repetition(&mut fields, request.repeat_months.unwrap_or(review.repeat_months));
-    let (due_at, months) = due_at.zip(months).ok_or(fields)?;
+    let (due_at, months) = due_at.unwrap_or(Some(review.due_at)).zip(months).ok_or(fields)?;
     if due_at < review.due_at {
         return Err(Fields::rejected("due_at", "is before the present due date").into());
-    }
-    if months > 0 && review.repeat_months == 0 {
-        require_open(&review)?;
     }
     review.due_at = due_at;
     review.repeat_months = months;

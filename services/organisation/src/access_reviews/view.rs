@@ -1,3 +1,5 @@
+use std::collections::HashMap;
+
 use api::organisation::v1::{AccessReview, AccessReviewCounts, AccessReviewState};
 use kernel::Time;
 use sea_orm::{QuerySelect as _, entity::prelude::*};
@@ -68,21 +70,20 @@ pub(super) fn name_of(person: &person::Model) -> String {
     if person.display_name.is_empty() { person.email.clone() } else { person.display_name.clone() }
 }
 
-/// Counts some items of a review by decision.
+/// Counts some items of a review by decision, for each value of the identifier `key`.
 pub(super) async fn count(
     connection: &db::Connection,
     review: &Model,
     items: Select<Entity>,
-) -> Result<AccessReviewCounts, DbErr> {
-    let groups = items
-        .select_only()
-        .columns([Column::Decision, Column::IsOutdated])
-        .column_as(Column::Id.count(), "size")
-        .group_by(Column::Decision)
-        .group_by(Column::IsOutdated);
-    let groups: Vec<(Decision, bool, i64)> = groups.into_tuple().all(connection).await?;
-    let mut counts = AccessReviewCounts::default();
-    for (decision, is_outdated, size) in groups {
+    key: Column,
+) -> Result<HashMap<Uuid, AccessReviewCounts>, DbErr> {
+    let columns = [key, Column::Decision, Column::IsOutdated];
+    let sizes = items.select_only().columns(columns).column_as(Column::Id.count(), "size");
+    let groups = columns.into_iter().fold(sizes, |rows, column| rows.group_by(column));
+    let groups: Vec<(Uuid, Decision, bool, i64)> = groups.into_tuple().all(connection).await?;
+    let mut all = HashMap::<_, AccessReviewCounts>::new();
+    for (id, decision, is_outdated, size) in groups {
+        let counts = all.entry(id).or_default();
         let size = i32::try_from(size).unwrap_or_default();
         let counter = match decision {
             _ if is_outdated && review.state == State::Open => &mut counts.undecided,
@@ -96,5 +97,5 @@ pub(super) async fn count(
         *counter += size;
         counts.total += size;
     }
-    Ok(counts)
+    Ok(all)
 }

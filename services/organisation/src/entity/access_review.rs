@@ -23,8 +23,10 @@ pub(crate) struct Model {
     pub scan_at: Option<DateTimeUtc>,
     /// The cursor of item creation: the organisation that it has reached.
     pub scan_organisation_id: Option<Uuid>,
-    /// The last item of the running scan. While filling, the last membership of an unfinished organisation.
+    /// The last item of a running scan, or nil. While filling, the last membership of an unfinished organisation.
     pub scan_after: Option<Uuid>,
+    /// The last entry of the change feed that the items reflect.
+    pub feed_position: i64,
     /// When the next scan, emails or recurrence are due.
     pub step_at: Option<DateTimeUtc>,
     /// The last reviewer who has been sent the first email. Nil before the first one, and `None` after the last.

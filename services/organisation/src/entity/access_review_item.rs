@@ -14,6 +14,8 @@ pub(crate) struct Model {
     pub subject_id: Uuid,
     /// The organisation that is asked to decide. `None` if nobody may.
     pub reviewer_organisation_id: Option<Uuid>,
+    /// One person there who may decide. A change of their rights makes Usher assign the item again.
+    pub reviewer_id: Option<Uuid>,
     /// The sort key: one byte that is 0 for inactive people, and one that is 0 for administrators.
     pub priority: Vec<u8>,
     /// The encoded [`Self::recorded`].
@@ -50,9 +52,17 @@ impl Model {
 
     /// Returns the stored fields, without the membership and the decider.
     pub(crate) fn to_proto(&self) -> AccessReviewItem {
+        let decision = match self.decision {
+            Decision::Undecided => AccessReviewDecision::Undecided,
+            Decision::Keep => AccessReviewDecision::Keep,
+            Decision::Remove => AccessReviewDecision::Remove,
+            Decision::Suspend => AccessReviewDecision::Suspend,
+            Decision::NotReviewable => AccessReviewDecision::NotReviewable,
+            Decision::Gone => AccessReviewDecision::Gone,
+        };
         AccessReviewItem {
             id: self.id.to_string(),
-            decision: self.decision.to_proto().into(),
+            decision: decision.into(),
             decided_at: self.decided_at.map(api::timestamp),
             is_outdated: self.is_outdated,
             is_inactive: matches!(self.priority[..], [0, _]),
@@ -69,19 +79,6 @@ impl Model {
             user_id: self.subject_id.to_string(),
             ..rights.map_err(|error| DbErr::Custom(error.to_string()))?
         })
-    }
-}
-
-impl Decision {
-    pub(crate) fn to_proto(self) -> AccessReviewDecision {
-        match self {
-            Self::Undecided => AccessReviewDecision::Undecided,
-            Self::Keep => AccessReviewDecision::Keep,
-            Self::Remove => AccessReviewDecision::Remove,
-            Self::Suspend => AccessReviewDecision::Suspend,
-            Self::NotReviewable => AccessReviewDecision::NotReviewable,
-            Self::Gone => AccessReviewDecision::Gone,
-        }
     }
 }
 

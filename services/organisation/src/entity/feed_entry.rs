@@ -1,7 +1,7 @@
 use api::organisation::v1::{self as proto, ChangeKind};
 use db::Database;
 use kernel::{Duration, Time};
-use sea_orm::{QueryOrder as _, entity::prelude::*};
+use sea_orm::{QueryOrder as _, QueryTrait as _, entity::prelude::*, sea_query};
 
 use crate::domain::cursor::Cursor;
 
@@ -87,6 +87,16 @@ impl Model {
 pub(crate) async fn last(connection: &db::Connection, until: i64) -> Result<Option<Model>, DbErr> {
     let earlier = Entity::find().filter(Column::Sequence.lte(until));
     earlier.order_by_desc(Column::Sequence).one(connection).await
+}
+
+/// Selects one column of the changes of these kinds after a place, including those that have no place yet.
+pub(crate) fn since(place: i64, kinds: &[Kind], column: Column) -> sea_query::SelectStatement {
+    let mut sealed = Entity::find().filter(Column::Sequence.gt(place)).into_query();
+    let mut queued = super::feed_queue::Entity::find().into_query();
+    let has_kind = sea_orm::ExprTrait::is_in(Expr::col(Column::Kind), kinds.iter().copied());
+    queued.clear_selects().column(column).and_where(has_kind.clone());
+    sealed.clear_selects().column(column).and_where(has_kind);
+    sealed.union(sea_query::UnionType::All, queued).take()
 }
 
 /// Deletes the entries that are older than [`CHANGE_RETENTION`], the oldest first.

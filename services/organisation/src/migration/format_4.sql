@@ -179,6 +179,7 @@ CREATE TABLE access_reviews (
     scan_at timestamptz,
     scan_organisation_id uuid,
     scan_after uuid,
+    feed_position bigint NOT NULL,
     step_at timestamptz,
     ask_after uuid,
     remind_after uuid,
@@ -193,6 +194,7 @@ CREATE TABLE access_review_items (
     organisation_id uuid NOT NULL,
     subject_id uuid NOT NULL,
     reviewer_organisation_id uuid,
+    reviewer_id uuid,
     priority bytea NOT NULL,
     rights bytea NOT NULL,
     decision varchar(16) NOT NULL,
@@ -203,4 +205,5 @@ CREATE TABLE access_review_items (
 );
 CREATE UNIQUE INDEX access_review_items_member ON access_review_items (review_id, organisation_id, subject_id);
 CREATE INDEX access_review_items_subject ON access_review_items (subject_id, review_id);
+CREATE INDEX access_review_items_person ON access_review_items (review_id, reviewer_id);
 CREATE INDEX access_review_items_reviewer ON access_review_items (review_id, reviewer_organisation_id, priority, id);

@@ -11,7 +11,7 @@ use crate::telemetry::{Exported, collector};
 /// Lookups of rights are not counted: how many of them share a statement depends on timing.
 const COSTS: [(&str, usize, usize); 5] = [
     ("/", 16, 17),
-    ("/organisations/{id}", 15, 29),
+    ("/organisations/{id}", 15, 30),
     ("/organisations/{id}/members", 14, 27),
     ("/organisations/{id}/invitations", 15, 23),
     ("/invite/{id}", 13, 15),

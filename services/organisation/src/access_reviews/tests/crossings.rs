@@ -32,7 +32,10 @@ testkit::on_both_databases!(
     a_round_of_emails_survives_a_restart_and_a_second_process,
     the_starter_reminds_at_most_once_a_day,
     the_level_above_hears_of_rows_that_pass_to_it,
-    failing_and_forgotten_reviews_leave_the_timer_to_others,
+    a_row_that_moves_before_the_first_emails_adds_no_email,
+    a_failing_review_stops_neither_the_timer_nor_a_reader,
+    the_overview_and_the_reminder_make_up_for_a_lost_email,
+    a_passed_on_address_inherits_neither_a_row_nor_an_email,
     a_review_repeats_without_its_starter_until_it_is_stopped,
     a_review_stops_repeating_when_its_application_is_removed,
     emails_wait_for_a_restore_and_for_released_processes,
@@ -181,7 +184,43 @@ async fn the_level_above_hears_of_rows_that_pass_to_it(test_infra: TestInfra) {
     assert_eq!([former.display_name, former.email], ["head", ""]);
 }
 
-async fn failing_and_forgotten_reviews_leave_the_timer_to_others(test_infra: TestInfra) {
+async fn a_row_that_moves_before_the_first_emails_adds_no_email(test_infra: TestInfra) {
+    let scene = Scene::without_timers(test_infra).await;
+    let deputy = scene.fixture.member("deputy@example.com", &scene.school, &["admin"]).await;
+    scene.start_at(&scene.school, 0).await;
+    remove(&scene.owner, &scene.school, &deputy).await;
+    assert_eq!(super::reading::pending(&scene.owner, &scene.root).await, [1]);
+    assert_eq!(scene.mails_to(&scene.owner).await, [Asked]);
+}
+
+async fn the_overview_and_the_reminder_make_up_for_a_lost_email(test_infra: TestInfra) {
+    let mut scene = Scene::without_timers(test_infra).await;
+    let id = scene.start_at(&scene.root, 0).await;
+    assert_eq!(scene.mails_to(&scene.head).await, [Asked]);
+    db::outbox::Entity::delete_many().exec(scene.fixture.service.database.write()).await.unwrap();
+    assert_eq!(super::reading::pending(&scene.head, &scene.school).await, [1]);
+    scene.pass_days(11);
+    assert_eq!(scene.mails_to(&scene.head).await, [Reminded]);
+    assert!(scene.contents(&id, &scene.head, Reminded).await.link.ends_with(&id));
+}
+
+async fn a_passed_on_address_inherits_neither_a_row_nor_an_email(test_infra: TestInfra) {
+    let scene = Scene::without_timers(test_infra).await;
+    let Scene { fixture, owner, school, head, .. } = &scene;
+    let id = scene.start_at(school, 0).await;
+    fixture.pass(Duration::seconds(1));
+    fixture.change_address(head, "renamed@example.com");
+    fixture.member("renamed@example.com", school, &["user"]).await;
+    let successor = fixture.member(&head.email, school, &["user"]).await;
+    assert_eq!(scene.contents(&id, head, Asked).await.recipient_email, "renamed@example.com");
+    assert!(scene.mails_to(&successor).await.is_empty());
+    let item = item_of(owner, &id, head).await;
+    assert_eq!(member(&item).email, "renamed@example.com");
+    assert_eq!(decide(owner, &id, &[&item], Remove).await, "OK");
+    assert!(fixture.allows(&successor, school, "organisations.read").await);
+}
+
+async fn a_failing_review_stops_neither_the_timer_nor_a_reader(test_infra: TestInfra) {
     let mut scene = Scene::without_timers(test_infra).await;
     let id = scene.start_at(&scene.school, 0).await;
     let of_ada = item_of(&scene.owner, &id, &scene.ada).await;
@@ -192,11 +231,12 @@ async fn failing_and_forgotten_reviews_leave_the_timer_to_others(test_infra: Tes
         .col_expr(access_review_item::Column::Rights, Expr::value(vec![0xff_u8]))
         .filter(access_review_item::Column::SubjectId.eq(scene.ada.id));
     damage.exec(scene.fixture.service.database.write()).await.unwrap();
-    scene.pass_days(3);
-    assert!(!schedule::run(&scene.fixture.service).await.unwrap());
+    scene.fixture.grant(&scene.ada, scene.school.parse().unwrap(), &["approver"]).await;
     scene.pass_days(2);
     assert!(schedule::run(&scene.fixture.service).await.is_err());
     assert!(!schedule::run(&scene.fixture.service).await.unwrap());
+    remove(&scene.owner, &scene.school, &scene.head).await;
+    assert_eq!(items(&scene.owner, &id, &scene.root).await.unwrap()[0].decision(), Gone);
 }
 
 async fn the_starter_reminds_at_most_once_a_day(test_infra: TestInfra) {
@@ -223,7 +263,7 @@ async fn a_review_repeats_without_its_starter_until_it_is_stopped(test_infra: Te
     let leaver = scene.fixture.member("leaver@example.com", &scene.school, &["admin"]).await;
     let request =
         CreateAccessReviewRequest { repeat_months: 3, ..new(&scene.fixture, &scene.school) };
-    create(&leaver, request).await.unwrap();
+    let etag = create(&leaver, request).await.unwrap().etag;
     remove(&scene.owner, &scene.school, &leaver).await;
     scene.pass_days(88);
     assert_eq!(scene.reviews_of_school().await.len(), 1);
@@ -235,6 +275,10 @@ async fn a_review_repeats_without_its_starter_until_it_is_stopped(test_infra: Te
     assert_eq!(next.due_at, new(&scene.fixture, &scene.school).due_at);
     assert_eq!(scene.mails_to(&scene.head).await, [Asked, Asked, Reminded, Ended]);
     assert!(scene.mails_to(&leaver).await.is_empty());
+
+    let stale = UpdateAccessReviewRequest { id: first.id, etag, ..Default::default() };
+    let answer = scene.head.access_reviews().update_access_review(stale).await;
+    assert_eq!(reason(answer), "ETAG_MISMATCH");
 
     close(&scene.head, &next.id).await.unwrap();
     scene.pass_days(93);

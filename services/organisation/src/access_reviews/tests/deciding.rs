@@ -4,9 +4,7 @@ use api::organisation::v1::{
 };
 use testkit::TestInfra;
 
-use super::{
-    Scene, close, create, decide, finish_scans, get, item_of, items, member, new, remove, restore,
-};
+use super::{Scene, close, create, decide, get, item_of, items, member, new, remove, restore};
 use crate::{applications::tests as applications, groups::tests::create_mapping};
 
 testkit::on_both_databases!(
@@ -30,7 +28,6 @@ async fn closing_freezes_decisions_and_whether_each_removal_stood(test_infra: Te
     }
     restore(&head, &school, &bob).await;
     assert!(item_of(&owner, &id, &bob).await.is_pending);
-    finish_scans(&fixture).await;
     assert_eq!(get(&head, &id, &school).await.unwrap().counts.unwrap().undecided, 1);
 
     assert_eq!(close(&owner, &id).await.unwrap().state(), AccessReviewState::Closed);
@@ -95,6 +92,7 @@ async fn a_decision_holds_only_for_the_rights_that_were_shown(test_infra: TestIn
     assert!(!item_of(&owner, &id, &ada).await.is_pending);
 
     fixture.grant(&ada, school.parse().unwrap(), &["approver"]).await;
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().kept, 0);
     let again = item_of(&owner, &id, &ada).await;
     assert!(again.is_pending && again.is_outdated);
     assert_eq!(member(&again).roles, ["approver", "user"]);

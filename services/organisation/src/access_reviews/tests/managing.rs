@@ -5,7 +5,7 @@ use kernel::{Duration, Uuid};
 use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 use testkit::TestInfra;
 
-use super::{Scene, close, create, decide, finish_scans, get, member, new, restore};
+use super::{Scene, close, create, decide, finish_scans, get, member, new, remove, restore};
 use crate::{
     domain::role::BuiltIn,
     entity::{membership, membership_role},
@@ -86,7 +86,7 @@ async fn a_review_of_100_000_memberships_starts_with_one_batch(test_infra: TestI
 
 /// Starts, fills and closes a review of a school with this many further members.
 async fn review_many(test_infra: TestInfra, size: i32) {
-    let Scene { mut fixture, owner, root, school, ada, .. } = Scene::set(test_infra).await;
+    let Scene { mut fixture, owner, root, school, head, ada } = Scene::set(test_infra).await;
     let statements = fixture.serve_only_rpcs().await;
     let organisation_id: Uuid = school.parse().unwrap();
     let database = fixture.service.database.write();
@@ -121,6 +121,15 @@ async fn review_many(test_infra: TestInfra, size: i32) {
     fixture.serve_only_rpcs().await;
     finish_scans(&fixture).await;
     let owner = fixture.renew(&owner);
+    if size < 1_000 {
+        // All rows of the school pass to the trust, which takes more than one batch.
+        remove(&owner, &school, &head).await;
+        fixture.seal_feed().await;
+        assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 1);
+        finish_scans(&fixture).await;
+        assert_eq!(get(&owner, &id, &root).await.unwrap().counts.unwrap().undecided, size + 3);
+    }
+
     let first_page = ListAccessReviewItemsRequest { id: id.clone(), ..Default::default() };
     let of_ada = async || {
         let page = owner.access_reviews().list_access_review_items(first_page.clone()).await;
@@ -136,7 +145,8 @@ async fn review_many(test_infra: TestInfra, size: i32) {
     let closed = get(&owner, &id, "").await.unwrap();
     assert_eq!(closed.state(), AccessReviewState::Closed);
     assert_eq!(closed.closed_at.unwrap().seconds, fixture.now().timestamp());
-    assert_eq!(closed.counts.unwrap().undecided, size + 3);
+    let counts = closed.counts.unwrap();
+    assert_eq!(counts.undecided + counts.gone, size + 3);
     assert!(of_ada().await.is_outdated);
 }
 

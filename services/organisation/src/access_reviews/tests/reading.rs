@@ -1,3 +1,5 @@
+use std::sync::atomic::Ordering;
+
 use api::organisation::v1::*;
 use kernel::Duration;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
@@ -7,14 +9,20 @@ use super::{
     Scene, close, create, finish_scans, get, item_of, items, member, new, remove, restore,
 };
 use crate::{
-    entity::{membership, person},
+    access_reviews::schedule,
+    entity::{feed_entry, membership, person},
+    organisations::tests as organisations,
     testing::{Account, reason},
 };
 
 testkit::on_both_databases!(
     a_row_goes_to_the_nearest_level_that_may_decide_it,
     a_row_does_not_move_down_to_a_new_administrator,
-    reading_renews_counts_that_are_over_a_minute_old,
+    the_first_read_after_a_change_has_its_counts,
+    a_change_that_was_pruned_from_the_feed_is_counted,
+    many_changes_hold_up_neither_a_reader_nor_closing,
+    the_overview_shows_rows_that_have_just_passed_to_it,
+    the_progress_costs_no_statement_for_each_organisation,
     inactive_people_and_administrators_come_first,
     a_school_reads_only_its_own_part,
 );
@@ -24,7 +32,7 @@ async fn names(by: &Account, id: &str, reviewer: &str) -> Vec<String> {
     found.iter().map(|it| member(it).display_name.clone()).collect()
 }
 
-async fn pending(by: &Account, organisation: &str) -> Vec<i32> {
+pub(super) async fn pending(by: &Account, organisation: &str) -> Vec<i32> {
     let request = ListAccessReviewsRequest {
         organisation_id: organisation.to_owned(),
         only_open: true,
@@ -61,24 +69,103 @@ async fn a_row_does_not_move_down_to_a_new_administrator(test_infra: TestInfra) 
     assert_eq!(names(&fixture.renew(&owner), &id, &root).await, ["head"]);
 }
 
-async fn reading_renews_counts_that_are_over_a_minute_old(test_infra: TestInfra) {
-    let Scene { fixture, school, head, ada, .. } = Scene::set(test_infra).await;
-    let id = create(&head, new(&fixture, &school)).await.unwrap().id;
-    remove(&head, &school, &ada).await;
-    for (seconds, expected) in [(0, 1), (61, 0)] {
-        fixture.pass(Duration::seconds(seconds));
-        let head = fixture.renew(&head);
-        pending(&head, &school).await;
-        finish_scans(&fixture).await;
-        assert_eq!(pending(&head, &school).await, [expected]);
-    }
+async fn the_first_read_after_a_change_has_its_counts(test_infra: TestInfra) {
+    let Scene { mut fixture, owner, root, school, ada, .. } = Scene::set(test_infra).await;
+    let (_, elsewhere) = fixture.root("Other").await;
+    fixture.serve_only_rpcs().await;
+    let owner = fixture.renew(&owner);
+    fixture.seal_feed().await;
+    let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
+    let counts = async || {
+        fixture.seal_feed().await;
+        let counts = get(&owner, &id, "").await.unwrap().counts.unwrap();
+        [counts.undecided, counts.not_reviewable, counts.gone]
+    };
+    remove(&owner, &school, &ada).await;
+    assert_eq!(pending(&owner, &school).await, [0], "before the change has a place in the feed");
+    assert_eq!(counts().await, [3, 0, 1]);
+    restore(&owner, &school, &ada).await;
+    assert_eq!(counts().await, [4, 0, 0]);
 
-    fixture.pass(Duration::seconds(61));
-    let head = fixture.renew(&head);
-    restore(&head, &school, &ada).await;
-    get(&head, &id, "").await.unwrap();
+    organisations::archive(&owner, &school).await.unwrap();
+    assert_eq!(counts().await, [2, 2, 0]);
+    organisations::restore(&owner, &school).await.unwrap();
+    assert_eq!(counts().await, [4, 0, 0]);
+
+    remove(&owner, &root, &fixture.operator()).await;
+    assert_eq!(counts().await, [2, 1, 1], "nobody reviews the only owner");
+    fixture.member("second@example.com", &root, &["owner"]).await;
+    assert_eq!(counts().await, [3, 0, 1]);
+
+    let platform = fixture.platform_owner().await;
+    let etag = organisations::preview(&platform, &school, &elsewhere).await.unwrap().etag;
+    organisations::move_organisation(&platform, &school, &elsewhere, &etag).await.unwrap();
+    assert_eq!(counts().await, [1, 0, 3]);
+}
+
+async fn a_change_that_was_pruned_from_the_feed_is_counted(test_infra: TestInfra) {
+    let Scene { mut fixture, owner, root, school, ada, .. } = Scene::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let owner = fixture.renew(&owner);
+    fixture.seal_feed().await;
+    let id = create(&owner, new(&fixture, &school)).await.unwrap().id;
+    remove(&owner, &school, &ada).await;
+    // Pruning keeps the last entry.
+    fixture.organisation(&owner, "Oakwood", &root).await;
+    fixture.seal_feed().await;
+    feed_entry::prune(&fixture.service.database, fixture.now() + Duration::days(31)).await.unwrap();
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 1);
+}
+
+async fn many_changes_hold_up_neither_a_reader_nor_closing(test_infra: TestInfra) {
+    let Scene { mut fixture, owner, root, .. } = Scene::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let owner = fixture.renew(&owner);
+    let mut leavers = Vec::new();
+    for number in 0..21 {
+        let school = fixture.organisation(&owner, &format!("School {number}"), &root).await;
+        leavers.push((fixture.member("bob@example.com", &school, &["user"]).await, school));
+    }
+    fixture.seal_feed().await;
+    let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
     finish_scans(&fixture).await;
-    assert_eq!(get(&head, &id, "").await.unwrap().counts.unwrap().gone, 0);
+    // These changes are never sealed, so each step finds them anew.
+    for (leaver, school) in &leavers {
+        remove(&owner, school, leaver).await;
+    }
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 20);
+    finish_scans(&fixture).await;
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 21);
+
+    assert_eq!(close(&owner, &id).await.unwrap().state(), AccessReviewState::Closing);
+    assert!(schedule::run(&fixture.service).await.unwrap());
+    assert_eq!(get(&owner, &id, "").await.unwrap().state(), AccessReviewState::Closed);
+}
+
+async fn the_overview_shows_rows_that_have_just_passed_to_it(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, head, .. } = Scene::set(test_infra).await;
+    let deputy = fixture.member("deputy@example.com", &school, &["admin"]).await;
+    fixture.seal_feed().await;
+    create(&head, new(&fixture, &school)).await.unwrap();
+    assert!(pending(&owner, &root).await.is_empty());
+    remove(&owner, &school, &deputy).await;
+    assert_eq!(pending(&owner, &root).await, [1]);
+}
+
+async fn the_progress_costs_no_statement_for_each_organisation(test_infra: TestInfra) {
+    let Scene { mut fixture, owner, root, .. } = Scene::set(test_infra).await;
+    let statements = fixture.serve_only_rpcs().await;
+    let owner = fixture.renew(&owner);
+    fixture.seal_feed().await;
+    let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
+    let cost = async |page_size: i32| {
+        let request =
+            ListAccessReviewProgressRequest { id: id.clone(), page_size, ..Default::default() };
+        statements.store(0, Ordering::SeqCst);
+        owner.access_reviews().list_access_review_progress(request).await.unwrap();
+        statements.load(Ordering::SeqCst)
+    };
+    assert_eq!(cost(1).await, cost(2).await);
 }
 
 async fn inactive_people_and_administrators_come_first(test_infra: TestInfra) {

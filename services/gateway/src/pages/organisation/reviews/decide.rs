@@ -102,7 +102,6 @@ impl Decide {
             reviewer_organisation_id: organisation.clone(),
             page_size: 100,
             page_token: page_token.to_owned(),
-            ..Default::default()
         };
         let mut service = gateway.access_reviews(person.clone());
         let (tabs, review, listed) = tokio::try_join!(
