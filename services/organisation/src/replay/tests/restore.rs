@@ -452,3 +452,27 @@ async fn a_reissue_after_a_replay_revives_no_replaced_link() {
     assert_eq!(reissue(&scene.fixture.renew(&scene.owner)).await, 4);
     assert_eq!(scene.replay(false).await, "");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_reviews_removal_is_repeated_and_a_kept_member_is_asked_again() {
+    use AccessReviewDecision::{Gone, Keep, Remove};
+
+    use crate::access_reviews::tests::{create, decide, item_of, new};
+    let mut scene = Scene::new().await;
+    let ada = scene.member("ada", &["user"]).await;
+    let bob = scene.member("bob", &["user"]).await;
+    let id = create(&scene.owner, new(&scene.fixture, &scene.root)).await.unwrap().id;
+    scene.back_up().await;
+    scene.fixture.pass(Duration::seconds(1));
+    for (who, decision) in [(&ada, Remove), (&bob, Keep)] {
+        let item = item_of(&scene.owner, &id, who).await;
+        assert_eq!(decide(&scene.owner, &id, &[&item], decision).await, "OK");
+    }
+    scene.restore().await;
+    assert_eq!(scene.held(&ada).await, "user");
+
+    scene.replay(false).await;
+    assert_eq!(scene.held(&ada).await, "");
+    assert_eq!(item_of(&scene.operator, &id, &ada).await.decision(), Gone);
+    assert!(item_of(&scene.operator, &id, &bob).await.is_pending);
+}
