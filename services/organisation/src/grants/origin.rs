@@ -60,7 +60,9 @@ impl Holding {
 impl Member {
     /// Returns the roles that nobody can remove, because a group gives them: also those that were granted directly.
     pub(crate) fn bound_roles(&self) -> BTreeSet<Uuid> {
-        &self.holding().from_groups | &(self.due() & &self.holding().role_ids())
+        let Holding { from_groups, .. } = self.holding();
+        let held = self.holding().role_ids().into_iter();
+        held.filter(|id| is_bound(from_groups.contains(id), self.due().contains(id))).collect()
     }
 
     /// Refuses a change that takes away what a group gives: one of its roles, or some of the time.
@@ -74,6 +76,11 @@ impl Member {
         }
         Ok(())
     }
+}
+
+/// Returns true if nobody can remove a held role: a group has granted it, or gives it now.
+pub(crate) fn is_bound(is_from_group: bool, is_due: bool) -> bool {
+    is_from_group || is_due
 }
 
 /// Makes these roles of these subjects at an organisation count as given by a group, which must give them.

@@ -10,7 +10,7 @@ use crate::{
         application_access, directory, group, group_mapping, group_member, membership_role, person,
         role,
     },
-    grants::{MemberKey, entitlements},
+    grants::{MemberKey, entitlements, origin::is_bound},
 };
 
 /// Returns the origin of each role that a group grants. It costs one query for people without a directory.
@@ -40,30 +40,26 @@ pub(crate) async fn of_all(
     let groups = groups.order_by_asc(group::Column::FoldedName).all(connection).await?;
     let is_theirs = directory::Column::Id.is_in(people.values().filter_map(|it| it.provisioned_by));
     let directories = directory::Entity::find().filter(is_theirs).all(connection).await?;
+    let names: HashMap<_, _> = directories.into_iter().map(|it| (it.id, it.display_name)).collect();
 
     for ((subject, place), role, is_from_group) in held_roles(connection, members).await? {
         let person = &people[&subject];
         let directory = person.provisioned_by.unwrap_or_default();
         let gives = |group: &&group::Model| {
-            let mut own = entitlements.iter().filter(|it| it.group == group.id);
-            !person.is_deactivated
-                && group.directory_id == directory
-                && links.contains(&(subject, group.id))
-                && own
-                    .any(|it| it.organisation == place && it.holding.role_ids().contains(&role.id))
+            let due = entitlements::due(&entitlements, &[group.id]).remove(&place);
+            person.is_active_at(group.directory_id)
+                && due.is_some_and(|it| it.role_ids().contains(&role.id))
         };
-        let groups = Vec::from_iter(groups.iter().filter(gives).map(|it| it.display_name.clone()));
-        if is_from_group || !groups.is_empty() {
-            let source = directories.iter().find(|it| it.id == directory);
+        let theirs = groups.iter().filter(|it| links.contains(&(subject, it.id)));
+        let groups = Vec::from_iter(theirs.filter(gives).map(|it| it.display_name.clone()));
+        if is_bound(is_from_group, !groups.is_empty()) {
             let application = role.is_application_role.then(|| role.owner_id.to_string());
             origins.entry((subject, place)).or_default().push(RoleOrigin {
                 role: role.key,
                 application_id: application.unwrap_or_default(),
                 is_also_direct: !is_from_group,
                 directory_id: directory.to_string(),
-                directory_display_name: source
-                    .map(|it| it.display_name.clone())
-                    .unwrap_or_default(),
+                directory_display_name: names.get(&directory).cloned().unwrap_or_default(),
                 groups,
             });
         }
