@@ -3129,6 +3129,7 @@ review = Prüfung der Mitglieder
     .direct = Direkt vergeben
     .service-account = Dienstkonto
     .unnamed = Name nicht verfügbar
+    .changed = Diese Prüfung wurde inzwischen geändert. Es wurde nichts gespeichert. Versuchen Sie es erneut. Wurde sie wiederholt, öffnen Sie die neue unter „Zugriffsprüfungen“.
     .not-open = Diese Prüfung ist nicht offen. Es wurde nichts geändert.
     .sent-before = Dieses Formular wurde schon mit anderen Werten gesendet. Prüfen Sie die Seite, und senden Sie es erneut.
 review-waiting =

@@ -4,7 +4,7 @@ use api::organisation::v1::{AccessReviewDecision::*, *};
 
 use super::{
     double::Double,
-    invite::{browse_signed_in, submit_signed_in},
+    invite::{browse_signed_in, refusal, submit_signed_in},
     *,
 };
 
@@ -86,7 +86,12 @@ async fn a_review_shows_no_state_of_a_membership_that_has_ended() {
 #[tokio::test]
 async fn the_evidence_has_no_formula_and_says_if_a_removal_stands() {
     let double = Double::start().await;
-    let undone = AccessReviewItem { decision: Remove.into(), is_outdated: true, ..item("=1+1") };
+    let undone = AccessReviewItem {
+        decision: Remove.into(),
+        decided_at: Some(Default::default()),
+        is_outdated: true,
+        ..item("=1+1")
+    };
     double.review_items_are(vec![undone]);
     let file = browse_signed_in(&double.gateway, &format!("{PATH}/evidence.csv")).await;
     file.says(",Decision,Still stands,");
@@ -100,6 +105,22 @@ async fn the_evidence_has_no_formula_and_says_if_a_removal_stands() {
     whole.does_not_say("only a part");
     let last = browse_signed_in(&double.gateway, &format!("{PATH}/evidence?page_token=t")).await;
     last.says("only a part");
+}
+
+#[tokio::test]
+async fn an_old_page_neither_stops_nor_extends_a_review() {
+    let double = Double::start().await;
+    let path = format!("{PATH}/progress");
+    let page = browse_signed_in(&double.gateway, &path).await;
+    assert_eq!(page.text.matches(r#"name="etag" value="7""#).count(), 4);
+    for form in ["etag=6&action=stop", "etag=6&action=extend&due=2030-01-01"] {
+        submit_signed_in(&double.gateway, &path, form).await;
+        assert_eq!(double.last_request::<UpdateAccessReviewRequest>().etag, "6");
+    }
+    double.refuse("update_access_review", refusal(tonic::Code::Aborted, "ETAG_MISMATCH", &[]));
+    let page = submit_signed_in(&double.gateway, &path, "etag=6&action=stop").await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("If it has repeated, open the new one");
 }
 
 #[tokio::test]

@@ -9,6 +9,9 @@ fn review() -> Option<AccessReview> {
     Some(AccessReview {
         id: "r1".to_owned(),
         organisation_id: "o1".to_owned(),
+        etag: "7".to_owned(),
+        repeat_months: 3,
+        may_manage: true,
         state: AccessReviewState::Open.into(),
         ..Default::default()
     })

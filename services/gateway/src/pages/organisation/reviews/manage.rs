@@ -184,9 +184,9 @@ pub(super) async fn change(
             // The service refuses the default, which is in the past.
             _ => update.due_at = Some(time::end_of(form.text("due")).unwrap_or_default()),
         }
-        service
-            .update_access_review(UpdateAccessReviewRequest { id, request_id, ..update })
-            .await?;
+        let etag = form.text("etag").to_owned();
+        let update = UpdateAccessReviewRequest { id, etag, request_id, ..update };
+        service.update_access_review(update).await?;
         Ok::<_, tonic::Status>("progress?saved=1")
     };
     let errors = match form.submit(call).await {
