@@ -26,18 +26,18 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &["PERMISSION_MISSING"])
             .refuses(404, &["ORGANISATION_NOT_FOUND"])
             .forward::<ListAccessReviewsRequest>(),
-        reading("/api/access-reviews/{id}")
+        of_review(Operation::get("/api/access-reviews/{id}", 200))
             .named("getAccessReview", "Read an access review")
             .query(Field::all::<GetAccessReviewRequest>(&["id"]))
             .answers::<AccessReview>()
             .with_etag()
             .forward::<GetAccessReviewRequest>(),
-        reading("/api/access-reviews/{id}/progress")
+        of_review(Operation::get("/api/access-reviews/{id}/progress", 200))
             .named("listAccessReviewProgress", "List the progress of each organisation")
             .query(Field::all::<ListAccessReviewProgressRequest>(&["id"]))
             .answers::<ListAccessReviewProgressResponse>()
             .forward::<ListAccessReviewProgressRequest>(),
-        reading("/api/access-reviews/{id}/items")
+        of_review(Operation::get("/api/access-reviews/{id}/items", 200))
             .named("listAccessReviewItems", "List the members in a review, with the decisions")
             .query(Field::all::<ListAccessReviewItemsRequest>(&["id"]))
             .answers::<ListAccessReviewItemsResponse>()
@@ -70,16 +70,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
     ]
 }
 
-fn reading(path: &'static str) -> Operation {
-    Operation::get(path, 200)
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ACCESS_REVIEW_NOT_FOUND"])
+fn of_review(operation: Operation) -> Operation {
+    operation.refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["ACCESS_REVIEW_NOT_FOUND"])
 }
 
 fn changing(operation: Operation) -> Operation {
-    operation
-        .idempotent()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ACCESS_REVIEW_NOT_FOUND"])
-        .refuses(409, &["ACCESS_REVIEW_NOT_OPEN"])
+    of_review(operation.idempotent()).refuses(409, &["ACCESS_REVIEW_NOT_OPEN"])
 }

@@ -118,10 +118,6 @@ async fn read_rows(
     Ok((listed.items.into_iter().map(Row::of).collect(), listed.next_page_token))
 }
 
-fn is_final(review: &AccessReview) -> bool {
-    review.state() == AccessReviewState::Closed
-}
-
 fn stands_title(review: &AccessReview) -> &'static str {
-    if is_final(review) { "review-stands.closed" } else { "review-stands" }
+    if review.closed_at.is_some() { "review-stands.closed" } else { "review-stands" }
 }

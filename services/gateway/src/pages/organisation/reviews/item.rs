@@ -72,18 +72,14 @@ impl Row {
         })
     }
 
-    fn is_decided(&self) -> bool {
-        matches!(self.item.decision(), Decision::Keep | Decision::Remove | Decision::Suspend)
-    }
-
     pub fn decider(&self) -> String {
-        if self.is_decided() { or_unnamed(&self.item.decider_display_name) } else { String::new() }
+        self.item.decided_at.map_or(String::new(), |_| or_unnamed(&self.item.decider_display_name))
     }
 
     /// Says whether the decision is still valid, or was at closing. Empty without a decision.
     pub fn stands(&self) -> String {
         match self.item.is_outdated {
-            _ if !self.is_decided() => String::new(),
+            _ if self.item.decided_at.is_none() => String::new(),
             true => translate("review-stands.no"),
             false => translate("review-stands.yes"),
         }
