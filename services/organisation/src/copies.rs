@@ -25,7 +25,7 @@ use tonic::{Code, Response, Status};
 use crate::{
     Organisations,
     audit::write::Record,
-    entity::{membership, organisation::PLATFORM},
+    entity::{audit_record, membership, organisation::PLATFORM},
 };
 
 async fn identity(service: &Organisations) -> Result<Peer, DbErr> {
@@ -76,7 +76,23 @@ fn conflict_error() -> DbErr {
 
 /// Returns the audit record that stands in for that of a lost event.
 fn repair_record(kind: &'static str, id: Uuid) -> Record {
-    Record::of(kind, id, PLATFORM).detail("reason=full_sync")
+    Record::of(kind, id, PLATFORM).detail(REPAIR_DETAIL)
+}
+
+/// The first detail of a repair's audit record.
+const REPAIR_DETAIL: &str = "reason=full_sync";
+
+/// Returns true if a full sync has repaired a copy after this time.
+async fn is_repaired_since(
+    connection: &db::Connection,
+    id: Uuid,
+    since: kernel::Time,
+) -> Result<bool, DbErr> {
+    let records = audit_record::Entity::find()
+        .filter(audit_record::Column::TargetId.eq(id))
+        .filter(audit_record::Column::At.gt(since))
+        .filter(audit_record::Column::Details.starts_with(REPAIR_DETAIL));
+    Ok(records.one(connection).await?.is_some())
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
 use api::{
-    identity::v1::{DirectoryState, UserChange, UserStatus},
+    identity::v1::{DirectoryState, UserChange, UserChanged, UserStatus},
     organisation::v1::InvitationState,
 };
 use db::full_sync;
@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     applications::tests as applications,
+    consumers::user_changed,
     entity::{audit_record, feed_queue, person},
     invitations::tests::{accept, get},
     testing::{Account, TestService},
@@ -21,6 +22,7 @@ use crate::{
 
 testkit::on_both_databases!(
     a_repair_has_consequences_only_where_a_copy_differs,
+    an_event_that_a_repair_has_overtaken_sends_no_second_webhook,
     removed_and_unknown_accounts_lose_all_that_they_had,
     a_failing_account_is_not_taken_for_gone_and_stalls_no_other,
     an_identity_service_with_another_database_ends_nothing,
@@ -360,4 +362,35 @@ async fn a_token_from_a_fast_clock_brings_back_no_name(test_infra: TestInfra) {
     fixture.sync_copies().await;
     fixture.grant(&owner, root.parse().unwrap(), &["user"]).await;
     assert_eq!(fixture.copy_of(&owner).await.sign_in_as_of, person::UNREAD);
+}
+
+async fn an_event_that_a_repair_has_overtaken_sends_no_second_webhook(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let application = applications::create(&owner, &root).await.id;
+    let request = applications::grant(&application, &root, &ada, &[]);
+    owner.applications().grant_application_access(request).await.unwrap();
+    let database = fixture.service.database.write();
+    let listen = "UPDATE applications SET access_url = 'https://timetable.example/access'";
+    database.execute_unprepared(listen).await.unwrap();
+    let published = async || db::outbox::Entity::find().all(database).await.unwrap().len();
+    let before = published().await;
+
+    fixture.change_account(&ada, |user| {
+        user.set_status(UserStatus::Suspended);
+        user.updated_at = Some(api::timestamp(fixture.now()));
+    });
+    let event = UserChanged {
+        user_id: ada.id.to_string(),
+        change: UserChange::Suspended.into(),
+        ..Default::default()
+    };
+    let overtaken = fixture.identity_event(api::events::USER_CHANGED, ada.id, &event);
+    fixture.pass(Duration::seconds(1));
+    assert_eq!(fixture.sync_copies().await, (1, 0));
+    user_changed::handle(&fixture.service, overtaken).await.unwrap();
+    assert_eq!(published().await, before + 1);
+
+    fixture.report_account(&ada, owner.id, UserChange::Suspended).await;
+    assert_eq!(published().await, before + 2, "the repair stands for no later event");
 }

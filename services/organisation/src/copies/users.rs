@@ -9,8 +9,8 @@ use kernel::AuditAction;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{
-    conflict_error, directories, find_user, identity, lost_suspensions, peer_error, removed,
-    repair_record, require_same_platform,
+    conflict_error, directories, find_user, identity, is_repaired_since, lost_suspensions,
+    peer_error, removed, repair_record, require_same_platform,
 };
 use crate::{
     Organisations,
@@ -255,8 +255,8 @@ impl<'a> AccountRead<'a> {
             if !self.is_conflict && event.map_or(is_corrected, |it| it.was_address_foreign) {
                 revoke_sent_elsewhere(&change, id, &user.email).await?;
             }
-            if reported.is_some_and(|it| CHANGE_CLAIMS.contains(&it)) {
-                effect = effect.max(AccountEffect::Claims);
+            if effect == AccountEffect::None && self.needs_webhook(&change, &revision).await? {
+                effect = AccountEffect::Claims;
             }
             effect.apply(&change, id).await?;
         }
@@ -301,6 +301,21 @@ impl<'a> AccountRead<'a> {
                 revision.after.is_deactivated || self.user.deactivated_at.is_none();
         }
         Ok((is_unchanged || revision.before.has_state_of(&revision.after)).then_some(revision))
+    }
+
+    /// Returns true if applications get a webhook although no claim in the copy changes.
+    async fn needs_webhook(&self, change: &Change<'_>, revision: &Revision) -> Result<bool, DbErr> {
+        match self.trigger {
+            Trigger::Event(UserEvent { record, .. }) if CHANGE_CLAIMS.contains(&record.action) => {
+                // A full sync that has read the account after this event has already sent the webhook.
+                let is_current =
+                    revision.before.suspension_as_of == revision.after.suspension_as_of;
+                Ok(!(is_current && is_repaired_since(change, self.id, record.at).await?))
+            }
+            // A repair sends the webhook of the event that it replaces or overtakes.
+            Trigger::FullSync => Ok(!revision.fields().is_empty()),
+            Trigger::Event(_) | Trigger::Refresh => Ok(false),
+        }
     }
 
     /// Records a repair under the action of the lost event, as far as the states tell it.
