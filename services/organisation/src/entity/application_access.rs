@@ -19,7 +19,10 @@ pub(crate) struct Model {
     pub application_id: Uuid,
     #[sea_orm(primary_key, auto_increment = false)]
     pub role_id: Uuid,
+    /// The start of the member's access to the application, with any role.
     pub created_at: DateTimeUtc,
+    /// The time at which this role was granted. Releases up to 0.3.0 do not store it.
+    pub granted_at: Option<DateTimeUtc>,
     /// True if a group mapping has granted it, and takes it away again.
     pub is_from_group: bool,
 }

@@ -69,10 +69,11 @@ impl Replacement {
     }
 
     async fn exchange(&self, tx: &db::Transaction, which: Expr) -> Result<Difference, DbErr> {
+        let copied = [Access::CreatedAt, Access::GrantedAt, Access::IsFromGroup];
         let holders = Query::select()
             .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
             .expr(Expr::value(self.role().id))
-            .columns([Access::CreatedAt, Access::IsFromGroup])
+            .columns(copied)
             .from(application_access::Entity)
             .and_where(which.clone())
             .to_owned();
@@ -80,7 +81,7 @@ impl Replacement {
             [Access::SubjectId, Access::OrganisationId, Access::ApplicationId, Access::RoleId];
         let insert = Query::insert()
             .into_table(application_access::Entity)
-            .columns(key.into_iter().chain([Access::CreatedAt, Access::IsFromGroup]))
+            .columns(key.into_iter().chain(copied))
             .select_from(holders)
             .map_err(|error| DbErr::Custom(error.to_string()))?
             .on_conflict(prefer_direct(key, Access::IsFromGroup))

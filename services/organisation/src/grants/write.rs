@@ -250,6 +250,7 @@ async fn insert_roles(
                     application_id: *application_id,
                     role_id: role.id,
                     created_at: access.since.unwrap_or(now),
+                    granted_at: Some(now),
                     is_from_group: added.from_groups.contains(&role.id),
                 };
                 row.into_active_model()

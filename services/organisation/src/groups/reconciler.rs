@@ -260,12 +260,14 @@ impl Person {
         }
 
         let is_leaver = self.is_deactivation || !self.copy.is_active_at(directory);
+        let deactivated_at = self.deactivated_at.filter(|_| self.copy.is_active_at(directory));
         if is_leaver {
             lapsed_membership::forget_access(change, subject).await?;
         }
         for (organisation, holding) in due {
             let is_archived = archived.contains(&organisation);
-            let place = Place { directory, subject, organisation, is_leaver, is_archived };
+            let place =
+                Place { directory, subject, organisation, is_leaver, deactivated_at, is_archived };
             let loss = place.follow(change, &holding).await?;
             has_lost |= loss != Loss::Nothing;
             if loss == Loss::Ownership {

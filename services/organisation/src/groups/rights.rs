@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use kernel::AuditAction;
+use kernel::{AuditAction, Time};
 use sea_orm::entity::prelude::*;
 
 use crate::{
     change::Change,
     consequences::{self, Cause, endings},
     domain::role::BuiltIn,
-    entity::{application, lapsed_membership, role},
+    entity::{application, application_access, lapsed_membership, role},
     error::Error,
     grants::{Grant, Grantor, Holding, Member},
 };
@@ -21,6 +21,8 @@ pub(super) struct Place {
     pub organisation: Uuid,
     /// True if the person is no longer active at the directory, or has just been deactivated and reactivated.
     pub is_leaver: bool,
+    /// The time of that deactivation, if the person is active again.
+    pub deactivated_at: Option<Time>,
     /// True if the organisation is archived. Groups then take rights away, but give none.
     pub is_archived: bool,
 }
@@ -106,11 +108,14 @@ impl Place {
     async fn end(&self, change: &mut Change<'_>, member: &Member) -> Result<(), DbErr> {
         let Self { subject, organisation, .. } = *self;
         let holding = member.holding();
+        let mut direct = &holding.role_ids() - &holding.from_groups;
+        if self.is_leaver {
+            direct = &direct & &self.granted_since_deactivation(change, member).await?;
+        }
         change.act_as(self.directory, AuditAction::MembersRemove);
         endings::end(change, member.row(), Cause::GroupsLeft(&holding.roles)).await?;
         // Access that had an end must not return without one.
-        let may_return = !self.is_leaver && holding.validity.expires_at.is_none();
-        let direct = &holding.role_ids() - &holding.from_groups;
+        let may_return = holding.validity.expires_at.is_none();
         let direct = Vec::from_iter(direct.iter().filter(|_| may_return).map(Uuid::to_string));
         let lapsed = lapsed_membership::Model {
             subject_id: subject,
@@ -120,5 +125,23 @@ impl Place {
             ended_at: change.now,
         };
         lapsed.keep(change).await
+    }
+
+    /// Returns the application roles that were granted after a deactivation that was found late.
+    async fn granted_since_deactivation(
+        &self,
+        change: &Change<'_>,
+        member: &Member,
+    ) -> Result<BTreeSet<Uuid>, DbErr> {
+        use application_access::{Column, Entity};
+        let Some(deactivated_at) = self.deactivated_at else { return Ok(BTreeSet::new()) };
+        // Older access that has returned with the membership is dated like the membership.
+        let since = Ord::max(deactivated_at, member.row().created_at);
+        let rows = Entity::find()
+            .filter(Column::SubjectId.eq(self.subject))
+            .filter(Column::OrganisationId.eq(self.organisation));
+        let rows = rows.all(change.connection()).await?;
+        let later = rows.iter().filter(|it| it.granted_at.unwrap_or(it.created_at) > since);
+        Ok(later.map(|it| it.role_id).collect())
     }
 }

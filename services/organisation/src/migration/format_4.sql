@@ -126,6 +126,9 @@ ALTER TABLE invitation_import_rows ADD COLUMN application_role_names text NOT NU
 -- The settings that a file of `usher apply` keeps with a key. No row is rewritten.
 ALTER TABLE resource_keys ADD COLUMN secret_version integer NOT NULL DEFAULT 0;
 ALTER TABLE resource_keys ADD COLUMN is_protected boolean NOT NULL DEFAULT false;
+
+-- When each role was granted. Release 0.3.0 leaves it null. No row is rewritten.
+ALTER TABLE application_access ADD COLUMN granted_at timestamptz;
 CREATE INDEX resource_keys_protected ON resource_keys (is_protected, resource_id);
 
 -- A row outlives its application until the last webhook is sent, so it has no foreign key.

@@ -1,22 +1,27 @@
 //! The events about a directory and its people are late or lost.
 
-use api::identity::v1::{DirectoryState, SuspensionCause, UserChange, UserStatus};
+use api::{
+    identity::v1::{DirectoryState, SuspensionCause, UserChange, UserStatus},
+    organisation::v1::CreateAccessRequestRequest,
+};
 use kernel::Duration;
 use sea_orm::{EntityTrait as _, IntoActiveModel};
 use testkit::TestInfra;
 
 use super::Trust;
 use crate::{
-    entity::{directory, invitation, person},
+    entity::{access_request, directory, invitation, person},
     testing::Account,
 };
 
 testkit::on_both_databases!(
     a_late_deactivation_takes_nothing_that_was_granted_since,
     a_late_deactivation_revokes_only_earlier_invitations,
+    a_late_deactivation_ends_only_earlier_application_access,
     a_full_sync_finds_joiners_leavers_and_released_people,
     a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role,
     a_directory_follows_a_restored_identity_service,
+    a_late_deactivation_withdraws_only_earlier_requests,
 );
 
 /// Returns a trust without timers, and the members of a group that gives the role `user`.
@@ -143,6 +148,57 @@ async fn a_late_deactivation_revokes_only_earlier_invitations(test_infra: TestIn
     for (id, state) in [(earlier, invitation::State::Revoked), (later, invitation::State::Pending)]
     {
         let found = invitation::Entity::find_by_id(id.parse::<kernel::Uuid>().unwrap());
+        assert_eq!(found.one(fixture.service.database.read()).await.unwrap().unwrap().state, state);
+    }
+}
+
+async fn a_late_deactivation_ends_only_earlier_application_access(test_infra: TestInfra) {
+    let (trust, [ada, bob]) = teachers(test_infra).await;
+    let application = trust.application().await;
+    let eve = trust.person("eve").await;
+    trust.map("Cooks", &["user"]).await;
+    let cooks = trust.group("Cooks", &[&eve]).await;
+    assert_eq!(trust.grant_access(&application, &eve, &["chief"]).await, "OK");
+    assert_eq!(trust.grant_access(&application, &bob, &["user"]).await, "OK");
+    for who in [&ada, &bob, &eve] {
+        set_active_silently(&trust, who, false);
+        set_active_silently(&trust, who, true);
+    }
+    assert_eq!(trust.grant_access(&application, &ada, &["chief"]).await, "OK");
+    assert_eq!(trust.grant_access(&application, &bob, &["chief", "user"]).await, "OK");
+    // Eve's earlier access returns with her group, which is no new grant.
+    trust.leave(&cooks, &eve).await;
+    trust.join(&cooks, &eve).await;
+
+    for (who, held) in [(&ada, "user* app:chief"), (&bob, "user* app:chief"), (&eve, "user*")] {
+        trust.fixture.report_account(who, trust.directory, UserChange::Suspended).await;
+        assert_eq!(trust.held(who).await, held, "{}", who.email);
+    }
+}
+
+async fn a_late_deactivation_withdraws_only_earlier_requests(test_infra: TestInfra) {
+    use access_request::State::{Pending, Withdrawn};
+
+    let (trust, [ada, _]) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    let (_, root) = fixture.root("Other").await;
+    fixture.grant(&ada, root.parse().unwrap(), &["user"]).await;
+    let ask = async |role: &str| {
+        let request = CreateAccessRequestRequest {
+            organisation_id: root.clone(),
+            role: role.to_owned(),
+            ..Default::default()
+        };
+        let asked = ada.access_requests().create_access_request(request).await.unwrap();
+        asked.into_inner().access_request.unwrap().id
+    };
+    let earlier = ask("approver").await;
+    set_active_silently(&trust, &ada, false);
+    set_active_silently(&trust, &ada, true);
+    let later = ask("admin").await;
+    fixture.report_account(&ada, trust.directory, UserChange::Suspended).await;
+    for (id, state) in [(earlier, Withdrawn), (later, Pending)] {
+        let found = access_request::Entity::find_by_id(id.parse::<kernel::Uuid>().unwrap());
         assert_eq!(found.one(fixture.service.database.read()).await.unwrap().unwrap().state, state);
     }
 }

@@ -289,6 +289,7 @@ async fn a_move_ends_access_to_applications_that_are_no_longer_above(test_infra:
             application_id: application,
             role_id: BuiltIn::User.id(),
             created_at: fixture.now(),
+            granted_at: None,
             is_from_group: false,
         };
         application_access::ActiveModel::from(row).insert(database).await.unwrap();

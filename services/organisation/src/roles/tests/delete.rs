@@ -194,6 +194,7 @@ async fn a_replacement_for_an_applications_role_goes_to_all_its_holders(test_inf
         application_id: id,
         role_id: default,
         created_at: fixture.now(),
+        granted_at: None,
         is_from_group: false,
     };
     row.into_active_model().insert(database).await.unwrap();
