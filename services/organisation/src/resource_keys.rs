@@ -12,6 +12,7 @@ use api::operations::v1::{
 };
 use db::{
     DbErr, PageRequest,
+    migration::MigrationError,
     resource_keys::{Claim, Column, Entity},
 };
 use kernel::{AuditAction, Fields, Time, Uuid, parse_id, parse_key};
@@ -88,6 +89,9 @@ pub(crate) async fn release(change: &Change<'_>, id: Uuid) -> Result<Option<Stri
 }
 
 /// Lists the keys.
+///
+/// `usher apply` begins with this call. It is refused while Usher 0.2.0 runs, which would execute the plan's
+/// `validate_only` updates.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -98,6 +102,10 @@ pub(crate) async fn list(
     let page = PageRequest::parse(&mut fields, page_size, &page_token).ok_or(fields)?;
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
+    db::migration::require_none_older(&service.database).await.map_err(|error| match error {
+        MigrationError::Database(error) => Error::from(error),
+        _ => Error::UpgradeInProgress,
+    })?;
     Ok(service::list_resource_keys(database, &page).await?)
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::{operations::v1::*, organisation::v1::*};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use prost_types::FieldMask;
-use sea_orm::EntityTrait as _;
+use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::{HttpRequest, HttpSink, TestInfra, eventually};
 use tonic::Status;
 
@@ -202,7 +202,8 @@ async fn t06_the_provisioning_account_invites_anybody_but_an_approver(test_infra
 
     let id = invite(&pipeline, &root, "owner", "").await.unwrap();
 
-    let request = GetInvitationMailRequest { invitation_id: id.clone(), issue: 1, expired: false };
+    let request =
+        GetInvitationMailRequest { invitation_id: id.clone(), issue: 1, ..Default::default() };
     let mail = fixture
         .account("mailer", "invitations.mail")
         .invitations()
@@ -378,4 +379,16 @@ async fn an_update_that_is_only_validated_changes_nothing(test_infra: TestInfra)
         tenant.organisations().get_organisation(GetOrganisationRequest { id: root.clone() }).await;
     assert_eq!(stored.unwrap().into_inner().organisation.unwrap().display_name, "Acme");
     assert_eq!(fixture.history("organisations.update", &root).await, 0);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn apply_cannot_begin_beside_release_0_2_on_postgres() {
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let released = fixture.service.database.begin().await.unwrap();
+    for (version, expected) in [("", "UPGRADE_IN_PROGRESS"), (" 0.3.0", "OK")] {
+        let rename = format!("SET LOCAL application_name = 'usher-organisation{version}'");
+        released.execute_unprepared(&rename).await.unwrap();
+        assert_eq!(reason(keys(&fixture.provisioning()).await), expected);
+    }
 }
