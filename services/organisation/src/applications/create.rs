@@ -17,6 +17,7 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
+    change::Change,
     domain::{
         client_scope,
         permission::{Permission, Permissions},
@@ -64,38 +65,19 @@ pub(crate) async fn create(
     let client_secret = chosen.client_secret.clone().map_or_else(new_client_secret, Ok)?;
     let client_secret = (!public).then_some(client_secret);
 
+    let id = chosen.id.unwrap_or_else(|| service.clock.new_id());
+    let target = Target { id, organisation, resource_key: resource_key.as_deref() };
     if chosen.client_id.is_some() {
-        // A reservation is permanent, so a wrong organisation is refused first.
-        let rights = service.rights(call, service.database.read(), organisation).await?;
-        rights.require(Permission::ApplicationsManage)?;
+        // A reservation is permanent, so all checks run first, in a transaction that is rolled back.
+        drop(begin(service, call, target, &chosen, &mut settings.row).await?);
         chosen.reserve_client_id(service, call, &mut fields).await?;
         if !fields.violations().is_empty() {
             return Err(Error::Invalid(fields));
         }
     }
 
-    let change = service.begin(call).await?;
-    let rights = service.rights(call, &change, organisation).await?;
-    rights.require(Permission::ApplicationsManage)?;
-    require_upgrade(&change, organisation).await?;
-    require_api(service, call, &change, "", settings.row.scopes.as_ref()).await?;
-    require_subject_source(service, call, &change, "", &settings.row).await?;
-    require_claim_support(&change, false, &settings.row).await?;
-    settle_registration(service, call, &change, &mut settings.row, None, "registration").await?;
-    if !lock_api(&change, &settings.row, organisation).await? {
-        return Err(Fields::rejected("api_application_id", OWN_API).into());
-    }
+    let change = begin(service, call, target, &chosen, &mut settings.row).await?;
     let now = change.now;
-    let id = chosen.id.unwrap_or_else(|| service.clock.new_id());
-    let kind = resource_keys::APPLICATION;
-    resource_keys::claim(&change, call, kind, resource_key.as_deref(), id).await?;
-    if !chosen.is_available(&change, call, now).await? {
-        return Err(Fields::rejected("client_id", NEVER_USED).into());
-    }
-    // Usher 0.3.0 would not know the client, and would write the UUID into its tokens.
-    if chosen.client_id.is_some() && db::migration::sees_process_without_log(&change).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     let pad = service.callback_key.secret(Sealed { id, generation: 1 });
     let encrypted = chosen.callback_secret.map(|secret| xor(pad, &secret).to_vec());
     let default = default_role_row(service.clock.new_id(), id, &key, now);
@@ -139,6 +121,46 @@ pub(crate) async fn create(
     let CreateApplicationResponse { application, .. } = change.commit(answer).await?;
     let client_secret = client_secret.unwrap_or_default();
     Ok(CreateApplicationResponse { application, callback_secret, client_secret })
+}
+
+/// The identifiers of the application to create.
+#[derive(Clone, Copy)]
+struct Target<'a> {
+    id: Uuid,
+    organisation: Uuid,
+    resource_key: Option<&'a str>,
+}
+
+/// Begins the change, runs every check that needs the database, and claims the resource key.
+async fn begin<'a>(
+    service: &'a Organisations,
+    call: &'a Call,
+    target: Target<'_>,
+    chosen: &Chosen,
+    row: &mut application::ActiveModel,
+) -> Result<Change<'a>, Error> {
+    let Target { id, organisation, resource_key } = target;
+    let change = service.begin(call).await?;
+    let rights = service.rights(call, &change, organisation).await?;
+    rights.require(Permission::ApplicationsManage)?;
+    require_upgrade(&change, organisation).await?;
+    require_api(service, call, &change, "", row.scopes.as_ref()).await?;
+    require_subject_source(service, call, &change, "", row).await?;
+    require_claim_support(&change, false, row).await?;
+    settle_registration(service, call, &change, row, None, "registration").await?;
+    if !lock_api(&change, row, organisation).await? {
+        return Err(Fields::rejected("api_application_id", OWN_API).into());
+    }
+    let kind = resource_keys::APPLICATION;
+    resource_keys::claim(&change, call, kind, resource_key, id).await?;
+    if !chosen.is_available(&change, call, change.now).await? {
+        return Err(Fields::rejected("client_id", NEVER_USED).into());
+    }
+    // Usher 0.3.0 would not know the client, and would write the UUID into its tokens.
+    if chosen.client_id.is_some() && db::migration::sees_process_without_log(&change).await? {
+        return Err(Error::UpgradeInProgress);
+    }
+    Ok(change)
 }
 
 /// Returns the settings of a request, with the defaults for those that are empty.

@@ -15,7 +15,11 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
     let (tenant, root) = fixture.root("ABC").await;
     fixture.account_for(&root, "nightly", "");
     let mut operator = fixture.provisioning().applications();
-    let api = operator.create_application(named(&root, "shop-api")).await.unwrap();
+    let keyed = |client_id: &str| CreateApplicationRequest {
+        resource_key: "api".to_owned(),
+        ..named(&root, client_id)
+    };
+    let api = operator.create_application(keyed("shop-api")).await.unwrap();
     let api = api.into_inner().application.unwrap();
     let web =
         CreateApplicationRequest { api_application_id: api.id.clone(), ..named(&root, "shop-web") };
@@ -23,6 +27,7 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
     for wrong in ["malformed", &kernel::Uuid::max().to_string()] {
         operator.create_application(named(wrong, "refused")).await.unwrap_err();
     }
+    assert_eq!(reason(operator.create_application(keyed("late")).await), "RESOURCE_KEY_TAKEN");
     assert_eq!(fixture.reserved_client_ids(), ["shop-api", "shop-web"]);
 
     let request = GetClientRequest { client_id: "shop-web".to_owned(), ..Default::default() };
