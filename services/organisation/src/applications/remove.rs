@@ -16,9 +16,10 @@ use crate::{
     entity::{
         application::{self, Column as Application},
         application_access::{self, Column as Access},
+        invitation::{self, Column as Invitation, offers_application},
     },
     error::Error,
-    grants::withdrawal,
+    grants::{Difference, withdrawal},
     resource_keys::protection,
     writers::{self, Update},
 };
@@ -44,7 +45,7 @@ pub(crate) async fn remove(
     }
 }
 
-/// Runs one transaction. Returns `None` if it has only withdrawn a batch of the access to a platform application.
+/// Runs one transaction. Returns `None` if it has only done one batch for a platform application.
 async fn remove_step(
     service: &Organisations,
     call: &Call,
@@ -61,15 +62,10 @@ async fn remove_step(
     if protection::refuses(&change, call, protection::of(id), needed, change.now).await? {
         return Err(Error::ResourceProtected);
     }
-    if found.is_of_platform()
-        && let Some(batch) =
-            application_access::batch(&change, Access::ApplicationId.eq(id)).await?
-    {
-        let difference = withdrawal::delete_access(&change, batch).await?;
-        consequences::apply(&change, difference, Cause::Batch(id)).await?;
+    if found.is_of_platform() && remove_batch(&change, id).await? {
         return change.commit_batch(call).await.map(|()| None);
     }
-    writers::invitations::remove_application(&change, id, change.now).await?;
+    writers::invitations::remove_application(&change, offers_application(id), change.now).await?;
     remove_as_api(&change, &found).await?;
     let difference = withdrawal::delete_all_access(&change, id).await?;
     consequences::apply(&change, difference, Cause::ApplicationRemoval(&found)).await?;
@@ -82,6 +78,27 @@ async fn remove_step(
     change.publish([Event::optional(api::events::APPLICATION_REMOVED, id, &event)]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     change.commit(RemoveApplicationResponse {}).await.map(Some)
+}
+
+/// Ends one batch of an application's access, invitations or requests. Returns false if none of them fills a batch.
+async fn remove_batch(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
+    if let Some(batch) = application_access::batch(change, Access::ApplicationId.eq(id)).await? {
+        let difference = withdrawal::delete_access(change, batch).await?;
+        consequences::apply(change, difference, Cause::Batch(id)).await?;
+        return Ok(true);
+    }
+    let offers = invitation::Entity::find().filter(offers_application(id));
+    if let Some(batch) = application_access::batch_of(change, offers, Invitation::Id).await? {
+        writers::invitations::remove_application(
+            change,
+            offers_application(id).and(batch),
+            change.now,
+        )
+        .await?;
+        consequences::apply(change, Difference::default(), Cause::Batch(id)).await?;
+        return Ok(true);
+    }
+    Box::pin(consequences::requests::withdraw_batch(change, id)).await
 }
 
 async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<(), DbErr> {

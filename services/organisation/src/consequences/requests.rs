@@ -1,6 +1,6 @@
 //! Settles the access requests that a change of rights has answered, or made impossible.
 
-use sea_orm::{ExprTrait as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
     approvals::lifecycle::{Decision, conclude},
@@ -11,6 +11,24 @@ use crate::{
     },
     grants::MemberKey,
 };
+
+/// Requests that one transaction withdraws when a platform application is removed. Each takes several statements.
+pub(crate) const WITHDRAWAL_BATCH: usize = 100;
+
+/// Withdraws one batch of the requests for an application that is being removed. Returns false if fewer are left.
+pub(crate) async fn withdraw_batch(change: &Change<'_>, application: Uuid) -> Result<bool, DbErr> {
+    let batch = Entity::find()
+        .filter(Column::ApplicationId.eq(application))
+        .filter(Column::State.eq(State::Pending))
+        // An expired request cannot be withdrawn, so it would be in every batch.
+        .filter(Column::ExpiresAt.gt(change.now));
+    let batch = batch.limit(WITHDRAWAL_BATCH as u64).all(change.connection()).await?;
+    let is_full = batch.len() == WITHDRAWAL_BATCH;
+    if is_full {
+        withdraw_each(change, &batch, "application_removed").await?;
+    }
+    Ok(is_full)
+}
 
 /// Withdraws the pending requests that match a condition. `cause` goes into the audit log.
 pub(super) async fn withdraw(

@@ -50,9 +50,19 @@ pub(crate) const BATCH_SIZE: usize = 2_000;
 
 /// Narrows a condition to one batch of people. Returns `None` if it selects less than a batch.
 pub(crate) async fn batch(tx: &db::Transaction, which: Expr) -> Result<Option<Expr>, DbErr> {
-    let rows = Entity::find().select_only().column(Column::SubjectId).filter(which.clone());
-    let people = rows.limit(BATCH_SIZE as u64).into_tuple::<Uuid>().all(&**tx).await?;
-    Ok((people.len() == BATCH_SIZE).then(|| which.and(Column::SubjectId.is_in(people))))
+    let people = batch_of(tx, Entity::find().filter(which.clone()), Column::SubjectId).await?;
+    Ok(people.map(|people| which.and(people)))
+}
+
+/// Returns the condition that `key` is that of one batch of these rows. Returns `None` if they are less than a batch.
+pub(crate) async fn batch_of<E: EntityTrait>(
+    tx: &db::Transaction,
+    rows: Select<E>,
+    key: E::Column,
+) -> Result<Option<Expr>, DbErr> {
+    let rows = rows.select_only().column(key).limit(BATCH_SIZE as u64);
+    let keys = rows.into_tuple::<Uuid>().all(&**tx).await?;
+    Ok((keys.len() == BATCH_SIZE).then(|| ColumnTrait::is_in(&key, keys)))
 }
 
 /// Converts one member's access to an application to its protobuf form. `sub` is their name in its tokens.

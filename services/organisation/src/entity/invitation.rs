@@ -132,6 +132,11 @@ impl Related<super::organisation::Entity> for Entity {
 
 impl ActiveModelBehavior for ActiveModel {}
 
+/// Returns the condition that an invitation offers an application. An expired one can become pending again.
+pub(crate) fn offers_application(id: Uuid) -> Expr {
+    Column::ApplicationId.eq(id).and(Column::State.is_in([State::Pending, State::Expired]))
+}
+
 /// Returns the hash by which a later change of a callback is noticed.
 pub(crate) fn callback_hash(application: Uuid, url: &str, source_id: &str) -> Vec<u8> {
     kernel::sha256(format!("{application}\n{url}\n{source_id}").as_bytes()).to_vec()

@@ -13,7 +13,7 @@ use crate::{
     domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{membership_role, organisation, role},
     error::Error,
-    grants::{Grantor, Replacement},
+    grants::{Difference, Grantor, Replacement},
     roles, writers,
 };
 
@@ -80,7 +80,7 @@ async fn delete_step(
             let grantor = Grantor { to_self, ..grantor };
             let replacement = grantor.replace(id, find_replacement(&change, &found, key).await?)?;
             if found.organisation == organisation::PLATFORM
-                && let Some(difference) = replacement.write_batch(&change).await?
+                && let Some(difference) = replace_batch(&change, &found.role, &replacement).await?
             {
                 consequences::apply(&change, difference, Cause::Batch(found.role.owner_id)).await?;
                 return change.commit_batch(call).await.map(|()| None);
@@ -135,6 +135,19 @@ async fn find_replacement(
         let expected = "expected another role of the same root or application";
         Fields::rejected("replacement", expected).into()
     })
+}
+
+/// Replaces a platform application's role in one batch of access, invitations or requests, if any fills a batch.
+async fn replace_batch(
+    change: &Change<'_>,
+    old: &role::Model,
+    new: &Replacement,
+) -> Result<Option<Difference>, DbErr> {
+    if let Some(difference) = new.write_batch(change).await? {
+        return Ok(Some(difference));
+    }
+    let has_replaced = usage::replace_in_batch(change, old, new.role(), change.now).await?;
+    Ok(has_replaced.then(Difference::default))
 }
 
 async fn replace(change: &Change<'_>, found: &VisibleRole, new: &Replacement) -> Result<(), DbErr> {

@@ -133,15 +133,7 @@ pub(crate) async fn replace_in_application(
         .filter(application::Column::DefaultRoleId.eq(old.id))
         .exec_without_webhook(tx)
         .await?;
-    let offers = offered_of_application(old.owner_id);
-    for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {
-        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
-        let these = offers.clone().select_only().column(invitation::Column::Id);
-        let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
-        let offers_them = invitation::Column::Id.in_subquery(these.into_query());
-        let update = Update::new(invitation::Entity, offers_them, now);
-        update.set(invitation::Column::ApplicationRoles, instead).exec(tx).await?;
-    }
+    rename_offered(tx, offered_of_application(old.owner_id), old, new, now).await?;
     let mappings = mapped_of_application(old.owner_id);
     for text in distinct(tx, mappings, mapped_application::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
@@ -153,6 +145,61 @@ pub(crate) async fn replace_in_application(
             .await?;
     }
     rename_requested(tx, requested_of_application(old.owner_id, organisation), old, new).await
+}
+
+/// Replaces a platform application's role in one batch of invitations or requests. Returns false if fewer are left.
+pub(crate) async fn replace_in_batch(
+    tx: &db::Transaction,
+    old: &role::Model,
+    new: &Role,
+    now: Time,
+) -> Result<bool, DbErr> {
+    use access_request::Column as Request;
+    use invitation::Column as Invitation;
+    let offers = offered_of_application(old.owner_id);
+    if let Some(batch) =
+        batch_naming(tx, offers, Invitation::Id, Invitation::ApplicationRoles, old).await?
+    {
+        return rename_offered(tx, batch, old, new, now).await.map(|()| true);
+    }
+    let requests = requested_of_application(old.owner_id, organisation::PLATFORM);
+    match batch_naming(tx, requests, Request::Id, Request::Roles, old).await? {
+        Some(batch) => rename_requested(tx, batch, old, new).await.map(|()| true),
+        None => Ok(false),
+    }
+}
+
+/// Narrows rows to one batch of those whose `keys` name a role. Returns `None` if they are less than a batch.
+async fn batch_naming<E: EntityTrait>(
+    tx: &db::Transaction,
+    rows: Select<E>,
+    id: E::Column,
+    keys: E::Column,
+    role: &role::Model,
+) -> Result<Option<Select<E>>, DbErr> {
+    let mut texts = distinct(tx, rows.clone(), keys).await?;
+    texts.retain(|text| names(text, &role.key));
+    let rows = rows.filter(ColumnTrait::is_in(&keys, texts));
+    let batch = application_access::batch_of(tx, rows.clone(), id).await?;
+    Ok(batch.map(|batch| rows.filter(batch)))
+}
+
+async fn rename_offered(
+    tx: &db::Transaction,
+    offers: Select<invitation::Entity>,
+    old: &role::Model,
+    new: &Role,
+    now: Time,
+) -> Result<(), DbErr> {
+    for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        let these = offers.clone().select_only().column(invitation::Column::Id);
+        let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
+        let offers_them = invitation::Column::Id.in_subquery(these.into_query());
+        let update = Update::new(invitation::Entity, offers_them, now);
+        update.set(invitation::Column::ApplicationRoles, instead).exec(tx).await?;
+    }
+    Ok(())
 }
 
 /// Returns the pending requests for the old role of people who have also requested the new one.

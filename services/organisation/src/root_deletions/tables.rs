@@ -85,7 +85,8 @@ pub(super) async fn delete_application(
         return Ok(());
     }
     // An organisation that has moved to another root may still offer the application.
-    writers::invitations::remove_application(change, id, change.now).await?;
+    let offers_it = invitation::offers_application(id);
+    writers::invitations::remove_application(change, offers_it, change.now).await?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: application.organisation_id.to_string(),

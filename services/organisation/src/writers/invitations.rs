@@ -59,14 +59,12 @@ pub(crate) async fn delete(tx: &db::Connection, ids: Vec<Uuid>) -> Result<(), Db
     Entity::delete_many().filter(Column::Id.is_in(ids)).exec(tx).await.map(drop)
 }
 
-/// Removes an application from pending invitations, and from expired ones, which can become pending again.
+/// Removes the application from the matching invitations.
 pub(crate) async fn remove_application(
     tx: &db::Connection,
-    id: Uuid,
+    names_it: Expr,
     now: Time,
 ) -> Result<(), DbErr> {
-    let names_it =
-        Column::ApplicationId.eq(id).and(Column::State.is_in([State::Pending, State::Expired]));
     let update = Update::new(Entity, names_it, now)
         .set(Column::ApplicationId, None::<Uuid>)
         .set(Column::ApplicationRoles, "")

@@ -9,9 +9,11 @@ use testkit::{HttpSink, TestInfra, eventually};
 
 use super::{add_role, get_client, grant, new, renaming};
 use crate::{
+    consequences::{self, requests::WITHDRAWAL_BATCH},
     entity::{
+        access_request,
         application_access::{self, BATCH_SIZE},
-        membership,
+        invitation, membership,
         onboarding::SCOPE,
         organisation::PLATFORM,
     },
@@ -31,6 +33,11 @@ testkit::on_both_databases!(
     customers_share_no_outbox_subject,
     a_callback_from_release_0_3_is_not_signed,
     a_role_and_the_application_are_deleted_in_batches,
+    #[long]
+    a_deletion_changes_invitations_and_requests_in_batches,
+    staff_who_manage_a_root_grant_themselves_no_reserved_role,
+    a_role_that_is_lost_at_one_customer_stays_at_another,
+    each_batch_of_a_deletion_has_its_own_webhook,
 );
 
 struct Scene {
@@ -422,4 +429,88 @@ async fn a_role_and_the_application_are_deleted_in_batches(test_infra: TestInfra
     staff.applications().remove_application(request).await.unwrap();
     assert_eq!(count().await, 0);
     assert_eq!(fixture.history("applications.update", application).await, 2);
+}
+
+async fn a_deletion_changes_invitations_and_requests_in_batches(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, staff, owner, north, application, .. } = &scene;
+    let database = fixture.service.database.write();
+    let new_ids = |count: usize| (0..count).map(|_| fixture.service.clock.new_id());
+    let ada = scene.user("ada@example.com", north).await;
+    let invited = invite_with(owner, north, "bob@example.com", |it| {
+        it.application_id.clone_from(application);
+        it.application_roles = vec!["user".to_owned()];
+    });
+    let id: Uuid = invited.await.unwrap().id.parse().unwrap();
+    let mut offer = invitation::Entity::find_by_id(id).one(database).await.unwrap().unwrap();
+    offer.state = invitation::State::Expired;
+    let rows =
+        new_ids(BATCH_SIZE).map(|id| invitation::Model { id, ..offer.clone() }.into_active_model());
+    db::insert_all(database, rows.collect()).await.unwrap();
+    let request = CreateAccessRequestRequest {
+        organisation_id: north.clone(),
+        application_id: application.clone(),
+        role: "chief".to_owned(),
+        ..Default::default()
+    };
+    ada.access_requests().create_access_request(request).await.unwrap();
+    let request = access_request::Entity::find().one(database).await.unwrap().unwrap();
+    let rows = new_ids(WITHDRAWAL_BATCH).map(|id| {
+        access_request::Model { id, requester_id: id, ..request.clone() }.into_active_model()
+    });
+    db::insert_all(database, rows.collect()).await.unwrap();
+    let offers =
+        invitation::Entity::find().filter(invitation::Column::ApplicationRoles.eq("chief"));
+
+    let access = application_access::Entity::find().one(database).await.unwrap().unwrap();
+    let request = DeleteRoleRequest {
+        id: access.role_id.to_string(),
+        replacement: "chief".to_owned(),
+        request_id: String::new(),
+    };
+    staff.roles().delete_role(request).await.unwrap();
+    assert_eq!(offers.clone().count(database).await.unwrap(), BATCH_SIZE as u64 + 1);
+    assert_eq!(fixture.history("applications.update", application).await, 1);
+
+    let request = RemoveApplicationRequest { id: application.clone(), ..Default::default() };
+    staff.applications().remove_application(request).await.unwrap();
+    assert_eq!(offers.count(database).await.unwrap(), 0);
+    assert_eq!(fixture.history("applications.update", application).await, 2);
+    let requests = access_request::Entity::find().all(database).await.unwrap();
+    assert!(requests.iter().all(|it| it.state != access_request::State::Pending));
+}
+
+async fn staff_who_manage_a_root_grant_themselves_no_reserved_role(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, north, application, .. } = &scene;
+    fixture.grant(owner, PLATFORM, &["approver"]).await;
+    let ada = fixture.member("ada@example.com", north, &["user"]).await;
+    let mut client = fixture.renew(owner).applications();
+    for (who, expected) in [(&ada, "OK"), (owner, "GRANT_CEILING_EXCEEDED")] {
+        let request = grant(application, north, who, &["chief"]);
+        assert_eq!(reason(client.grant_application_access(request).await), expected);
+    }
+}
+
+async fn a_role_that_is_lost_at_one_customer_stays_at_another(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { staff, north, south, application, .. } = &scene;
+    let ada = scene.user("ada@example.com", north).await;
+    scene.user(&ada.email, south).await;
+    let request = grant(application, north, &ada, &["chief"]);
+    staff.applications().grant_application_access(request).await.unwrap();
+    assert_eq!(scene.access(&ada, north).await[0].roles, ["chief"]);
+    assert_eq!(scene.access(&ada, south).await[0].roles, ["user"]);
+}
+
+async fn each_batch_of_a_deletion_has_its_own_webhook(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.fixture.wait_for_relay().await;
+    let action = kernel::AuditAction::ApplicationsUpdate;
+    let change = scene.fixture.service.begin_as_usher(action).await.unwrap();
+    let cause = consequences::Cause::Batch(scene.application.parse().unwrap());
+    consequences::apply(&change, Default::default(), cause).await.unwrap();
+    let events = db::outbox::Entity::find().all(change.connection()).await.unwrap();
+    change.commit_as_usher().await.unwrap();
+    assert!(events.iter().any(|it| it.routing_key == api::events::APPLICATION_CALLBACK));
 }
