@@ -22,7 +22,7 @@ pub struct AfterRestoreOptions {
     /// revocations that the backup lacks are repeated. The command exits with 1 if changes are left to you.
     /// A last owner is suspended instead of erased. So is a member whose roles were all replaced, unless it was a
     /// promotion among built-in roles. A person who is only invited in the backup loses their invitations. Removals
-    /// from a group are repeated for up to 20 people in one record. Secrets, MFA factors, addresses, membership dates,
+    /// from a group are repeated if the records name the people. Secrets, MFA factors, addresses, membership dates,
     /// settings and moves are only listed. A dry run may not foresee a refusal. Another run keeps the grants and
     /// passwords from after the restore.
     #[arg(long, value_name = "FILE", conflicts_with = "emails")]

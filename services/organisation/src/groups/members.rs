@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kernel::Uuid;
+use kernel::{AuditAction, Uuid};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*};
 
 use super::MAX_GROUP_MEMBERS;
@@ -21,7 +21,7 @@ use crate::{
 /// The most identifiers in one statement. Databases limit its parameters.
 const CHUNK: usize = 1_000;
 
-/// People who join or leave a SCIM group at once, and are named in its audit record. More are only counted.
+/// Joiners, and leavers, of a SCIM group in one audit record. A larger change has several records.
 const MAX_AUDITED_GROUP_MEMBERS: usize = 20;
 
 /// The people who join and leave a group.
@@ -73,7 +73,7 @@ impl Difference {
         Ok(group::Model { member_count, ..group })
     }
 
-    /// Writes the members and the record for the audit log. Returns the people who were queued: none without a mapping.
+    /// Writes the members and the audit records. Returns the people who were queued: none without a mapping.
     pub(super) async fn write(
         self,
         change: &Change<'_>,
@@ -89,15 +89,7 @@ impl Difference {
                 .exec(change.connection())
                 .await?;
         }
-        let details = format!("added={}\nremoved={}", self.added.len(), self.removed.len());
-        let mut record = Record::of("group", group.id, PLATFORM).detail(details);
-        for (name, users) in [("added_ids", &self.added), ("removed_ids", &self.removed)] {
-            if (1..=MAX_AUDITED_GROUP_MEMBERS).contains(&users.len()) {
-                let ids = Vec::from_iter(users.iter().map(Uuid::to_string));
-                record = record.detail(format!("{name}={}", ids.join(" ")));
-            }
-        }
-        change.record(record).await?;
+        change.record_each(self.records(group.id)).await?;
 
         if !is_mapped(change, group.id).await? {
             return Ok(Vec::new());
@@ -105,6 +97,32 @@ impl Difference {
         let changed = [self.added, self.removed].concat();
         group_queue::add(change, group.directory_id, &changed, change.now).await?;
         Ok(changed)
+    }
+
+    /// Returns at least one audit record. Together they name everybody, so that a replay can repeat each removal.
+    fn records(&self, group: Uuid) -> Vec<Record> {
+        let mut joiners = self.added.chunks(MAX_AUDITED_GROUP_MEMBERS);
+        let mut leavers = self.removed.chunks(MAX_AUDITED_GROUP_MEMBERS);
+        let mut records = Vec::new();
+        for _ in 0..joiners.len().max(leavers.len()).max(1) {
+            let added = joiners.next().unwrap_or_default();
+            let removed = leavers.next().unwrap_or_default();
+            let details = format!("added={}\nremoved={}", added.len(), removed.len());
+            let mut record = Record::of("group", group, PLATFORM).detail(details);
+            for (name, users) in [("added_ids", added), ("removed_ids", removed)] {
+                if !users.is_empty() {
+                    let ids = Vec::from_iter(users.iter().map(Uuid::to_string));
+                    record = record.detail(format!("{name}={}", ids.join(" ")));
+                }
+            }
+            // A new group is created only once.
+            records.push(if records.is_empty() {
+                record
+            } else {
+                record.action(AuditAction::GroupsUpdate)
+            });
+        }
+        records
     }
 }
 

@@ -132,7 +132,7 @@ impl Plan {
         if detail(record, "added").is_some_and(|it| it != "0")
             && detail(record, "added_ids").is_none()
         {
-            // Anybody may be among the many who have joined the group.
+            // Release 0.3.0 only counts the joiners of a large change, so anybody may be among them.
             let group = parse_id(&record.target_id).unwrap_or_default();
             let member = |user| Loss::GroupMember { group, user };
             let members = self.entries.range(member(Uuid::nil())..=member(Uuid::max()));

@@ -19,7 +19,7 @@ use super::{Trust, new_group, no_change, texts, with_access};
 use crate::{
     Organisations,
     call::Call,
-    entity::{group, group_queue, organisation::PLATFORM},
+    entity::{audit_record, group, group_queue, organisation::PLATFORM},
     groups::{MAX_GROUP_MEMBERS, SCOPE, update::update},
     testing::{Replica, reason, violations},
 };
@@ -27,6 +27,7 @@ use crate::{
 testkit::on_both_databases!(
     groups_have_unique_names_regardless_of_case_and_a_limit,
     members_are_added_removed_and_replaced,
+    the_audit_log_names_everybody_in_a_large_change,
     groups_are_found_by_each_filter_and_in_pages,
     a_member_whose_account_arrives_later_gets_the_roles_then,
     one_more_member_costs_the_same_in_a_large_group,
@@ -281,4 +282,24 @@ async fn the_roles_of_groups_reach_the_change_feed_with_their_directory(test_inf
     trust.set_active(&ada, false).await;
     let expected = BTreeSet::from([unnamed(Membership), unnamed(Invitation)]);
     assert_eq!(actors(&trust, &mut cursor).await, expected);
+}
+
+async fn the_audit_log_names_everybody_in_a_large_change(test_infra: TestInfra) {
+    let trust = Trust::new(test_infra).await;
+    let all = users(45);
+    let group = trust.fixture.group(trust.directory, "Teachers", &all).await;
+    let request =
+        ChangeGroupRequest { replaces_members: true, ..no_change(trust.directory, &group) };
+    trust.fixture.identity().groups().change_group(request).await.unwrap();
+
+    let records =
+        audit_record::Entity::find().all(trust.fixture.service.database.read()).await.unwrap();
+    for prefix in ["added_ids=", "removed_ids="] {
+        let details = records.iter().flat_map(|it| it.details.lines());
+        let lists = details.filter_map(|it| it.strip_prefix(prefix));
+        let mut named = Vec::from_iter(lists.flat_map(str::split_whitespace));
+        named.sort_unstable();
+        assert_eq!(named, texts(&all), "{prefix}");
+    }
+    assert_eq!(trust.fixture.history("groups.create", &group).await, 1);
 }
