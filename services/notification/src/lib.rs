@@ -14,6 +14,7 @@
 //!
 //! The events are documented in `notification/v1/events.proto`.
 
+mod audit;
 mod bounce_webhooks;
 mod branding;
 mod dead_letters;

@@ -105,6 +105,8 @@ mod tests {
         operator.delete_suppression(delete.clone()).await.unwrap();
         assert_eq!(operator.create_suppression(request.clone()).await.unwrap().into_inner(), first);
         assert_eq!(reason(operator.delete_suppression(delete).await), "SUPPRESSION_NOT_FOUND");
+        let audited = ["suppressions.create manual", "suppressions.lift manual"];
+        assert_eq!(fixture.audited().await, audited);
 
         // During an upgrade, a retry can reach another release. It must find the same key.
         let stored = db::idempotency::Entity::find().one(fixture.notification.database.read());

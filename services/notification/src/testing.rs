@@ -9,7 +9,7 @@ use std::{
 
 use api::notification::v1::{
     AttemptOutcome, ClaimDeliveryRequest, ClaimDeliveryResponse, Delivery, DeliveryChanged,
-    GetDeliveryRequest, GetDeliveryResponse, RecordAttemptRequest,
+    GetDeliveryRequest, GetDeliveryResponse, MailActionTaken, RecordAttemptRequest,
     dead_letter_service_client::DeadLetterServiceClient,
     delivery_service_client::DeliveryServiceClient, sender_service_client::SenderServiceClient,
     suppression_service_client::SuppressionServiceClient,
@@ -142,6 +142,20 @@ impl TestService {
         events.into_values().collect()
     }
 
+    /// Returns the actions for the audit log, each with its number of emails or its suppression's reason.
+    pub(crate) async fn audited(&self) -> Vec<String> {
+        let events = self.events::<MailActionTaken>(api::events::MAIL_ACTION_TAKEN).await;
+        let is_required =
+            |it: &Message| it.routing_key == api::events::MAIL_ACTION_TAKEN && it.must_arrive;
+        let is_stuck = self.published.lock().unwrap().iter().any(is_required);
+        assert!(!is_stuck, "Usher 0.3.0 declares no queue for this event");
+        let describe = |it: &MailActionTaken| match it.suppression_id.is_empty() {
+            true => format!("{} {}", it.action, it.count),
+            false => format!("{} {}", it.action, it.suppression_reason),
+        };
+        events.iter().map(describe).collect()
+    }
+
     async fn wait_for_outbox(&self) {
         eventually("the outbox is empty", async || {
             let backlog = db::outbox::backlog(&self.notification.database).await.unwrap();
@@ -258,6 +272,7 @@ fn listen(test_infra: &TestInfra) -> Arc<Mutex<Vec<Message>>> {
         "notification.template.deleted.v1",
         "notification.sender.updated.v1",
         "notification.sender.deleted.v1",
+        "notification.mail_action.taken.v1",
         "notification.delivery.queued.v1",
         "notification.delivery.held.v1",
         "notification.delivery.sent.v1",

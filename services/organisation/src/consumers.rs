@@ -2,6 +2,7 @@
 
 pub(crate) mod delivery_changed;
 pub(crate) mod delivery_held;
+pub(crate) mod mail_action_taken;
 pub(crate) mod platform_owner_created;
 pub(crate) mod remote_audit;
 pub(crate) mod user_changed;

@@ -144,6 +144,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::platform_owner_created::consumer(organisations.clone()).with_catch_up(|_| true),
         consumers::delivery_changed::consumer(organisations.clone()),
         consumers::delivery_held::consumer(organisations.clone()),
+        consumers::mail_action_taken::consumer(organisations.clone()).with_catch_up(|_| true),
         consumers::remote_audit::consumer(organisations.clone()).with_catch_up(|_| true),
         consumers::user_changed::consumer(organisations.clone())
             .with_catch_up(consumers::user_changed::is_urgent),

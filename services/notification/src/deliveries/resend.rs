@@ -1,7 +1,7 @@
 use std::slice;
 
 use api::notification::v1::{ResendDeliveryRequest, ResendDeliveryResponse};
-use kernel::{Fields, parse_id};
+use kernel::{AuditAction, Fields, parse_id};
 use service::{Caller, RequestKey};
 
 use super::{
@@ -11,6 +11,7 @@ use super::{
 };
 use crate::{
     Notification,
+    audit::{self, AuditTarget},
     domain::delivery::Reason,
     entity::{delivery, suppression},
     error::Error,
@@ -66,6 +67,9 @@ pub(crate) async fn resend_delivery(
         suppression::find_reason(&tx, &notification.suppression_key, &row.recipient).await?;
     require_resendable(&row, suppressed, force)?;
     requeue(&tx, notification, slice::from_mut(&mut row), |_| Reason::Resent).await?;
+    let action = AuditAction::DeliveriesResend;
+    let target = AuditTarget::Delivery(&row);
+    audit::record(&tx, &notification.clock, Some(caller), action, target).await?;
     let delivery = Some(to_api(row.clone(), sees_all));
     let response = key.commit(tx, ResendDeliveryResponse { delivery }).await?;
 
@@ -113,6 +117,7 @@ mod tests {
             let refused = resend(&fixture, &sent.id, force).await;
             assert_eq!(reason(refused), "DELIVERY_SUPERSEDED");
         }
+        assert_eq!(fixture.audited().await, ["deliveries.resend 1"]);
     }
 
     async fn a_resend_counts_towards_the_daily_limit_of_its_address(mut test_infra: TestInfra) {

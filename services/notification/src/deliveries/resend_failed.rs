@@ -5,7 +5,7 @@ use api::notification::v1::{
 };
 use db::PageRequest;
 use futures::future::try_join_all;
-use kernel::{Fields, Malformed, Time, Uuid};
+use kernel::{AuditAction, Fields, Malformed, Time, Uuid};
 use service::{Caller, RequestKey, rate_limits::hashed};
 
 use super::{
@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     Notification,
+    audit::{self, AuditTarget},
     domain::{delivery::Reason, template::Template},
     entity::{
         delivery::{self, Model, State},
@@ -105,9 +106,13 @@ pub(crate) async fn resend_failed_deliveries(
         }
     }
     requeue(&tx, notification, &mut resent, Model::bulk_reason).await?;
+    if !resent.is_empty() {
+        let action = AuditAction::DeliveriesResendFailed;
+        let target = AuditTarget::Count(resent.len() as u64);
+        audit::record(&tx, &notification.clock, Some(caller), action, target).await?;
+    }
     let response = key.commit(tx, response).await?;
 
-    tracing::info!(actor_id = %caller.subject, count = resent.len(), "failed emails were resent");
     resent.iter().for_each(|row| notification.instruments.delivery(row));
     Ok(response)
 }
@@ -277,6 +282,7 @@ mod tests {
         assert_eq!(resend(&fixture, &request).await, [""]);
         assert!(resend(&fixture, &request).await.is_empty());
         assert_eq!(queued(&fixture).await, [id]);
+        assert_eq!(fixture.audited().await, ["deliveries.resend_failed 1"]);
     }
 
     async fn emails_that_nobody_needs_are_skipped_with_their_reason(test_infra: TestInfra) {
@@ -374,7 +380,7 @@ mod tests {
             costs.push(statements.swap(0, Ordering::Relaxed));
         }
         // PostgreSQL writes the deliveries and their events together.
-        assert!(costs == [9, 9] || costs == [8, 8], "{costs:?}");
+        assert!(costs == [11, 11] || costs == [9, 9], "{costs:?}");
         assert_eq!(fixture.mail_calls(), 2);
         assert_eq!(queued(&fixture).await.len(), 5);
     }

@@ -5,7 +5,7 @@
 
 use anyhow::Context as _;
 use db::Database;
-use kernel::{Clock, Duration, Time};
+use kernel::{AuditAction, Clock, Duration, Time};
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*,
     sea_query::LockType,
@@ -15,6 +15,7 @@ use service::{Gauge, Infra};
 use super::event;
 use crate::{
     Notification, TABLES,
+    audit::{self, AuditTarget},
     domain::delivery::Reason,
     entity::{
         attempt,
@@ -74,7 +75,15 @@ impl RestoreHold {
         let restore = restore::newest(self.database.read()).await?;
         let restore = restore.context("no emails are held: `usher after-restore` has not run")?;
         let decided = restore::Model { decision: Some(decision), ..restore };
-        decided.into_active_model().reset_all().update(self.database.write()).await?;
+        let action = match decision {
+            HoldDecision::Release => AuditAction::DeliveriesRelease,
+            HoldDecision::Drop => AuditAction::DeliveriesDrop,
+        };
+        let tx = self.database.begin().await?;
+        decided.into_active_model().reset_all().update(&*tx).await?;
+        let count = held().count(&*tx).await?;
+        audit::record(&tx, &self.clock, None, action, AuditTarget::Count(count)).await?;
+        tx.commit().await?;
         let changed = match decision {
             HoldDecision::Release => self.change_all(held(), State::Queued, Model::bulk_reason),
             HoldDecision::Drop => {

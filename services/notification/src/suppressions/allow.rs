@@ -1,10 +1,11 @@
 use api::notification::v1::{AllowMailsRequest, AllowMailsResponse};
 use cache::RateLimited;
-use kernel::{Fields, Malformed, parse_id};
+use kernel::{AuditAction, Fields, Malformed, parse_id};
 use service::{Caller, CallerKind, rate_limits::hashed};
 
 use crate::{
     Notification,
+    audit::{self, AuditTarget},
     deliveries::find_to_resend,
     entity::suppression::{self, Model, Reason},
     error::Error,
@@ -52,6 +53,9 @@ pub(crate) async fn allow_mails(
     // A complaint may have arrived in the meantime.
     if let Some(found) = suppression::lock(&tx, &listed).await? {
         suppression::lift(&tx, &listed, remaining_reason(&found, is_own)?).await?;
+        let action = AuditAction::SuppressionsLift;
+        let target = AuditTarget::Suppression(&found, found.reason);
+        audit::record(&tx, &notification.clock, Some(caller), action, target).await?;
     }
     tx.commit().await?;
     Ok(AllowMailsResponse {})

@@ -1,9 +1,10 @@
 use api::notification::v1::{CreateSuppressionRequest, CreateSuppressionResponse};
-use kernel::{EmailAddress, Fields, Malformed, misleads, visible};
+use kernel::{AuditAction, EmailAddress, Fields, Malformed, misleads, visible};
 use service::{Caller, RequestKey};
 
 use crate::{
     Notification,
+    audit::{self, AuditTarget},
     entity::suppression::{self, Model, Reason},
     error::Error,
     rights,
@@ -50,6 +51,9 @@ pub(crate) async fn create_suppression(
     let row = suppression::find(&tx, email.as_str()).await?;
     // Another call may delete an earlier entry at this moment.
     let row = row.ok_or(Error::SuppressionNotFound)?;
+    let action = AuditAction::SuppressionsCreate;
+    let target = AuditTarget::Suppression(&row, Reason::Manual);
+    audit::record(&tx, &notification.clock, Some(caller), action, target).await?;
     Ok(key.commit(tx, CreateSuppressionResponse { suppression: Some(row.into()) }).await?)
 }
 

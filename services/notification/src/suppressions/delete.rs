@@ -1,8 +1,14 @@
 use api::notification::v1::{DeleteSuppressionRequest, DeleteSuppressionResponse};
-use kernel::{EmailAddress, Fields};
+use kernel::{AuditAction, EmailAddress, Fields};
 use service::Caller;
 
-use crate::{Notification, entity::suppression, error::Error, rights};
+use crate::{
+    Notification,
+    audit::{self, AuditTarget},
+    entity::suppression,
+    error::Error,
+    rights,
+};
 
 /// Takes an address off the suppression list.
 ///
@@ -17,13 +23,19 @@ pub(crate) async fn delete_suppression(
     let DeleteSuppressionRequest { email } = request;
     let email = Fields::only("email", EmailAddress::parse(&email))?;
     rights::require_operator(notification, caller).await?;
-    let mut was_there = false;
-    for form in [notification.suppression_key.hash(email.as_str()), email.into()] {
-        was_there |= suppression::delete(notification.database.write(), &form).await?;
+
+    let tx = notification.database.begin().await?;
+    let mut deleted = None;
+    for form in [email.to_string(), notification.suppression_key.hash(email.as_str())] {
+        if let Some(row) = suppression::lock(&tx, &form).await? {
+            suppression::delete(&tx, &form).await?;
+            deleted = deleted.or(Some(row));
+        }
     }
-    if !was_there {
-        return Err(Error::SuppressionNotFound);
-    }
-    tracing::info!(actor_id = %caller.subject, count = 1, "suppressions were lifted");
+    let row = deleted.ok_or(Error::SuppressionNotFound)?;
+    let action = AuditAction::SuppressionsLift;
+    let target = AuditTarget::Suppression(&row, row.reason);
+    audit::record(&tx, &notification.clock, Some(caller), action, target).await?;
+    tx.commit().await?;
     Ok(DeleteSuppressionResponse {})
 }

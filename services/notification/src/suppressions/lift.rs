@@ -2,11 +2,12 @@ use api::notification::v1::{
     BulkResult, LiftSuppressionsRequest, LiftSuppressionsResponse, SuppressionReason,
 };
 use db::PageRequest;
-use kernel::{Fields, Malformed};
+use kernel::{AuditAction, Fields, Malformed};
 use service::Caller;
 
 use crate::{
     Notification,
+    audit::{self, AuditTarget},
     domain::status::EnhancedStatus,
     entity::{
         delivery,
@@ -67,14 +68,17 @@ pub(crate) async fn lift_suppressions(
             (Err(kept), ..) => result.skip_reason = kept.delivery_reason().as_str().to_owned(),
             (_, Some(mismatch), _) => result.skip_reason = mismatch.to_owned(),
             (.., None) => {}
-            (Ok(remaining), None, Some(tx)) => suppression::lift(tx, &row.email, remaining).await?,
+            (Ok(remaining), None, Some(tx)) => {
+                suppression::lift(tx, &row.email, remaining).await?;
+                let action = AuditAction::SuppressionsLift;
+                let target = AuditTarget::Suppression(&row, reason);
+                audit::record(tx, &notification.clock, Some(caller), action, target).await?;
+            }
         }
         results.push(result);
     }
     if let Some(tx) = tx {
         tx.commit().await?;
-        let count = results.iter().filter(|it| it.skip_reason.is_empty()).count();
-        tracing::info!(actor_id = %caller.subject, count, "suppressions were lifted");
     }
     Ok(LiftSuppressionsResponse { results, next_page_token: page.next_page_token })
 }
@@ -171,6 +175,7 @@ mod tests {
         assert_eq!(lift(&fixture, &request).await, kept);
         let always = LiftSuppressionsRequest { since: None, until: None, ..request };
         assert_eq!(lift(&fixture, &always).await, format!("early: {kept} late:"));
+        assert_eq!(fixture.audited().await, ["suppressions.lift bounced"; 4]);
     }
 
     async fn a_dry_run_waits_for_no_lock(test_infra: TestInfra) {

@@ -239,30 +239,37 @@ fn parse_ids(target: &str, actor: &str) -> Result<(Uuid, Uuid), Malformed> {
     Ok((parse_id(target)?, parse_id(actor)?))
 }
 
-fn actor_kind(by_service_account: bool) -> ActorKind {
+pub(super) fn actor_kind(by_service_account: bool) -> ActorKind {
     if by_service_account { ActorKind::ServiceAccount } else { ActorKind::Person }
 }
 
 /// Returns true for 1 to 64 ASCII letters, digits and hyphens. Template keys and language tags have this
 /// form.
-fn is_word(text: &str) -> bool {
+pub(super) fn is_word(text: &str) -> bool {
     let is_fine = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
     (1..=64).contains(&text.len()) && text.bytes().all(is_fine)
 }
 
 #[cfg(test)]
 mod tests {
-    use api::organisation::v1::{AuditFilter, AuditRecord, ListAuditRecordsRequest};
+    use api::{
+        notification::v1::MailActionTaken,
+        organisation::v1::{AuditFilter, AuditRecord, ListAuditRecordsRequest},
+    };
     use kernel::Duration;
     use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Account, TestService};
+    use crate::{
+        consumers::mail_action_taken,
+        testing::{Account, TestService},
+    };
 
     testkit::on_both_databases!(
         the_audit_history_shows_once_who_changed_a_mail_template,
         the_audit_history_shows_who_changed_a_service_account,
         a_deleted_service_account_leaves_all_organisations,
+        a_mail_action_is_recorded_once_and_no_other_action,
         a_malformed_event_is_rejected,
         a_late_event_does_not_bring_the_domains_of_a_directory_back,
         each_event_of_a_batch_is_recorded_once,
@@ -450,6 +457,44 @@ mod tests {
                 record.actor_kind() == api::organisation::v1::ActorKind::ServiceAccount;
             assert_eq!(is_account, kind == "sender");
         }
+    }
+
+    async fn a_mail_action_is_recorded_once_and_no_other_action(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let delivery = Uuid::from_u128(9);
+        let event = |action: &str, actor: Uuid| {
+            let event = MailActionTaken {
+                action: action.to_owned(),
+                organisation_id: root.clone(),
+                actor_id: actor.to_string(),
+                by_service_account: false,
+                count: 1,
+                delivery_id: delivery.to_string(),
+                suppression_id: Uuid::from_u128(8).to_string(),
+                suppression_reason: "complained".to_owned(),
+            };
+            message(&fixture, api::events::MAIL_ACTION_TAKEN, event.encode_to_vec())
+        };
+        for (action, kind, actor, shown) in [
+            ("suppressions.lift", "suppression", owner.id, owner.id.to_string()),
+            ("deliveries.drop", "delivery", Uuid::nil(), String::new()),
+        ] {
+            let doubled = event(action, actor);
+            for _ in 0..2 {
+                mail_action_taken::handle(&fixture.service, doubled.clone()).await.unwrap();
+            }
+            let found = history(&owner, &root, action).await;
+            assert_eq!(found.len(), 1, "{action}");
+            assert_eq!((&found[0].actor_id, &*found[0].target_kind), (&shown, kind));
+            let is_email = kind == "delivery";
+            assert_eq!(found[0].target_id.is_empty(), is_email);
+            let detail = if is_email { "count=1" } else { "suppression_reason=complained" };
+            assert_eq!(found[0].details, [detail.to_owned(), format!("delivery={delivery}")]);
+        }
+        let other =
+            mail_action_taken::handle(&fixture.service, event("members.remove", owner.id)).await;
+        assert!(matches!(other, Err(HandlerError::Reject(_))));
     }
 
     async fn a_malformed_event_is_rejected(test_infra: TestInfra) {

@@ -190,6 +190,10 @@ pub(super) fn effects(
         | AccessReviewsUpdate
         | ApplicationsCreate
         | ApplicationsResendFailedCallbacks
+        | DeliveriesDrop
+        | DeliveriesRelease
+        | DeliveriesResend
+        | DeliveriesResendFailed
         | DirectoriesCreate
         | GroupMappingsCreate
         | GroupsCreate
@@ -210,6 +214,8 @@ pub(super) fn effects(
         | SendersDelete
         | SendersUpdate
         | ServiceAccountsCreate
+        | SuppressionsCreate
+        | SuppressionsLift
         | TemplatesDelete
         | TemplatesUpdate
         | UsersImport

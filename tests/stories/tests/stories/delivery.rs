@@ -292,6 +292,16 @@ async fn two_commands_repair_a_wave_of_bounces() {
     expect_delivery(&owner, &ada, "sent", "").await;
     expect_delivery(&owner, &bob, "sent", "").await;
     assert_eq!(sink.mails().len(), 5);
+    for (action, detail) in [
+        ("suppressions.lift", "suppression_reason=bounced"),
+        ("deliveries.resend_failed", "count=2"),
+    ] {
+        eventually(action, async || {
+            let records = owner.get(&format!("/api/audit-records?action={action}")).await;
+            records.expect(200).to_string().contains(detail).then_some(())
+        })
+        .await;
+    }
 }
 
 /// Waits until the invitation shows this delivery state and reason.

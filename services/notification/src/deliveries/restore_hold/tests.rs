@@ -71,6 +71,7 @@ async fn a_drop_also_ends_earlier_emails_that_arrive_later(test_infra: TestInfra
     let suppressed = |reason: &str| ("suppressed".to_owned(), reason.to_owned());
     let changes = ["restore_held", "restore_dropped"].map(suppressed);
     assert_eq!(fixture.delivery_changes(&id).await, changes);
+    assert_eq!(fixture.audited().await, ["deliveries.drop 1", "deliveries.release 0"]);
 }
 
 async fn a_later_restore_holds_emails_again(test_infra: TestInfra) {

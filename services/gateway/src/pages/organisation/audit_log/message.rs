@@ -38,6 +38,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         | ApplicationsUpdate => kind == "application",
         ApplicationsGrantAccess | ApplicationsWithdrawAccess => kind == "application_access",
         AuditPrune => kind == "organisation",
+        DeliveriesDrop | DeliveriesRelease | DeliveriesResend | DeliveriesResendFailed => kind == "delivery",
         DirectoriesCreate | DirectoriesDelete | DirectoriesUpdate => kind == "directory",
         GroupsCreate | GroupsDelete | GroupsUpdate => kind == "group",
         GroupMappingsCreate | GroupMappingsDelete | GroupMappingsUndo
@@ -56,6 +57,7 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         SendersDelete | SendersUpdate => kind == "sender",
         ServiceAccountsCreate | ServiceAccountsDelete | ServiceAccountsDisable | ServiceAccountsEnable
         | ServiceAccountsRotateSecret | ServiceAccountsSetScopes | ServiceAccountsSetWorkload => kind == "service_account",
+        SuppressionsCreate | SuppressionsLift => kind == "suppression",
         TemplatesDelete | TemplatesUpdate => kind == "template",
         UsersChangeEmail | UsersChangePassword | UsersCorrectEmail | UsersDispose | UsersErase | UsersImport
         | UsersProvision | UsersReleaseEmail | UsersResume | UsersSendPasswordReset | UsersSignOut | UsersSuspend
@@ -200,11 +202,12 @@ mod tests {
     #[test]
     fn every_action_has_its_sentence() {
         let kinds = "access_request application application_access directory group group_mapping invitation \
-                     invitation_import membership organisation role sender service_account template user";
+                     invitation_import membership organisation role sender service_account template user \
+                     delivery suppression";
         // Timers, events and commands have these actions, and no RPC does.
         let never_refused = "access_requests.remind_and_expire audit.prune directories.create directories.delete \
                              directories.update invitations.expire invitations.remind invitations.renew members.end \
-                             organisations.delete \
+                             organisations.delete deliveries. suppressions. \
                              organisations.lose_last_owner platform. senders. service_accounts. templates. users.";
         for &action in AuditAction::ALL {
             let is_change = kinds.split(' ').any(|kind| is_own_target(action, kind));
