@@ -171,7 +171,8 @@ mod tests {
         let (services, auth) = services(&fixture, 1_024).await;
         let batches = Batches::default();
         let email_of = async |invitation_id| {
-            let request = GetInvitationMailRequest { invitation_id, issue: 1, expired: false };
+            let request =
+                GetInvitationMailRequest { invitation_id, issue: 1, ..Default::default() };
             let mail = batches.run(Call { auth: auth.clone(), request }, &services).await;
             mail.unwrap().invitation.unwrap().email
         };

@@ -38,6 +38,8 @@ pub(crate) use attacks::{ATTACKS, assert_is_one_clean_mail};
 #[derive(Clone)]
 pub(crate) struct World {
     pub mail: GetInvitationMailResponse,
+    /// True if the invitee has all that the invitation offers.
+    pub has_offer: bool,
     pub request: GetAccessRequestMailResponse,
     pub membership: GetMembershipMailResponse,
     pub account_mail: GetAccountMailResponse,
@@ -168,6 +170,7 @@ impl Default for World {
                 sender: None,
             },
             unsubscribe_url: format!("https://usher.example/unsubscribe/{}", "t".repeat(70)),
+            has_offer: false,
             failures: HashMap::new(),
             recorded: Vec::new(),
             replies: Vec::new(),

@@ -48,6 +48,7 @@ pub(super) async fn invitation_issued(
         invitation_id: invitation_id.to_string(),
         issue,
         expired: kind == MailKind::Expired,
+        reminder: kind == MailKind::Reminder,
     };
     let mail = unless_deleted("GetInvitationMail", mailer.call(auth.clone(), request).await)?;
     let Some(mail) = mail.filter(|it| !it.superseded) else {
@@ -408,6 +409,15 @@ mod tests {
         fixture.world().mail.invitation.as_mut().unwrap().email.clear();
         assert_eq!(fixture.consume(fixture.expired()).await, Ok(()));
         assert!(fixture.sink.commands().is_empty());
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_invitee_who_has_the_offer_gets_a_link_but_no_reminder() {
+        let fixture = TestService::set(World { has_offer: true, ..World::default() }).await;
+        for event in [fixture.event(), fixture.reminder()] {
+            assert_eq!(fixture.consume(event).await, Ok(()));
+            assert_eq!(fixture.sink.mails().len(), 1);
+        }
     }
 
     /// The inviter sees if the email was sent.

@@ -130,6 +130,7 @@ impl InvitationService for FakePeers {
         assert_eq!(request.issue, 1);
         let world = self.answer("GetInvitationMail")?;
         let mut mail = world.mail.clone();
+        mail.superseded |= request.reminder && world.has_offer;
         if let Some(email) = world.invitees.get(&request.invitation_id) {
             mail.invitation.as_mut().unwrap().email.clone_from(email);
         }

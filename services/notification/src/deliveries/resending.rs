@@ -102,6 +102,7 @@ pub(super) async fn find_superseded(notification: &Notification, rows: &[Model])
             invitation_id: invitation.to_string(),
             issue: row.issue,
             expired: row.template == Template::InvitationExpired.key(),
+            reminder: row.template == Template::InvitationReminder.key(),
         });
     }
     if requests.is_empty() {

@@ -162,7 +162,7 @@ impl InvitationService for Peers {
         let mut state = self.0.lock().unwrap();
         state.mail_calls += 1;
         let mails = request.into_inner().requests.into_iter().map(|request| {
-            let GetInvitationMailRequest { invitation_id, issue, expired } = request;
+            let GetInvitationMailRequest { invitation_id, issue, expired, reminder: _ } = request;
             let superseded = state.settled.contains(&invitation_id) || issue != 1 || expired;
             GetInvitationMailResponse { superseded, ..Default::default() }
         });

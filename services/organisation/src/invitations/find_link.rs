@@ -98,8 +98,11 @@ mod tests {
         admin.memberships().remove_membership(leave).await.unwrap();
         let reissue = ReissueInvitationRequest { id: older.id.clone(), ..Default::default() };
         owner.invitations().reissue_invitation(reissue).await.unwrap();
-        let mail =
-            GetInvitationMailRequest { invitation_id: older.id.clone(), issue: 2, expired: false };
+        let mail = GetInvitationMailRequest {
+            invitation_id: older.id.clone(),
+            issue: 2,
+            ..Default::default()
+        };
         let mailed = identity().get_invitation_mail(mail).await.unwrap().into_inner();
         let found = find(ADA).await;
         assert_eq!((found.link, &*found.organisation_display_name), (mailed.link, "ABC Holdings"));

@@ -27,7 +27,7 @@ use crate::{
 ///
 /// The answer is `superseded`, and no email must be sent, if there is a later issue or the invitation is no
 /// longer pending. The email about an expired invitation has no link, and is superseded if the invitation has
-/// not expired, or if the invitee has all that it offered.
+/// not expired. That email and a reminder are also superseded if the invitee has all that is offered.
 ///
 /// Needs the scope `invitations.mail`.
 pub(crate) async fn get_mail(
@@ -59,12 +59,15 @@ struct InvitationMail {
     id: Uuid,
     issue: i32,
     state: State,
+    /// True for a reminder and for the email about the expiry.
+    is_notice: bool,
 }
 
 fn parse(request: GetInvitationMailRequest) -> Result<InvitationMail, Fields> {
-    let GetInvitationMailRequest { invitation_id, issue, expired } = request;
+    let GetInvitationMailRequest { invitation_id, issue, expired, reminder } = request;
     let id = Fields::only("invitation_id", parse_id(&invitation_id))?;
-    Ok(InvitationMail { id, issue, state: if expired { State::Expired } else { State::Pending } })
+    let state = if expired { State::Expired } else { State::Pending };
+    Ok(InvitationMail { id, issue, state, is_notice: expired || reminder })
 }
 
 /// Returns an outcome for each email.
@@ -81,9 +84,10 @@ async fn find_all(
     let places: BTreeSet<_> = rows.iter().map(|it| it.organisation_id).collect();
     let chains = organisation::chains(database, places).await?;
     let now = service.clock.now();
-    let expired = Vec::from_iter(rows.iter().filter(|it| it.state_at(now) == State::Expired));
-    let covered = invitation::find_covered(database, &expired, now).await?;
-    let answer = |&InvitationMail { id, issue, state }| {
+    let has_notice = |id: Uuid| mails.iter().any(|mail| mail.is_notice && mail.id == id);
+    let noticed = Vec::from_iter(rows.iter().filter(|it| has_notice(it.id)));
+    let covered = invitation::find_covered(database, &noticed, now).await?;
+    let answer = |&InvitationMail { id, issue, state, is_notice }| {
         let InvitationDetails {
             invitation,
             organisation_name,
@@ -93,7 +97,7 @@ async fn find_all(
         } = found.iter().find(|it| it.invitation.id == id).ok_or(Error::InvitationNotFound)?;
         if invitation.issue != issue
             || invitation.state_at(now) != state
-            || covered.contains_key(&id)
+            || is_notice && covered.contains_key(&id)
         {
             return Ok(GetInvitationMailResponse { superseded: true, ..Default::default() });
         }
@@ -175,8 +179,11 @@ mod tests {
     );
 
     async fn mail_of(fixture: &TestService, id: &str) -> GetInvitationMailResponse {
-        let request =
-            GetInvitationMailRequest { invitation_id: id.to_owned(), issue: 1, expired: false };
+        let request = GetInvitationMailRequest {
+            invitation_id: id.to_owned(),
+            issue: 1,
+            ..Default::default()
+        };
         let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
         mailer.get_invitation_mail(request).await.unwrap().into_inner()
     }
@@ -235,7 +242,7 @@ mod tests {
         let requests = mails.map(|(id, issue)| GetInvitationMailRequest {
             invitation_id: id.to_owned(),
             issue,
-            expired: false,
+            ..Default::default()
         });
         let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
         let request = BatchGetInvitationMailsRequest { requests: requests.to_vec() };
@@ -255,7 +262,12 @@ mod tests {
         let id = fixture.invite(&owner, &child, "ada@example.com").await;
         let ask = async |issue, expired| {
             let mailer = fixture.account("mailer", "invitations.mail");
-            let request = GetInvitationMailRequest { invitation_id: id.clone(), issue, expired };
+            let request = GetInvitationMailRequest {
+                invitation_id: id.clone(),
+                issue,
+                expired,
+                reminder: false,
+            };
             mailer.invitations().get_invitation_mail(request).await.unwrap().into_inner()
         };
         let invites = ask(1, false).await;

@@ -13,7 +13,7 @@ use crate::{
     Organisations,
     domain::mail_window::Window,
     entity::{
-        invitation::{Column, DeliveryState, Entity, State},
+        invitation::{Column, DeliveryState, Entity, State, find_covered},
         queued_mail::{Kind, Model},
     },
 };
@@ -54,6 +54,7 @@ pub(super) async fn find_finished(
     let connection = service.database.read();
     let mut deferred = HashSet::new();
     let mut stored = HashMap::new();
+    let mut needless = HashSet::new();
     for some in in_flight.chunks(1_000) {
         let ids: Vec<_> = some.iter().map(|mail| mail.invitation_id).collect();
         let rows = db::by_keys::<Entity, _>(connection, &[Column::Id], ids)
@@ -64,6 +65,7 @@ pub(super) async fn find_finished(
         stored.extend(rows.into_iter().map(|row| (row.id, row)));
         let events: Vec<_> = some.iter().map(|mail| mail.id).collect();
         deferred.extend(MailPace::deferred_among(&service.cache, &events).await);
+        needless.extend(find_needless(connection, some, window).await?);
     }
     let mut finished = Finished::default();
     let mut sent = HashMap::<Uuid, (Time, usize)>::new();
@@ -86,7 +88,7 @@ pub(super) async fn find_finished(
             *credit += OVERTAKEN_PER_SENT;
             finished.overtaken_until = released_at.max(finished.overtaken_until);
         }
-        let is_needed = mail.is_current(row.state, row.issue);
+        let is_needed = mail.is_current(row.state, row.issue) && !needless.contains(&mail.id);
         // Revoking an invitation is no progress of the mailers.
         let is_cancelled = !is_needed && outcome == Some(DeliveryState::Suppressed);
         let is_tried = outcome.is_some() && !is_cancelled || deferred.contains(&mail.id);
@@ -109,4 +111,24 @@ pub(super) async fn find_finished(
         }
     }
     Ok(finished)
+}
+
+/// Finds the late reminders and expiry notices whose invitees have all that is offered.
+///
+/// A mailer drops them without an outcome, so they would fill their root's window for days.
+async fn find_needless(
+    connection: &db::Connection,
+    in_flight: &[Model],
+    window: &Window,
+) -> Result<Vec<Uuid>, DbErr> {
+    let notices = in_flight.iter().filter(|mail| mail.kind != Kind::Link);
+    let late =
+        Vec::from_iter(notices.filter(|it| !window.is_fresh(it.released_at.unwrap_or_default())));
+    if late.is_empty() {
+        return Ok(Vec::new());
+    }
+    let ids = Vec::from_iter(late.iter().map(|mail| mail.invitation_id));
+    let rows = db::by_keys::<Entity, _>(connection, &[Column::Id], ids).all(connection).await?;
+    let covered = find_covered(connection, &Vec::from_iter(&rows), window.now).await?;
+    Ok(late.iter().filter(|it| covered.contains_key(&it.invitation_id)).map(|it| it.id).collect())
 }

@@ -565,6 +565,29 @@ async fn a_queued_notice_is_not_sent_once_a_group_covers_the_invitation(test_inf
     remind(service).await.unwrap();
     fixture.group(directory, "Staff", &[ada.id]).await;
 
+    // If the reminders have left the queue already, the mailer drops Ada's, and it leaves the window.
+    let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
+    let mut released = queued_mail::held().all(service.database.read()).await.unwrap();
+    for mail in &mut released {
+        mail.released_at = Some(fixture.now());
+    }
+    let window = Window { now: fixture.now() + Duration::hours(12), ..Window::default() };
+    let finished = outcome::find_finished(service, &released, &window).await.unwrap();
+    for mail in released {
+        let id = mail.invitation_id.to_string();
+        assert_eq!(finished.ids.contains(&mail.id), id == covered);
+        for reminder in [false, true] {
+            let request = GetInvitationMailRequest {
+                invitation_id: id.clone(),
+                issue: 1,
+                expired: false,
+                reminder,
+            };
+            let answer = mailer.get_invitation_mail(request).await.unwrap().into_inner();
+            assert_eq!(answer.superseded, reminder && id == covered);
+        }
+    }
+
     for kind in [Kind::Reminder, Kind::Expiry] {
         let change = service.begin_as_usher(kernel::AuditAction::InvitationsRemind).await.unwrap();
         let held = queued_mail::held().all(change.connection()).await.unwrap();
@@ -583,7 +606,8 @@ async fn a_queued_notice_is_not_sent_once_a_group_covers_the_invitation(test_inf
     // A mailer of Usher 0.3.0 ignores `superseded` in the event.
     let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
     for (invitation_id, is_covered) in [(covered, true), (other, false)] {
-        let request = GetInvitationMailRequest { invitation_id, issue: 1, expired: true };
+        let request =
+            GetInvitationMailRequest { invitation_id, issue: 1, expired: true, reminder: false };
         let answer = mailer.get_invitation_mail(request).await.unwrap().into_inner();
         assert_eq!(answer.superseded, is_covered);
     }

@@ -155,7 +155,7 @@ async fn a_superseded_issue_is_not_mailed() {
         let request = GetInvitationMailRequest {
             invitation_id: invitation_id.clone(),
             issue,
-            expired: false,
+            ..Default::default()
         };
         let mail = invitations.get_invitation_mail(with_token(&mailer, request)).await;
         assert_eq!(mail.expect("an answer").into_inner().superseded, issue == 1);

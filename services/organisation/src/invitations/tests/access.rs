@@ -26,7 +26,12 @@ async fn change(by: &Account, id: &str, path: &str, set: impl FnOnce(&mut Applic
 /// Returns the application that an email names. Reminders make the same call as first emails.
 async fn promised(fixture: &TestService, invitation: &Invitation, expired: bool) -> String {
     let invitation_id = invitation.id.clone();
-    let request = GetInvitationMailRequest { invitation_id, issue: invitation.issue, expired };
+    let request = GetInvitationMailRequest {
+        invitation_id,
+        issue: invitation.issue,
+        expired,
+        reminder: false,
+    };
     let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
     let mail = mailer.get_invitation_mail(request).await.unwrap().into_inner();
     assert!(!mail.superseded);

@@ -32,8 +32,11 @@ async fn support_staff_are_invited_like_everybody_else(test_infra: TestInfra) {
     let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
     let offered = invite(&platform, &top, "ada@example.com", &["support"]).await.unwrap();
     assert!(offered.acceptable, "{offered:?}");
-    let request =
-        GetInvitationMailRequest { invitation_id: offered.id.clone(), issue: 1, expired: false };
+    let request = GetInvitationMailRequest {
+        invitation_id: offered.id.clone(),
+        issue: 1,
+        ..Default::default()
+    };
     let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
     let mail = mailer.get_invitation_mail(request).await.unwrap().into_inner();
     assert_eq!(mail.organisation_display_name, "Usher");

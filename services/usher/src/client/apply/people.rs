@@ -115,8 +115,9 @@ impl Remote {
         invitation_id: String,
         issue: i32,
     ) -> anyhow::Result<String> {
-        let mail =
-            self.send(GetInvitationMailRequest { invitation_id, issue, expired: false }).await?;
+        let mail = self
+            .send(GetInvitationMailRequest { invitation_id, issue, ..Default::default() })
+            .await?;
         Ok(text(&mail, "link").rsplit('/').next().unwrap_or_default().to_owned())
     }
 }
