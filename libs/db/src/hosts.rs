@@ -2,14 +2,18 @@
 
 use std::{
     io::ErrorKind,
-    sync::atomic::{AtomicUsize, Ordering},
+    sync::{
+        Once,
+        atomic::{AtomicUsize, Ordering},
+    },
     time::Duration,
 };
 
 use futures::{StreamExt as _, stream::FuturesUnordered};
 use sea_orm::{ConnAcquireErr, DbErr, RuntimeErr};
 use sqlx::{
-    ConnectOptions as _, Connection as _, Executor as _, PgConnection, postgres::PgConnectOptions,
+    ConnectOptions as _, Connection as _, Executor as _, PgConnection,
+    postgres::{PgConnectOptions, PgSslMode},
 };
 use tokio::time::{Instant, sleep, timeout_at};
 
@@ -93,7 +97,23 @@ impl Hosts {
     /// Returns `None` if the host is read-only, and there are others.
     async fn connect_to(&self, index: usize) -> sqlx::Result<Option<PgConnection>> {
         let options = self.url.with_tls(self.options[index].clone()).await?;
-        let mut connection = options.connect().await?;
+        let mut connection = match options.connect().await {
+            Err(error) if is_ca_certificate(&error) => {
+                if !Box::pin(self.url.accepts_self_signed(&self.options[index])).await? {
+                    return Err(error);
+                }
+                // Releases up to 0.3.0 verified nothing in this mode, so this set-up must keep working.
+                static WARNING: Once = Once::new();
+                WARNING.call_once(|| {
+                    tracing::warn!(
+                        "PostgreSQL's certificate is itself a CA, so connections are encrypted but not verified: \
+                         issue it again as in docs/setup/postgresql.md"
+                    );
+                });
+                Box::pin(options.clone().ssl_mode(PgSslMode::Require).connect()).await?
+            }
+            outcome => outcome?,
+        };
         connection.execute(PLANNER_SETTINGS).await?;
         if self.options.len() > 1 {
             let read_only = sqlx::query_scalar::<_, String>("SHOW transaction_read_only");
@@ -103,6 +123,11 @@ impl Hosts {
         }
         Ok(Some(connection))
     }
+}
+
+/// Returns true if the server's certificate was refused because it is marked as a CA.
+pub(crate) fn is_ca_certificate(error: &sqlx::Error) -> bool {
+    matches!(error, sqlx::Error::Io(cause) if cause.to_string().contains("CaUsedAsEndEntity"))
 }
 
 /// Returns true if the server is not running, is starting, or has too many connections.

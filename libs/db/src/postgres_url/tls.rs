@@ -85,7 +85,7 @@ impl PostgresUrl {
     }
 
     /// Returns a parameter, or else its environment variable, such as `PGSSLMODE`.
-    fn get_or_variable(&self, name: &str) -> Option<String> {
+    pub(super) fn get_or_variable(&self, name: &str) -> Option<String> {
         let variable = || env::var(format!("PG{}", name.to_uppercase())).ok();
         self.get(name).map(Into::into).or_else(variable).filter(|it| !it.is_empty())
     }

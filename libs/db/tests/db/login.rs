@@ -1,6 +1,6 @@
 //! The login at PostgreSQL: certificates, and what an operator reads if it fails.
 
-use std::sync::Arc;
+use std::{net::SocketAddr, sync::Arc};
 
 use db::{
     Database, DatabaseUrl,
@@ -22,6 +22,7 @@ use tokio_rustls::{
     },
 };
 
+const CERTIFICATES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../testkit/certificates");
 const TABLES: Tables = Tables::new("test", "");
 
 /// Connects as a service does at its start.
@@ -34,16 +35,15 @@ async fn log_in(url: &str) -> Result<(), MigrationError> {
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn a_certificate_needs_the_ca_that_has_signed_it() {
     let server = postgres().await;
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../testkit/certificates");
     let log_in = async |authority: &str| {
         log_in(&format!("{}?sslmode=verify-full{authority}", server.url())).await.unwrap_err()
     };
-    let accepted = log_in(&format!("&sslrootcert={folder}/first/ca.crt")).await;
+    let accepted = log_in(&format!("&sslrootcert={CERTIFICATES}/first/ca.crt")).await;
     assert!(matches!(accepted, MigrationError::Outdated("test")), "{accepted}");
     for (authority, expected) in [
         ("", "UnknownIssuer"),
-        (&*format!("&sslrootcert={folder}/second/ca.crt"), "UnknownIssuer"),
-        (&*format!("&sslrootcert={folder}/third/ca.crt"), "names a file that does not exist"),
+        (&*format!("&sslrootcert={CERTIFICATES}/second/ca.crt"), "UnknownIssuer"),
+        (&*format!("&sslrootcert={CERTIFICATES}/third/ca.crt"), "names a file that does not exist"),
     ] {
         let refused = log_in(authority).await.to_string();
         assert!(refused.contains(expected), "{refused}");
@@ -123,11 +123,31 @@ async fn a_server_that_does_not_answer_is_waited_for() {
 }
 
 #[tokio::test]
-async fn a_server_certificate_that_is_a_ca_is_refused_with_the_remedy() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../testkit/certificates/first");
-    let ca = CertificateDer::from_pem_file(format!("{folder}/ca.crt")).unwrap();
-    // Any key will do, because the client checks the certificate first.
-    let key = PrivateKeyDer::from_pem_file(format!("{folder}/tls.key")).unwrap();
+async fn a_ca_as_server_certificate_needs_require_and_the_key_of_a_root() {
+    const ACCEPTED: &str = "the login has arrived";
+    const REFUSED: &str = "-addext basicConstraints=CA:FALSE";
+    const OWN: &str = "self-signed/tls.crt";
+    for (certificate, mode, root, expected) in [
+        (OWN, "require", OWN, ACCEPTED),
+        (OWN, "verify-ca", OWN, REFUSED),
+        (OWN, "verify-full", OWN, REFUSED),
+        (OWN, "require", "first/ca.crt", REFUSED),
+        ("first/ca.crt", "require", "first/ca.crt", REFUSED),
+    ] {
+        let address = serve_tls(certificate, ACCEPTED).await;
+        let query = format!("sslmode={mode}&sslrootcert={CERTIFICATES}/{root}");
+        let error = log_in(&format!("postgres://u:p@{address}/d?{query}")).await.unwrap_err();
+        assert!(error.to_string().contains(expected), "{certificate}, {query}: {error}");
+    }
+}
+
+/// Starts a server that has only the self-signed certificate's key, and answers each login with an error message.
+async fn serve_tls(certificate: &str, message: &str) -> SocketAddr {
+    let fields = format!("SFATAL\0VFATAL\0C28000\0M{message}\0\0");
+    let length = u32::try_from(fields.len() + 4).unwrap().to_be_bytes();
+    let answer = [&b"E"[..], &length[..], fields.as_bytes()].concat();
+    let ca = CertificateDer::from_pem_file(format!("{CERTIFICATES}/{certificate}")).unwrap();
+    let key = PrivateKeyDer::from_pem_file(format!("{CERTIFICATES}/self-signed/tls.key")).unwrap();
     let key = CertifiedKey::new(vec![ca], ring::sign::any_supported_type(&key).unwrap());
     let config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()
@@ -141,13 +161,14 @@ async fn a_server_certificate_that_is_a_ca_is_refused_with_the_remedy() {
         while let Ok((mut stream, _)) = listener.accept().await {
             stream.read_u64().await.unwrap();
             stream.write_all(b"S").await.unwrap();
-            drop(acceptor.accept(stream).await);
+            if let Ok(mut stream) = acceptor.accept(stream).await
+                && stream.read_u32().await.is_ok()
+            {
+                stream.write_all(&answer).await.unwrap();
+                stream.flush().await.unwrap();
+                drop(stream.read_to_end(&mut Vec::new()).await);
+            }
         }
     });
-    for mode in ["require", "verify-ca", "verify-full"] {
-        let url =
-            format!("postgres://usher@{address}/usher?sslmode={mode}&sslrootcert={folder}/ca.crt");
-        let refused = log_in(&url).await.unwrap_err().to_string();
-        assert!(refused.contains("-addext basicConstraints=CA:FALSE"), "{refused}");
-    }
+    address
 }
