@@ -127,10 +127,11 @@ impl Tables {
 
     /// Returns the SQL of the step to a format, and the oldest format that can still read the result.
     fn step(&self, format: i32, engine: Engine) -> (String, i32) {
+        // The shared step comes last, so that it does not lock the outbox while a service's indexes are built.
         let steps: Vec<_> = self
-            .shared_steps
+            .steps
             .iter()
-            .chain(self.steps)
+            .chain(self.shared_steps)
             .filter(|step| step.format == format)
             .collect();
         let sql = steps.iter().flat_map(|step| match engine {

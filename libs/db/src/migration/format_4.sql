@@ -1,4 +1,4 @@
--- Only new tables, so this step locks nothing that is in use.
+-- Only new tables, so this file locks nothing that is in use.
 
 -- Recent events that Usher's own consumers depend on. Each gets its number and nonce after its commit.
 CREATE TABLE event_log (

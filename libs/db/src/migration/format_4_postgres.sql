@@ -17,3 +17,20 @@ AS $$ BEGIN
         ) IS NULL ORDER BY available_at, id LIMIT max_events FOR UPDATE SKIP LOCKED
     )) RETURNING *;
 END $$;
+
+-- When a process of 0.3.0 or earlier last used the outbox, in Unix seconds. It polls every second, and PgBouncer passes
+-- on its name meanwhile. Unlike a row, a sequence makes nobody wait. Each service reads those of all services.
+CREATE SEQUENCE older_process_seen_at;
+GRANT SELECT ON SEQUENCE older_process_seen_at TO PUBLIC;
+CREATE FUNCTION note_older_process() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp
+AS $$ BEGIN
+    PERFORM setval(
+        format('%I.older_process_seen_at', TG_TABLE_SCHEMA)::regclass, extract(epoch FROM clock_timestamp())::bigint
+    );
+    RETURN NULL;
+END $$;
+-- This blocks writes to the outbox until the commit, so it comes last.
+CREATE TRIGGER note_older_process BEFORE INSERT OR UPDATE ON outbox FOR EACH STATEMENT
+WHEN (current_setting('application_name') ~ '^usher-(identity|organisation|notification)( 0[.]3[.].*)?$')
+EXECUTE FUNCTION note_older_process();

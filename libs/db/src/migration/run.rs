@@ -285,9 +285,9 @@ async fn check_references(tx: &crate::Transaction) -> Result<(), MigrationError>
     }
 }
 
-/// Returns true if PostgreSQL gave up waiting for a lock.
+/// Returns true if PostgreSQL gave up waiting for a lock, after the time limit or to end a deadlock.
 fn is_lock_timeout(error: &DbErr) -> bool {
-    has_code(error, "55P03")
+    has_code(error, "55P03") || has_code(error, "40P01")
 }
 
 fn has_code(error: &DbErr, code: &str) -> bool {

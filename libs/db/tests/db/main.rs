@@ -7,6 +7,7 @@ mod idempotency;
 mod keys;
 mod login;
 mod migration;
+mod older;
 mod outbox;
 mod pages;
 mod prune;
