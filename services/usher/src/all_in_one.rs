@@ -332,18 +332,6 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_signal_during_the_start_is_no_failure() {
-        let running = Running {
-            addresses: Addresses::free(),
-            owner: Owner { email: String::new(), generated_password: None },
-            stop: CancellationToken::new(),
-            done: tokio::spawn(async { anyhow::Ok(()) }),
-        };
-        running.stop.cancel();
-        running.abandon_start(anyhow::anyhow!("not ready")).await.unwrap();
-    }
-
-    #[tokio::test]
     async fn a_port_in_use_is_reported_with_the_public_url() {
         let folder = tempfile::tempdir().unwrap();
         let taken = TcpListener::bind("127.0.0.1:0").await.unwrap();

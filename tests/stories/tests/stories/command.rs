@@ -17,15 +17,20 @@ async fn up(folder: &Path, name: &str) -> (Process, String) {
 
 /// Starts `usher up` with settings and waits until it is ready. Returns the process and the gateway's URL.
 async fn up_with(folder: &Path, name: &str, settings: &[(&str, &str)]) -> (Process, String) {
-    let arguments = ["up", "--data-dir", "data", "--http", "127.0.0.1:0", "--grpc-port", "0"];
-    let arguments = [&arguments[..], &["--management", "127.0.0.1:0"]].concat();
-    let process = Process::start(folder, name, &arguments, settings);
+    let process = start_up(folder, name, settings);
     let url = eventually("usher up is ready", async || {
         let printed = process.stdout();
         printed.contains("Stop with Ctrl-C").then(|| word_after(&printed, "Pages and REST"))
     })
     .await;
     (process, url)
+}
+
+/// Starts `usher up` on free ports.
+fn start_up(folder: &Path, name: &str, settings: &[(&str, &str)]) -> Process {
+    let arguments = ["up", "--data-dir", "data", "--http", "127.0.0.1:0", "--grpc-port", "0"];
+    let arguments = [&arguments[..], &["--management", "127.0.0.1:0"]].concat();
+    Process::start(folder, name, &arguments, settings)
 }
 
 fn word_after(text: &str, label: &str) -> String {
@@ -87,6 +92,19 @@ async fn up_stops_within_ten_seconds_after_sigterm() {
     process.terminate();
     assert!(process.exit().await.success(), "{}", process.stderr());
     assert!(begun.elapsed().as_secs() < 10, "{:?}", begun.elapsed());
+}
+
+#[tokio::test]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_signal_during_the_start_is_no_failure() {
+    let folder = tempfile::tempdir().expect("a folder");
+    // No broker listens there, so the process never becomes ready.
+    let bus_url = format!("amqp://{}", free_address());
+    let mut process = start_up(folder.path(), "up", &[("USHER_BUS_URL", bus_url.as_str())]);
+    eventually("it starts", async || process.stdout().contains("Sign in as").then_some(())).await;
+    process.terminate();
+    assert!(process.exit().await.success(), "{}", process.stderr());
+    assert!(!process.stdout().contains("Usher is ready"), "{}", process.stdout());
 }
 
 /// At SIGTERM the mail server has the mail but has not replied. The mailer waits for the reply, and the
