@@ -2,6 +2,7 @@
 //!
 //! Like `grpc`, this module calls the use cases, so events, webhooks and audit records follow. Its caller is Usher.
 
+mod dry_run;
 mod export;
 mod loss;
 mod meaning;
@@ -65,6 +66,11 @@ impl Replay {
 
     /// Repeats this service's part of a change. Returns false if there is nothing to do, for it or for the operator.
     pub async fn repeat(&self, loss: &Loss, entry: &Entry) -> Result<bool, Status> {
+        if let Loss::Permissions(id) | Loss::RoleDeletion(id) | Loss::Task(_, id) = *loss
+            && self.would_remove_role(id).await?
+        {
+            return Ok(false);
+        }
         match *loss {
             Loss::Rights { member, organisation } => {
                 self.remove_rights(member, organisation, entry).await
@@ -180,7 +186,9 @@ impl Replay {
                 self.run(OrganisationsArchive, organisations::archive::archive, request).await?;
             }
             Loss::Validity { member, organisation } => {
-                return Ok(self.member(member, organisation).await?.is_some());
+                let rights = self.export.plan.standing(&Loss::Rights { member, organisation });
+                let would_end = self.is_dry_run && rights.is_some_and(Entry::is_removed);
+                return Ok(!would_end && self.member(member, organisation).await?.is_some());
             }
             Loss::Task(_, id) => {
                 self.restore_issue(id, entry).await?;
@@ -212,7 +220,8 @@ impl Replay {
         let bound = member.bound_roles();
         let mut is_kept_by_group = false;
         let mut outcome = Ok(false);
-        let access = Vec::from_iter(holding.access.iter().map(|(id, it)| (Some(*id), &it.roles)));
+        let access = holding.access.iter().filter(|(id, _)| !self.would_remove_application(**id));
+        let access = Vec::from_iter(access.map(|(id, it)| (Some(*id), &it.roles)));
         for (application, held) in [vec![(None, &holding.roles)], access].concat() {
             let mut kept = Vec::new();
             for role in held.iter() {

@@ -1,6 +1,6 @@
 //! Repeats the changes in an audit export that the restore has undone.
 
-use std::{collections::HashSet, path::Path};
+use std::{collections::BTreeSet, path::Path};
 
 use anyhow::{Context as _, bail};
 use organisation::replay::{Entry, Loss};
@@ -50,20 +50,10 @@ impl Replay {
         println!("\nAudit records that the backup lacks: {}", export.lost);
         let end = export.ends_at.format("%F %T UTC");
         println!("The export ends at {end}. Later changes stay undone.");
-        let mut erased = HashSet::new();
+        let mut repeated = BTreeSet::new();
         let mut tasks = Vec::new();
         for (loss, entry) in self.organisations.losses() {
-            // In a dry run, the erased accounts are still there.
-            if let Loss::Suspension(id)
-            | Loss::Deactivation { user: id, .. }
-            | Loss::Password(id)
-            | Loss::RecoveryCode { user: id, .. }
-            | Loss::MemberSuspension { member: id, .. }
-            | Loss::Rights { member: id, .. }
-            | Loss::Validity { member: id, .. }
-            | Loss::Task(_, id) = loss
-                && erased.contains(id)
-            {
+            if is_needless(loss, &repeated) {
                 continue;
             }
             let line = format!("{loss} (record {})", entry.sequence);
@@ -77,9 +67,7 @@ impl Replay {
                         "{}: {line}",
                         if self.is_dry_run { "Would repeat" } else { "Repeated" }
                     );
-                    if let Loss::Erasure(id) = loss {
-                        erased.insert(id);
-                    }
+                    repeated.insert(loss.clone());
                 }
                 (Err(status), _) if status.code() == Code::Unavailable => {
                     bail!("cannot {line}: the database is unavailable; run this command again")
@@ -123,4 +111,33 @@ impl Replay {
             _ => Ok(is_due),
         }
     }
+}
+
+/// Returns true if a repeated change has removed the target of this one. A dry run would still find that target.
+fn is_needless(loss: &Loss, repeated: &BTreeSet<Loss>) -> bool {
+    let removals = match *loss {
+        Loss::Suspension(id)
+        | Loss::Deactivation { user: id, .. }
+        | Loss::Password(id)
+        | Loss::RecoveryCode { user: id, .. }
+        | Loss::MemberSuspension { member: id, .. }
+        | Loss::Rights { member: id, .. }
+        | Loss::Validity { member: id, .. } => vec![Loss::Erasure(id)],
+        Loss::Disabling(id) | Loss::Scope(id, _) => vec![Loss::ServiceAccountDeletion(id)],
+        Loss::ScimTokens(id) => vec![Loss::DirectoryDeletion(id)],
+        Loss::ImportStop(id) => vec![Loss::ImportDeletion(id)],
+        Loss::GroupMember { group, .. } => vec![Loss::GroupDeletion(group)],
+        Loss::Task(_, id) => vec![
+            Loss::Erasure(id),
+            Loss::ServiceAccountDeletion(id),
+            Loss::DirectoryDeletion(id),
+            Loss::Revocation(id),
+            Loss::Acceptance(id),
+            Loss::ApplicationRemoval(id),
+            Loss::MappingDeletion(id),
+            Loss::RoleDeletion(id),
+        ],
+        _ => return false,
+    };
+    removals.iter().any(|it| repeated.contains(it))
 }

@@ -251,6 +251,28 @@ async fn invitations_applications_roles_and_organisations_end_again() {
     assert_eq!(role.unwrap().permissions, ["organisations.read"]);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_dry_run_lists_no_role_of_an_application_that_it_would_remove() {
+    let mut scene = Scene::new().await;
+    let wiki = applications::create(&scene.owner, &scene.root).await.id;
+    applications::add_role(&scene.fixture, &wiki, "chief", false).await;
+    let roles = crate::entity::role::of_application(wiki.parse().unwrap());
+    let roles = roles.all(scene.fixture.service.database.read()).await.unwrap();
+    let chief = roles.iter().find(|it| it.key == "chief").unwrap().id;
+    let ada = scene.member("ada", &["user"]).await;
+    scene.grant(&wiki, &ada, &["chief", "user"]).await;
+    scene.back_up().await;
+    scene.grant(&wiki, &ada, &["user"]).await;
+    let deletion = DeleteRoleRequest { id: chief.to_string(), ..Default::default() };
+    scene.owner.roles().delete_role(deletion).await.unwrap();
+    let removal = RemoveApplicationRequest { id: wiki, ..Default::default() };
+    scene.owner.applications().remove_application(removal).await.unwrap();
+    scene.restore().await;
+    for is_dry_run in [true, false] {
+        assert_eq!(scene.replay(is_dry_run).await, "ApplicationRemoval");
+    }
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_roles_of_groups_go_again_or_are_reported() {
     let mut scene = Scene::new().await;

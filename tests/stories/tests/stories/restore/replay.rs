@@ -98,3 +98,30 @@ async fn a_used_recovery_code_and_the_invitation_of_a_leaver_stay_dead() {
     assert!(is_accepted(&codes[1]).await);
     assert_eq!(scene.platform.owner().await.state_of(&invitation).await, "revoked");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_dry_run_lists_no_change_to_what_it_would_remove() {
+    let mut scene = Scene::on(Platform::up(&[]).await).await;
+    let owner = scene.owner.clone();
+    let robot = owner.post("/api/service-accounts", &json!({ "name": "robot" })).await.expect(201);
+    let robot = format!("/api/service-accounts/{}", text(&robot["id"]));
+    let leaver = scene.platform.member(&owner, &scene.school, LEAVER, "user").await;
+    let leaver = text(&leaver.get("/api/me").await.expect(200)["id"]);
+    let membership = format!("/api/organisations/{}/members/{leaver}", scene.school);
+    back_up(&mut scene.platform).await;
+
+    owner.patch(&membership, &json!({ "expires_at": "2099-01-01T00:00:00Z" })).await.expect(200);
+    owner.delete(&membership).await.expect(204);
+    owner.post(&format!("{robot}/secret"), &json!({})).await.expect(200);
+    owner.delete(&robot).await.expect(204);
+    let actions = ["members.remove", "rotate_secret", "service_accounts.delete"];
+    let export = export_with(&scene, &actions).await;
+    restore(&mut scene.platform).await;
+
+    for (flags, verb) in [(&["--dry-run"][..], "Would repeat:"), (&[], "Repeated:")] {
+        let flags = [flags, &["--audit-export", &export]].concat();
+        let output = after_restore(&scene.platform, &flags).await.expect("no task");
+        assert_eq!(output.matches(verb).count(), 2, "{output}");
+    }
+}
