@@ -941,7 +941,11 @@ members-mfa-off = Zwei Schritte: aus
 members-without-mfa = Ohne Bestätigung in zwei Schritten
 members-all = Alle zeigen
 list-invited = davon { $count } eingeladen
-list-rows = { $count } Zeilen, eine je Person und Organisation
+list-rows =
+    { $count ->
+        [one] Eine Zeile
+       *[other] { $count } Zeilen, eine je Person und Organisation
+    }
 people =
     { $count ->
         [one] Eine Person

@@ -941,7 +941,11 @@ members-mfa-off = Two-step: off
 members-without-mfa = Without two-step verification
 members-all = Show everybody
 list-invited = { $count } of them invited
-list-rows = { $count } rows, one per person and organisation
+list-rows =
+    { $count ->
+        [one] One row
+       *[other] { $count } rows, one per person and organisation
+    }
 people =
     { $count ->
         [one] One person

@@ -143,7 +143,7 @@ async fn sync_all(service: &Service) -> anyhow::Result<usize> {
         conflicts,
         "the full sync with Keycloak has finished"
     );
-    ensure!(failed == conflicts, "{failed} users could not be reconciled");
+    ensure!(failed == conflicts, "users that could not be reconciled: {failed}");
     listed.map(|()| conflicts)
 }
 

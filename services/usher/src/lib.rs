@@ -14,6 +14,7 @@ mod example;
 mod lock;
 mod manual;
 pub mod migrate;
+mod plural;
 pub mod serve;
 mod status;
 pub mod up;

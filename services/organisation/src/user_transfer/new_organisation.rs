@@ -114,7 +114,7 @@ async fn refusal(
         return Ok(Some("the parent is archived".to_owned()));
     }
     if require_depth(service, new.depth).is_err() {
-        return Ok(Some(format!("organisation_depth allows {} tiers", service.max_depth)));
+        return Ok(Some(format!("organisation_depth ends at tier {}", service.max_depth)));
     }
     if new.external_id.is_empty() {
         return Ok(None);

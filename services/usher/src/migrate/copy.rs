@@ -20,7 +20,7 @@ use rustix::process::{FlockType, fcntl_getlk};
 use service::{Infra, ProcessKind, RawSettings, Settings};
 
 use super::TABLES;
-use crate::{VERSION, example, lock};
+use crate::{VERSION, example, lock, plural::counted};
 
 /// The tables that have rows after a plain `usher migrate`.
 const SEEDED: &[&str] = &[
@@ -67,7 +67,7 @@ pub(crate) async fn copy(
         "copied and compared"
     };
     for (tables, count) in TABLES.iter().zip(counts) {
-        println!("{}: {count} rows {outcome}", tables.service);
+        println!("{}: {} {outcome}", tables.service, counted(count, "row", "rows"));
     }
     print_next_steps(folder);
     Ok(())

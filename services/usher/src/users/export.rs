@@ -11,7 +11,7 @@ use clap::Args;
 use tempfile::NamedTempFile;
 use transfer::{MAX_MEMBERSHIPS, Person, Record};
 
-use crate::direct::Databases;
+use crate::{direct::Databases, plural::counted};
 
 /// The options of `usher users export`.
 #[derive(Args)]
@@ -62,7 +62,7 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
     let written = out.into_inner().map_err(|error| error.into_error()).with_context(name)?;
     written.as_file().sync_all().with_context(name)?;
     written.persist_noclobber(&file).with_context(name)?;
-    println!("Exported {count} people to {}.", name());
+    println!("Exported {} to {}.", counted(count, "person", "people"), name());
     if credentials && root.is_some() {
         let count = rights.withheld_people;
         println!("People without credentials, as their account is not this root's alone: {count}");

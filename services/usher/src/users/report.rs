@@ -8,6 +8,8 @@ use std::{
 use kernel::visible;
 use transfer::{Entry, Outcome};
 
+use crate::plural::counted;
+
 /// The number of rows between two lines of progress.
 const PROGRESS_STEP: u64 = 10_000;
 
@@ -114,10 +116,10 @@ impl Report {
             eprintln!("note: the file has no rows, so there is nothing to import");
         }
         let end = if is_dry_run { " This was a dry run: nothing was changed." } else { "" };
-        // Scripts parse this line, so it says "rows" even for one.
+        let rows = counted(rows, "row", "rows");
         writeln!(
             io::stdout(),
-            "{rows} rows: {created} created, {updated} updated, {unchanged} unchanged, {refused} refused; \
+            "{rows}: {created} created, {updated} updated, {unchanged} unchanged, {refused} refused; \
              {with_losses} with warnings.{end}"
         )
     }

@@ -14,6 +14,7 @@ use super::{
     },
     line::read_export,
 };
+use crate::plural::counted;
 
 /// Verifies the whole audit log in the service.
 pub(super) async fn server(
@@ -97,7 +98,8 @@ fn report(
 ) -> anyhow::Result<()> {
     match (&verified, output) {
         (Ok((head, pruned)), Output::Table) => {
-            writeln!(out, "The audit log is intact: {} records.", head.sequence - pruned)?;
+            let records = counted(head.sequence - pruned, "record", "records");
+            writeln!(out, "The audit log is intact: {records}.")?;
             if *pruned > 0 {
                 writeln!(out, "Records 1 to {pruned} were pruned.")?;
             }
