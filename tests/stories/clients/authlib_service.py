@@ -8,6 +8,11 @@ import json
 import pathlib
 import re
 import sys
+import warnings
+
+from authlib.deprecate import AuthlibDeprecationWarning
+
+warnings.simplefilter("error", AuthlibDeprecationWarning)
 
 *settings, other_application, organisation, person_token = sys.argv[1:]
 example = dict(zip(["ISSUER", "ACCOUNT_ID", "ACCOUNT_SECRET", "PAYROLL_ID"], settings), __name__="example")
