@@ -138,6 +138,13 @@ async fn an_outdated_etag_changes_no_account(test_infra: TestInfra) {
     let second = set_scopes(&owner, &id, &["users.read"], &first).await.unwrap().etag;
     assert_eq!(reason(set_scopes(&owner, &id, &[], &first).await), "ETAG_MISMATCH");
     assert_eq!(reason(disable(&first).await), "ETAG_MISMATCH");
+    let request = SetServiceAccountWorkloadRequest {
+        id: id.clone(),
+        etag: first.clone(),
+        ..Default::default()
+    };
+    let outcome = owner.service_accounts().set_service_account_workload(request).await;
+    assert_eq!(reason(outcome), "ETAG_MISMATCH");
     disable(&format!("{first},{second}")).await.unwrap();
     assert_eq!(reason(set_scopes(&owner, &id, &[], &second).await), "ETAG_MISMATCH");
     assert!(set_scopes(&owner, &id, &[], "").await.unwrap().disabled);
