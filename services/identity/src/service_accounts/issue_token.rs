@@ -4,8 +4,10 @@ use service::{ACCESS_TOKEN_SECONDS, Claims};
 use super::{hash, workload};
 use crate::{Identity, domain::scope, entity::service_account, error::Error};
 
-/// Exchanges a service account's name and secret for an access token. An unknown name and a wrong secret get
-/// the same answer. With workload identity, a JWT in `assertion` replaces the secret.
+/// Authenticates a service account, and issues an access token.
+///
+/// The caller sends the account's name, and either its secret or a JWT in `assertion`, such as a Kubernetes service
+/// account token. An unknown name returns the same error as a wrong secret, to prevent account enumeration.
 pub(crate) async fn issue_token(
     identity: &Identity,
     request: IssueServiceTokenRequest,
