@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// The time for which a view may lag behind a change.
-const PATIENCE: Duration = Duration::from_secs(90);
+const CONVERGENCE_TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Pairs of a person's address and an organisation's name.
 type Access = BTreeSet<(String, String)>;
@@ -39,7 +39,7 @@ impl Year {
         for view in
             [View::PermissionChecks, View::Console, View::Feed, View::Webhooks, View::SignIn]
         {
-            let deadline = Instant::now() + PATIENCE;
+            let deadline = Instant::now() + CONVERGENCE_TIMEOUT;
             let mut pace = interval(Duration::from_millis(500));
             loop {
                 pace.tick().await;
