@@ -13,6 +13,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{VERSION, migrate::copy::warn_of_unused_data, up::DEFAULT_DATA_DIR};
 
+/// Precedes the platform owner's generated password in the output.
+const PASSWORD_LABEL: &str = "Password (save it now; it is not shown again)";
+
 /// Runs one service until a signal stops it.
 pub async fn serve(process_kind: ProcessKind, config: Option<PathBuf>) -> anyhow::Result<()> {
     let raw = RawSettings::load(config.as_deref())?;
@@ -81,10 +84,7 @@ async fn build(process_kind: ProcessKind, infra: &Infra) -> anyhow::Result<Modul
             let (module, owner) = identity::build(infra).await?;
             if let Some(password) = owner.generated_password {
                 println!("The platform owner is {}", owner.email);
-                println!(
-                    "Password (save it now; it is not shown again): {}",
-                    password.expose_secret()
-                );
+                println!("{PASSWORD_LABEL}: {}", password.expose_secret());
             }
             Ok(module)
         }
@@ -96,5 +96,18 @@ async fn build(process_kind: ProcessKind, infra: &Infra) -> anyhow::Result<Modul
         ProcessKind::AllInOne | ProcessKind::Migrate => {
             anyhow::bail!("{} is not one service", process_kind.name())
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::PASSWORD_LABEL;
+
+    #[test]
+    fn the_manual_finds_the_password_in_the_journal() {
+        let manual = include_str!("../../../docs/setup/debian.md");
+        let (_, rest) = manual.split_once("usher@identity | grep '").unwrap();
+        let (pattern, _) = rest.split_once('\'').unwrap();
+        assert!(PASSWORD_LABEL.contains(pattern), "{pattern}");
     }
 }
