@@ -61,7 +61,8 @@ fn weaknesses(raw: &RawSettings, settings: &Settings, has_own_key: bool) -> Vec<
     }
     // Only the identity service reads service_secrets, and only others read service_secret.
     let of_all = ["secret_key", "service_secrets", "service_secret"];
-    if !has_own_key && of_all.iter().all(|name| !raw.text(name).is_empty()) {
+    let uses_key = !settings.secret_key.expose_secret().is_empty();
+    if uses_key && !has_own_key && of_all.iter().all(|name| !raw.text(name).is_empty()) {
         weaknesses.push("the services have the same secret_key".to_owned());
     }
     weaknesses
@@ -174,6 +175,18 @@ mod tests {
         ] {
             assert_eq!(identity(&[(name, value)]), [weakness]);
         }
+    }
+
+    #[test]
+    fn a_service_without_a_key_ignores_that_of_a_shared_file() {
+        let pairs = [
+            ("secret_key", "change-me-please-change-me-please"),
+            ("service_secrets", "gateway=change-me-please-change-me-please"),
+            ("service_secret", SECRET),
+            ("public_url", "https://people.example.com"),
+            ("trusted_proxies", "none"),
+        ];
+        assert_eq!(weaknesses_of(ProcessKind::Gateway, &pairs), [""; 0]);
     }
 
     #[test]
