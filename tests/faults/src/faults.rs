@@ -29,7 +29,7 @@ pub use alerts::{
     AlertOutcome, CAUSES, IntegrationFault, alerts_without_a_cause, break_integration, raise_alerts,
 };
 pub use broker::{fill_disk_of_broker, leave_broker_down};
-pub use cluster::{Cluster, DISTURBANCES};
+pub use cluster::{Cluster, DISTURBANCES, Disturbance};
 pub use copies::{disturb_events, lose_account_events, restore_dump_in_flight};
 pub use crashes::{CRASH_POINTS, CrashPoint, crash_after_each_mail, crash_at_point};
 pub use emptied::empty_broker;

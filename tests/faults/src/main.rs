@@ -10,8 +10,8 @@ use std::{
 
 use faults::{
     faults::{
-        AlertOutcome, CAUSES, CRASH_POINTS, Cluster, DISTURBANCES, IntegrationFault, NETWORKS,
-        RedisFault, SERVICES, break_integration, crash_after_each_mail, crash_at_point,
+        AlertOutcome, CAUSES, CRASH_POINTS, Cluster, DISTURBANCES, Disturbance, IntegrationFault,
+        NETWORKS, RedisFault, SERVICES, break_integration, crash_after_each_mail, crash_at_point,
         crash_in_a_loop, cut_off, cut_off_clients, deliver_to_inbox_twice, deliver_to_mailer_twice,
         empty_broker, end_smtp_outage, fail_redis, fill_disk_of_broker, kill_embedded, kill_server,
         kill_service, leave_broker_down, overtake_a_mailer, poison, raise_alerts,
@@ -109,14 +109,27 @@ impl Run {
         if !self.faults.iter().any(|fault| fault == "cluster") {
             return;
         }
-        let mut cluster = Cluster::install().await;
+        let Ok(mut cluster) = AssertUnwindSafe(Cluster::install()).catch_unwind().await else {
+            self.is_right = false;
+            Cluster::print_logs().await;
+            return;
+        };
+        let mut memory = String::new();
         for disturbance in DISTURBANCES {
+            // The table is about today's version.
+            if matches!(disturbance, Disturbance::RollBack) {
+                memory = cluster.memory().await;
+            }
             let outcome = self.record(cluster.disturb(disturbance, self.rate)).await;
             let is_away = |why: &String| why == "503" || why == "no connection";
             let has_failed = outcome.acknowledged < outcome.attempted;
-            self.expect(!has_failed && outcome.repeated.keys().all(is_away), &outcome);
+            let has_served = !has_failed && outcome.repeated.keys().all(is_away);
+            self.expect(has_served, &outcome);
+            if !has_served || !outcome.is_right() {
+                Cluster::print_logs().await;
+            }
         }
-        println!("\n{}", cluster.memory().await);
+        println!("\n{memory}");
     }
 
     /// This needs root, so it must be named.

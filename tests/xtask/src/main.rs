@@ -67,8 +67,9 @@ Java 17 and Maven. `directories` needs Java 17, Maven and slapd, and downloads K
 `bench --help` lists the measurements, and `faults --help` the faults.
 
 `cluster` starts a Kubernetes with one node on this machine, installs the chart with a random user ID,
-and runs `helm test`. Then it installs the last release. While people are invited, it upgrades that,
-and replaces, kills and evicts pods. It prints what became of the calls and mails.
+and runs `helm test` and the Job of `usher apply`. Then it installs the last release. While people are
+invited, it upgrades that, replaces, kills and evicts pods, and rolls back. It prints what became of
+the calls and mails, and after a failure the pods' logs.
 It needs root and micromamba. Like `image`, it takes `--program PATH`.
 
 `image` makes an optimised build, and writes an image to FILE, which `docker load`, `podman load` and

@@ -1,5 +1,7 @@
+mod apply_job;
 mod checks;
 mod commands;
+mod rollback;
 mod workload;
 
 use std::{env, net::Ipv4Addr, time::Duration};
@@ -19,6 +21,9 @@ use commands::{apply_secret, install, pod_of, run, run_with_input, uninstall, up
 
 const CHART: &str = "deploy/chart";
 
+/// The person who enrols right after an install.
+const FIRST_MEMBER: &str = "ada@example.com";
+
 /// The address of the node, where pods find the servers of the trial.
 const NODE: Ipv4Addr = Ipv4Addr::new(10, 244, 0, 1);
 
@@ -35,10 +40,12 @@ pub enum Disturbance {
     Evict(&'static str),
     /// A third pod starts.
     Scale(&'static str),
+    /// `helm rollback` to the last release.
+    RollBack,
 }
 
 /// All disturbances of the trial, in their order.
-pub const DISTURBANCES: [Disturbance; 13] = [
+pub const DISTURBANCES: [Disturbance; 14] = [
     Disturbance::UpgradeRelease,
     Disturbance::Kill(SERVICES[0]),
     Disturbance::Kill(SERVICES[1]),
@@ -52,6 +59,7 @@ pub const DISTURBANCES: [Disturbance; 13] = [
     Disturbance::Evict(SERVICES[4]),
     Disturbance::Scale(SERVICES[1]),
     Disturbance::Upgrade("next"),
+    Disturbance::RollBack,
 ];
 
 /// Usher on Kubernetes, installed with its chart. It uses the servers of the trial.
@@ -76,14 +84,19 @@ impl Cluster {
         let fresh = Self::start(CHART, values).await;
         checks::operate(&fresh.scene.platform).await;
         workload::check_permission(&fresh.scene.platform, &fresh.scene.organisation).await;
+        checks::admit_caller().await;
+        apply_job::add_and_change(&fresh.scene.platform).await;
         checks::add_keycloak(&fresh.scene.platform).await;
         upgrade(&json!({ "replicas": 0 })).await;
+        // Helm leaves the finished Job and its pod for a day.
+        run("kubectl delete job usher-apply").await;
         commands::until_no_pods().await;
         checks::after_restore().await;
         uninstall().await;
 
-        let values = json!({ "image": { "repository": "usher", "tag": "released" } });
-        Self::start(&format!("target/releases/{RELEASE}/sources/{CHART}"), values).await
+        let mut values = apply_job::values();
+        values["image"] = json!({ "repository": "usher", "tag": "released" });
+        Self::start(&released_chart(), values).await
     }
 
     /// Installs a chart with an empty database, invites a person, and lets them enrol. Prints how long that took.
@@ -142,7 +155,7 @@ impl Cluster {
         let platform = Platform::elsewhere("http://usher-gateway", grpc, sink, broker, database);
         let scene = Scene::elsewhere(platform, servers).await;
         let owner = scene.platform.owner().await;
-        scene.platform.member(&owner, &scene.organisation, "ada@example.com", "user").await;
+        scene.platform.member(&owner, &scene.organisation, FIRST_MEMBER, "user").await;
         let seconds = begun.elapsed().as_secs_f64();
         println!("| {seconds:.0} s after `helm install {chart}`, the first person has enrolled |");
         Self { scene, _proxies: [proxy, second, third] }
@@ -152,6 +165,10 @@ impl Cluster {
     ///
     /// No mail is lost. Only a killed mailer may send those twice that were in flight.
     pub async fn disturb(&mut self, what: Disturbance, per_second: u32) -> Outcome {
+        let snapshot = match what {
+            Disturbance::RollBack => Some(rollback::prepare(&self.scene).await),
+            _ => None,
+        };
         let load = self.scene.load(per_second);
         load.continue_for(Duration::from_secs(3)).await;
         match what {
@@ -165,6 +182,7 @@ impl Cluster {
             Disturbance::Scale(service) => {
                 upgrade(&json!({ "services": { service: { "replicas": 3 } } })).await;
             }
+            Disturbance::RollBack => rollback::run_commands().await,
         }
         for service in SERVICES {
             run(&format!("kubectl rollout status deployment/usher-{service} --timeout=180s")).await;
@@ -174,10 +192,27 @@ impl Cluster {
         let fault = format!("{what:?}").to_lowercase();
         let outcome = self.scene.drain(&fault, &format!("{per_second}/s"), &ledger).await;
         if matches!(what, Disturbance::UpgradeRelease) {
+            apply_job::expect_unchanged().await;
             checks::operate(&self.scene.platform).await;
+        }
+        if let Some(snapshot) = snapshot {
+            rollback::check(&self.scene, snapshot).await;
         }
         let is_killed_mailer = matches!(what, Disturbance::Kill("mailer"));
         Outcome { permitted: if is_killed_mailer { IN_FLIGHT } else { 0 }, ..outcome }
+    }
+
+    /// Prints the state and the logs of all pods, which are deleted with the cluster.
+    pub async fn print_logs() {
+        let script = "exec 2>&1
+            helm history usher
+            kubectl get pods,jobs -o wide
+            kubectl events --types Warning | tail -n 30
+            for pod in $(kubectl get pods -o name); do
+                kubectl logs $pod --prefix --tail 40 --previous 2>/dev/null
+                kubectl logs $pod --prefix --tail 40 || true
+            done";
+        eprintln!("{}", run_with_input("bash", script).await);
     }
 
     /// Returns a table with the memory of each pod.
@@ -192,6 +227,10 @@ impl Cluster {
         }
         table
     }
+}
+
+fn released_chart() -> String {
+    format!("target/releases/{RELEASE}/sources/{CHART}")
 }
 
 /// Returns the values for today's image, with a random user ID such as OpenShift assigns.

@@ -12,7 +12,9 @@ use tokio::{
 
 use super::{
     CHART, NODE,
-    commands::{UPGRADE, apply_secret, command, install, pod_of, run, run_with_input, uninstall},
+    commands::{
+        UPGRADE, apply_secret, code_block, command, install, pod_of, run, run_with_input, uninstall,
+    },
     current_values,
 };
 use crate::faults::{SERVICES, alerts::SyncAccount};
@@ -65,16 +67,23 @@ async fn log_in(platform: &Platform, cookie: &str) {
     }
 }
 
+/// Admits a caller with the manual's values. This cluster validates network policies, but does not enforce them.
+pub async fn admit_caller() {
+    let manual = include_str!("../../../../../docs/integrate/cluster.md");
+    run_with_input(UPGRADE, code_block(manual, "networkPolicy:")).await;
+    let policy = run("kubectl get networkpolicy usher-organisation -o yaml").await;
+    assert!(policy.contains("name: shop") && policy.contains("name: billing"), "{policy}");
+}
+
 /// Runs the commands that follow a restore with the manual's shell function. No service may be running.
 pub async fn after_restore() {
     let manual = include_str!("../../../../../docs/operate/backup.md");
-    let function = manual.split("```").find_map(|it| it.strip_prefix("sh\nusher()"));
+    let function = code_block(manual, "usher()");
     let script = format!(
-        "usher(){}
+        "{function}
         usher migrate </dev/null
         echo no record | usher after-restore --audit-export /dev/stdin || echo exit code $?
-        usher after-restore </dev/null",
-        function.expect("the function")
+        usher after-restore </dev/null"
     );
     let printed = run_with_input("bash -e", script).await;
     for text in ["line 1", "exit code 1", "Applications asked to reconcile"] {

@@ -11,11 +11,20 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(360);
 /// Upgrades to today's chart, with the changes of the values on standard input.
 pub const UPGRADE: &str = "helm upgrade usher deploy/chart --reuse-values --values -";
 
+/// The workspace's folder.
+pub const WORKSPACE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// Returns the first code block of a manual's page that contains `text`.
+pub fn code_block<'a>(page: &'a str, text: &str) -> &'a str {
+    let block = page.split("```").skip(1).step_by(2).find(|block| block.contains(text));
+    block.and_then(|block| block.split_once('\n')).expect(text).1
+}
+
 /// Returns the command for a line of words. It runs in the workspace's folder.
 pub fn command(line: &str) -> Command {
     let mut words = line.split(' ');
     let mut command = Command::new(words.next().expect("a program"));
-    command.args(words).current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
+    command.args(words).current_dir(WORKSPACE);
     command.stdout(Stdio::piped()).kill_on_drop(true);
     command
 }
@@ -59,6 +68,13 @@ pub async fn uninstall() {
 pub async fn until_no_pods() {
     let are_gone = async || run("kubectl get pods -o name").await.is_empty().then_some(());
     testkit::eventually("all pods have ended", are_gone).await;
+}
+
+/// Waits until the pods that a rollout has replaced are gone.
+pub async fn until_none_terminates() {
+    let line = "kubectl get pods -o jsonpath={.items[*].metadata.deletionTimestamp}";
+    let are_gone = async || run(line).await.trim().is_empty().then_some(());
+    testkit::eventually("the replaced pods have ended", are_gone).await;
 }
 
 /// Creates or replaces a Secret.
