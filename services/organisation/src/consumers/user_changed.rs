@@ -119,6 +119,7 @@ mod tests {
     use super::*;
     use crate::{
         entity::invitation_word,
+        invitations::tests::{get, revoke},
         people,
         testing::{Account, Replica, TestService, reason},
     };
@@ -132,6 +133,7 @@ mod tests {
         a_suspension_calls_the_applications_of_the_person,
         a_removed_account_leaves_no_name_and_no_membership,
         invitations_go_to_the_user_who_has_taken_the_address,
+        a_settled_invitation_does_not_follow_its_address,
     );
 
     /// The identity service reports a change of an account.
@@ -370,5 +372,20 @@ mod tests {
         };
         report(&fixture, event).await;
         accept().await.unwrap();
+    }
+
+    async fn a_settled_invitation_does_not_follow_its_address(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let id = fixture.invite(&owner, &root, "new@example.com").await;
+        let invitee = revoke(&owner, &id).await.unwrap().invitee_id;
+        let event = UserChanged {
+            user_id: fixture.person("new@example.com").id.to_string(),
+            change: UserChange::Disposed.into(),
+            replaced_by_id: fixture.person("ada@example.com").id.to_string(),
+            ..Default::default()
+        };
+        report(&fixture, event).await;
+        assert_eq!(get(&owner, &id).await.invitee_id, invitee);
     }
 }

@@ -4,8 +4,10 @@ use testkit::TestInfra;
 
 use super::*;
 use crate::{
-    access_requests::remind_and_expire::remind_and_expire, entity::audit_record,
-    invitations::tests::application, testing::reason,
+    access_requests::remind_and_expire::remind_and_expire,
+    entity::{access_request::State, audit_record},
+    invitations::tests::application,
+    testing::reason,
 };
 
 testkit::on_both_databases!(
@@ -16,6 +18,7 @@ testkit::on_both_databases!(
     a_role_is_proposed_only_for_as_long_as_one_has_it,
     the_proposer_and_the_member_can_withdraw_a_proposal,
     t12_a_proposer_who_has_left_learns_nothing_more,
+    an_inherited_role_does_not_close_a_proposal,
 );
 
 fn for_member(organisation: &str, member: &Account, role: &str) -> CreateAccessRequestRequest {
@@ -227,4 +230,16 @@ async fn t12_a_proposer_who_has_left_learns_nothing_more(test_infra: TestInfra) 
     assert_eq!(reason(withdraw(&grace, &proposed).await), "ACCESS_REQUEST_NOT_FOUND");
     approve(&owner, &proposed).await.unwrap();
     assert!(!is_told_the_end(&fixture, &grace, &proposed).await);
+}
+
+async fn an_inherited_role_does_not_close_a_proposal(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let grace = fixture.member("grace@example.com", &child, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    fixture.grant(&ada, id(&child), &["user"]).await;
+    let proposed = propose(&grace, &child, &ada, "approver").await.unwrap();
+    approve(&owner, &ask(&ada, &root, "approver").await.unwrap().id).await.unwrap();
+    assert_eq!(row(&fixture, &proposed.id).await.state, State::Pending);
 }

@@ -1,12 +1,20 @@
+use std::sync::Arc;
+
 use api::{
+    notification::v1::{
+        EraseDeliveriesRequest, EraseDeliveriesResponse,
+        delivery_service_server::{DeliveryService, DeliveryServiceServer},
+    },
     operations::v1::{Erasure, HeldAddress},
     organisation::v1::{CreateAccessRequestRequest, RevokeInvitationRequest},
 };
 use kernel::{AuditAction, Duration};
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use service::Module;
 use testkit::TestInfra;
+use tonic::{Request, Response, Status, service::Routes};
 
-use super::{clear, was_erased};
+use super::{FoundInvitations, clear, erase_deliveries, was_erased};
 use crate::{
     audit::write::{Record, insert, usher_row},
     entity::{access_request, audit_fact, invitation, organisation::PLATFORM},
@@ -20,6 +28,7 @@ testkit::on_both_databases!(
     only_invitations_from_the_time_of_an_address_count,
     an_address_counts_from_the_last_proof_of_another_holder,
     an_erasure_is_known_after_its_audit_record_was_pruned,
+    an_erasure_waits_until_its_deliveries_are_gone,
 );
 
 const ADA: &str = "ada@example.com";
@@ -187,4 +196,26 @@ async fn a_retry_outlives_the_erasure_of_the_inviter(test_infra: TestInfra) {
     };
     clear(&fixture.service, &erasure).await.unwrap();
     assert_eq!(revoke().await, expected);
+}
+
+async fn an_erasure_waits_until_its_deliveries_are_gone(test_infra: TestInfra) {
+    #[derive(Clone)]
+    struct StillSending;
+
+    impl DeliveryService for StillSending {
+        async fn erase_deliveries(
+            &self,
+            _: Request<EraseDeliveriesRequest>,
+        ) -> Result<Response<EraseDeliveriesResponse>, Status> {
+            Ok(Response::new(EraseDeliveriesResponse { is_done: false, ..Default::default() }))
+        }
+    }
+
+    let mut fixture = TestService::set(test_infra).await;
+    let grpc = Some(Routes::new(DeliveryServiceServer::new(StillSending)));
+    let peer = fixture.test_infra.serve(Module { grpc, ..Module::new("notification") }).await;
+    Arc::make_mut(&mut fixture.test_infra.infra.settings).notification_url = peer.url.clone();
+    fixture.halt().await;
+    let mut found = FoundInvitations::default();
+    assert!(!erase_deliveries(&fixture.service, &Erasure::default(), &mut found).await.unwrap());
 }

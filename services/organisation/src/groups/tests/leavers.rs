@@ -28,6 +28,8 @@ testkit::on_both_databases!(
     directories_take_turns_and_a_failing_change_holds_up_nobody_else,
     only_a_person_who_had_access_counts_as_a_loss,
     a_name_that_is_taken_does_not_keep_a_leaver_in_the_group,
+    the_deletion_of_another_directory_makes_no_role_direct,
+    a_suspended_membership_that_expires_returns_suspended,
 );
 
 async fn suspend(trust: &Trust, who: &Account) {
@@ -273,4 +275,37 @@ async fn a_name_that_is_taken_does_not_keep_a_leaver_in_the_group(test_infra: Te
     let answer = trust.fixture.identity().groups().change_group(request).await.unwrap();
     assert_eq!(answer.into_inner().group.unwrap().display_name, "Teachers");
     assert_eq!(trust.held(&ada).await, "none");
+}
+
+async fn the_deletion_of_another_directory_makes_no_role_direct(test_infra: TestInfra) {
+    let trust = Trust::new(test_infra).await;
+    let fixture = &trust.fixture;
+    let ada = trust.person("ada").await;
+    let application = trust.application().await;
+    trust.group("Teachers", &[&ada]).await;
+    trust.store(super::with_access(trust.mapping("Teachers", &["user"]), &application, &[])).await;
+
+    let other = fixture.service.clock.new_id();
+    fixture.report_directory(other, 1, &["other.example"]).await;
+    fixture.provision(&fixture.person("bob@other.example"), other, true).await;
+    fixture.report_directory(other, 2, &[]).await;
+    assert_eq!(trust.held(&ada).await, "user* app:user*");
+}
+
+async fn a_suspended_membership_that_expires_returns_suspended(test_infra: TestInfra) {
+    let trust = Trust::new(test_infra).await;
+    let fixture = &trust.fixture;
+    let ada = trust.person("ada").await;
+    let day = kernel::Duration::days(1);
+    trust.grant(&ada, &["approver"]).await;
+    let expires_at = Some(api::timestamp(fixture.now() + day));
+    let ending = Membership { expires_at, ..Default::default() };
+    assert_eq!(trust.update(&ada, "expires_at", ending).await, "OK");
+    trust.map("Teachers", &["user"]).await;
+    trust.group("Teachers", &[&ada]).await;
+    suspend(&trust, &ada).await;
+
+    fixture.pass(day);
+    fixture.sweep_memberships().await;
+    assert_eq!(trust.held(&ada).await, "user* (suspended)");
 }

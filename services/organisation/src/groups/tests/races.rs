@@ -19,6 +19,8 @@ testkit::on_both_databases!(
     an_undo_binds_no_group_that_only_has_the_name,
     owners_are_counted_after_the_whole_batch,
     a_deactivation_counts_although_the_reactivation_has_overtaken_it,
+    an_invitation_does_not_postpone_the_end_of_a_groups_membership,
+    the_loss_of_a_direct_role_queues_the_person,
 );
 
 async fn a_directorys_deletion_keeps_no_role_that_was_queued_to_go(test_infra: TestInfra) {
@@ -157,4 +159,39 @@ async fn a_deactivation_counts_although_the_reactivation_has_overtaken_it(test_i
         assert_eq!(trust.held(&ada).await, held);
         assert_eq!(invitation::Entity::find().one(database).await.unwrap().unwrap().state, state);
     }
+}
+
+async fn an_invitation_does_not_postpone_the_end_of_a_groups_membership(test_infra: TestInfra) {
+    let trust = Trust::new(test_infra).await;
+    let fixture = &trust.fixture;
+    let ada = trust.person("ada").await;
+    let day = Duration::days(1);
+    let offer = invite(&trust, &ada, None, fixture.now() + day * 9).await;
+    trust.grant(&ada, &["approver"]).await;
+    let expires_at = Some(api::timestamp(fixture.now() + day));
+    let ending = Membership { expires_at, ..Default::default() };
+    assert_eq!(trust.update(&ada, "expires_at", ending).await, "OK");
+    trust.map("Teachers", &["user"]).await;
+    trust.group("Teachers", &[&ada]).await;
+    let only_user = Membership { roles: texts(&["user"]), ..Default::default() };
+    assert_eq!(trust.update(&ada, "roles", only_user).await, "OK");
+
+    accept(&ada, &offer).await.unwrap();
+    assert_eq!(trust.held(&ada).await, "admin user*");
+    fixture.pass(day);
+    fixture.sweep_memberships().await;
+    assert_eq!(trust.held(&ada).await, "user*");
+}
+
+async fn the_loss_of_a_direct_role_queues_the_person(test_infra: TestInfra) {
+    let mut trust = Trust::new(test_infra).await;
+    trust.fixture.serve_only_rpcs().await;
+    trust.owner = trust.fixture.renew(&trust.owner);
+    let ada = trust.person("ada").await;
+    trust.grant(&ada, &["approver", "user"]).await;
+    trust.group("Teachers", &[&ada]).await;
+    let only_user = Membership { roles: texts(&["user"]), ..Default::default() };
+    assert_eq!(trust.update(&ada, "roles", only_user).await, "OK");
+    let queued = group_queue::Entity::find().all(trust.fixture.service.database.read()).await;
+    assert_eq!(queued.unwrap().len(), 1, "a simultaneous mapping may give her that role");
 }

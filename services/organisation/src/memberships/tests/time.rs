@@ -1,10 +1,16 @@
-use api::organisation::v1::*;
+use api::{
+    identity::v1::{UserChange, UserStatus},
+    organisation::v1::*,
+};
 use kernel::Duration;
+use sea_orm::EntityTrait as _;
 use testkit::TestInfra;
 
 use super::*;
 use crate::{
     entity::membership,
+    error::Error,
+    grants,
     memberships::begin_and_end::begin_and_end,
     testing::{TestService, reason},
 };
@@ -14,6 +20,8 @@ testkit::on_both_databases!(
     a_check_does_not_depend_on_the_timer,
     many_instances_announce_a_beginning_and_an_end_once,
     a_postponed_end_does_not_happen,
+    the_start_of_a_suspended_account_is_not_announced,
+    a_write_from_an_outdated_read_is_refused,
 );
 
 async fn boxed(
@@ -116,4 +124,31 @@ async fn a_postponed_end_does_not_happen(test_infra: TestInfra) {
     fixture.pass(Duration::days(2));
     while begin_and_end(&fixture.service).await.unwrap() {}
     assert!(fixture.allows(&fixture.person("ada@example.com"), &root, "organisations.read").await);
+}
+
+async fn the_start_of_a_suspended_account_is_not_announced(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.neighbour("ada@example.com", &owner, &root).await;
+    boxed(&fixture, &owner, &root, &ada, (1, 2)).await;
+    fixture.set_account_status(&ada, UserStatus::Suspended);
+    fixture.report_account(&ada, owner.id, UserChange::Suspended).await;
+    fixture.pass(Duration::days(1));
+    begin_and_end(&fixture.service).await.unwrap();
+    let events = db::outbox::Entity::find().all(fixture.service.database.read()).await.unwrap();
+    assert!(events.iter().all(|it| it.routing_key != api::events::MEMBERSHIP_BEGUN));
+}
+
+async fn a_write_from_an_outdated_read_is_refused(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let database = &fixture.service.database;
+    let root = root.parse().unwrap();
+    let outdated = grants::Member::read(database.read(), ada.id, root).await.unwrap().unwrap();
+    fixture.grant(&ada, root, &["admin"]).await;
+    let tx = database.begin().await.unwrap();
+    let written = grants::withdrawal::suspend(&tx, outdated.row(), fixture.now()).await;
+    assert!(matches!(written, Err(Error::EtagMismatch)));
 }

@@ -7,13 +7,14 @@ use api::organisation::v1::{
 };
 
 use super::*;
-use crate::{applications::tests as applications, entity::person};
+use crate::{applications::tests as applications, entity::person, invitations::expire::expire};
 
 testkit::on_both_databases!(
     t03_an_application_gets_an_address_only_once_it_is_verified,
     t03_an_invitation_does_not_take_an_unverified_member_for_its_invitee,
     the_invitations_follow_an_unverified_address_and_the_rights_stay,
     a_copy_of_the_verification_is_repaired_but_never_by_an_older_one,
+    an_expired_invitation_is_revoked_only_once_its_member_is_verified,
 );
 
 const ADA: &str = "ada@example.com";
@@ -237,4 +238,30 @@ async fn a_copy_of_the_verification_is_repaired_but_never_by_an_older_one(test_i
     users::refresh(&fixture.service, &[ada.id], Trigger::Refresh).await.unwrap();
     let _ = people::sign_in::store_verification(database, ada.id, true, earlier).await.unwrap();
     assert!(!person::is_unverified(database, ada.id).await.unwrap());
+}
+
+async fn an_expired_invitation_is_revoked_only_once_its_member_is_verified(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = imported(&fixture, &root).await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let id = fixture.invite(&owner, &school, ADA).await;
+    fixture.pass(Duration::days(4));
+    expire(&fixture.service).await.unwrap();
+    let owner = fixture.renew(&owner);
+    let request = CreateMembershipRequest {
+        organisation_id: school,
+        user_id: ada.id.to_string(),
+        ..Default::default()
+    };
+    owner.memberships().create_membership(request).await.unwrap();
+    assert_eq!(invitation(&owner, &id).await.state(), InvitationState::Expired);
+
+    set_unverified(&fixture, &ada, false);
+    let event = changed(&ada, UserChange::Updated, &["email_verified"]);
+    let message = fixture.identity_event("identity.user.changed.v1", ada.id, &event);
+    handle(&fixture.service, message).await.unwrap();
+    fixture.settle_deferred().await;
+    assert_eq!(invitation(&owner, &id).await.state(), InvitationState::Revoked);
 }
