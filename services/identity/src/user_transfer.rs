@@ -7,4 +7,6 @@ pub(crate) mod key;
 mod known;
 mod matching;
 mod row;
+#[cfg(test)]
+mod tests;
 mod writes;

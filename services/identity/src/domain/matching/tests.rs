@@ -108,3 +108,10 @@ fn only_a_uuid_or_an_okta_identifier_is_stable() {
         assert!(!is_stable(reusable), "{reusable}");
     }
 }
+
+#[test]
+fn an_okta_identifier_has_exactly_20_characters() {
+    for length in 19..=21 {
+        assert_eq!(is_stable(&"00ub0oNGTSWTBKOLGLNRX"[..length]), length == 20);
+    }
+}

@@ -33,6 +33,8 @@ testkit::on_both_databases!(
     t32_an_old_undo_link_leaves_a_linked_account_alone,
     a_successor_who_signs_in_is_listed_and_gets_the_address,
     a_record_fills_only_an_empty_language_and_time_zone,
+    the_subject_at_another_directory_adopts_no_account,
+    a_confirmed_person_needs_no_emailed_code,
 );
 
 pub(super) const UUID: &str = "0a21f0f2-8d2a-4f8e-bf98-7363c4aed4ef";
@@ -355,4 +357,24 @@ async fn a_record_fills_only_an_empty_language_and_time_zone(test_infra: TestInf
         let bob = scene.user(&id).await;
         assert_eq!((&*bob.locale.to_lowercase(), &*bob.time_zone), ("de-de", "Europe/Berlin"));
     }
+}
+
+async fn the_subject_at_another_directory_adopts_no_account(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = account_of(&scene, vouched("7", STAFF.0)).await.unwrap();
+    let other = scene.fixture.add_directories(1, |_| {}).await[0];
+    scene.store(&ada, Column::DirectoryId, Expr::value(other)).await;
+    let emails = json!([{"value": BOB, "primary": true}, {"value": STAFF.0}]);
+    let sent = json!({"userName": BOB, "externalId": "7", "emails": emails});
+    assert_eq!(scene.post(&sent).await, 409);
+    assert_eq!(scene.doubts().await, [(Kind::Alias, ada)]);
+}
+
+async fn a_confirmed_person_needs_no_emailed_code(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, "ann")).await;
+    scene.patch(&ann, named(NEW)).await;
+    assert_eq!(account_of(&scene, json!({"sub": "ann"})).await, None);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(account_of(&scene, json!({"sub": "ann"})).await, Some(ann));
 }

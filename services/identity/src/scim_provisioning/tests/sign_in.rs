@@ -25,6 +25,7 @@ testkit::on_both_databases!(
     a_provisioned_account_gets_no_password_by_any_link,
     an_adopted_person_cannot_leave_their_directory,
     a_person_gets_their_own_scim_record_for_the_download,
+    a_session_is_not_connected_by_a_given_up_address,
 );
 
 const PROVISIONED: &str = "PROVISIONED_BY_DIRECTORY";
@@ -241,4 +242,15 @@ async fn a_person_gets_their_own_scim_record_for_the_download(test_infra: TestIn
     let email = &record.emails[0];
     assert_eq!((&*email.value, &*email.kind, email.is_primary), (STAFF.0, "work", true));
     assert_eq!(record.phone_numbers[0].value, "030 901820");
+}
+
+async fn a_session_is_not_connected_by_a_given_up_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let ada = fixture.caller(&fixture.sign_in(STAFF).await.unwrap().tokens.unwrap().access_token);
+    let id = scene.create(named(STAFF.0)).await;
+    scene.patch(&id, named("byron@staff.example")).await;
+    scene.issuer.answer_with(vouched("successor", STAFF.0), Signature::Genuine);
+    let callback = fixture.sso_callback_as(&ada, &scene.issuer, Person::Connect(true)).await;
+    assert_eq!(fixture.come_back(callback).await.unwrap().failure(), DirectoryFailure::OtherPerson);
 }

@@ -8,7 +8,7 @@ use crate::{
     entity::{
         directory_conflict, former_address,
         former_user::{self, RemovalReason},
-        scim_request, user,
+        scim_request, ticket, user,
     },
     testing::{OWNER, TestService, reason, violations},
     users::erasure_queue::require_none_overdue,
@@ -22,6 +22,7 @@ testkit::on_both_databases!(
     only_the_platform_erases_by_address_and_only_invitees,
     removals_of_earlier_releases_and_restores_are_queued,
     directory_logs_lose_a_former_address_but_not_its_next_holder,
+    the_links_to_the_next_holder_of_an_address_stay,
 );
 
 const ADA: &str = "ada@example.com";
@@ -223,5 +224,25 @@ async fn an_erasure_is_overdue_although_others_finish(test_infra: TestInfra) {
     for is_overdue in [true, false] {
         finish(&fixture, &claim(&fixture).await.unwrap().user_id, Vec::new()).await;
         assert_eq!(require_none_overdue(&fixture.database, clock.now()).await.is_err(), is_overdue);
+    }
+}
+
+async fn the_links_to_the_next_holder_of_an_address_stay(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let id = invite(&fixture, "moved@example.com").await;
+    let moved_at = fixture.test_infra.infra.clock.now();
+    let tx = fixture.database.begin().await.unwrap();
+    former_address::record(&tx, id.parse().unwrap(), ADA, moved_at).await.unwrap();
+    let link =
+        |at| ticket::Model::new(fixture.new_id(), ticket::Purpose::SignUp, ADA.to_owned(), at);
+    let links = [link(moved_at), link(moved_at + Duration::seconds(1))];
+    db::insert_all(&tx, links.clone().map(|it| it.into_active_model()).to_vec()).await.unwrap();
+    tx.commit().await.unwrap();
+
+    fixture.pass(Duration::minutes(1));
+    erase(&fixture, &id).await;
+    for (link, stays) in links.iter().zip([false, true]) {
+        let found = ticket::Entity::find_by_id(link.id).one(fixture.database.read()).await;
+        assert_eq!(found.unwrap().is_some(), stays);
     }
 }
