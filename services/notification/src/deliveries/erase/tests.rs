@@ -19,6 +19,8 @@ testkit::on_both_databases!(
     an_erasure_without_addresses_finds_deliveries_by_identifiers,
     a_hashed_suppression_still_suppresses_and_can_be_lifted,
     the_hash_of_an_address_survives_key_rotations,
+    the_suppression_of_an_earlier_holder_is_not_hashed,
+    a_hashed_suppression_keeps_both_reasons,
 );
 
 const ADA: &str = "ada@example.com";
@@ -39,6 +41,21 @@ fn erasure_of_holder(fixture: &TestService) -> EraseDeliveriesRequest {
 async fn erase(fixture: &TestService, request: EraseDeliveriesRequest) -> bool {
     let mut client = fixture.account("users.read users.invite").deliveries();
     client.erase_deliveries(request).await.unwrap().into_inner().is_done
+}
+
+async fn suppress(fixture: &TestService, reason: suppression::Reason) {
+    let entry = suppression::Model {
+        email: ADA.to_owned(),
+        id: fixture.id(),
+        reason,
+        further_reason: None,
+        note: String::new(),
+        delivery_id: None,
+        created_at: fixture.notification.clock.now(),
+    };
+    let tx = fixture.notification.database.begin().await.unwrap();
+    suppression::insert_if_absent(&tx, entry).await.unwrap();
+    tx.commit().await.unwrap();
 }
 
 async fn send(fixture: &TestService, mail: ClaimDeliveryRequest) -> Delivery {
@@ -180,4 +197,24 @@ async fn an_erasure_waits_for_the_upgrade_on_postgres() {
     assert_eq!(left(&fixture).await, [sent.id]);
     assert!(erase(&fixture, erasure_of_holder(&fixture)).await);
     assert!(left(&fixture).await.is_empty());
+}
+
+async fn the_suppression_of_an_earlier_holder_is_not_hashed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    suppress(&fixture, suppression::Reason::Manual).await;
+    fixture.pass(Duration::minutes(1));
+    assert!(erase(&fixture, erasure_of_holder(&fixture)).await);
+    assert!(suppression::find(fixture.notification.database.read(), ADA).await.unwrap().is_some());
+}
+
+async fn a_hashed_suppression_keeps_both_reasons(test_infra: TestInfra) {
+    use suppression::Reason::{Bounced, Manual};
+
+    let fixture = TestService::set(test_infra).await;
+    suppress(&fixture, Bounced).await;
+    suppress(&fixture, Manual).await;
+    assert!(erase(&fixture, erasure_of_holder(&fixture)).await);
+    let hash = fixture.notification.suppression_key.hash(ADA);
+    let entry = suppression::find(fixture.notification.database.read(), &hash).await.unwrap();
+    assert_eq!(entry.map(|it| (it.reason, it.further_reason)), Some((Bounced, Some(Manual))));
 }
