@@ -231,13 +231,14 @@ impl Login {
 struct Hashes<'a> {
     lines: Lines<'a>,
     hasher: RandomState,
-    /// Sorted by `key`.
+    /// Sorted by `key`, then by `email_key`.
     entries: Vec<Entry>,
 }
 
 struct Entry {
     /// A hash of the identifier.
     key: u64,
+    email_key: u16,
     offset: u64,
     line: u32,
     is_taken: bool,
@@ -249,11 +250,14 @@ impl<'a> Hashes<'a> {
         let hasher = RandomState::new();
         let mut entries = Vec::new();
         while let Some(line) = lines.read_json()? {
-            let key = json::parse::<Login>(&line.bytes, &mut Vec::new())
-                .and_then(|login| Ok(hasher.hash_one(login.id().ok_or("the row has no _id")?)));
-            match key {
-                Ok(key) => entries.push(Entry {
+            let keys = json::parse::<Login>(&line.bytes, &mut Vec::new()).and_then(|login| {
+                let id = login.id().ok_or("the row has no _id")?;
+                Ok((hasher.hash_one(id), email_key(&hasher, login.email().0)))
+            });
+            match keys {
+                Ok((key, email_key)) => entries.push(Entry {
                     key,
+                    email_key,
                     offset: line.offset,
                     line: u32::try_from(line.number).unwrap_or(u32::MAX),
                     is_taken: false,
@@ -265,7 +269,7 @@ impl<'a> Hashes<'a> {
         if entries.is_empty() {
             return Err(ReadError::in_file(path, "the file has no password hashes of Auth0").into());
         }
-        entries.sort_unstable_by_key(|entry| (entry.key, entry.offset));
+        entries.sort_unstable_by_key(|entry| (entry.key, entry.email_key, entry.offset));
         Ok(Self { lines, hasher, entries })
     }
 
@@ -273,16 +277,23 @@ impl<'a> Hashes<'a> {
     fn take(&mut self, profile: &Profile) -> Result<Option<Login>, ReadError> {
         let own = profile.user_id.as_deref().and_then(|id| id.strip_prefix("auth0|"));
         let linked = profile.identities.iter().flatten().filter(|it| it.provider == "auth0");
+        let email = profile.email.as_deref();
+        let wanted = email.map(|it| email_key(&self.hasher, it));
         for id in own.into_iter().chain(linked.filter_map(|it| it.user_id.as_str())) {
             let key = self.hasher.hash_one(id);
             let start = self.entries.partition_point(|entry| entry.key < key);
             let end = self.entries.partition_point(|entry| entry.key <= key);
-            for entry in &mut self.entries[start..end] {
+            let mut entries = &mut self.entries[start..end];
+            // Two connections can have the same `alt_id`. Only the address tells them apart.
+            if entries.len() > 1 {
+                let from = entries.partition_point(|it| Some(it.email_key) < wanted);
+                let to = entries.partition_point(|it| Some(it.email_key) <= wanted);
+                entries = &mut entries[from..to];
+            }
+            for entry in entries {
                 let login: Login =
                     json::parse(&self.lines.read_again(entry.offset)?, &mut Vec::new())
                         .map_err(|_| ReadError::in_file(self.lines.path, "the file has changed"))?;
-                // Two connections can have the same `alt_id`. Only the address tells them apart.
-                let email = profile.email.as_deref();
                 let is_theirs = end - start == 1
                     || email.is_some_and(|email| email.eq_ignore_ascii_case(login.email().0));
                 if is_theirs && login.id() == Some(id) {
@@ -293,6 +304,11 @@ impl<'a> Hashes<'a> {
         }
         Ok(None)
     }
+}
+
+/// Returns a short hash of an address. A collision only costs the reading of one more line.
+fn email_key(hasher: &RandomState, email: &str) -> u16 {
+    hasher.hash_one(email.to_ascii_lowercase()) as u16
 }
 
 #[cfg(test)]

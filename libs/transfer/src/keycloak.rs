@@ -296,7 +296,7 @@ impl User {
         mapping: &mut Mapping,
         mut losses: Vec<String>,
     ) -> Result<Converted, String> {
-        let rights = realm.rights(&self);
+        let rights = realm.rights(&self)?;
         let requires = |action: &str| self.required_actions.iter().any(|it| it == action);
         let locale = match &self.attributes.locale {
             Value::Array(list) => list.iter().find(|it| !it.is_null()),

@@ -198,9 +198,11 @@ impl Mapping {
 }
 
 fn merge(roles: &mut Vec<String>, more: &[String]) {
-    roles.extend_from_slice(more);
-    roles.sort();
-    roles.dedup();
+    for role in more {
+        if let Err(position) = roles.binary_search(role) {
+            roles.insert(position, role.clone());
+        }
+    }
 }
 
 impl Rule {

@@ -5,7 +5,7 @@
 //! A verified profile wins, then one with a password, then the first.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     hash::{BuildHasher, RandomState},
 };
 
@@ -72,6 +72,10 @@ impl Duplicates {
         lines.rewind()?;
         for candidates in by_email.values_mut() {
             candidates.sort_by_key(|it| (!it.is_verified, !it.has_password));
+            // Each row searches this list, and needs only the first profile of each kind.
+            let winner = candidates[0].subject.clone();
+            let mut kinds = HashSet::new();
+            candidates.retain(|it| kinds.insert((it.subject == winner, it.is_blocked, it.has_mfa)));
         }
         Ok(Self(by_email))
     }

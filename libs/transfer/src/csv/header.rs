@@ -1,6 +1,6 @@
 //! Finds the header of a table, and the column of each field. Only names count, never contents.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sheet::{SEPARATORS, find_columns, known_column, names_status, normalised, words};
 
@@ -127,7 +127,7 @@ impl Header {
         };
         // The address can serve as the subject too.
         let taken = choices.iter().filter(|(ours, _)| ours != "subject");
-        let taken = Vec::from_iter(taken.flat_map(|(ours, _)| chosen(ours)));
+        let taken = BTreeSet::from_iter(taken.flat_map(|(ours, _)| chosen(ours)));
         let known = Vec::from_iter(names.iter().map(|it| known_column(it)));
         let mut columns = BTreeMap::from([(IGNORE, chosen(IGNORE))]);
         for (field, others) in FIELDS {
@@ -183,9 +183,10 @@ impl Header {
 
     /// Lists the unknown columns. Refuses those whose loss could let a banned person in, or drop a second factor.
     fn check_unknown(&self, warnings: &mut Vec<String>) -> Result<(), String> {
+        let used = BTreeSet::from_iter(self.columns.values().flatten().copied());
         let (undecided, ignored): (Vec<usize>, Vec<usize>) = (0..self.names.len())
             .filter(|index| !self.names[*index].is_empty())
-            .filter(|index| !self.columns.values().any(|it| it.contains(index)))
+            .filter(|index| !used.contains(index))
             .partition(|index| needs_decision(&self.names[*index]));
         if !undecided.is_empty() {
             return Err(format!(

@@ -11,6 +11,9 @@ use crate::{
     lines::{CODE_FENCE, Line, Lines, MAX_ROW_BYTES, TOO_LONG, text},
 };
 
+/// Internal: cells with line breaks in a row that has a stray quote. Each makes later lines be read once more.
+const MAX_MULTILINE_CELLS: usize = 100;
+
 pub(super) struct Table<'a> {
     lines: Lines<'a>,
     /// Lines that were read ahead, to detect the encoding or to find the end of a stray quote.
@@ -119,6 +122,10 @@ impl<'a> Table<'a> {
         let reason = match (splitter.state, columns) {
             // A row with too many cells is not read again, which could take quadratic time.
             (State::Quoted | State::Broken, _) if later.is_empty() || Some(found) <= columns => {
+                let multiline = splitter.cells.iter().filter(|it| it.contains(&b'\n'));
+                if multiline.count() > MAX_MULTILINE_CELLS {
+                    return Err(ReadError::in_line(path, first.number, "too many stray quotes"));
+                }
                 "the row has a stray quote".to_owned()
             }
             // Padding the row could drop a suspension, or read one line of an unquoted name as a person.

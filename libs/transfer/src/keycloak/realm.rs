@@ -2,7 +2,7 @@
 //!
 //! That takes about 150 bytes for each membership. The memberships of a disabled organisation arrive suspended.
 
-use std::collections::{BTreeMap, HashMap, hash_map::Entry};
+use std::collections::{BTreeMap, HashMap, HashSet, hash_map::Entry};
 
 use serde::Deserialize;
 
@@ -12,6 +12,12 @@ use crate::{
     mapping::{Name, Rights},
     read::quoted,
 };
+
+/// Internal: characters in the name of a Keycloak client or organisation. Each role or membership has a copy.
+const MAX_NAME_CHARS: usize = 255;
+
+/// Internal: characters in the path of a Keycloak group. Each subgroup has a copy.
+const MAX_PATH_CHARS: usize = 2_000;
 
 /// The names of roles, by their client.
 pub(super) type ByClient = BTreeMap<String, Vec<String>>;
@@ -123,19 +129,22 @@ impl Realm {
         let mut realm = Self::default();
         let parts = |role: &Role| role_names(&role.composites.realm, &role.composites.client);
         for role in &definition.roles.realm {
-            realm.roles.insert(Name::Role(role.name.clone()), parts(role));
+            realm.roles.insert(Name::Role(role.name.clone()), parts(role)?);
         }
         for (client, roles) in &definition.roles.client {
+            check_length(client, MAX_NAME_CHARS)?;
             for role in roles {
                 realm
                     .roles
-                    .insert(Name::ClientRole(format!("{client}/{}", role.name)), parts(role));
+                    .insert(Name::ClientRole(format!("{client}/{}", role.name)), parts(role)?);
             }
         }
         realm.add_groups(definition.groups, "", None)?;
 
         for (index, (line, it)) in definition.organisations.into_iter().enumerate() {
             let alias = it.alias.unwrap_or_else(|| it.name.clone());
+            check_length(&alias, MAX_NAME_CHARS)?;
+            check_length(&it.id, MAX_NAME_CHARS)?;
             realm.add_groups(it.groups, &format!("{alias}:"), None)?;
             let members = it.members.into_iter();
             realm.members.extend(members.map(|member| Member { organisation: index, ..member }));
@@ -173,13 +182,14 @@ impl Realm {
                 Some(path) => format!("{prefix}{path}"),
                 None => format!("{}/{}", parent.unwrap_or(prefix), tree.name),
             };
+            check_length(&path, MAX_PATH_CHARS)?;
             // A name can contain a slash, and users name their groups only by path.
             let Entry::Vacant(entry) = self.groups.entry(path.clone()) else {
                 return Err(format!("two groups have the path {}: rename one", quoted(&path)));
             };
             // The roles of an organisation's group hold only there, so only a rule for the group grants something.
             let roles = match prefix {
-                "" => role_names(&tree.realm_roles, &tree.client_roles),
+                "" => role_names(&tree.realm_roles, &tree.client_roles)?,
                 _ => Vec::new(),
             };
             entry.insert(Group { parent: parent.map(str::to_owned), roles });
@@ -214,7 +224,7 @@ impl Realm {
     }
 
     /// Returns the effective rights: with those of groups, their parents, and composite roles.
-    pub fn rights(&self, user: &User) -> Rights {
+    pub fn rights(&self, user: &User) -> Result<Rights, String> {
         let mut rights = Rights::default();
         let mut paths: Vec<&String> = user.groups.iter().collect();
         for member in self.memberships(&user.username) {
@@ -230,14 +240,19 @@ impl Realm {
                 paths.extend(member.groups.iter().filter_map(|id| self.paths_by_id.get(id)));
             }
         }
-        let mut roles = role_names(&user.realm_roles, &user.client_roles);
+        let mut roles = role_names(&user.realm_roles, &user.client_roles)?;
+        let mut listed = HashSet::new();
+        paths.retain(|it| listed.insert(*it));
+        let mut visited = HashSet::new();
         for path in paths {
             let mut names = vec![Name::Group(path.clone())];
-            let mut next = self.groups.get(path);
-            while let Some(group) = next {
-                roles.extend_from_slice(&group.roles);
+            let mut next = self.groups.get_key_value(path);
+            while let Some((path, group)) = next {
+                if visited.insert(path) {
+                    roles.extend_from_slice(&group.roles);
+                }
                 names.extend(group.parent.clone().map(Name::Group));
-                next = group.parent.as_ref().and_then(|parent| self.groups.get(parent));
+                next = group.parent.as_ref().and_then(|parent| self.groups.get_key_value(parent));
             }
             rights.add(names);
         }
@@ -249,7 +264,7 @@ impl Realm {
                 }
             }
         }
-        rights
+        Ok(rights)
     }
 
     fn memberships<'a>(&'a self, username: &'a str) -> impl Iterator<Item = &'a Member> {
@@ -258,11 +273,19 @@ impl Realm {
     }
 }
 
-fn role_names(realm: &[String], by_client: &ByClient) -> Vec<Name> {
+fn role_names(realm: &[String], by_client: &ByClient) -> Result<Vec<Name>, String> {
+    by_client.keys().try_for_each(|client| check_length(client, MAX_NAME_CHARS))?;
     let of_clients = by_client.iter().flat_map(|(client, roles)| {
         roles.iter().map(move |role| Name::ClientRole(format!("{client}/{role}")))
     });
-    realm.iter().cloned().map(Name::Role).chain(of_clients).collect()
+    Ok(realm.iter().cloned().map(Name::Role).chain(of_clients).collect())
+}
+
+fn check_length(name: &str, limit: usize) -> Result<(), String> {
+    if name.chars().count() > limit {
+        return Err(format!("the name {} is longer than {limit} characters", quoted(name)));
+    }
+    Ok(())
 }
 
 /// True for the roles that Keycloak gives to everybody.

@@ -1,3 +1,5 @@
+mod cost;
+
 use proptest::{collection::vec, prelude::*, sample::select, test_runner::RngSeed};
 
 use super::*;
