@@ -110,9 +110,11 @@ pub fn comment(file: &FileDescriptor, path: &[i32]) -> Option<String> {
 /// Describes the error for an unknown field, and suggests the most similar known name.
 pub fn describe_unknown(name: &str, known: &[String]) -> String {
     let plain = |name: &str| name.to_lowercase().replace(['_', '-'], "");
-    let likeness = |it: &&String| strsim::jaro_winkler(&plain(name), &plain(it));
-    let nearest = known.iter().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));
-    if let Some(nearest) = nearest.filter(|it| likeness(it) > 0.85) {
+    let name = plain(name);
+    // A comparison costs the product of both lengths, and a far longer name is not similar.
+    let comparable = known.iter().filter(|it| name.len() <= 4 * it.len());
+    let scored = comparable.map(|it| (strsim::jaro_winkler(&name, &plain(it)), it));
+    if let Some((_, nearest)) = scored.filter(|it| it.0 > 0.85).max_by(|a, b| a.0.total_cmp(&b.0)) {
         return format!("is not known here: did you mean {nearest}?");
     }
     let mut known = known.to_vec();

@@ -74,7 +74,8 @@ fn check_references(file: &File, entry: &Entry, problems: &mut Problems) {
             if is_platform && !takes_platform {
                 problems.at(entry, &setting.path, "expected an organisation, not the platform");
             } else if !is_platform && file.find(kind, key).is_none() {
-                let known = file.entries.iter().filter(|it| it.kind == kind).take(100);
+                let first = file.entries.partition_point(|it| it.kind < kind);
+                let known = file.entries[first..].iter().take(100).filter(|it| it.kind == kind);
                 let known: Vec<_> = known.map(|it| it.key().to_owned()).collect();
                 let advice = describe_unknown(key, &known);
                 let text = format!("{}.{} {advice}", kind.section(), first_line(key));

@@ -8,7 +8,7 @@ use api::{
         ErrorReason, GroupMapping, ListGroupMappingsRequest, MappedApplication, MappingImpact,
     },
 };
-use kernel::Uuid;
+use kernel::{Uuid, parse_key};
 use prost_reflect::{DynamicMessage, Value};
 use serde::Serialize;
 use toml::de::DeValue;
@@ -60,7 +60,7 @@ impl Source<'_> {
 pub(super) fn add_default_roles(entries: &mut [Entry]) {
     let applications = entries.iter().filter(|it| it.kind == Kind::Application);
     let defaults: BTreeMap<_, _> = applications
-        .filter_map(|it| Some((it.key().to_owned(), it.text("default_role")?.to_owned())))
+        .filter_map(|it| Some((it.key().to_owned(), parse_key(it.text("default_role")?).ok()?)))
         .collect();
     for setting in entries.iter_mut().flat_map(|it| &mut it.settings) {
         let Given::Applications(all) = &mut setting.given else { continue };

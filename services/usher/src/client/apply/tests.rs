@@ -1,4 +1,4 @@
-use std::path::Path;
+use std::{path::Path, time::Instant};
 
 use proptest::prelude::*;
 use testkit::docs::assert_generated;
@@ -235,6 +235,26 @@ fn a_file_can_set_no_field_that_usher_sets() {
         let names: Vec<_> = kind.fields().into_iter().map(|it| it.name).collect();
         let is_ushers = |name: &&String| name.ends_with("created_at") || name.starts_with("may_");
         assert_eq!(names.iter().find(is_ushers), None, "{kind:?}");
+    }
+}
+
+#[test]
+fn a_long_unknown_key_is_not_compared_with_every_known_one() {
+    let known = Vec::from_iter((0..100).map(|it| format!("[organisations.k{it:060}]\n")));
+    let start = Instant::now();
+    let found = errors(&format!("{}parent = '{}'", known.concat(), "z".repeat(500_000)));
+    assert!(found[0].contains("is not known here: expected one of"));
+    assert!(start.elapsed().as_secs() < 20);
+}
+
+#[test]
+fn a_default_role_that_is_no_key_is_not_copied_into_mappings() {
+    for (length, copies) in [(64, 1), (65, 0)] {
+        let role = "r".repeat(length);
+        let text = format!("{SHOP}default_role = '{role}'\n[group_mappings.m.applications.shop]");
+        let file = parse(&text).unwrap();
+        let given = &file.find(Kind::GroupMapping, "m").unwrap().settings[0].given;
+        assert!(matches!(given, Given::Applications(all) if all["shop"].len() == copies));
     }
 }
 
