@@ -4,7 +4,7 @@ use std::{
     io,
     net::SocketAddr,
     sync::{
-        Arc, Mutex, MutexGuard, PoisonError,
+        Arc, Mutex, MutexGuard, Once, PoisonError, Weak,
         atomic::{AtomicUsize, Ordering},
     },
     time::Duration,
@@ -40,6 +40,8 @@ pub(super) struct Instances {
     known: Mutex<Vec<Arc<Instance>>>,
     /// The end of the last lookup. This is locked while one is in progress.
     looked_up: AsyncMutex<Option<Instant>>,
+    /// Starts [`Self::refresh`] at the first call, when there is a runtime.
+    refreshing: Once,
     /// The number of calls so far, for round robin.
     turn: AtomicUsize,
 }
@@ -104,7 +106,14 @@ impl Instances {
     pub fn with(endpoint: FromFiles<Endpoint>, lookup: Lookup) -> Self {
         let known = Mutex::default();
         let looked_up = AsyncMutex::default();
-        Self { endpoint, lookup, known, looked_up, turn: AtomicUsize::default() }
+        Self {
+            endpoint,
+            lookup,
+            known,
+            looked_up,
+            refreshing: Once::new(),
+            turn: AtomicUsize::default(),
+        }
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Arc<Instance>>> {
@@ -113,13 +122,11 @@ impl Instances {
 
     /// Returns all instances in the order in which a call tries them (round robin).
     pub async fn round_robin(self: &Arc<Self>) -> Vec<Arc<Instance>> {
+        self.refreshing.call_once(|| drop(tokio::spawn(Self::refresh(Arc::downgrade(self)))));
         let mut instances = self.lock().clone();
         if instances.is_empty() {
             self.look_up().await;
             instances = self.lock().clone();
-        } else if self.is_outdated() {
-            let this = self.clone();
-            tokio::spawn(async move { this.look_up().await });
         }
         let turn = self.turn.fetch_add(1, Ordering::Relaxed).checked_rem(instances.len());
         instances.rotate_left(turn.unwrap_or_default());
@@ -141,10 +148,13 @@ impl Instances {
         self.lock().iter().map(|instance| instance.channel.clone()).collect()
     }
 
-    /// Returns true if it is time for another lookup, and none is in progress.
-    fn is_outdated(&self) -> bool {
-        let looked_up = self.looked_up.try_lock();
-        looked_up.is_ok_and(|at| at.is_none_or(|at| at + DNS_TTL <= Instant::now()))
+    /// Resolves the name regularly. Otherwise an idle caller would know only ended pods after a rolling update.
+    async fn refresh(this: Weak<Self>) {
+        loop {
+            tokio::time::sleep(DNS_TTL).await;
+            let Some(this) = this.upgrade() else { return };
+            this.look_up().await;
+        }
     }
 
     /// Resolves the name, at most once a second. If it has no address for a moment, the known ones stay.
@@ -222,22 +232,22 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_new_process_is_found_and_the_last_ones_are_kept() {
+    async fn an_idle_caller_follows_the_name_and_keeps_the_last_addresses() {
         let ports = Arc::new(Mutex::new(Vec::new()));
         let instances = instances(&ports);
         assert!(instances.round_robin().await.is_empty());
+        tokio::task::yield_now().await;
         for (present, expected) in
-            [(vec![1], vec![1]), (vec![1, 2], vec![1, 2]), (vec![], vec![1, 2])]
+            [(vec![1], vec![1]), (vec![2, 3], vec![2, 3]), (vec![], vec![2, 3])]
         {
             *ports.lock().unwrap() = present;
             tokio::time::advance(DNS_TTL).await;
-            // The first call after that looks the name up, but does not wait for it.
-            let _ = instances.round_robin().await;
             tokio::task::yield_now().await;
             let mut found = ports_in_turn(&instances).await;
             found.sort_unstable();
             assert_eq!(found, expected);
         }
+        assert_eq!(Arc::strong_count(&instances), 1, "the lookups must end with the client");
     }
 
     #[tokio::test(start_paused = true)]
