@@ -56,3 +56,25 @@ pub(crate) async fn record(
     let event = Event::optional(api::events::MAIL_ACTION_TAKEN, subject, &event);
     service::publish(tx, clock, [event]).await
 }
+
+#[cfg(test)]
+mod tests {
+    use sea_orm::EntityTrait as _;
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::testing::TestService;
+
+    testkit::on_both_databases!(the_event_needs_no_queue_and_can_be_pulled);
+
+    async fn the_event_needs_no_queue_and_can_be_pulled(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let service = &fixture.notification;
+        let tx = service.database.begin().await.unwrap();
+        let action = AuditAction::DeliveriesDrop;
+        record(&tx, &service.clock, None, action, AuditTarget::Count(1)).await.unwrap();
+        let event = db::outbox::Entity::find().one(&*tx).await.unwrap().unwrap();
+        assert!(!event.must_arrive);
+        assert!(api::events::LOGGED.contains(&event.routing_key.as_str()));
+    }
+}

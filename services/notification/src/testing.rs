@@ -145,10 +145,6 @@ impl TestService {
     /// Returns the actions for the audit log, each with its number of emails or its suppression's reason.
     pub(crate) async fn audited(&self) -> Vec<String> {
         let events = self.events::<MailActionTaken>(api::events::MAIL_ACTION_TAKEN).await;
-        let is_required =
-            |it: &Message| it.routing_key == api::events::MAIL_ACTION_TAKEN && it.must_arrive;
-        let is_stuck = self.published.lock().unwrap().iter().any(is_required);
-        assert!(!is_stuck, "Usher 0.3.0 declares no queue for this event");
         let describe = |it: &MailActionTaken| match it.suppression_id.is_empty() {
             true => format!("{} {}", it.action, it.count),
             false => format!("{} {}", it.action, it.suppression_reason),
