@@ -483,7 +483,7 @@ async fn a_deletion_changes_invitations_and_requests_in_batches(test_infra: Test
 async fn staff_who_manage_a_root_grant_themselves_no_reserved_role(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, north, application, .. } = &scene;
-    fixture.grant(owner, PLATFORM, &["approver"]).await;
+    fixture.grant(owner, PLATFORM, &["support"]).await;
     let ada = fixture.member("ada@example.com", north, &["user"]).await;
     let mut client = fixture.renew(owner).applications();
     for (who, expected) in [(&ada, "OK"), (owner, "GRANT_CEILING_EXCEEDED")] {

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 24] = [
+const OPAQUE: [&str; 25] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -37,6 +37,7 @@ const OPAQUE: [&str; 24] = [
     "identity.users.password_hash",
     "organisation.access_review_items.decider_id",
     "organisation.access_review_items.priority",
+    "organisation.access_review_items.reviewer_id",
     "organisation.access_review_items.rights",
     "organisation.access_review_items.subject_id",
     "organisation.audit_records.actor_id",
