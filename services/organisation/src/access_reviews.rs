@@ -69,12 +69,8 @@ async fn find_readable(
 
 /// Selects the reviews of an organisation, and of those above and below it.
 fn related(organisation: Uuid) -> Select<Entity> {
-    let above = ancestor::Entity::find()
-        .select_only()
-        .column(ancestor::Column::AncestorId)
-        .filter(ancestor::Column::OrganisationId.eq(organisation));
     let mut related = ancestor::subtree(organisation);
-    related.union(UnionType::All, above.into_query());
+    related.union(UnionType::All, ancestor::chain(organisation));
     Entity::find().filter(Column::OrganisationId.in_subquery(related))
 }
 

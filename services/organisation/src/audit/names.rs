@@ -4,9 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use db::DbErr;
 use kernel::{AuditAction, Time, Uuid};
-use sea_orm::{
-    ColumnTrait, Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _, QueryTrait as _,
-};
+use sea_orm::{ColumnTrait, Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _};
 
 use super::write::GROUP_DETAIL;
 use crate::{
@@ -237,13 +235,8 @@ async fn directories(
 
 /// Returns the condition that an organisation is the place, below it or above it.
 fn near(organisation: impl ColumnTrait, place: Uuid) -> Condition {
-    let above = ancestor::Entity::find()
-        .select_only()
-        .column(ancestor::Column::AncestorId)
-        .filter(ancestor::Column::OrganisationId.eq(place));
-    Condition::any()
-        .add(ancestor::is_within(organisation, place))
-        .add(organisation.in_subquery(above.into_query()))
+    let is_above = organisation.in_subquery(ancestor::chain(place));
+    Condition::any().add(ancestor::is_within(organisation, place)).add(is_above)
 }
 
 fn either(name: String, address: String) -> String {

@@ -38,6 +38,12 @@ pub(crate) fn subtree(id: Uuid) -> SelectStatement {
         .into_query()
 }
 
+/// Selects the identifiers of an organisation and of all above it.
+pub(crate) fn chain(id: Uuid) -> SelectStatement {
+    let rows = Entity::find().filter(Column::OrganisationId.eq(id));
+    rows.select_only().column(Column::AncestorId).into_query()
+}
+
 /// Returns the condition that a column names this organisation or one below it.
 ///
 /// The platform needs no [`subtree`]: PostgreSQL would expect an average one, and begin by reading all of it.

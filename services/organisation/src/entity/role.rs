@@ -132,11 +132,7 @@ pub(crate) fn assignable_below(parent: Uuid) -> Select<Entity> {
 }
 
 fn known_at(organisation: Uuid, given_at_platform: bool) -> Select<Entity> {
-    let above = ancestor::Entity::find()
-        .select_only()
-        .column(ancestor::Column::AncestorId)
-        .filter(ancestor::Column::OrganisationId.eq(organisation))
-        .into_query();
+    let above = ancestor::chain(organisation);
     let own = Entity::find()
         .select_only()
         .column(Column::FoldedKey)

@@ -33,15 +33,10 @@ pub(crate) async fn lock_roles(
     exclusive: bool,
 ) -> Result<(), DbErr> {
     let lock = if exclusive { LockType::NoKeyUpdate } else { LockType::Share };
-    let above = ancestor::Entity::find()
-        .select_only()
-        .column(ancestor::Column::AncestorId)
-        .filter(ancestor::Column::OrganisationId.eq(organisation))
-        .into_query();
     let root = Entity::find()
         .select_only()
         .column(Column::Id)
-        .filter(Column::Id.in_subquery(above))
+        .filter(Column::Id.in_subquery(ancestor::chain(organisation)))
         .filter(Column::Depth.eq(1));
     // Nothing else locks this row of the root. Its row in `organisations` is locked by everything that refers
     // to it.
