@@ -18,8 +18,7 @@ pub(crate) async fn get(
 
     let review = find_readable(service, call, id, reviewer).await?;
     let database = service.database.read();
-    let items = item::assigned(id, reviewer);
-    let counts = view::count(database, &review, items, item::Column::ReviewId);
+    let counts = view::count(database, item::assigned(id, reviewer), item::Column::ReviewId);
     let counts = Some(counts.await?.remove(&id).unwrap_or_default());
     let found = view::build_protos(database, call, &[review], service.clock.now()).await?.pop();
     Ok(GetAccessReviewResponse { access_review: found.map(|it| AccessReview { counts, ..it }) })

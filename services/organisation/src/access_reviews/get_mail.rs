@@ -4,7 +4,7 @@ use api::organisation::v1::{
 use kernel::{Fields, in_language, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{require_to_manage, reviewers, scan, schedule};
+use super::{require_to_manage, reviewers, scan, schedule, view};
 use crate::{
     Organisations,
     call::Call,
@@ -53,7 +53,13 @@ pub(crate) async fn get_mail(
         true => review.due_at <= now && require_to_manage(it).is_ok(),
         false => reviewers::require_permissions(&review, it).is_ok(),
     });
-    let Some((_, place)) = rights.into_keys().min() else { return Ok(superseded) };
+    let (_, place) = loop {
+        let Some(key) = rights.keys().min().copied() else { return Ok(superseded) };
+        let held = rights.remove(&key).unwrap_or_default();
+        if is_report || view::count_pending(service, &review, key, &held).await? > 0 {
+            break key;
+        }
+    };
     let page = if is_report { "/progress" } else { "" };
     let link = format!("{}/organisations/{place}/reviews/{id}{page}", service.public_url);
     let locale = invitation::language_of(database, recipient).await?.unwrap_or_default();

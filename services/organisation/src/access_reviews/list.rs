@@ -7,10 +7,7 @@ use super::{involves, related, require_to_read, reviewers, scan, view};
 use crate::{
     Organisations,
     call::Call,
-    entity::{
-        access_review::{Column, State},
-        access_review_item as item,
-    },
+    entity::access_review::{Column, State},
     error::Error,
 };
 
@@ -42,10 +39,8 @@ pub(crate) async fn list(
     let mut access_reviews = view::build_protos(database, call, &rows, service.clock.now()).await?;
     for (row, shown) in rows.iter().zip(&mut access_reviews) {
         if row.state == State::Open && reviewers::require_permissions(row, &rights).is_ok() {
-            let is_other = item::Column::SubjectId.ne(call.subject);
-            let items = item::assigned(row.id, Some(place)).filter(is_other);
-            let counts = view::count(database, row, items, item::Column::ReviewId).await?;
-            shown.pending_count = counts.get(&row.id).map_or(0, |it| it.undecided);
+            shown.pending_count =
+                view::count_pending(service, row, (call.subject, place), &rights).await?;
         }
     }
     Ok(ListAccessReviewsResponse { access_reviews, next_page_token })

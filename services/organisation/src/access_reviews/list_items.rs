@@ -3,7 +3,7 @@ use api::organisation::v1::{
 };
 use db::PageRequest;
 use kernel::{Fields, parse_id};
-use sea_orm::entity::prelude::*;
+use sea_orm::{QuerySelect as _, entity::prelude::*};
 
 use super::{
     find_readable,
@@ -15,9 +15,9 @@ use crate::{
     call::Call,
     domain::{MAX_UNDO_TIME, permission::Permission},
     entity::{
-        access_review::{Model, State},
+        access_review::State,
         access_review_item::{self as item, Column, Decision},
-        person,
+        ancestor, membership, person,
     },
     error::Error,
     groups::origins,
@@ -45,27 +45,24 @@ pub(crate) async fn list_items(
     let rows = item::assigned(id, reviewer);
     let rows = page.apply(rows, reviewer.and(Some(Column::Priority)), Column::Id);
     let page = page.cut_ordered(rows.all(database).await?, |it| (it.priority.clone(), it.id));
-    let items = build_items(service, call, &review, page.rows).await?;
-    Ok(ListAccessReviewItemsResponse { items, next_page_token: page.next_page_token })
-}
-
-async fn build_items(
-    service: &Organisations,
-    call: &Call,
-    review: &Model,
-    rows: Vec<item::Model>,
-) -> Result<Vec<AccessReviewItem>, DbErr> {
-    let connection = service.database.read();
+    let db::Page { rows, next_page_token } = page;
     let now = service.clock.now();
     let is_open = review.state == State::Open;
-    let present = Present::read(connection, review, &rows, now).await?;
-    let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
-    let rights = reviewers::rights_at_each(connection, call, &places, now).await?;
+    let present = Present::read(database, &review, &rows, now).await?;
+    let top = review.organisation_id;
+    let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id).chain([top]));
+    let rights = reviewers::rights_at_each(database, call, &places, now).await?;
     let mut people = Vec::from_iter(rows.iter().map(|it| it.subject_id));
     people.extend(rows.iter().filter_map(|it| it.decider_id));
-    let people = person::of(connection, &people).await?;
+    let people = person::of(database, &people).await?;
+    // After a move, the reader still knows the people who are members in the remaining tree.
+    let known = membership::Entity::find().select_only().column(membership::Column::SubjectId);
+    let known = known.filter(membership::Column::SubjectId.is_in(people.keys().copied()));
+    let known = known.filter(ancestor::is_within(membership::Column::OrganisationId, top));
+    let known: Vec<Uuid> = known.distinct().into_tuple().all(database).await?;
+    let is_known = |id: Uuid| rights[&top].allow(Permission::MembersRead) && known.contains(&id);
     let members = Vec::from_iter(rows.iter().filter(|_| is_open).map(item::Model::member));
-    let mut origins = origins::of_all(connection, members).await?;
+    let mut origins = origins::of_all(database, members).await?;
     let application = review.application_id.map(|id| id.to_string());
 
     let mut items = Vec::new();
@@ -75,7 +72,7 @@ async fn build_items(
         }
         let rights = &rights[&row.organisation_id];
         let is_visible = rights.require(Permission::MembersRead).is_ok();
-        let person = |id: Uuid| people.get(&id).filter(|_| is_visible);
+        let person = |id: Uuid| people.get(&id).filter(|_| is_visible || is_known(id));
         let decider = row.decider_id.and_then(person);
         let mut shown = AccessReviewItem {
             decider_id: row.decider_id.map(|id| id.to_string()).unwrap_or_default(),
@@ -89,7 +86,7 @@ async fn build_items(
             membership.clone_from(&held.membership);
             let mut bound = origins.remove(&row.member()).unwrap_or_default();
             bound.retain(|it| application.as_ref().is_none_or(|id| *id == it.application_id));
-            shown.may_keep = reviewers::require(review, call.subject, rights, held).is_ok();
+            shown.may_keep = reviewers::require(&review, call.subject, rights, held).is_ok();
             shown.may_remove = shown.may_keep && bound.is_empty();
             shown.may_suspend = shown.may_keep
                 && !bound.is_empty()
@@ -110,5 +107,5 @@ async fn build_items(
         shown.etag = etag(&membership);
         items.push(AccessReviewItem { membership: Some(membership), ..shown });
     }
-    Ok(items)
+    Ok(ListAccessReviewItemsResponse { items, next_page_token })
 }

@@ -32,7 +32,7 @@ pub(crate) async fn list_progress(
     let db::Page { rows, next_page_token } = page.cut(places, |it| *it);
     let chains = covered(database, &review, rows.clone()).await?;
     let items = item::of(id).filter(Column::OrganisationId.is_in(rows.clone()));
-    let mut counts = view::count(database, &review, items, Column::OrganisationId).await?;
+    let mut counts = view::count(database, items, Column::OrganisationId).await?;
     let mut organisations = Vec::new();
     for place in rows {
         let organisation_display_name = match chains.get(&place) {

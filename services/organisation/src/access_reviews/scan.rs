@@ -25,7 +25,7 @@ use crate::{
 };
 
 const INTERVAL: Duration = Duration::hours(1);
-const BATCH_ITEMS: usize = 500;
+pub(super) const BATCH_ITEMS: usize = 500;
 const BATCH_ORGANISATIONS: usize = 20;
 const FEED_ENTRIES: i64 = 10_000;
 const INACTIVE_DAYS: i32 = 90;

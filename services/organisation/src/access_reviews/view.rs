@@ -2,15 +2,16 @@ use std::collections::HashMap;
 
 use api::organisation::v1::{AccessReview, AccessReviewCounts, AccessReviewState};
 use kernel::Time;
-use sea_orm::{QuerySelect as _, entity::prelude::*};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{require_to_manage, require_to_read, reviewers::rights_at_each};
+use super::{present::Present, require_to_manage, require_to_read, reviewers, scan::BATCH_ITEMS};
 use crate::{
+    Organisations,
     call::Call,
-    domain::permission::Permission,
+    domain::{permission::Permission, rights::Rights},
     entity::{
         access_review::{Model, State},
-        access_review_item::{Column, Decision, Entity},
+        access_review_item::{self as item, Column, Decision, Entity},
         organisation, person,
     },
 };
@@ -26,7 +27,7 @@ pub(super) async fn build_protos(
         return Ok(Vec::new());
     }
     let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
-    let rights = rights_at_each(connection, call, &places, now).await?;
+    let rights = reviewers::rights_at_each(connection, call, &places, now).await?;
     let names = organisation::names(connection, &places).await?;
     let starters = Vec::from_iter(rows.iter().map(|it| it.starter_id));
     let starters = person::of(connection, &starters).await?;
@@ -73,7 +74,6 @@ pub(super) fn name_of(person: &person::Model) -> String {
 /// Counts some items of a review by decision, for each value of the identifier `key`.
 pub(super) async fn count(
     connection: &db::Connection,
-    review: &Model,
     items: Select<Entity>,
     key: Column,
 ) -> Result<HashMap<Uuid, AccessReviewCounts>, DbErr> {
@@ -86,7 +86,7 @@ pub(super) async fn count(
         let counts = all.entry(id).or_default();
         let size = i32::try_from(size).unwrap_or_default();
         let counter = match decision {
-            _ if is_outdated && review.state == State::Open => &mut counts.undecided,
+            _ if is_outdated => &mut counts.undecided,
             Decision::Undecided => &mut counts.undecided,
             Decision::Keep => &mut counts.kept,
             Decision::Remove => &mut counts.removed,
@@ -98,4 +98,24 @@ pub(super) async fn count(
         counts.total += size;
     }
     Ok(all)
+}
+
+/// Counts the pending items at `place` that a reviewer may decide. Only the first batch is checked for higher roles.
+pub(super) async fn count_pending(
+    service: &Organisations,
+    review: &Model,
+    (subject, place): (Uuid, Uuid),
+    rights: &Rights,
+) -> Result<i32, DbErr> {
+    let database = service.database.read();
+    let items = item::assigned(review.id, Some(place)).filter(item::is_pending());
+    let items = items.filter(Column::SubjectId.ne(subject));
+    let first = items.clone().filter(Column::ReviewerId.ne(subject)).order_by_asc(Column::Priority);
+    let first = first.limit(BATCH_ITEMS as u64).all(database).await?;
+    let present = Present::read(database, review, &first, service.clock.now()).await?;
+    let members = present.members.values().flatten();
+    let higher = members.filter(|it| reviewers::require(review, subject, rights, it).is_err());
+    let higher = i32::try_from(higher.count()).unwrap_or_default();
+    let all = count(database, items, Column::ReviewId).await?;
+    Ok(all.get(&review.id).map_or(0, |it| Ord::max(it.total - higher, 0)))
 }

@@ -30,7 +30,9 @@ async fn closing_freezes_decisions_and_whether_each_removal_stood(test_infra: Te
     assert!(item_of(&owner, &id, &bob).await.is_pending);
     assert_eq!(get(&head, &id, &school).await.unwrap().counts.unwrap().undecided, 1);
 
+    let progress = get(&owner, &id, "").await.unwrap().counts;
     assert_eq!(close(&owner, &id).await.unwrap().state(), AccessReviewState::Closed);
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts, progress);
     let evidence = items(&owner, &id, "").await.unwrap();
     let removed = item_of(&owner, &id, &ada).await;
     assert_eq!((removed.decision(), removed.is_outdated), (Remove, false));

@@ -146,7 +146,7 @@ async fn review_many(test_infra: TestInfra, size: i32) {
     assert_eq!(closed.state(), AccessReviewState::Closed);
     assert_eq!(closed.closed_at.unwrap().seconds, fixture.now().timestamp());
     let counts = closed.counts.unwrap();
-    assert_eq!(counts.undecided + counts.gone, size + 3);
+    assert_eq!(counts.undecided + counts.gone, size + 4, "an undone removal is no decision");
     assert!(of_ada().await.is_outdated);
 }
 

@@ -6,7 +6,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::E
 use testkit::TestInfra;
 
 use super::{
-    Scene, close, create, finish_scans, get, item_of, items, member, new, remove, restore,
+    Scene, close, create, decide, finish_scans, get, item_of, items, member, new, remove, restore,
 };
 use crate::{
     access_reviews::schedule,
@@ -25,6 +25,8 @@ testkit::on_both_databases!(
     the_progress_costs_no_statement_for_each_organisation,
     inactive_people_and_administrators_come_first,
     a_school_reads_only_its_own_part,
+    only_people_who_may_decide_a_row_are_asked,
+    after_a_move_the_evidence_names_only_the_trusts_people,
 );
 
 async fn names(by: &Account, id: &str, reviewer: &str) -> Vec<String> {
@@ -217,4 +219,46 @@ async fn a_school_reads_only_its_own_part(test_infra: TestInfra) {
     let parts =
         parts.map(|it| (it.organisation_display_name.as_str(), it.counts.unwrap().undecided));
     assert_eq!(Vec::from_iter(parts), [("Trust", 2), ("Hillside", 2)]);
+}
+
+async fn only_people_who_may_decide_a_row_are_asked(test_infra: TestInfra) {
+    let Scene { fixture, owner, school, head, ada, .. } = Scene::set(test_infra).await;
+    fixture.member("deputy@example.com", &school, &["admin"]).await;
+    let joan = fixture.member("joan@example.com", &school, &["approver"]).await;
+    let id = create(&owner, new(&fixture, &school)).await.unwrap().id;
+    let gets_email = async |who: &Account| {
+        let request = GetAccessReviewMailRequest {
+            access_review_id: id.clone(),
+            recipient_id: who.id.to_string(),
+            mail: AccessReviewMail::Asked.into(),
+        };
+        let mut mailer = fixture.account("mailer", "members.mail").access_reviews();
+        !mailer.get_access_review_mail(request).await.unwrap().into_inner().superseded
+    };
+    assert_eq!(pending(&joan, &school).await, [1]);
+    assert!(gets_email(&joan).await);
+    remove(&owner, &school, &ada).await;
+    assert_eq!(pending(&joan, &school).await, [0]);
+    assert!(!gets_email(&joan).await);
+    assert!(gets_email(&head).await);
+}
+
+async fn after_a_move_the_evidence_names_only_the_trusts_people(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, head, ada } = Scene::set(test_infra).await;
+    let grace = fixture.member("grace@example.com", &root, &["owner"]).await;
+    let (_, elsewhere) = fixture.root("Other").await;
+    let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
+    for (by, who) in [(&grace, &head), (&head, &ada)] {
+        let shown = item_of(&owner, &id, who).await;
+        assert_eq!(decide(by, &id, &[&shown], AccessReviewDecision::Keep).await, "OK");
+    }
+    close(&owner, &id).await.unwrap();
+    let platform = fixture.platform_owner().await;
+    let etag = organisations::preview(&platform, &school, &elsewhere).await.unwrap().etag;
+    organisations::move_organisation(&platform, &school, &elsewhere, &etag).await.unwrap();
+    for (who, decider) in [(&head, "grace"), (&ada, "")] {
+        let item = item_of(&owner, &id, who).await;
+        assert_eq!(item.decider_display_name, decider);
+        assert!(member(&item).display_name.is_empty());
+    }
 }
