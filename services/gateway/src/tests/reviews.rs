@@ -113,6 +113,7 @@ async fn an_old_page_neither_stops_nor_extends_a_review() {
     let path = format!("{PATH}/progress");
     let page = browse_signed_in(&double.gateway, &path).await;
     assert_eq!(page.text.matches(r#"name="etag" value="7""#).count(), 4);
+    page.says("If you stop the repetition");
     for form in ["etag=6&action=stop", "etag=6&action=extend&due=2030-01-01"] {
         submit_signed_in(&double.gateway, &path, form).await;
         assert_eq!(double.last_request::<UpdateAccessReviewRequest>().etag, "6");
@@ -131,5 +132,34 @@ async fn extending_a_review_over_rest_leaves_its_repetition() {
     {
         call(&double.gateway, "PATCH", "/api/access-reviews/r1", body).await;
         assert_eq!(double.last_request::<UpdateAccessReviewRequest>().repeat_months, months);
+    }
+}
+
+#[tokio::test]
+async fn a_review_has_no_save_button_without_a_choice() {
+    let double = Double::start().await;
+    for may_keep in [true, false] {
+        double.review_items_are(vec![AccessReviewItem { may_keep, ..item("Ada") }]);
+        let page = browse_signed_in(&double.gateway, PATH).await;
+        assert_eq!(page.text.contains("Save only my choices"), may_keep);
+    }
+}
+
+#[tokio::test]
+async fn the_evidence_identifies_unnamed_people_and_shows_their_state() {
+    let double = Double::start().await;
+    let mut member = Membership { user_id: "member-7".to_owned(), ..Default::default() };
+    member.set_state(MembershipState::NotYetValid);
+    double.review_items_are(vec![AccessReviewItem {
+        membership: Some(member),
+        decided_at: Some(Default::default()),
+        decider_id: "decider-8".to_owned(),
+        ..item("")
+    }]);
+    for name in ["evidence", "evidence.csv"] {
+        let page = browse_signed_in(&double.gateway, &format!("{PATH}/{name}")).await;
+        for words in ["member-7", "decider-8", "begins later"] {
+            page.says(words);
+        }
     }
 }

@@ -56,7 +56,7 @@ async fn a_removal_in_a_review_is_undone_and_decided_again() {
         }
         head.get(&format!("/api{home}/members/{tom}")).await.expect(status_of_removed_member);
         let undone = post(page, &[("undo", &*id)]).await.page;
-        says(&undone, "has access again");
+        says(&undone, "is no longer removed");
         says(&undone, "Changed since the decision");
         let choice =
             json!({ "item_id": id, "etag": read_item().await["etag"], "decision": "keep" });
@@ -104,6 +104,10 @@ async fn a_platform_review_has_pages_and_names_a_leavers_other_school() {
     let cookie = browser.sign_in_at_the_page(OWNER, PASSWORD).await;
     let progress = format!("{top}/reviews/{id}/progress");
     says(&browser.open_with_cookie(&progress, &cookie).await, &format!("href=\"{top}/reviews\""));
+
+    let of_school = format!("/organisations/{school}/reviews/{id}");
+    let link = format!("{trust}/reviews/{id}\">Open the list of the level above");
+    says(&browser.open_with_cookie(&of_school, &cookie).await, &link);
 
     let listed = owner.get(&format!("/api/access-reviews/{id}/items")).await.expect(200);
     let mut items = listed["items"].as_array().expect("items").iter();

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
-    pages::{lists, tabs::Tabs},
+    pages::{lists, organisation::members::state_in_words, tabs::Tabs},
     web::{SignedIn, page},
 };
 
@@ -78,6 +78,7 @@ pub(super) async fn export(
         stands_title(&review),
         "review-decision.by",
         "review-decision.at",
+        "state",
         "review-evidence.member-id",
         "review-evidence.decider-id",
     ];
@@ -92,6 +93,7 @@ pub(super) async fn export(
             row.stands(),
             row.decider(),
             moment(row.item.decided_at).map(|at| api::stamp(&at)).unwrap_or_default(),
+            state_in_words(&row.member),
             row.member.user_id,
             row.item.decider_id,
         ]
