@@ -8,7 +8,7 @@ use kernel::Fields;
 use prost_types::Timestamp;
 use serde_json::{Map, Value};
 
-use super::{IDENTIFIER, Words, is_identifier, json::StrictJson, parse_word};
+use super::{IDENTIFIER, MAX_VIOLATIONS, Words, is_identifier, json::StrictJson, parse_word};
 use crate::http::{problem::Problem, timestamp::parse_stamp};
 
 /// The JSON object in a request's body, whose fields are read one by one.
@@ -55,7 +55,8 @@ impl Object {
     }
 
     fn refuse_unknown(&mut self) {
-        for name in self.members.keys() {
+        let room = MAX_VIOLATIONS.saturating_sub(self.fields.violations().len());
+        for name in self.members.keys().take(room) {
             self.fields.reject(format!("{}{name}", self.path), describe_unknown(name, &self.known));
         }
     }
@@ -267,6 +268,15 @@ mod tests {
         assert_eq!(read, [""; 4]);
         let named: Vec<_> = object.fields.violations().iter().map(|v| v.field.as_str()).collect();
         assert_eq!(named, ["email", "role"]);
+    }
+
+    #[test]
+    fn only_the_unknown_fields_that_are_shown_are_described() {
+        let body =
+            serde_json::json!({ "checks": vec![serde_json::json!({ "a": 1, "b": 2, "c": 3 }); 9] });
+        let mut object = Object::parse(body.to_string().as_bytes()).unwrap();
+        assert_eq!(object.objects("checks", |check| check.text("id")).len(), 9);
+        assert_eq!(object.finish().violations().len(), MAX_VIOLATIONS);
     }
 
     #[test]

@@ -6,7 +6,7 @@ use axum::{
 use kernel::Fields;
 use prost_types::Timestamp;
 
-use super::{IDENTIFIER, Words, ensure_valid, is_identifier, parse_word};
+use super::{IDENTIFIER, MAX_VIOLATIONS, Words, ensure_valid, is_identifier, parse_word};
 use crate::http::{problem::Problem, timestamp::parse_stamp};
 
 /// The query parameters of a request, which are read one by one.
@@ -26,7 +26,8 @@ impl Query {
     /// Parameters that nobody has read are violations too: without its misspelled filter, a list would show
     /// everything.
     pub fn finish(mut self) -> Fields {
-        for (name, _) in self.pairs.iter().filter(|(name, _)| !self.known.contains(name)) {
+        let unknown = self.pairs.iter().filter(|(name, _)| !self.known.contains(name));
+        for (name, _) in unknown.take(MAX_VIOLATIONS) {
             self.fields.reject(name, describe_unknown(name, &self.known));
         }
         self.fields
