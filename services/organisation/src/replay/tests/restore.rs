@@ -282,7 +282,7 @@ async fn the_roles_of_groups_go_again_or_are_reported() {
     let mut people = Vec::new();
     let mut groups = Vec::new();
     let mut mappings = Vec::new();
-    for name in ["left", "unmapped", "deleted", "unnamed", "deactivated"] {
+    for name in ["left", "unmapped", "deleted", "crowded", "deactivated", "unnamed"] {
         let who = fixture.person(&format!("{name}@example.com"));
         fixture.provision(&who, directory, true).await;
         groups.push(fixture.group(directory, name, &[who.id]).await);
@@ -305,13 +305,17 @@ async fn the_roles_of_groups_go_again_or_are_reported() {
     fixture.identity().groups().delete_group(request).await.unwrap();
     fixture.regroup(directory, &groups[3], &[], &[crowd, vec![people[3].id]].concat()).await;
     fixture.provision(&people[4], directory, false).await;
+    fixture.regroup(directory, &groups[5], &[], &[people[5].id]).await;
     scene.restore().await;
+    // Release 0.3.0 only counts the leavers of a large change.
+    let unnamed = scene.records.iter_mut().rfind(|it| it.target_id == groups[5]).unwrap();
+    unnamed.details.retain(|it| !it.starts_with("removed_ids"));
 
     assert_eq!(
         scene.replay(false).await,
-        "MappingDeletion GroupDeletion GroupMember ROLE_FROM_GROUP"
+        format!("MappingDeletion GroupDeletion {}ROLE_FROM_GROUP", "GroupMember ".repeat(22))
     );
-    for who in &people[..3] {
+    for who in &people[..4] {
         assert_eq!(scene.held(who).await, "", "{}", who.email);
     }
 }
