@@ -16,6 +16,7 @@ use super::{
 };
 use crate::{
     applications::tests as applications,
+    audit::chain::hash,
     grants::Member,
     groups::tests::{create_mapping, delete_mapping},
     root_deletions::tests::{cancel, schedule},
@@ -310,6 +311,12 @@ async fn the_roles_of_groups_go_again_or_are_reported() {
     // Release 0.3.0 only counts the leavers of a large change.
     let unnamed = scene.records.iter_mut().rfind(|it| it.target_id == groups[5]).unwrap();
     unnamed.details.retain(|it| !it.starts_with("removed_ids"));
+    let mut last_hash = scene.records[0].previous_hash.clone();
+    for record in &mut scene.records {
+        record.previous_hash = last_hash;
+        record.hash = hash(record).to_vec();
+        last_hash = record.hash.clone();
+    }
 
     assert_eq!(
         scene.replay(false).await,
