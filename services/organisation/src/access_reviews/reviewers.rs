@@ -21,7 +21,7 @@ use crate::{
 /// A person who can review through a role at `place`, with their rights there.
 pub(super) struct Reviewer {
     pub id: Uuid,
-    place: Uuid,
+    pub place: Uuid,
     rights: Rights,
 }
 
@@ -44,10 +44,14 @@ pub(super) async fn at(
 
 /// Keeps an item's reviewing organisation if somebody there may decide it. Otherwise, uses the first reviewer who may.
 pub(super) fn assign(people: &[Reviewer], review: &Model, member: &Held, row: &mut item::Model) {
-    let allowed = people.iter().filter(|it| require(review, it.id, &it.rights, member).is_ok());
+    let allowed = people.iter().filter(|it| may_decide(review, it, member));
     let chosen = allowed.min_by_key(|it| Some(it.place) != row.reviewer_organisation_id);
     row.reviewer_organisation_id = chosen.map(|it| it.place);
     row.reviewer_id = chosen.map(|it| it.id);
+}
+
+pub(super) fn may_decide(review: &Model, who: &Reviewer, member: &Held) -> bool {
+    require(review, who.id, &who.rights, member).is_ok()
 }
 
 /// Requires that a subject may decide on a member. Keeping needs the same rights as removing.

@@ -221,6 +221,7 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
     let parts = Vec::from_iter(parts.take(BATCH_ORGANISATIONS));
     let items = parts.concat();
     let present = Present::read(change, review, &items, change.now).await?;
+    let mut asked = HashSet::new();
     for part in parts {
         let chain = present.open_chain(part[0].organisation_id);
         let people = reviewers::at(change, review, &chain).await?;
@@ -232,11 +233,12 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
             {
                 reviewers::assign(&people, review, held, &mut row);
                 present.compare(&mut row)?;
-            }
-            if let Some(place) = row.reviewer_organisation_id
-                && stored.reviewer_organisation_id != Some(place)
-            {
-                schedule::ask_late(change, review, place).await?;
+                let to = row.reviewer_organisation_id;
+                if to != stored.reviewer_organisation_id {
+                    let mut new = Vec::from_iter(people.iter().filter(|it| Some(it.place) == to));
+                    new.retain(|it| reviewers::may_decide(review, it, held) && asked.insert(it.id));
+                    schedule::ask_late(change, review, new).await?;
+                }
             }
             if row != *stored {
                 save_item(change, row).await?;

@@ -10,7 +10,7 @@ use sea_orm::{
 };
 use service::{Event, Timer};
 
-use super::{lock, record, require_to_manage, reviewers, save, scan};
+use super::{lock, present::Present, record, require_to_manage, reviewers, save, scan};
 use crate::{
     Organisations,
     change::Change,
@@ -161,18 +161,24 @@ async fn email_batch(
     Ok(people.get(BATCH - 1).copied())
 }
 
-/// Emails an organisation's reviewers before an item is reassigned to them, unless they already have pending items.
-pub(super) async fn ask_late(change: &Change<'_>, review: &Model, to: Uuid) -> Result<(), DbErr> {
-    let pending = item::assigned(review.id, Some(to)).filter(item::is_pending());
-    let is_due = review.state == State::Open && pending.one(change.connection()).await?.is_none();
-    if !is_due || db::migration::sees_process_without_log(change).await? {
+/// Emails reviewers who have nothing to decide where an item is about to arrive, unless over a batch is pending there.
+pub(super) async fn ask_late(
+    change: &Change<'_>,
+    review: &Model,
+    mut people: Vec<&reviewers::Reviewer>,
+) -> Result<(), DbErr> {
+    // The first round of emails will still reach the others.
+    people.retain(|it| review.ask_after.is_none_or(|last| it.id <= last));
+    let Some(first) = people.first().filter(|_| review.state == State::Open) else { return Ok(()) };
+    let pending = item::assigned(review.id, Some(first.place)).filter(item::is_pending());
+    let pending = pending.limit(scan::BATCH_ITEMS as u64 + 1).all(change.connection()).await?;
+    if pending.len() > scan::BATCH_ITEMS || db::migration::sees_process_without_log(change).await? {
         return Ok(());
     }
-    let people = reviewers::at(change, review, &[to]).await?;
-    let mut people = Vec::from_iter(people.iter().map(|it| it.id));
-    // The first round of emails will still reach the others.
-    people.retain(|id| review.ask_after.is_none_or(|last| *id <= last));
-    publish(change, review, &people, Mail::Asked).await
+    for member in Present::read(change, review, &pending, change.now).await?.members.values() {
+        people.retain(|who| !member.iter().any(|it| reviewers::may_decide(review, who, it)));
+    }
+    publish(change, review, &Vec::from_iter(people.iter().map(|it| it.id)), Mail::Asked).await
 }
 
 /// Emails the starter about the due date or, if they have no email address or lost their rights, the administrators.

@@ -4,6 +4,7 @@ mod crossings;
 mod deciding;
 mod managing;
 mod reading;
+mod reassigning;
 
 use api::organisation::v1::*;
 use kernel::Duration;

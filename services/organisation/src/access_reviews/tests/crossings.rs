@@ -31,8 +31,6 @@ testkit::on_both_databases!(
     a_platform_review_hides_a_moved_school_from_its_old_tenant,
     a_round_of_emails_survives_a_restart_and_a_second_process,
     the_starter_reminds_at_most_once_a_day,
-    the_level_above_hears_of_rows_that_pass_to_it,
-    a_row_that_moves_before_the_first_emails_adds_no_email,
     a_failing_review_stops_neither_the_timer_nor_a_reader,
     the_overview_and_the_reminder_make_up_for_a_lost_email,
     a_passed_on_address_inherits_neither_a_row_nor_an_email,
@@ -44,7 +42,7 @@ testkit::on_both_databases!(
 );
 
 impl Scene {
-    async fn without_timers(test_infra: TestInfra) -> Self {
+    pub(super) async fn without_timers(test_infra: TestInfra) -> Self {
         let mut scene = Self::set(test_infra).await;
         scene.fixture.serve_only_rpcs().await;
         scene.pass_days(0);
@@ -52,14 +50,14 @@ impl Scene {
     }
 
     /// Moves the clock, and renews the tokens.
-    fn pass_days(&mut self, days: i64) {
+    pub(super) fn pass_days(&mut self, days: i64) {
         self.fixture.pass(Duration::days(days));
         for who in [&mut self.owner, &mut self.head, &mut self.ada] {
             *who = self.fixture.renew(who);
         }
     }
 
-    async fn start_at(&self, organisation: &str, repeat_months: i32) -> String {
+    pub(super) async fn start_at(&self, organisation: &str, repeat_months: i32) -> String {
         let request =
             CreateAccessReviewRequest { repeat_months, ..new(&self.fixture, organisation) };
         create(&self.owner, request).await.unwrap().id
@@ -70,7 +68,7 @@ impl Scene {
     }
 
     /// Takes all due steps, and returns the kinds of all emails to a person, sorted.
-    async fn mails_to(&self, who: &Account) -> Vec<AccessReviewMail> {
+    pub(super) async fn mails_to(&self, who: &Account) -> Vec<AccessReviewMail> {
         self.take_steps().await;
         let events =
             self.mail_events().await.into_iter().filter(|it| it.recipient_id == who.id.to_string());
@@ -86,7 +84,7 @@ impl Scene {
         rows.iter().map(|it| AccessReviewMailDue::decode(it.payload.as_slice()).unwrap()).collect()
     }
 
-    async fn contents(
+    pub(super) async fn contents(
         &self,
         id: &str,
         to: &Account,
@@ -170,27 +168,6 @@ async fn a_round_of_emails_survives_a_restart_and_a_second_process(test_infra: T
     let people =
         std::collections::HashSet::<_>::from_iter(events.iter().map(|it| &it.recipient_id));
     assert_eq!([events.len(), people.len()], [101; 2]);
-}
-
-async fn the_level_above_hears_of_rows_that_pass_to_it(test_infra: TestInfra) {
-    let mut scene = Scene::without_timers(test_infra).await;
-    let id = scene.start_at(&scene.school, 0).await;
-    assert_eq!(scene.mails_to(&scene.owner).await, [Asked]);
-    let of_head = item_of(&scene.owner, &id, &scene.head).await;
-    assert_eq!(decide(&scene.owner, &id, &[&of_head], Remove).await, "OK");
-    scene.pass_days(2);
-    assert_eq!(scene.mails_to(&scene.owner).await, [Asked, Asked]);
-    let former = item_of(&scene.owner, &id, &scene.head).await.membership.unwrap();
-    assert_eq!([former.display_name, former.email], ["head", ""]);
-}
-
-async fn a_row_that_moves_before_the_first_emails_adds_no_email(test_infra: TestInfra) {
-    let scene = Scene::without_timers(test_infra).await;
-    let deputy = scene.fixture.member("deputy@example.com", &scene.school, &["admin"]).await;
-    scene.start_at(&scene.school, 0).await;
-    remove(&scene.owner, &scene.school, &deputy).await;
-    assert_eq!(super::reading::pending(&scene.owner, &scene.root).await, [1]);
-    assert_eq!(scene.mails_to(&scene.owner).await, [Asked]);
 }
 
 async fn the_overview_and_the_reminder_make_up_for_a_lost_email(test_infra: TestInfra) {
