@@ -92,11 +92,13 @@ async fn the_evidence_has_no_formula_and_says_if_a_removal_stands() {
         is_outdated: true,
         ..item("=1+1")
     };
-    double.review_items_are(vec![undone]);
+    let unassigned = AccessReviewItem { is_not_renewable: true, ..undone.clone() };
+    double.review_items_are(vec![undone, unassigned]);
     let file = browse_signed_in(&double.gateway, &format!("{PATH}/evidence.csv")).await;
     file.says(",Decision,Still stands,");
     file.says(",'=1+1,");
     file.says(",Removed,No,Name not available,");
+    file.says(",Removed,No (not reviewable),");
     assert!(file.headers["content-disposition"].to_str().unwrap().contains("-draft.csv"));
     let whole = browse_signed_in(&double.gateway, &format!("{PATH}/evidence")).await;
     whole.says("is not closed yet");

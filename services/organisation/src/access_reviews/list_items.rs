@@ -5,11 +5,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
-use super::{
-    find_readable,
-    present::{Present, etag},
-    reviewers, view,
-};
+use super::{find_readable, present, reviewers, view};
 use crate::{
     Organisations,
     call::Call,
@@ -48,7 +44,7 @@ pub(crate) async fn list_items(
     let db::Page { rows, next_page_token } = page;
     let now = service.clock.now();
     let is_open = review.state == State::Open;
-    let present = Present::read(database, &review, &rows, now).await?;
+    let present = present::Present::read(database, &review, &rows, now).await?;
     let top = review.organisation_id;
     let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id).chain([top]));
     let rights = reviewers::rights_at_each(database, call, &places, now).await?;
@@ -74,12 +70,11 @@ pub(crate) async fn list_items(
         let is_visible = rights.require(Permission::MembersRead).is_ok();
         let person = |id: Uuid| people.get(&id).filter(|_| is_visible || is_known(id));
         let decider = row.decider_id.and_then(person);
-        let mut shown = AccessReviewItem {
-            decider_id: row.decider_id.map(|id| id.to_string()).unwrap_or_default(),
-            decider_display_name: decider.map(view::name_of).unwrap_or_default(),
-            is_pending: is_open && (row.decision == Decision::Undecided || row.is_outdated),
-            ..row.to_proto()
-        };
+        let mut shown = row.to_proto();
+        shown.decider_id = row.decider_id.map(|id| id.to_string()).unwrap_or_default();
+        shown.decider_display_name = decider.map(view::name_of).unwrap_or_default();
+        let is_undecided = row.decision == Decision::Undecided || row.is_outdated;
+        shown.is_pending = is_open && is_undecided && !shown.is_not_renewable;
         let mut membership = row.recorded()?;
         let is_settled = !is_open || (row.decision == Decision::Suspend && !row.is_outdated);
         if let Some(held) = present.held(&row).filter(|_| is_visible && !is_settled) {
@@ -104,7 +99,7 @@ pub(crate) async fn list_items(
                 membership.display_name = view::name_of(person);
             }
         }
-        shown.etag = etag(&membership);
+        shown.etag = present::etag(&membership);
         items.push(AccessReviewItem { membership: Some(membership), ..shown });
     }
     Ok(ListAccessReviewItemsResponse { items, next_page_token })

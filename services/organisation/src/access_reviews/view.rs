@@ -78,13 +78,15 @@ pub(super) async fn count(
     key: Column,
 ) -> Result<HashMap<Uuid, AccessReviewCounts>, DbErr> {
     let columns = [key, Column::Decision, Column::IsOutdated];
-    let sizes = items.select_only().columns(columns).column_as(Column::Id.count(), "size");
-    let groups = columns.into_iter().fold(sizes, |rows, column| rows.group_by(column));
-    let groups: Vec<(Uuid, Decision, bool, i64)> = groups.into_tuple().all(connection).await?;
+    let sizes = [Column::Id.count(), Column::ReviewerOrganisationId.count()];
+    let sizes = items.select_only().columns(columns).exprs(sizes);
+    let rows = columns.into_iter().fold(sizes, |rows, column| rows.group_by(column));
+    let rows: Vec<(Uuid, Decision, bool, i64, i64)> = rows.into_tuple().all(connection).await?;
     let mut all = HashMap::<_, AccessReviewCounts>::new();
-    for (id, decision, is_outdated, size) in groups {
+    for (id, decision, is_outdated, size, assigned) in rows {
         let counts = all.entry(id).or_default();
-        let size = i32::try_from(size).unwrap_or_default();
+        let [size, assigned] = [size, assigned].map(|it| i32::try_from(it).unwrap_or_default());
+        let not_renewable = if is_outdated { size - assigned } else { 0 };
         let counter = match decision {
             _ if is_outdated => &mut counts.undecided,
             Decision::Undecided => &mut counts.undecided,
@@ -94,7 +96,8 @@ pub(super) async fn count(
             Decision::NotReviewable => &mut counts.not_reviewable,
             Decision::Gone => &mut counts.gone,
         };
-        *counter += size;
+        *counter += size - not_renewable;
+        counts.not_reviewable += not_renewable;
         counts.total += size;
     }
     Ok(all)

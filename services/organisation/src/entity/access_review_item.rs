@@ -65,6 +65,7 @@ impl Model {
             decision: decision.into(),
             decided_at: self.decided_at.map(api::timestamp),
             is_outdated: self.is_outdated,
+            is_not_renewable: self.is_outdated && self.reviewer_organisation_id.is_none(),
             is_inactive: matches!(self.priority[..], [0, _]),
             is_administrator: matches!(self.priority[..], [_, 0]),
             ..Default::default()

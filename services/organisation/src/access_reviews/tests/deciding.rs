@@ -11,6 +11,7 @@ testkit::on_both_databases!(
     closing_freezes_decisions_and_whether_each_removal_stood,
     rights_are_checked_at_each_decision,
     a_decision_holds_only_for_the_rights_that_were_shown,
+    an_outdated_decision_without_a_reviewer_is_not_reviewable,
     an_applications_review_withdraws_only_that_access,
     a_role_from_a_group_names_it_and_offers_suspension,
     a_review_leaves_a_root_its_last_owner,
@@ -98,6 +99,28 @@ async fn a_decision_holds_only_for_the_rights_that_were_shown(test_infra: TestIn
     let again = item_of(&owner, &id, &ada).await;
     assert!(again.is_pending && again.is_outdated);
     assert_eq!(member(&again).roles, ["approver", "user"]);
+}
+
+async fn an_outdated_decision_without_a_reviewer_is_not_reviewable(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, .. } = Scene::set(test_infra).await;
+    let operator = fixture.operator();
+    let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
+    assert_eq!(decide(&operator, &id, &[&item_of(&owner, &id, &owner).await], Keep).await, "OK");
+    let counts = async || {
+        let counts = get(&owner, &id, "").await.unwrap().counts.unwrap();
+        [counts.undecided, counts.not_reviewable, counts.kept]
+    };
+    fixture.grant(&owner, root.parse().unwrap(), &["approver"]).await;
+    assert_eq!(counts().await, [4, 0, 0]);
+    assert!(!item_of(&owner, &id, &owner).await.is_not_renewable);
+
+    remove(&owner, &root, &operator).await;
+    assert_eq!(counts().await, [2, 1, 0]);
+    let item = item_of(&owner, &id, &owner).await;
+    assert!(item.is_not_renewable && !item.is_pending);
+    assert_eq!((item.decision(), item.decider_id), (Keep, operator.id.to_string()));
+    close(&owner, &id).await.unwrap();
+    assert_eq!(counts().await, [2, 1, 0]);
 }
 
 async fn an_applications_review_withdraws_only_that_access(test_infra: TestInfra) {

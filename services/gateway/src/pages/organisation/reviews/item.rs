@@ -80,6 +80,7 @@ impl Row {
     pub fn stands(&self) -> String {
         match self.item.is_outdated {
             _ if self.item.decided_at.is_none() => String::new(),
+            _ if self.item.is_not_renewable => translate("review-stands.not-renewable"),
             true => translate("review-stands.no"),
             false => translate("review-stands.yes"),
         }
