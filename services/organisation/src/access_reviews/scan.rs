@@ -27,7 +27,7 @@ use crate::{
 const INTERVAL: Duration = Duration::hours(1);
 pub(super) const BATCH_ITEMS: usize = 500;
 const BATCH_ORGANISATIONS: usize = 20;
-const FEED_ENTRIES: i64 = 10_000;
+pub(super) const FEED_ENTRIES: i64 = 10_000;
 const INACTIVE_DAYS: i32 = 90;
 
 /// Stores a draft as a new review, and fills its first batch. `None` if its application cannot be used there.
@@ -83,12 +83,12 @@ pub(super) async fn catch_up(service: &Organisations, reviews: Vec<Model>) {
     }
 }
 
-async fn try_catch_up(service: &Organisations, mut reviews: Vec<Model>) -> Result<(), DbErr> {
-    reviews.retain(|it| it.state == State::Open);
+async fn try_catch_up(service: &Organisations, reviews: Vec<Model>) -> Result<(), DbErr> {
+    let mut open = reviews.into_iter().filter(|it| it.state == State::Open);
     let mut size = 0;
-    for mut seen in reviews {
+    while let Some(mut seen) = open.next().filter(|_| size < BATCH_ITEMS) {
         let changed = read_feed(service.database.read(), &mut seen).await?.len();
-        if changed > 0 && size < BATCH_ITEMS {
+        if changed > 0 {
             let change = service.begin_as_usher(AuditAction::AccessReviewsUpdate).await?;
             let locked = lock(&change, seen.id).await?.filter(|it| it.state == State::Open);
             let Some(mut review) = locked else { continue };

@@ -9,7 +9,7 @@ use super::{
     Scene, close, create, decide, finish_scans, get, item_of, items, member, new, remove, restore,
 };
 use crate::{
-    access_reviews::schedule,
+    access_reviews::{scan, schedule},
     entity::{feed_entry, membership, person},
     organisations::tests as organisations,
     testing::{Account, reason},
@@ -20,6 +20,7 @@ testkit::on_both_databases!(
     a_row_does_not_move_down_to_a_new_administrator,
     the_first_read_after_a_change_has_its_counts,
     a_change_that_was_pruned_from_the_feed_is_counted,
+    a_review_far_behind_the_feed_compares_all_rows,
     many_changes_hold_up_neither_a_reader_nor_closing,
     the_overview_shows_rows_that_have_just_passed_to_it,
     the_progress_costs_no_statement_for_each_organisation,
@@ -119,6 +120,26 @@ async fn a_change_that_was_pruned_from_the_feed_is_counted(test_infra: TestInfra
     assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 1);
 }
 
+async fn a_review_far_behind_the_feed_compares_all_rows(test_infra: TestInfra) {
+    use feed_entry::{Column, Entity};
+    let Scene { mut fixture, owner, root, school, ada, .. } = Scene::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let owner = fixture.renew(&owner);
+    fixture.seal_feed().await;
+    let id = create(&owner, new(&fixture, &school)).await.unwrap().id;
+    remove(&owner, &school, &ada).await;
+    fixture.organisation(&owner, "Oakwood", &root).await;
+    fixture.seal_feed().await;
+    // Without her entries, only a comparison of all rows notices that she has left.
+    let database = fixture.service.database.write();
+    Entity::delete_many().filter(Column::SubjectId.eq(ada.id)).exec(database).await.unwrap();
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 0);
+    let mut far = feed_entry::last(database, i64::MAX).await.unwrap().unwrap();
+    far.sequence += scan::FEED_ENTRIES + 1;
+    db::insert_all(database, vec![feed_entry::ActiveModel::from(far)]).await.unwrap();
+    assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 1);
+}
+
 async fn many_changes_hold_up_neither_a_reader_nor_closing(test_infra: TestInfra) {
     let Scene { mut fixture, owner, root, .. } = Scene::set(test_infra).await;
     fixture.serve_only_rpcs().await;
@@ -130,11 +151,15 @@ async fn many_changes_hold_up_neither_a_reader_nor_closing(test_infra: TestInfra
     }
     fixture.seal_feed().await;
     let id = create(&owner, new(&fixture, &root)).await.unwrap().id;
+    fixture.pass(Duration::seconds(1));
+    create(&owner, new(&fixture, &root)).await.unwrap();
     finish_scans(&fixture).await;
-    // These changes are never sealed, so each step finds them anew.
+    let waiting = pending(&owner, &root).await[0];
+    // No timer gives these changes a place in the feed, so every step sees them again.
     for (leaver, school) in &leavers {
         remove(&owner, school, leaver).await;
     }
+    assert_eq!(pending(&owner, &root).await, [waiting - 20, waiting], "one batch for all reviews");
     assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 20);
     finish_scans(&fixture).await;
     assert_eq!(get(&owner, &id, "").await.unwrap().counts.unwrap().gone, 21);
