@@ -27,14 +27,10 @@ pub(crate) async fn create(
     let change = service.begin(call).await?;
     require_to_manage(&service.rights(call, &change, place).await?)?;
     let mut fields = Fields::default();
-    let application_id = fields.read_optional("application_id", &request.application_id, parse_id);
+    let application = fields.read_optional("application_id", &request.application_id, parse_id);
     let due_at = read_due_date(&mut fields, request.due_at, change.now);
     let months = read_repetition(&mut fields, request.repeat_months);
-    let (Some(application_id), Some(due_at), Some(repeat_months)) =
-        (application_id, due_at, months)
-    else {
-        return Err(Error::Invalid(fields));
-    };
+    let ((application_id, due_at), months) = application.zip(due_at).zip(months).ok_or(fields)?;
     // Release 0.3.0 knows neither the RPCs nor the emails of a review.
     if db::migration::sees_process_without_log(&change).await? {
         return Err(Error::UpgradeInProgress);
@@ -45,7 +41,7 @@ pub(crate) async fn create(
         application_id,
         starter_id: call.subject,
         due_at,
-        repeat_months,
+        repeat_months: months,
         ..Default::default()
     };
     organisation::lock_organisation(&change, place).await?;

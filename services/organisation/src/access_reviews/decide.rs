@@ -7,11 +7,7 @@ use api::organisation::v1::{
 use kernel::{AuditAction, Fields, Malformed, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{
-    hide, lock,
-    present::{Present, etag},
-    require_open, reviewers, save_item,
-};
+use super::{hide, lock, present, require_open, reviewers, save_item};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -75,7 +71,7 @@ pub(crate) async fn decide(
     for row in &rows {
         membership::lock_membership(&change, row.subject_id, row.organisation_id).await?;
     }
-    let present = Present::read(&change, &review, &rows, now).await?;
+    let present = present::Present::read(&change, &review, &rows, now).await?;
 
     let mut errors = Vec::new();
     for row in rows {
@@ -135,14 +131,14 @@ async fn execute(
     change: &Change<'_>,
     review: &Model,
     rights: &Rights,
-    present: &Present,
+    present: &present::Present,
     mut row: item::Model,
     choice: Choice,
 ) -> Result<(), Error> {
     let (subject, place) = row.member();
     let held = present.held(&row).ok_or(Error::MembershipNotFound)?;
     reviewers::require(review, call.subject, rights, held)?;
-    if choice.etag != etag(&held.membership) {
+    if choice.etag != present::etag(&held.membership) {
         return Err(Error::EtagMismatch);
     }
     match (choice.decision, review.application_id) {

@@ -1,10 +1,7 @@
 use api::organisation::v1::{RemindAccessReviewRequest, RemindAccessReviewResponse};
 use kernel::{Fields, parse_id};
 
-use super::{
-    lock_to_manage, record, require_open, save,
-    schedule::{MIN_REMINDER_INTERVAL, start_reminders},
-};
+use super::{lock_to_manage, record, require_open, save, schedule};
 use crate::{Organisations, call::Call, error::Error};
 
 /// Schedules reminder emails to the reviewers who have undecided items. Needs the same rights as starting the review.
@@ -13,18 +10,17 @@ pub(crate) async fn remind(
     call: &Call,
     request: RemindAccessReviewRequest,
 ) -> Result<RemindAccessReviewResponse, Error> {
-    let RemindAccessReviewRequest { id, request_id: _ } = request;
-    let id = Fields::only("id", parse_id(&id))?;
+    let id = Fields::only("id", parse_id(&request.id))?;
 
     let change = service.begin(call).await?;
     let mut review = lock_to_manage(call, &change, id).await?;
     require_open(&review)?;
-    let allowed_at = review.reminded_at.map_or(change.now, |at| at + MIN_REMINDER_INTERVAL);
-    if change.now < allowed_at {
+    let allowed_at = review.reminded_at.map(|at| at + schedule::MIN_REMINDER_INTERVAL);
+    if let Some(allowed_at) = allowed_at.filter(|at| change.now < *at) {
         let retry_after = (allowed_at - change.now).to_std().unwrap_or_default();
         return Err(Error::TooManyReminders { retry_after });
     }
-    start_reminders(&mut review, change.now);
+    schedule::start_reminders(&mut review, change.now);
     save(&change, &review).await?;
     change.record(record(&review)).await?;
     change.commit(RemindAccessReviewResponse {}).await
