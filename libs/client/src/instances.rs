@@ -26,6 +26,8 @@ use crate::tls::{self, FromFiles, TlsFiles};
 const DNS_TTL: Duration = Duration::from_secs(20);
 /// The shortest time between two lookups.
 const LOOKUP_INTERVAL: Duration = Duration::from_secs(1);
+/// Internal: time for a DNS lookup. A resolver may wait five seconds for each server and search domain.
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long an unreachable instance is tried last.
 const BACKOFF: Duration = Duration::from_secs(5);
 /// Internal: time to connect to an instance of another service, before the next one is tried.
@@ -163,7 +165,8 @@ impl Instances {
         if looked_up.is_some_and(|at| at + LOOKUP_INTERVAL > Instant::now()) {
             return;
         }
-        let found = (self.lookup)().await;
+        let found = tokio::time::timeout(LOOKUP_TIMEOUT, (self.lookup)()).await;
+        let found = found.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()));
         *looked_up = Some(Instant::now());
         let endpoint = self.endpoint.get();
         let mut addresses = found.unwrap_or_else(|error| {
@@ -263,6 +266,27 @@ mod tests {
         // Several calls fail at the same time.
         for found in join_all([instances.others(), instances.others()]).await {
             assert_eq!(found.iter().map(|it| it.address.port()).collect::<Vec<_>>(), [2]);
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_lookup_that_hangs_ends_and_keeps_the_last_addresses() {
+        let lookups = AtomicUsize::new(1);
+        let lookup: Lookup = Box::new(move || {
+            let number = lookups.fetch_add(1, Ordering::Relaxed) as u16;
+            Box::pin(async move {
+                if number == 2 {
+                    std::future::pending::<()>().await;
+                }
+                Ok(vec![address(number)])
+            })
+        });
+        let endpoint = tls::peer("http://usher", &TlsFiles::default()).unwrap();
+        let instances = Instances::with(endpoint, lookup);
+        for port in [1, 1, 3] {
+            let found = tokio::time::timeout(LOOKUP_TIMEOUT * 2, instances.others()).await.unwrap();
+            assert_eq!(found[0].address, address(port));
+            tokio::time::advance(LOOKUP_INTERVAL).await;
         }
     }
 
