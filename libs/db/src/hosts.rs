@@ -29,6 +29,13 @@ const PREPARED_STATEMENTS: usize = 250;
 /// takes longer than Usher's statements run. These are no startup options, because PgBouncer refuses unknown ones.
 const PLANNER_SETTINGS: &str = "SET random_page_cost = 1.1; SET jit = off";
 
+static UNVERIFIED: Once = Once::new();
+
+/// Returns true if this process has skipped the verification of PostgreSQL, because its certificate is a CA.
+pub fn has_skipped_verification() -> bool {
+    UNVERIFIED.is_completed()
+}
+
 /// The hosts in `database_url`.
 pub(crate) struct Hosts {
     url: PostgresUrl,
@@ -103,8 +110,7 @@ impl Hosts {
                     return Err(error);
                 }
                 // Releases up to 0.3.0 verified nothing in this mode, so this set-up must keep working.
-                static WARNING: Once = Once::new();
-                WARNING.call_once(|| {
+                UNVERIFIED.call_once(|| {
                     tracing::warn!(
                         "PostgreSQL's certificate is itself a CA, so connections are encrypted but not verified: \
                          issue it again as in docs/setup/postgresql.md"

@@ -28,7 +28,8 @@ const SSL_REQUEST: [u8; 8] = [0, 0, 0, 8, 4, 210, 22, 47];
 impl PostgresUrl {
     /// Returns true if the mode is `require`, and the server proves that it has the key of a root certificate.
     ///
-    /// Without that proof, anybody could turn verification off by presenting a CA's certificate.
+    /// The proof keeps verification on for all other servers. It does not protect this one: an attacker can forward
+    /// the probe, and intercept the next connection.
     pub(crate) async fn accepts_self_signed(&self, options: &PgConnectOptions) -> io::Result<bool> {
         let is_require = matches!(options.get_ssl_mode(), PgSslMode::Require);
         let pem = match self.get_or_variable("sslrootcert").filter(|_| is_require) {

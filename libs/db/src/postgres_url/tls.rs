@@ -1,8 +1,8 @@
 //! libpq's rules for TLS that sqlx lacks.
 //!
 //! `sslrootcert=system` adds the system's CAs, and refuses a mode below `verify-full`. With a CA file, `require` acts
-//! as `verify-ca`; without one, it checks nothing. `allow` and Unix sockets do not encrypt. `~/.postgresql` is not
-//! read.
+//! as `verify-ca`, except as in `self_signed`; without one, it checks nothing. `allow` and Unix sockets do not
+//! encrypt. `~/.postgresql` is not read.
 //! `PGSSLMODE` and `PGSSLROOTCERT` give the defaults.
 
 use std::{env, path::Path, sync::LazyLock};

@@ -139,6 +139,7 @@ async fn a_ca_as_server_certificate_needs_require_and_the_key_of_a_root() {
         let error = log_in(&format!("postgres://u:p@{address}/d?{query}")).await.unwrap_err();
         assert!(error.to_string().contains(expected), "{certificate}, {query}: {error}");
     }
+    assert!(db::has_skipped_verification());
 }
 
 /// Starts a server that has only the self-signed certificate's key, and answers each login with an error message.
