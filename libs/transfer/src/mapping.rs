@@ -316,4 +316,15 @@ mod tests {
             assert!(error.contains(expected) && !error.contains("SECRET"), "{error}");
         }
     }
+
+    /// Sorting for each rule would take 90 billion comparisons.
+    #[test]
+    fn roles_are_not_sorted_again_for_each_rule() {
+        let all = Vec::from_iter((0..300_000).map(|it| format!("{it:06}")));
+        let mut roles = all[1..].to_vec();
+        for of_rule in all.chunks(1) {
+            merge(&mut roles, of_rule);
+        }
+        assert!(roles == all);
+    }
 }

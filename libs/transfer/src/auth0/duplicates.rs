@@ -103,3 +103,22 @@ impl Duplicates {
         Ok(())
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Format, testing::Folder};
+
+    #[test]
+    fn a_repeated_profile_is_not_compared_with_each_repetition() {
+        let profiles = "{\"user_id\":\"1\",\"email\":\"a@x.org\"}\n".repeat(100);
+        let blocked = r#"{"user_id":"2","email":"a@x.org","blocked":true}"#;
+        let folder = Folder::new();
+        folder.write("users", format!("{profiles}{blocked}"));
+        let path = folder.input(Format::Auth0, "users").path;
+        let found = Duplicates::find(&mut Lines::open_seekable(&path).unwrap(), &mut None).unwrap();
+        assert_eq!(found.0.values().flatten().count(), 2);
+        let rows = folder.read(Format::Auth0, "users").unwrap();
+        assert!(rows[0].record.as_ref().unwrap_err().contains("which is blocked"));
+    }
+}

@@ -154,3 +154,22 @@ fn a_pipe_and_hashes_in_utf_16_lose_no_password() {
     assert!(rows[0].record.is_err());
     assert_eq!(person(&rows[1]).password_hash.0, "A");
 }
+
+#[test]
+fn hashes_with_one_identifier_are_not_all_read_for_each_profile() {
+    let line = |it| format!(r#"{{"alt_id":"1","email":"{it}@X","passwordHash":"{it}"}}"#);
+    let folder = Folder::new();
+    folder.write("hashes", Vec::from_iter((0..100).map(line)).join("\n"));
+    let path = folder.input(Format::Auth0, "hashes").path;
+    let Ok(mut hashes) = Hashes::index(&path, &mut |_| Ok(())) else { panic!("no index") };
+    hashes.lines.rewind().unwrap();
+    for number in (0..100).rev() {
+        let profile = json!({"user_id": "auth0|1", "email": format!("{number}@x")});
+        let profile: Profile = serde_json::from_value(profile).unwrap();
+        let login = hashes.take(&profile).unwrap().unwrap();
+        assert_eq!(login.password_hash, Some(number.to_string()));
+    }
+    // The line number counts every read since the rewind. Each collision of two `email_key`s adds one.
+    let reads = hashes.lines.read().unwrap().unwrap().number;
+    assert!((100..200).contains(&reads), "{reads}");
+}

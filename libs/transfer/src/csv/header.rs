@@ -221,3 +221,20 @@ fn needs_decision(name: &str) -> bool {
             || STATUS_WORDS.split(' ').any(|word| words.iter().any(|it| it == word))
             || STATUS_PARTS.split(' ').any(|part| key.contains(part)))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A linear search for each column would take over 100 billion comparisons.
+    #[test]
+    fn the_used_columns_are_not_all_searched_for_each_column() {
+        let mut names = vec!["role".to_owned(); 500_000];
+        let columns = BTreeMap::from([("roles", Vec::from_iter(0..names.len()))]);
+        names.push("hobby".to_owned());
+        let header = Header { names, columns };
+        let mut warnings = Vec::new();
+        header.check_unknown(&mut warnings).unwrap();
+        assert_eq!(warnings, ["unknown columns are ignored: hobby"]);
+    }
+}

@@ -241,6 +241,21 @@ impl Realm {
             }
         }
         let mut roles = role_names(&user.realm_roles, &user.client_roles)?;
+        roles.extend(self.inherit(paths, &mut rights));
+        while let Some(role) = roles.pop() {
+            if rights.names.insert(role.clone()) {
+                roles.extend(self.roles.get(&role).into_iter().flatten().cloned());
+                if !is_built_in(&role) {
+                    rights.needing_rules.push(vec![role]);
+                }
+            }
+        }
+        Ok(rights)
+    }
+
+    /// Adds these groups and their parents to `rights`. Returns their roles, once for each group.
+    fn inherit(&self, mut paths: Vec<&String>, rights: &mut Rights) -> Vec<Name> {
+        let mut roles = Vec::new();
         let mut listed = HashSet::new();
         paths.retain(|it| listed.insert(*it));
         let mut visited = HashSet::new();
@@ -256,15 +271,7 @@ impl Realm {
             }
             rights.add(names);
         }
-        while let Some(role) = roles.pop() {
-            if rights.names.insert(role.clone()) {
-                roles.extend(self.roles.get(&role).into_iter().flatten().cloned());
-                if !is_built_in(&role) {
-                    rights.needing_rules.push(vec![role]);
-                }
-            }
-        }
-        Ok(rights)
+        roles
     }
 
     fn memberships<'a>(&'a self, username: &'a str) -> impl Iterator<Item = &'a Member> {
@@ -298,5 +305,22 @@ fn is_built_in(role: &Name) -> bool {
         }
         Name::ClientRole(name) => name.starts_with("account/"),
         Name::Group(_) | Name::Organisation(_) => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_roles_of_a_group_are_not_copied_for_each_subgroup() {
+        let groups = r#"[{"name":"g","realmRoles":["r"],"subGroups":[{"name":"a"},{"name":"b"}]}]"#;
+        let mut realm = Realm::default();
+        realm.add_groups(serde_json::from_str(groups).unwrap(), "", None).unwrap();
+        let paths = ["/g/a", "/g/b", "/g/a"].map(str::to_owned);
+        let mut rights = Rights::default();
+        let roles = realm.inherit(paths.iter().collect(), &mut rights);
+        assert_eq!(roles, [Name::Role("r".to_owned())]);
+        assert_eq!(rights.needing_rules.len(), 2);
     }
 }
