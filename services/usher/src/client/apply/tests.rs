@@ -1,4 +1,4 @@
-use std::{path::Path, time::Instant};
+use std::path::Path;
 
 use proptest::prelude::*;
 use testkit::docs::assert_generated;
@@ -240,11 +240,26 @@ fn a_file_can_set_no_field_that_usher_sets() {
 
 #[test]
 fn a_long_unknown_key_is_not_compared_with_every_known_one() {
-    let known = Vec::from_iter((0..100).map(|it| format!("[organisations.k{it:060}]\n")));
-    let start = Instant::now();
-    let found = errors(&format!("{}parent = '{}'", known.concat(), "z".repeat(500_000)));
-    assert!(found[0].contains("is not known here: expected one of"));
-    assert!(start.elapsed().as_secs() < 20);
+    // Both keys are similar enough, but the second has over four times the bytes of the known one.
+    for (key, advice) in [("acme€€€€", "did you mean acme?"), ("acme€€€€€", "expected one of acme")]
+    {
+        let found = errors(&format!("[organisations.acme]\nparent = '{key}'"));
+        assert!(found[0].contains(advice), "{found:?}");
+    }
+}
+
+#[test]
+fn an_unknown_reference_does_not_search_the_whole_file() {
+    for (count, is_suggested) in [(1, true), (100, false)] {
+        let between = String::from_iter((0..count).map(|it| format!("[applications.a{it}]\n")));
+        let text = format!("[organisations.x]\nparent = 'acmee'\n{between}[applications.acme]");
+        let mut file = parse(&text).unwrap();
+        // Entries are sorted by kind. One that is out of place shows how far the search goes.
+        file.entries.last_mut().unwrap().kind = Kind::Organisation;
+        let mut problems = file.problems.clone();
+        check_file(&file, &mut problems);
+        assert_eq!(problems.describe(&file.path).contains("did you mean acme?"), is_suggested);
+    }
 }
 
 #[test]
