@@ -124,7 +124,7 @@ async fn store(
 }
 
 /// Fails the deliveries that wait for a message. If a worker has claimed a delivery, that worker records its
-/// outcome.
+/// outcome. If it has crashed, a replay sends the email, or else the recovery of lost deliveries does.
 async fn fail_deliveries(
     notification: &Notification,
     tx: &Transaction,

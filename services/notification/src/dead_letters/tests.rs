@@ -15,7 +15,8 @@ use testkit::{TestInfra, eventually};
 use tokio_util::sync::CancellationToken;
 
 use crate::{
-    domain::delivery::CLAIM_LIFETIME,
+    deliveries::recover::recover,
+    domain::delivery::{CLAIM_GRACE, CLAIM_LIFETIME},
     rights::PLATFORM,
     testing::{Caller, TestService, reason, record_of, violations},
 };
@@ -29,6 +30,7 @@ testkit::on_both_databases!(
     a_discarded_dead_letter_stays_discarded,
     an_unreadable_dead_letter_can_only_be_discarded,
     a_dead_letter_fails_the_delivery_that_waits_for_it,
+    the_dead_letter_of_a_crashed_worker_leads_to_one_email,
     a_bulk_resend_of_a_discarded_email_can_fail_again,
     an_invitation_mail_without_a_delivery_is_published_as_failed,
     a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries,
@@ -363,6 +365,34 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
         let replayed = ClaimDeliveryRequest { replayed: true, ..mail };
         let sent = fixture.attempt(&replayed, AttemptOutcome::Sent, "").await;
         assert_eq!((sent.state(), sent.id), (DeliveryState::Sent, id));
+    }
+}
+
+async fn the_dead_letter_of_a_crashed_worker_leads_to_one_email(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    for is_replayed_first in [true, false] {
+        let mail = fixture.new_mail();
+        let replayed = ClaimDeliveryRequest { replayed: true, ..mail.clone() };
+        let claimed = fixture.claim(&mail).await.delivery.unwrap();
+        dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &mail.event_id)).await;
+        fixture.pass(CLAIM_LIFETIME);
+        let sent = if is_replayed_first {
+            replay_all(&fixture).await;
+            fixture.attempt(&replayed, AttemptOutcome::Sent, "").await
+        } else {
+            fixture.pass(CLAIM_GRACE);
+            recover(&fixture.notification).await.unwrap();
+            assert_eq!(fixture.look_at(&claimed.id).await.delivery.unwrap().reason, "recovered");
+            fixture.attempt(&mail, AttemptOutcome::Sent, "").await
+        };
+        assert_eq!(sent.state(), DeliveryState::Sent);
+        assert_eq!(sent.message_id, claimed.message_id);
+
+        // Whichever comes second sends nothing.
+        fixture.pass(CLAIM_GRACE);
+        recover(&fixture.notification).await.unwrap();
+        replay_all(&fixture).await;
+        assert_eq!(fixture.claim(&replayed).await.claim_id, "");
     }
 }
 
