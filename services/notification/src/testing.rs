@@ -1,6 +1,7 @@
 //! The fixture for tests: the service as production starts it, with test doubles of the services that it calls.
 
 mod peers;
+mod suppressions;
 
 use std::{
     collections::BTreeMap,

@@ -43,21 +43,6 @@ async fn erase(fixture: &TestService, request: EraseDeliveriesRequest) -> bool {
     client.erase_deliveries(request).await.unwrap().into_inner().is_done
 }
 
-async fn suppress(fixture: &TestService, reason: suppression::Reason) {
-    let entry = suppression::Model {
-        email: ADA.to_owned(),
-        id: fixture.id(),
-        reason,
-        further_reason: None,
-        note: String::new(),
-        delivery_id: None,
-        created_at: fixture.notification.clock.now(),
-    };
-    let tx = fixture.notification.database.begin().await.unwrap();
-    suppression::insert_if_absent(&tx, entry).await.unwrap();
-    tx.commit().await.unwrap();
-}
-
 async fn send(fixture: &TestService, mail: ClaimDeliveryRequest) -> Delivery {
     fixture.attempt(&mail, AttemptOutcome::Sent, "").await
 }
@@ -201,7 +186,7 @@ async fn an_erasure_waits_for_the_upgrade_on_postgres() {
 
 async fn the_suppression_of_an_earlier_holder_is_not_hashed(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    suppress(&fixture, suppression::Reason::Manual).await;
+    fixture.suppress(ADA, suppression::Reason::Manual).await;
     fixture.pass(Duration::minutes(1));
     assert!(erase(&fixture, erasure_of_holder(&fixture)).await);
     assert!(suppression::find(fixture.notification.database.read(), ADA).await.unwrap().is_some());
@@ -211,8 +196,8 @@ async fn a_hashed_suppression_keeps_both_reasons(test_infra: TestInfra) {
     use suppression::Reason::{Bounced, Manual};
 
     let fixture = TestService::set(test_infra).await;
-    suppress(&fixture, Bounced).await;
-    suppress(&fixture, Manual).await;
+    fixture.suppress(ADA, Bounced).await;
+    fixture.suppress(ADA, Manual).await;
     assert!(erase(&fixture, erasure_of_holder(&fixture)).await);
     let hash = fixture.notification.suppression_key.hash(ADA);
     let entry = suppression::find(fixture.notification.database.read(), &hash).await.unwrap();

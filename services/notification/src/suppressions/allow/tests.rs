@@ -28,21 +28,6 @@ async fn bounce(fixture: &TestService) -> String {
     delivery.id
 }
 
-async fn suppress(fixture: &TestService, reason: Reason) {
-    let row = suppression::Model {
-        email: ADA.to_owned(),
-        id: fixture.id(),
-        reason,
-        further_reason: None,
-        note: String::new(),
-        delivery_id: None,
-        created_at: fixture.notification.clock.now(),
-    };
-    let tx = fixture.notification.database.begin().await.unwrap();
-    suppression::insert_if_absent(&tx, row).await.unwrap();
-    tx.commit().await.unwrap();
-}
-
 async fn stored(fixture: &TestService) -> Option<Reason> {
     suppression::find(fixture.notification.database.read(), ADA).await.unwrap().map(|it| it.reason)
 }
@@ -77,8 +62,8 @@ async fn a_repaired_mailbox_gets_mails_again_once_a_day(test_infra: TestInfra) {
 async fn a_bounce_hides_no_complaint_and_no_decision_of_an_operator(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let delivery = bounce(&fixture).await;
-    suppress(&fixture, Reason::Complained).await;
-    suppress(&fixture, Reason::Unsubscribed).await;
+    fixture.suppress(ADA, Reason::Complained).await;
+    fixture.suppress(ADA, Reason::Unsubscribed).await;
     assert_eq!(
         reason(allow(&fixture.account("deliveries.resend"), &delivery).await),
         "SUPPRESSION_KEPT"
@@ -88,15 +73,15 @@ async fn a_bounce_hides_no_complaint_and_no_decision_of_an_operator(test_infra: 
 
     let database = &fixture.notification.database;
     suppression::delete(database.write(), ADA).await.unwrap();
-    suppress(&fixture, Reason::Complained).await;
-    suppress(&fixture, Reason::Manual).await;
+    fixture.suppress(ADA, Reason::Complained).await;
+    fixture.suppress(ADA, Reason::Manual).await;
     let row = suppression::find(database.read(), ADA).await.unwrap().unwrap();
     assert!(super::remaining_reason(&row, true).is_err());
 }
 
 async fn a_person_who_wanted_no_reminders_gets_none_after_a_bounce(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    suppress(&fixture, Reason::Unsubscribed).await;
+    fixture.suppress(ADA, Reason::Unsubscribed).await;
     let delivery = bounce(&fixture).await;
     let sender = fixture.account("deliveries.resend");
     allow(&sender, &delivery).await.unwrap();
