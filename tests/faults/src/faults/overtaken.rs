@@ -28,7 +28,7 @@ pub async fn overtake_a_mailer(disabled_guard: &str) -> Outcome {
     proxy.set(Mode::Close);
     let sink = scene.platform.sink.as_ref().expect("a mail server");
     eventually("the second mailer has the event", async || {
-        let refused = second.stderr().contains("refused");
+        let refused = second.stderr().contains("ClaimDelivery: Aborted");
         (refused || sink.offered().len() == 2).then_some(())
     })
     .await;
