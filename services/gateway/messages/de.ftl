@@ -1193,6 +1193,7 @@ history-request-ended = Der Antrag von { $whom } endete, weil eine Mitgliedschaf
 history-request-granted = Der Antrag von { $whom } wurde geschlossen, weil die Rolle auf anderem Weg vergeben wurde.
 history-request-gone = Der Antrag von { $whom } endete, weil das Beantragte nicht mehr verfügbar ist.
 history-note-request = Beantragt: { $what }.
+history-note-full-sync = Ein vollständiger Abgleich hat diese frühere Änderung gefunden. Sie kann auch einen eigenen Eintrag haben.
 history-note-template = Vorlage: { $what }.
 history-setting = Geändert: { $what }.
     .display_name = Name

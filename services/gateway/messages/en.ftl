@@ -1193,6 +1193,7 @@ history-request-ended = The request of { $whom } ended, because a membership end
 history-request-granted = The request of { $whom } was closed, because the role was granted in another way.
 history-request-gone = The request of { $whom } ended, because what it asked for is no longer available.
 history-note-request = Requested: { $what }.
+history-note-full-sync = A full sync found this earlier change, which may also have its own record.
 history-note-template = Template: { $what }.
 history-setting = Changed: { $what }.
     .display_name = name

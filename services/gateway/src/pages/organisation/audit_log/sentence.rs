@@ -51,6 +51,9 @@ impl Names {
             parts.push(plain(" ".to_owned()));
             parts.extend(note);
         }
+        if detail(record, "reason") == "full_sync" {
+            parts.push(plain(format!(" {}", translate("history-note-full-sync"))));
+        }
         parts
     }
 }
@@ -114,6 +117,7 @@ mod tests {
     fn a_side_effect_is_told_with_its_cause() {
         for (record, expected) in [
             ("users.erase membership", "because the account was deleted"),
+            ("users.suspend user reason=full_sync field=status", "A full sync found this"),
             ("users.dispose membership", "because the account was deleted"),
             ("service_accounts.delete membership", "because the account was deleted"),
             ("invitations.accept membership roles=user", "an invitation and is now Member"),
