@@ -1,8 +1,13 @@
+use std::collections::BTreeMap;
+
 use kernel::{Duration, Time};
-use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
+use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::OnConflict};
 
 /// Time in which directly granted application access returns with a membership that a group brings back.
 const LAPSED_ACCESS_RETENTION: Duration = Duration::hours(24);
+
+/// Roles in applications, each with the time of its grant. An unknown time is the Unix epoch.
+pub(crate) type GrantTimes = BTreeMap<Uuid, Time>;
 
 /// What the ended membership of a provisioned person had besides the roles of groups.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -14,7 +19,9 @@ pub(crate) struct Model {
     pub organisation_id: Uuid,
     /// True if an administrator had suspended it. A directory cannot lift that by adding the person again.
     pub is_suspended: bool,
-    /// The identifiers of the directly granted roles in applications, separated by spaces.
+    /// The directly granted roles in applications, separated by spaces: each identifier, then the time of its grant.
+    ///
+    /// Release 0.3.0 skips the times, and writes none.
     pub application_roles: String,
     pub ended_at: DateTimeUtc,
 }
@@ -26,9 +33,9 @@ impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
     /// Returns the roles in applications that return with the membership at this time.
-    pub(crate) fn returning_roles(&self, now: Time) -> Vec<Uuid> {
-        let ids = self.application_roles.split_whitespace().filter_map(|id| id.parse().ok());
-        ids.filter(|_| self.ended_at > now - LAPSED_ACCESS_RETENTION).collect()
+    pub(crate) fn returning_roles(&self, now: Time) -> GrantTimes {
+        let is_recent = self.ended_at > now - LAPSED_ACCESS_RETENTION;
+        if is_recent { parse_roles(&self.application_roles) } else { GrantTimes::new() }
     }
 
     /// Stores the row in the place of an earlier one. One that has nothing to bring back is not stored.
@@ -45,10 +52,33 @@ impl Model {
     }
 }
 
-/// Forgets the application access of a leaver's earlier memberships.
-pub(crate) async fn forget_access(tx: &db::Connection, subject: Uuid) -> Result<(), DbErr> {
-    let forget = Entity::update_many().col_expr(Column::ApplicationRoles, Expr::value(""));
-    forget.filter(Column::SubjectId.eq(subject)).exec(tx).await.map(drop)
+/// Returns the value of [`Model::application_roles`].
+pub(crate) fn format_roles(roles: &GrantTimes) -> String {
+    Vec::from_iter(roles.iter().map(|(id, at)| format!("{id} {}", at.to_rfc3339()))).join(" ")
+}
+
+fn parse_roles(text: &str) -> GrantTimes {
+    let next_words = text.split_whitespace().skip(1).chain([""]);
+    let roles = text.split_whitespace().zip(next_words).filter_map(|(id, at)| {
+        Some((id.parse::<Uuid>().ok()?, at.parse::<Time>().unwrap_or(Time::UNIX_EPOCH)))
+    });
+    roles.collect()
+}
+
+/// Forgets the application access of a leaver's earlier memberships, except roles granted after `until`.
+pub(crate) async fn forget_access(
+    tx: &db::Connection,
+    subject: Uuid,
+    until: Option<Time>,
+) -> Result<(), DbErr> {
+    let own = Entity::find().filter(Column::SubjectId.eq(subject));
+    for mut row in own.lock_exclusive().all(tx).await? {
+        let mut roles = parse_roles(&row.application_roles);
+        roles.retain(|_, at| until.is_some_and(|until| *at > until));
+        row.application_roles = format_roles(&roles);
+        row.keep(tx).await?;
+    }
+    Ok(())
 }
 
 /// Deletes what can no longer return. A suspension stays as long as the account.
@@ -57,4 +87,23 @@ pub(crate) async fn prune(database: &db::Database, now: Time) -> Result<(), DbEr
         .filter(Column::IsSuspended.eq(false))
         .filter(Column::EndedAt.lte(now - LAPSED_ACCESS_RETENTION));
     db::prune(database, old).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Duration, GrantTimes, Time, Uuid, format_roles, parse_roles};
+
+    #[test]
+    fn lapsed_roles_are_compatible_with_release_0_3() {
+        let ids = [1, 2].map(Uuid::from_u128);
+        let undated = GrantTimes::from(ids.map(|id| (id, Time::UNIX_EPOCH)));
+        assert_eq!(parse_roles(&format!("{} {}", ids[0], ids[1])), undated);
+
+        let at = Time::UNIX_EPOCH + Duration::microseconds(1_234_567);
+        let dated = GrantTimes::from(ids.map(|id| (id, at)));
+        let text = format_roles(&dated);
+        assert_eq!(parse_roles(&text), dated);
+        let read_by_release = text.split_whitespace().filter_map(|id| id.parse::<Uuid>().ok());
+        assert_eq!(Vec::from_iter(read_by_release), ids);
+    }
 }

@@ -1,11 +1,14 @@
 //! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
+//! Also the times at which its application roles were granted.
 
 use kernel::{Time, Uuid, fold};
 use sea_orm::{ExprTrait as _, QuerySelect as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
-use super::{Difference, Effect};
+use super::{Difference, Effect, MemberKey};
 use crate::entity::{
-    feed_queue, last_name,
+    application_access, feed_queue,
+    lapsed_membership::GrantTimes,
+    last_name,
     membership::{self, Column, Entity, Model, State},
 };
 
@@ -99,6 +102,24 @@ pub(crate) async fn note_consent(tx: &db::Connection, member: &Model) -> Result<
         .col_expr(Column::LacksConsent, Expr::value(false))
         .filter(is_row(member));
     agreed.exec(tx).await.map(drop)
+}
+
+/// Gives application roles that have returned with a membership the times of their original grants.
+pub(crate) async fn restore_grant_times(
+    tx: &db::Connection,
+    (subject, organisation): MemberKey,
+    roles: GrantTimes,
+) -> Result<(), DbErr> {
+    use application_access::Column as Access;
+    for (role, granted_at) in roles {
+        let restore = application_access::Entity::update_many()
+            .col_expr(Access::GrantedAt, Expr::value(granted_at))
+            .filter(Access::SubjectId.eq(subject))
+            .filter(Access::OrganisationId.eq(organisation))
+            .filter(Access::RoleId.eq(role));
+        restore.exec(tx).await?;
+    }
+    Ok(())
 }
 
 /// Builds an update that increases the version. It applies only if the membership is still as it was read.

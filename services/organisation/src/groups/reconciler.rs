@@ -262,7 +262,7 @@ impl Person {
         let is_leaver = self.is_deactivation || !self.copy.is_active_at(directory);
         let deactivated_at = self.deactivated_at.filter(|_| self.copy.is_active_at(directory));
         if is_leaver {
-            lapsed_membership::forget_access(change, subject).await?;
+            lapsed_membership::forget_access(change, subject, deactivated_at).await?;
         }
         for (organisation, holding) in due {
             let is_archived = archived.contains(&organisation);

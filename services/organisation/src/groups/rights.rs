@@ -9,9 +9,13 @@ use crate::{
     change::Change,
     consequences::{self, Cause, endings},
     domain::role::BuiltIn,
-    entity::{application, application_access, lapsed_membership, role},
+    entity::{
+        application, application_access,
+        lapsed_membership::{self, GrantTimes},
+        role,
+    },
     error::Error,
-    grants::{Grant, Grantor, Holding, Member},
+    grants::{Grant, Grantor, Holding, Member, bookkeeping},
 };
 
 /// A provisioned person at one organisation.
@@ -71,9 +75,11 @@ impl Place {
         if due.roles.is_empty() || self.is_archived {
             return Ok(());
         }
-        let holding = self.take_lapsed(change).await?.following(due);
+        let (lapsed, times) = self.take_lapsed(change).await?;
         let new = change.new_member(self.subject, self.organisation);
-        self.write(change, &Grantor::of_operator().admit(new, holding)?).await
+        self.write(change, &Grantor::of_operator().admit(new, lapsed.following(due))?).await?;
+        let key = (self.subject, self.organisation);
+        Ok(bookkeeping::restore_grant_times(change.connection(), key, times).await?)
     }
 
     async fn write(&self, change: &mut Change<'_>, grant: &Grant) -> Result<(), Error> {
@@ -86,14 +92,15 @@ impl Place {
     }
 
     /// Returns what an earlier membership had besides the roles of groups, and forgets it.
-    async fn take_lapsed(&self, change: &Change<'_>) -> Result<Holding, DbErr> {
+    async fn take_lapsed(&self, change: &Change<'_>) -> Result<(Holding, GrantTimes), DbErr> {
         let key = (self.subject, self.organisation);
         let found = lapsed_membership::Entity::find_by_id(key).one(change.connection()).await?;
-        let Some(lapsed) = found else { return Ok(Holding::default()) };
+        let Some(lapsed) = found else { return Ok(Default::default()) };
         lapsed_membership::Entity::delete_by_id(key).exec(change.connection()).await?;
 
         let mut holding = Holding { is_suspended: lapsed.is_suspended, ..Holding::default() };
-        let roles = role::Column::Id.is_in(lapsed.returning_roles(change.now));
+        let times = lapsed.returning_roles(change.now);
+        let roles = role::Column::Id.is_in(times.keys().copied());
         let roles = role::Entity::find().filter(roles).all(change.connection()).await?;
         for id in BTreeSet::from_iter(roles.iter().map(|it| it.owner_id)) {
             if let Some(found) = application::find_at_or_above(change, id, key.1).await? {
@@ -101,47 +108,53 @@ impl Place {
                 holding = holding.with_access(&found, own.map(role::Model::role).collect());
             }
         }
-        Ok(holding)
+        Ok((holding, times))
     }
 
     /// Ends the membership, and keeps what returns with it.
     async fn end(&self, change: &mut Change<'_>, member: &Member) -> Result<(), DbErr> {
         let Self { subject, organisation, .. } = *self;
         let holding = member.holding();
-        let mut direct = &holding.role_ids() - &holding.from_groups;
-        if self.is_leaver {
-            direct = &direct & &self.granted_since_deactivation(change, member).await?;
-        }
+        let returning = self.returning_roles(change, member).await?;
         change.act_as(self.directory, AuditAction::MembersRemove);
         endings::end(change, member.row(), Cause::GroupsLeft(&holding.roles)).await?;
-        // Access that had an end must not return without one.
-        let may_return = holding.validity.expires_at.is_none();
-        let direct = Vec::from_iter(direct.iter().filter(|_| may_return).map(Uuid::to_string));
         let lapsed = lapsed_membership::Model {
             subject_id: subject,
             organisation_id: organisation,
             is_suspended: holding.is_suspended,
-            application_roles: direct.join(" "),
+            application_roles: lapsed_membership::format_roles(&returning),
             ended_at: change.now,
         };
         lapsed.keep(change).await
     }
 
-    /// Returns the application roles that were granted after a deactivation that was found late.
-    async fn granted_since_deactivation(
+    /// Returns the direct application roles that may return. A leaver keeps only those granted after the deactivation.
+    async fn returning_roles(
         &self,
         change: &Change<'_>,
         member: &Member,
-    ) -> Result<BTreeSet<Uuid>, DbErr> {
+    ) -> Result<GrantTimes, DbErr> {
         use application_access::{Column, Entity};
-        let Some(deactivated_at) = self.deactivated_at else { return Ok(BTreeSet::new()) };
-        // Older access that has returned with the membership is dated like the membership.
-        let since = Ord::max(deactivated_at, member.row().created_at);
+        let holding = member.holding();
+        // Access that had an end must not return without one.
+        if holding.validity.expires_at.is_some()
+            || holding.role_ids().is_subset(&holding.from_groups)
+        {
+            return Ok(GrantTimes::new());
+        }
         let rows = Entity::find()
             .filter(Column::SubjectId.eq(self.subject))
             .filter(Column::OrganisationId.eq(self.organisation));
         let rows = rows.all(change.connection()).await?;
-        let later = rows.iter().filter(|it| it.granted_at.unwrap_or(it.created_at) > since);
-        Ok(later.map(|it| it.role_id).collect())
+        let mut roles = GrantTimes::new();
+        for row in rows.iter().filter(|it| !it.is_from_group) {
+            // Release 0.3.0 stores no grant time. Access that began with the membership may come from an earlier one.
+            let began_at = Some(row.created_at).filter(|it| *it > member.row().created_at);
+            let granted_at = row.granted_at.or(began_at).unwrap_or(Time::UNIX_EPOCH);
+            if !self.is_leaver || self.deactivated_at.is_some_and(|it| granted_at > it) {
+                roles.insert(row.role_id, granted_at);
+            }
+        }
+        Ok(roles)
     }
 }

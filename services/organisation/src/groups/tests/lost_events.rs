@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     a_late_deactivation_takes_nothing_that_was_granted_since,
     a_late_deactivation_revokes_only_earlier_invitations,
     a_late_deactivation_ends_only_earlier_application_access,
+    later_access_outlasts_a_lapse_and_a_late_deactivation,
     a_full_sync_finds_joiners_leavers_and_released_people,
     a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role,
     a_directory_follows_a_restored_identity_service,
@@ -200,5 +201,30 @@ async fn a_late_deactivation_withdraws_only_earlier_requests(test_infra: TestInf
     for (id, state) in [(earlier, Withdrawn), (later, Pending)] {
         let found = access_request::Entity::find_by_id(id.parse::<kernel::Uuid>().unwrap());
         assert_eq!(found.one(fixture.service.database.read()).await.unwrap().unwrap().state, state);
+    }
+}
+
+async fn later_access_outlasts_a_lapse_and_a_late_deactivation(test_infra: TestInfra) {
+    let (trust, _) = teachers(test_infra).await;
+    let application = trust.application().await;
+    let eve = trust.person("eve").await;
+    trust.map("Cooks", &["user"]).await;
+    let cooks = trust.group("Cooks", &[&eve]).await;
+    for has_returned in [false, true] {
+        assert_eq!(trust.grant_access(&application, &eve, &["user"]).await, "OK");
+        set_active_silently(&trust, &eve, false);
+        set_active_silently(&trust, &eve, true);
+        assert_eq!(trust.grant_access(&application, &eve, &["chief", "user"]).await, "OK");
+        trust.leave(&cooks, &eve).await;
+        assert_eq!(trust.held(&eve).await, "none");
+        if has_returned {
+            trust.join(&cooks, &eve).await;
+            assert_eq!(trust.held(&eve).await, "user* app:chief app:user");
+        }
+        trust.fixture.report_account(&eve, trust.directory, UserChange::Suspended).await;
+        if !has_returned {
+            trust.join(&cooks, &eve).await;
+        }
+        assert_eq!(trust.held(&eve).await, "user* app:chief", "has returned: {has_returned}");
     }
 }
