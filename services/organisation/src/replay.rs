@@ -44,6 +44,7 @@ pub struct Replay {
     pub export: Export,
     service: Organisations,
     is_dry_run: bool,
+    revoked: dry_run::Revoked,
 }
 
 impl Replay {
@@ -55,7 +56,7 @@ impl Replay {
     ) -> anyhow::Result<Self> {
         let service = Organisations::new(infra, infra.tables(&TABLES).await?)?;
         let export = Export::read(service.database.read(), records).await?;
-        Ok(Self { export, service, is_dry_run })
+        Ok(Self { export, service, is_dry_run, revoked: Default::default() })
     }
 
     /// Returns the changes that stood at the end of the export, and that nobody has reversed since.
@@ -93,6 +94,7 @@ impl Replay {
                 }
                 let request = RemoveAllMembershipsRequest { user_id: id.to_string() };
                 self.run(MembersRemove, memberships::remove_all::remove_all, request).await?;
+                self.note_erasure(id).await?;
             }
             Loss::ImportDeletion(id) if self.has::<invitation_import::Entity>(id).await? => {
                 let request =

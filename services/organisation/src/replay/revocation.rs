@@ -23,7 +23,8 @@ impl Replay {
             .filter(invitation::Column::InviteeId.eq(user))
             .filter(invitation::Column::Id.lte(self.export.plan.last_id))
             .filter(invitation::Column::State.is_in(OPEN));
-        let open = open.all(self.service.database.read()).await.map_err(Error::from)?;
+        let mut open = open.all(self.service.database.read()).await.map_err(Error::from)?;
+        open.retain(|it| self.is_open(it));
         for offer in &open {
             self.revoke(offer.id).await?;
         }
@@ -48,7 +49,7 @@ impl Replay {
                 found.invitee_id, found.organisation_id
             )));
         }
-        let is_open = OPEN.contains(&found.state);
+        let is_open = self.is_open(&found);
         if is_open {
             self.revoke(id).await?;
         }
@@ -70,10 +71,15 @@ impl Replay {
 
     pub(super) async fn has_open_invitation(&self, id: Uuid) -> Result<bool, DbErr> {
         let found = invitation::Entity::find_by_id(id).one(self.service.database.read()).await?;
-        Ok(found.is_some_and(|it| OPEN.contains(&it.state)))
+        Ok(found.is_some_and(|it| self.is_open(&it)))
+    }
+
+    fn is_open(&self, offer: &invitation::Model) -> bool {
+        OPEN.contains(&offer.state) && !self.would_have_revoked(offer.id)
     }
 
     async fn revoke(&self, id: Uuid) -> Result<(), Error> {
+        self.note_revocation(id);
         let request = RevokeInvitationRequest { id: id.to_string(), ..Default::default() };
         self.run(AuditAction::InvitationsRevoke, invitations::revoke::revoke, request).await
     }

@@ -92,8 +92,9 @@ impl Replay {
             {
                 let count = self.organisations.revoke_invitations(user).await?;
                 if count > 0 {
+                    let revoked = if self.is_dry_run { "to revoke" } else { "revoked" };
                     println!(
-                        "User {user} is not enrolled. Invitations revoked instead of a suspension: {count}"
+                        "User {user} is not enrolled. Invitations {revoked} instead of a suspension: {count}"
                     );
                 }
                 Ok(false)
@@ -131,8 +132,6 @@ fn is_needless(loss: &Loss, repeated: &BTreeSet<Loss>) -> bool {
             Loss::Erasure(id),
             Loss::ServiceAccountDeletion(id),
             Loss::DirectoryDeletion(id),
-            Loss::Revocation(id),
-            Loss::Acceptance(id),
             Loss::ApplicationRemoval(id),
             Loss::MappingDeletion(id),
             Loss::RoleDeletion(id),

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use api::{
+    identity::v1::{UserChange, UserStatus},
     operations::v1::{ProtectResourceRequest, RotateResourceSecretsRequest},
     organisation::v1::*,
 };
@@ -508,4 +509,27 @@ async fn a_reviews_removal_is_repeated_and_a_kept_member_is_asked_again() {
     assert_eq!(scene.held(&ada).await, "");
     assert_eq!(item_of(&scene.operator, &id, &ada).await.decision(), Gone);
     assert!(item_of(&scene.operator, &id, &bob).await.is_pending);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_dry_run_revokes_no_invitation_twice() {
+    let mut scene = Scene::new().await;
+    let [ada, bob] = ["ada@example.com", "bob@example.com"].map(|it| scene.fixture.person(it));
+    for who in [&ada, &bob] {
+        scene.fixture.invite(&scene.owner, &scene.root, &who.email).await;
+    }
+    scene.back_up().await;
+    scene.fixture.pass(Duration::seconds(1));
+    scene.fixture.set_account_status(&ada, UserStatus::Disposed);
+    scene.fixture.delete_account(&ada);
+    scene.fixture.report_account(&ada, ada.id, UserChange::Erased).await;
+    scene.restore().await;
+
+    for is_dry_run in [true, false] {
+        assert_eq!(scene.replay(is_dry_run).await, "Erasure");
+        let replay = read(&scene.fixture, &scene.records, is_dry_run).await.unwrap();
+        for count in [1, 0] {
+            assert_eq!(replay.revoke_invitations(bob.id).await.unwrap(), count);
+        }
+    }
 }
