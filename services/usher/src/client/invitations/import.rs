@@ -16,10 +16,13 @@ use tonic::{Code, Status};
 
 pub use arguments::ImportArguments;
 
-use crate::client::{
-    output::{Out, Output, Table, json_line, plain},
-    refusal,
-    session::Session,
+use crate::{
+    client::{
+        output::{Out, Output, Table, json_line, plain},
+        refusal,
+        session::Session,
+    },
+    plural::counted,
 };
 
 /// The largest number of rows in one call. The service accepts no more.
@@ -88,7 +91,7 @@ impl Import {
     async fn run(self, session: &mut Session, out: Out<'_>) -> anyhow::Result<()> {
         let results = self.results.as_ref().map(Results::create).transpose()?;
         let progress = ProgressBar::new(self.rows);
-        let style = ProgressStyle::with_template("{bar:40} {pos} of {len} rows, {eta} left")?;
+        let style = ProgressStyle::with_template("{bar:40} row {pos} of {len}, {eta} left")?;
         progress.set_style(style);
         let mut report = Report { out, results, progress, totals: Totals::default() };
         let outcome = self.send_all(session, &mut report).await;
@@ -117,7 +120,8 @@ impl Import {
             );
         }
         outcome.with_context(|| {
-            format!("{answered} of {all} rows were processed; you can run the import again")
+            let rows = counted(all, "row was", "rows were");
+            format!("{answered} of {rows} processed; you can run the import again")
         })?;
         anyhow::ensure!(refused == 0, "rows refused: {refused} of {all}");
         anyhow::ensure!(
