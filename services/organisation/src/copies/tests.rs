@@ -85,15 +85,22 @@ async fn start(test_infra: TestInfra) -> (TestService, Account, String) {
     (fixture, owner, root)
 }
 
-async fn a_repair_has_consequences_only_where_a_copy_differs(test_infra: TestInfra) {
-    let (fixture, owner, root) = start(test_infra).await;
-    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
-    let application = applications::create(&owner, &root).await.id;
-    let request = applications::grant(&application, &root, &ada, &[]);
+/// Returns a member with access to an application that has an access webhook.
+async fn member_with_webhook(fixture: &TestService, owner: &Account, root: &str) -> Account {
+    let ada = fixture.member("ada@example.com", root, &["admin"]).await;
+    let application = applications::create(owner, root).await.id;
+    let request = applications::grant(&application, root, &ada, &[]);
     owner.applications().grant_application_access(request).await.unwrap();
     let database = fixture.service.database.write();
     let listen = "UPDATE applications SET access_url = 'https://timetable.example/access'";
     database.execute_unprepared(listen).await.unwrap();
+    ada
+}
+
+async fn a_repair_has_consequences_only_where_a_copy_differs(test_infra: TestInfra) {
+    let (fixture, owner, root) = start(test_infra).await;
+    let ada = member_with_webhook(&fixture, &owner, &root).await;
+    let database = fixture.service.database.write();
     let consequences = async || {
         [
             db::outbox::Entity::find().all(database).await.unwrap().len(),
@@ -366,13 +373,8 @@ async fn a_token_from_a_fast_clock_brings_back_no_name(test_infra: TestInfra) {
 
 async fn an_event_that_a_repair_has_overtaken_sends_no_second_webhook(test_infra: TestInfra) {
     let (fixture, owner, root) = start(test_infra).await;
-    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
-    let application = applications::create(&owner, &root).await.id;
-    let request = applications::grant(&application, &root, &ada, &[]);
-    owner.applications().grant_application_access(request).await.unwrap();
+    let ada = member_with_webhook(&fixture, &owner, &root).await;
     let database = fixture.service.database.write();
-    let listen = "UPDATE applications SET access_url = 'https://timetable.example/access'";
-    database.execute_unprepared(listen).await.unwrap();
     let published = async || db::outbox::Entity::find().all(database).await.unwrap().len();
     let before = published().await;
 

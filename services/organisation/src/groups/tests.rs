@@ -280,6 +280,16 @@ impl Trust {
         reason(self.owner.memberships().update_membership(request).await)
     }
 
+    /// Makes a person an approver for a time, and then a user through a group.
+    async fn make_temporary_teacher(&self, who: &Account, time: kernel::Duration) {
+        self.grant(who, &["approver"]).await;
+        let expires_at = Some(api::timestamp(self.fixture.now() + time));
+        let ending = Membership { expires_at, ..Default::default() };
+        assert_eq!(self.update(who, "expires_at", ending).await, "OK");
+        self.map("Teachers", &["user"]).await;
+        self.group("Teachers", &[who]).await;
+    }
+
     async fn remove(&self, by: &Account, who: &Account) -> String {
         let request = RemoveMembershipRequest {
             organisation_id: self.root.clone(),

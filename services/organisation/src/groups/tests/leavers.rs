@@ -297,12 +297,7 @@ async fn a_suspended_membership_that_expires_returns_suspended(test_infra: TestI
     let fixture = &trust.fixture;
     let ada = trust.person("ada").await;
     let day = kernel::Duration::days(1);
-    trust.grant(&ada, &["approver"]).await;
-    let expires_at = Some(api::timestamp(fixture.now() + day));
-    let ending = Membership { expires_at, ..Default::default() };
-    assert_eq!(trust.update(&ada, "expires_at", ending).await, "OK");
-    trust.map("Teachers", &["user"]).await;
-    trust.group("Teachers", &[&ada]).await;
+    trust.make_temporary_teacher(&ada, day).await;
     suspend(&trust, &ada).await;
 
     fixture.pass(day);

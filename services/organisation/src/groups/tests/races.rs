@@ -167,12 +167,7 @@ async fn an_invitation_does_not_postpone_the_end_of_a_groups_membership(test_inf
     let ada = trust.person("ada").await;
     let day = Duration::days(1);
     let offer = invite(&trust, &ada, None, fixture.now() + day * 9).await;
-    trust.grant(&ada, &["approver"]).await;
-    let expires_at = Some(api::timestamp(fixture.now() + day));
-    let ending = Membership { expires_at, ..Default::default() };
-    assert_eq!(trust.update(&ada, "expires_at", ending).await, "OK");
-    trust.map("Teachers", &["user"]).await;
-    trust.group("Teachers", &[&ada]).await;
+    trust.make_temporary_teacher(&ada, day).await;
     let only_user = Membership { roles: texts(&["user"]), ..Default::default() };
     assert_eq!(trust.update(&ada, "roles", only_user).await, "OK");
 
