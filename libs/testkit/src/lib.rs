@@ -33,7 +33,7 @@ pub use kubernetes::Kubernetes;
 pub use ldap::{LdapPerson, LdapServer};
 pub use mutations::mutations;
 pub use rabbitmq_user::RabbitMqUser;
-pub use race::{race, until_waiting};
+pub use race::{begin_blocking, race, until_waiting};
 pub use redis::OwnRedis;
 pub use sink::{Mail, MailProvider, Reply, SmtpSink};
 pub use wait::{eventually, settled};

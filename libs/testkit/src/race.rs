@@ -1,6 +1,6 @@
 use std::future::Future;
 
-use db::Database;
+use db::{Database, Transaction};
 use sea_orm::{ConnectionTrait as _, Statement};
 
 use crate::{TestInfra, eventually, size};
@@ -44,7 +44,7 @@ impl TestInfra {
         if round > 0 || !self.is_on_postgres() {
             return calls.await;
         }
-        let tx = database.begin().await.expect("a transaction");
+        let tx = begin_blocking(database).await;
         let lock = format!("SELECT 1 FROM {row} FOR UPDATE");
         tx.execute_unprepared(&lock).await.expect("a lock on the row");
         let unlock = async {
@@ -55,10 +55,24 @@ impl TestInfra {
     }
 }
 
-/// Waits until at least `count` transactions wait for a lock in this PostgreSQL database.
+/// Begins a transaction in PostgreSQL for whose locks a test lets others wait. See [`until_waiting`].
+pub async fn begin_blocking(database: &Database) -> Transaction {
+    let tx = database.begin().await.expect("a transaction");
+    let marker = "SELECT pg_advisory_xact_lock_shared(0, 0)";
+    tx.execute_unprepared(marker).await.expect("an advisory lock as a marker");
+    tx
+}
+
+/// Waits until at least `count` transactions wait for one from [`begin_blocking`], directly or through each other.
+///
+/// Other waits do not count: a service's timers also wait for each other.
 pub async fn until_waiting(database: &Database, count: i64) {
-    let waiting = "SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' \
-                   AND datname = current_database()";
+    let waiting = "WITH RECURSIVE queue (pid, is_waiting) AS (
+            SELECT pid, false FROM pg_locks WHERE locktype = 'advisory' AND classid = 0 AND objid = 0
+            UNION SELECT other.pid, true FROM pg_stat_activity other, queue
+            WHERE datname = current_database() AND wait_event_type = 'Lock'
+                AND queue.pid = ANY (pg_blocking_pids(other.pid))
+        ) SELECT COUNT(*) FROM queue WHERE is_waiting";
     eventually(&format!("{count} transactions wait for a lock"), async || {
         let connection = database.read();
         let asked = Statement::from_string(connection.get_database_backend(), waiting);

@@ -108,7 +108,7 @@ async fn simultaneous_readers_skip_no_slow_transaction() {
     assert_eq!(ids(&first), [2]);
     slow.commit().await.unwrap();
 
-    let lock = database.begin().await.unwrap();
+    let lock = testkit::begin_blocking(&database).await;
     lock.execute_unprepared("SELECT FROM event_log_bounds FOR UPDATE").await.unwrap();
     let (one, other, ()) =
         tokio::join!(read(&database, first.cursor), read(&database, first.cursor), async {

@@ -299,7 +299,7 @@ async fn an_embedded_database_is_copied_before_a_step() {
 async fn others_go_on_while_a_step_waits_for_a_lock() {
     let test_infra = TestInfra::postgres().await;
     let database = with_a_note(&test_infra).await;
-    let long = database.begin().await.unwrap();
+    let long = testkit::begin_blocking(&database).await;
     long.execute_unprepared("UPDATE notes SET state = 'new'").await.unwrap();
     let infra = test_infra.infra.clone();
     let migration = tokio::spawn(async move { infra.migrate(&NEW).await });

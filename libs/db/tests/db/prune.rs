@@ -63,7 +63,7 @@ async fn a_row_that_is_renewed_during_the_prune_stays() {
     let old = Entity::insert(handled("first", 1, now - Duration::days(1)));
     old.exec_without_returning(database.write()).await.unwrap();
 
-    let tx = database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&database).await;
     Entity::update(handled("first", 1, now)).exec(&*tx).await.unwrap();
     let commit = async {
         until_waiting(&database, 1).await;

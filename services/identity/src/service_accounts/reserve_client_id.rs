@@ -74,7 +74,7 @@ mod tests {
     #[ignore = "needs PostgreSQL: cargo xtask test"]
     async fn a_new_account_waits_for_a_concurrent_reservation_on_postgres() {
         let fixture = TestService::set(TestInfra::postgres().await).await;
-        let reservation = fixture.database.begin().await.unwrap();
+        let reservation = testkit::begin_blocking(&fixture.database).await;
         client_id::lock(&reservation, "shop-web", true).await.unwrap();
         let commit = async {
             until_waiting(&fixture.database, 1).await;

@@ -247,7 +247,7 @@ async fn a_successor_that_has_just_ended_takes_over_no_application() {
     let successor_refresh_token = successor.refresh_token;
     let ending = scene.identity.refresh_key.open(&successor_refresh_token).unwrap().id;
     let person = scene.person().await;
-    let tx = scene.fixture.database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&scene.fixture.database).await;
     scene.identity.end_session(&tx, ending).await.unwrap();
     let replacing = tokio::spawn(async move {
         let request = RevokeCurrentSessionRequest { successor_refresh_token };

@@ -96,7 +96,7 @@ async fn a_release_finds_the_email_of_a_simultaneous_claim_on_postgres() {
     let mail = fixture.new_mail();
     let hold = restore(&mut fixture).await;
     // The claim reads the hold, and then waits before it stores its delivery.
-    let tx = hold.database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&hold.database).await;
     tx.execute_unprepared("LOCK TABLE deliveries IN SHARE MODE").await.unwrap();
     let release = async {
         testkit::until_waiting(&hold.database, 1).await;

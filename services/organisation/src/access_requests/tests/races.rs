@@ -143,7 +143,7 @@ async fn a_role_that_is_being_deleted_cannot_be_requested() {
     };
     owner.roles().create_role(request).await.unwrap();
     let (database, root_id) = (fixture.service.database.clone(), id(&root));
-    let tx = database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&database).await;
     lock_roles(&tx, root_id, true).await.unwrap();
     let asking = tokio::spawn(async move { ask(&ada, &root, "clerk").await });
     testkit::until_waiting(&database, 1).await;

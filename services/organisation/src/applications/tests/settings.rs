@@ -266,7 +266,7 @@ async fn an_update_that_undoes_a_parallel_one_is_reported_as_a_change() {
     let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
     let database = &fixture.service.database;
-    let tx = database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(database).await;
     tx.execute_unprepared("UPDATE applications SET display_name = 'Other'").await.unwrap();
     let commit = async {
         testkit::until_waiting(database, 1).await;

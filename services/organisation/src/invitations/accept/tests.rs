@@ -584,7 +584,7 @@ async fn an_acceptance_waits_for_the_removal_of_the_inviter() {
     let (_, root) = fixture.root("ABC Holdings").await;
     let inviter = fixture.member("inviter@example.com", &root, &["admin", "user"]).await;
     let (ada, offered) = offer(&fixture, &inviter, &root, 0).await;
-    let tx = fixture.service.database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&fixture.service.database).await;
     crate::entity::membership_role::Entity::delete_many()
         .filter(crate::entity::membership_role::Column::SubjectId.eq(inviter.id))
         .exec(&*tx)

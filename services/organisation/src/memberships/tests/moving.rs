@@ -181,7 +181,7 @@ async fn opposite_moves_of_a_member_and_an_organisation_do_not_deadlock() {
     let ada = fixture.member("ada@example.com", &north, &["user"]).await;
     fixture.grant(&ada, south_id, &["user"]).await;
     // These are the locks of an organisation's move from the south to the north.
-    let held = fixture.service.database.begin().await.unwrap();
+    let held = testkit::begin_blocking(&fixture.service.database).await;
     lock_trees(&held, &[south_id, north_id]).await.unwrap();
     lock_roles(&held, south_id, true).await.unwrap();
     let finish = async {

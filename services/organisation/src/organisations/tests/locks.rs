@@ -3,7 +3,7 @@
 use api::organisation::v1::*;
 use db::Transaction;
 use sea_orm::{ConnectionTrait as _, Statement};
-use testkit::{TestInfra, eventually, until_waiting};
+use testkit::{TestInfra, until_waiting};
 
 use super::{archive, create_role, deep, get, move_organisation, preview, restore};
 use crate::{
@@ -21,7 +21,7 @@ const OLD_EXCLUSIVE: &str = "SELECT FROM organisations WHERE parent_id IS NULL F
 
 /// Runs statements in a transaction that stays open.
 pub(crate) async fn hold(fixture: &TestService, statements: &str) -> Transaction {
-    let tx = fixture.service.database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&fixture.service.database).await;
     tx.execute_unprepared(statements).await.unwrap();
     tx
 }
@@ -181,15 +181,13 @@ async fn moves_in_both_directions_lock_their_roots_in_one_order() {
     let [first, second] = &roots;
     let school = fixture.organisation(&owner, "School", first).await;
     for parent in [second, first] {
-        let held = fixture.service.database.begin().await.unwrap();
+        let held = testkit::begin_blocking(&fixture.service.database).await;
         lock_trees(&held, &[second.parse().unwrap()]).await.unwrap();
         let look = async {
-            // A timer's transaction can wait for a lock too, so the number of those that wait proves nothing.
-            let has_first = async || is_locked(&fixture, first).await.then_some(());
-            eventually("the move locks the first root", has_first).await;
+            assert!(is_locked(&fixture, first).await);
             held.commit().await.unwrap();
         };
-        tokio::join!(move_to(&owner, &school, parent), look);
+        tokio::join!(move_to(&owner, &school, parent), behind(&fixture, 1, look));
     }
 }
 
@@ -202,7 +200,7 @@ async fn deleting_a_role_of_an_application_locks_its_whole_tree() {
     let request =
         CreateRoleRequest { application_id, key: "chief".to_owned(), ..Default::default() };
     let role = owner.roles().create_role(request).await.unwrap().into_inner().role.unwrap();
-    let held = fixture.service.database.begin().await.unwrap();
+    let held = testkit::begin_blocking(&fixture.service.database).await;
     lock_trees_shared(&held, &[north.parse().unwrap()]).await.unwrap();
     let (deleted, ()) = tokio::join!(delete_role(&owner, &role.id), release(&fixture, 1, held));
     assert_eq!(deleted, "OK");

@@ -97,7 +97,7 @@ async fn a_call_that_waits_for_a_move_locks_the_roles_of_the_new_root() {
     let [id, new_root] = [&school, &south].map(|id| id.parse::<Uuid>().unwrap());
     let database = fixture.service.database.clone();
     // The move and the call queue up for the roles of the old root, in this order.
-    let tx = database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&database).await;
     lock_roles(&tx, id, true).await.unwrap();
     let moving =
         tokio::spawn(async move { move_organisation(&platform, &school, &south, &etag).await });

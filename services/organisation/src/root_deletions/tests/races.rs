@@ -77,7 +77,7 @@ async fn of_an_erasure_and_an_invitation_only_the_first_succeeds() {
     let root: Uuid = root.parse().unwrap();
     let until = fixture.now() + Duration::minutes(2);
 
-    let tx = fixture.service.database.begin().await.unwrap();
+    let tx = testkit::begin_blocking(&fixture.service.database).await;
     assert!(mark(&tx, root, owner.id, until).await.unwrap());
     let (code, ()) = tokio::join!(invite(&fixture, &other, &owner.email), release(&fixture, 1, tx));
     assert_eq!(code, Code::Unavailable);

@@ -35,7 +35,7 @@ async fn a_grant_and_an_acceptance_settle_an_invitation_once() {
         let id = scene.id("invitation");
         let start = outcome::start(&fixture).await.unwrap();
 
-        let tx = database.begin().await.unwrap();
+        let tx = testkit::begin_blocking(database).await;
         let lock = format!("SELECT 1 FROM invitations WHERE id = '{id}' FOR UPDATE");
         tx.execute_unprepared(&lock).await.unwrap();
         let granting = async {
