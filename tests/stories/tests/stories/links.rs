@@ -52,6 +52,7 @@ async fn every_link_in_a_mail_works() {
     a_member_is_invited_and_added_elsewhere(&mut scene).await;
     a_member_moves_and_forgets_the_password(&mut scene).await;
     the_platform_owner_replaces_an_address(&mut scene).await;
+    a_reviewer_hears_of_a_review_until_it_is_due(&mut scene).await;
 
     let opened: BTreeSet<_> = scene
         .deliveries()
@@ -199,6 +200,25 @@ async fn the_platform_owner_replaces_an_address(scene: &mut Scene) {
     let objection = scene.open_links("boss@example.com", 6).await.remove(0);
     let (status, page) = scene.visitor.submit(&objection, &[]).await;
     assert_eq!(status, 200, "{page}");
+}
+
+/// Grace starts an access review, and decides nothing.
+async fn a_reviewer_hears_of_a_review_until_it_is_due(scene: &mut Scene) {
+    let email = "grace@example.com";
+    let owner = scene.platform.owner().await;
+    let root = owner.create_organisation("Choir", None).await;
+    scene.platform.member(&owner, &root, "tom@example.com", "user").await;
+    scene.platform.member(&owner, &root, email, "admin").await.start_review(&root).await;
+    let asked = scene.open_links(email, 2).await.remove(0);
+    scene.pass(Duration::days(11)).await;
+    assert_eq!(scene.open_links(email, 3).await[0], asked);
+    scene.pass(Duration::days(4)).await;
+    let ended = scene.open_links(email, 4).await.remove(0);
+    let cookie = scene.visitor.sign_in_at_the_page(email, PASSWORD).await;
+    for (link, text) in [(asked, "tom@example.com"), (ended, "Close review")] {
+        let page = scene.visitor.open_with_cookie(path(&link), &cookie).await;
+        assert!(page.contains(text), "{page}");
+    }
 }
 
 impl Scene {
