@@ -115,6 +115,15 @@ async fn the_doctor_says_what_a_database_and_its_tables_need() {
     }
 }
 
+/// Connections that close at the same moment leave SQLite's write-ahead log behind. A single one merges and deletes it.
+async fn contents_after_checkpoint(data: &Path) -> BTreeMap<String, Vec<u8>> {
+    let url = db::DatabaseUrl::Sqlite(data.to_owned());
+    for service in ["identity", "organisation", "notification"] {
+        db::migration::has_rows(&url, service, "outbox").await.expect("a database");
+    }
+    contents(data)
+}
+
 /// Returns the contents of all files in a folder and its folders.
 fn contents(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     let mut found = BTreeMap::new();
@@ -155,9 +164,9 @@ async fn the_doctor_changes_nothing_in_the_data_of_usher_up() {
 
     platform.process("usher").terminate();
     platform.process("usher").exit().await;
-    let before = contents(&data);
+    let before = contents_after_checkpoint(&data).await;
     assert_eq!(doctor(&words, &settings).await, (Some(0), BTreeMap::new()));
-    assert!(contents(&data) == before);
+    assert!(contents_after_checkpoint(&data).await == before);
 
     fs::remove_file(data.join("secret.key")).expect("a key");
     let (code, hints) = doctor(&words, &settings).await;
