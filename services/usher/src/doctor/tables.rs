@@ -98,5 +98,5 @@ async fn clocks(url: &DatabaseUrl) -> Finding {
 }
 
 fn unavailable(error: impl std::fmt::Display) -> Finding {
-    Finding::bad("database", error, "start PostgreSQL, or correct database_url")
+    Finding::bad("database", error, "start PostgreSQL, or correct its certificate or database_url")
 }
