@@ -66,7 +66,8 @@ pub async fn read(connection: &Connection) -> Result<Model, DbErr> {
 /// Begins a run if one is due, and returns the row. `source` is the service with the originals.
 pub async fn begin_if_due(database: &Database, source: &str, now: Time) -> Result<Model, DbErr> {
     let gaps = catch_up::gaps(database.read(), source).await?;
-    let has_older_process = migration::has_process_without_log(database).await?;
+    let has_older_process =
+        migration::is_blocked(database.read(), migration::Feature::EventLog).await?;
     let schedule = |mut row: Model| {
         if row.gaps != gaps || row.has_older_process && !has_older_process {
             row.due_at = Some(Time::UNIX_EPOCH);

@@ -51,7 +51,7 @@ impl Hosts {
         let for_service = |options: PgConnectOptions| {
             let options =
                 options.disable_statement_logging().statement_cache_capacity(PREPARED_STATEMENTS);
-            // Releases up to 0.2.0 name no version, which is how `migration::require_none_older` finds them.
+            // The upgrade gate of later releases reads this name.
             let name = format!("usher-{service} {}", env!("CARGO_PKG_VERSION"));
             options.application_name(&name).options([
                 ("search_path", service),

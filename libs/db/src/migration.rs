@@ -36,10 +36,7 @@ use crate::Engine;
 pub use copy::copy;
 pub use encoding::encoding_warning;
 pub use in_use::is_in_use;
-pub use older::{
-    has_process_without_log, lock_out_older, may_miss_processes, require_none_older,
-    sees_process_without_log,
-};
+pub use older::{Feature, heartbeat, is_blocked, lock_out_older, may_miss_processes};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 
@@ -47,13 +44,22 @@ pub use run::{check, has_rows, migrate, plan};
 const SHARED: &str = include_str!("migration/shared.sql");
 
 /// The steps of the tables that every service has.
-const SHARED_STEPS: &[Step] = &[Step {
-    format: 4,
-    oldest_reader: 1,
-    sql: include_str!("migration/format_4.sql"),
-    postgres: include_str!("migration/format_4_postgres.sql"),
-    sqlite: "",
-}];
+const SHARED_STEPS: &[Step] = &[
+    Step {
+        format: 4,
+        oldest_reader: 1,
+        sql: include_str!("migration/format_4.sql"),
+        postgres: include_str!("migration/format_4_postgres.sql"),
+        sqlite: "",
+    },
+    Step {
+        format: 5,
+        oldest_reader: 1,
+        sql: "",
+        postgres: include_str!("migration/format_5_postgres.sql"),
+        sqlite: "",
+    },
+];
 
 /// The tables of one service.
 #[derive(Clone, Copy)]

@@ -4,6 +4,7 @@ use api::identity::v1::{
     DirectoryState, ExportDirectoriesRequest, ExportDirectoriesResponse, ExportUserIdsRequest,
     ExportUserIdsResponse, RepeatSuspensionRequest, RepeatSuspensionResponse,
 };
+use db::migration::{Feature, is_blocked};
 use kernel::{Fields, parse_id};
 use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Caller, batch};
@@ -36,7 +37,7 @@ pub(crate) async fn export_user_ids(
     let ids = ids.into_tuple::<Uuid>().all(identity.database.read()).await?;
     Ok(ExportUserIdsResponse {
         ids: ids.iter().map(Uuid::to_string).collect(),
-        has_older_process: db::migration::has_process_without_log(&identity.database).await?,
+        has_older_process: is_blocked(identity.database.read(), Feature::EventLog).await?,
     })
 }
 

@@ -181,7 +181,7 @@ impl From<Error> for Status {
             Error::LdapSearchFailed { cause, hint } => with(FailedPrecondition, "DIRECTORY_UNAVAILABLE", &format!("the LDAP search has failed; the platform owner must {hint}"), "cause", cause.to_owned()),
             Error::DirectoryRequired => plain(FailedPrecondition, "DIRECTORY_REQUIRED", "this person signs in with SSO, and has no password here"),
             Error::DirectoryIsDraft => plain(FailedPrecondition, "DIRECTORY_IS_DRAFT", "the directory is a draft; activate it first"),
-            Error::UpgradeInProgress => plain(FailedPrecondition, "UPGRADE_IN_PROGRESS", "a process of Usher 0.3.0 or earlier is running; finish the upgrade first"),
+            Error::UpgradeInProgress => plain(FailedPrecondition, "UPGRADE_IN_PROGRESS", "a running process of an older release would mishandle this; finish the upgrade first"),
             Error::TrialRequired => plain(FailedPrecondition, "TRIAL_REQUIRED", "no trial sign-in has passed with these settings; run one on the directory's page"),
             Error::ConflictNotFound => plain(NotFound, "CONFLICT_NOT_FOUND", "the conflict is decided, or its cause has gone"),
             Error::ConflictNotResolved => plain(FailedPrecondition, "CONFLICT_NOT_RESOLVED", "this decision would not resolve the conflict; see can_be_same and can_be_different"),

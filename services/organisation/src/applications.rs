@@ -19,6 +19,7 @@ pub(crate) mod tests;
 pub(crate) mod update;
 
 use api::organisation::v1::ApplicationRegistration::{Everybody, Nobody};
+use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed, Time, Uuid};
 use sea_orm::{ActiveValue::Set, DbErr, EntityTrait as _};
 use service::HttpClient;
@@ -155,7 +156,7 @@ async fn require_claim_support(
     row: &application::ActiveModel,
 ) -> Result<(), Error> {
     let enables = !was_enabled && row.has_organisations_claim.try_as_ref() == Some(&true);
-    if enables && db::migration::sees_process_without_log(connection).await? {
+    if enables && is_blocked(connection, Feature::OrganisationsClaim).await? {
         return Err(Error::UpgradeInProgress);
     }
     Ok(())
@@ -163,7 +164,7 @@ async fn require_claim_support(
 
 /// Refuses an application of the platform while 0.3.0 runs, which would show its webhooks to every tenant.
 async fn require_upgrade(connection: &db::Connection, owner: Uuid) -> Result<(), Error> {
-    if owner == PLATFORM && db::migration::sees_process_without_log(connection).await? {
+    if owner == PLATFORM && is_blocked(connection, Feature::PlatformApplications).await? {
         return Err(Error::UpgradeInProgress);
     }
     Ok(())

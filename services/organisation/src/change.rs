@@ -1,6 +1,9 @@
 use std::ops::Deref;
 
-use db::{Transaction, migration::sees_process_without_log};
+use db::{
+    Transaction,
+    migration::{Feature, is_blocked},
+};
 use kernel::{AuditAction, Time, Uuid};
 use prost::Message;
 use sea_orm::DbErr;
@@ -109,7 +112,7 @@ impl<'a> Change<'a> {
     /// All trees are locked while a process of 0.3.0 or earlier runs. If one starts later, [`Self::commit`] fails
     /// as `UNAVAILABLE`.
     pub(crate) async fn lock_trees(&mut self, organisations: &[Uuid]) -> Result<(), DbErr> {
-        if sees_process_without_log(&self.tx).await? {
+        if is_blocked(&self.tx, Feature::RootLocks).await? {
             return organisation::lock_all_trees(&self.tx).await;
         }
         self.has_root_locks = true;
@@ -125,7 +128,7 @@ impl<'a> Change<'a> {
     async fn require_none_older(&self) -> Result<(), Error> {
         // One that starts after the check waits for this lock, because it takes the platform's row `FOR SHARE`.
         organisation::lock_organisation(&self.tx, PLATFORM).await?;
-        if sees_process_without_log(&self.tx).await? {
+        if is_blocked(&self.tx, Feature::RootLocks).await? {
             return Err(Error::OlderProcessStarted);
         }
         Ok(())

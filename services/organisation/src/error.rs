@@ -293,7 +293,7 @@ impl Error {
             Self::OrganisationNotFound => plain(NotFound, "ORGANISATION_NOT_FOUND", "there is no such organisation"),
             Self::DepthExceeded { max_depth } => with(FailedPrecondition, "DEPTH_EXCEEDED", "the tree of organisations would become deeper than the limit", "max_depth", max_depth),
             Self::MovePointless => plain(FailedPrecondition, "MOVE_POINTLESS", "an organisation cannot be moved below itself or to the parent that it already has"),
-            Self::UpgradeInProgress => plain(FailedPrecondition, "UPGRADE_IN_PROGRESS", "a running process of Usher 0.3.0 or earlier would mishandle this; finish the upgrade first"),
+            Self::UpgradeInProgress => plain(FailedPrecondition, "UPGRADE_IN_PROGRESS", "a running process of an older release would mishandle this; finish the upgrade first"),
             Self::RoleLeftBehind { role } => with(FailedPrecondition, "ROLE_LEFT_BEHIND", "the organisation uses a role that the new root does not have; replace the role first", "role", role),
             Self::ExternalIdExists { external_id, organisation } => with(AlreadyExists, "EXTERNAL_ID_EXISTS", "another organisation of the same root has this external identifier", "external_id", external_id)?.and("organisation_id", *organisation),
             Self::EtagMismatch => plain(Aborted, "ETAG_MISMATCH", "this has changed since you read it; read it again"),

@@ -12,7 +12,7 @@ use api::operations::v1::{
 };
 use db::{
     DbErr, PageRequest,
-    migration::MigrationError,
+    migration::{Feature, is_blocked},
     resource_keys::{Claim, Column, Entity},
 };
 use kernel::{AuditAction, Fields, Time, Uuid, parse_id, parse_key};
@@ -102,10 +102,9 @@ pub(crate) async fn list(
     let page = PageRequest::parse(&mut fields, page_size, &page_token).ok_or(fields)?;
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
-    db::migration::require_none_older(&service.database).await.map_err(|error| match error {
-        MigrationError::Database(error) => Error::from(error),
-        _ => Error::UpgradeInProgress,
-    })?;
+    if is_blocked(database, Feature::Apply).await? {
+        return Err(Error::UpgradeInProgress);
+    }
     Ok(service::list_resource_keys(database, &page).await?)
 }
 
@@ -150,8 +149,7 @@ pub(crate) async fn protect(
         .filter(Column::ResourceId.eq(id))
         .filter(Column::IsProtected.eq(!protected));
     if update.exec(change.connection()).await?.rows_affected > 0 {
-        // Release 0.3.0 ignores the protection.
-        if protected && db::migration::sees_process_without_log(&change).await? {
+        if protected && is_blocked(&change, Feature::ProtectedResources).await? {
             return Err(Error::UpgradeInProgress);
         }
         let action = match kind {

@@ -3,7 +3,10 @@
 #[cfg(test)]
 mod tests;
 
-use db::Database;
+use db::{
+    Database,
+    migration::{Feature, is_blocked},
+};
 use kernel::{Time, first_id};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
@@ -31,8 +34,7 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 
 pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
     let database = &service.database;
-    // Release 0.3.0 relies on old rows, and does not read what pruning keeps of them.
-    if db::migration::has_process_without_log(database).await? {
+    if is_blocked(database.read(), Feature::Retention).await? {
         return Ok(());
     }
     let now = service.clock.now();

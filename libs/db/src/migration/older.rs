@@ -1,92 +1,166 @@
-//! Finds running processes of older releases. A feature that they would mishandle waits until none runs.
+//! The upgrade gate: a feature that an older release would mishandle waits until no process of that release runs.
+//!
+//! A new feature adds a row to [`Feature`], and asks [`is_blocked`]. Only PostgreSQL is shared by several processes.
+//! There, the gate sees the identity, organisation and notification services by these signals:
+//!
+//! | Signal | Releases | Counts |
+//! |---|---|---|
+//! | The name of a connection | All | While it is open. A pooler hides it between transactions |
+//! | A trigger notes each use of the outbox | Up to 0.4 | For a minute, behind a pooler |
+//! | [`heartbeat`] | From 0.5 | For a minute |
+//!
+//! Gateways and mailers have no database connection, so the gate does not see them.
 
 use sea_orm::{ConnectionTrait as _, DbBackend, DbErr, Statement};
 
-use super::MigrationError;
 use crate::{Connection, Database};
+
+/// A feature that older releases would mishandle. Each says what they would do.
+#[derive(Clone, Copy, Debug)]
+pub enum Feature {
+    /// They ignore `etag`, `request_id`, `validate_only` and `recursive`, on which `usher apply` relies.
+    Apply,
+    /// They take every imported address for verified.
+    UserImport,
+    /// They know neither the RPCs nor the emails of a review.
+    AccessReviews,
+    /// They give a person a second account without listing a conflict.
+    AccountConflicts,
+    /// They refuse an email with the variable `application_link`.
+    ApplicationLinks,
+    /// They send emails to an erased address, of which the suppression list keeps only a hash.
+    DeliveryErasure,
+    /// They enable a disabled group mapping when they save it.
+    DisabledGroupMappings,
+    /// They activate a draft when they save it.
+    DraftDirectories,
+    /// Their lost events cannot be fetched again.
+    EventLog,
+    /// They hide all directories after the 100th.
+    ManyDirectories,
+    /// They leave the claim out of some tokens.
+    OrganisationsClaim,
+    /// They drop the email, and lack its template.
+    PhoneRequests,
+    /// They show the application's webhooks to every tenant.
+    PlatformApplications,
+    /// They cannot read `$wp$` and `$bcrypt-sha256$` hashes.
+    PrehashedBcrypt,
+    /// They ignore `protected` of `usher apply`.
+    ProtectedResources,
+    /// They rely on old rows, and do not read what pruning keeps of them.
+    Retention,
+    /// They let the tenant restore the root.
+    RootDeletion,
+    /// They do not take the lock of a single tree.
+    RootLocks,
+    /// They ignore the chosen inviters, and take over everybody's invitations.
+    TakeOverByInviter,
+    /// They do not know the client, and write the application's UUID into its tokens.
+    TextClientIds,
+    /// After a rotation by `secret_version`, they sign with a derived secret that nobody knows.
+    WebhookSecretVersions,
+    /// They refuse the workload, and do not audit the binding.
+    WorkloadBindings,
+}
+
+impl Feature {
+    /// Returns the first version that handles the feature.
+    fn first_version(self) -> Version {
+        match self {
+            Self::Apply | Self::UserImport => Version(0, 3),
+            Self::AccessReviews
+            | Self::AccountConflicts
+            | Self::ApplicationLinks
+            | Self::DeliveryErasure
+            | Self::DisabledGroupMappings
+            | Self::DraftDirectories
+            | Self::EventLog
+            | Self::ManyDirectories
+            | Self::OrganisationsClaim
+            | Self::PhoneRequests
+            | Self::PlatformApplications
+            | Self::PrehashedBcrypt
+            | Self::ProtectedResources
+            | Self::Retention
+            | Self::RootDeletion
+            | Self::RootLocks
+            | Self::TakeOverByInviter
+            | Self::TextClientIds
+            | Self::WebhookSecretVersions
+            | Self::WorkloadBindings => Version(0, 4),
+        }
+    }
+}
+
+/// A major and a minor version. A patch release adds no feature.
+#[derive(Clone, Copy)]
+struct Version(u16, u16);
 
 /// Selects a row behind a pooler, which does not pass on this startup parameter.
 const POOLED: &str =
     "SELECT 1 FROM pg_settings WHERE name = 'default_transaction_isolation' AND source <> 'client'";
 
-/// Fails while a service of 0.2.0 or earlier is connected to the database. Only PostgreSQL can tell.
+/// Selects the version of each signal, and whether it counts only behind a pooler.
 ///
-/// Those releases treat every imported address as verified. They also ignore newer request fields, such as `etag`,
-/// `request_id`, `validate_only` and `recursive`. A gateway has no database connection, so an old one goes unseen.
-pub async fn require_none_older(database: &Database) -> Result<(), MigrationError> {
-    let Some(name) = find_process(database.write(), select_connected("")).await? else {
-        return Ok(());
-    };
-    Err(MigrationError::Refused(format!(
-        "a process of Usher 0.2.0 or earlier is running ({name}): finish the upgrade first"
-    )))
+/// The connections of releases up to 0.2 name no version, nor does the sequence for those up to 0.3.
+const SIGNALS: &str = r"
+    SELECT coalesce(regexp_match(application_name, ' (\d+)\.(\d+)'), '{0,2}') AS version, false AS needs_pooler
+    FROM pg_stat_activity WHERE datname = current_database()
+        AND application_name ~ '^usher-(identity|organisation|notification)( \d+\.\d+\..*)?$'
+    UNION ALL
+    SELECT coalesce(regexp_match(sequencename, '_(\d+)_(\d+)$'), '{0,3}'), sequencename !~ '^heartbeat'
+    FROM pg_sequences WHERE sequencename ~ '^(older_process_seen_at|(outbox_used|heartbeat)_\d+_\d+)$'
+        AND last_value > extract(epoch FROM clock_timestamp()) - 60";
+
+/// Returns true while a process runs that would mishandle the feature. The connection may be a transaction.
+pub async fn is_blocked(connection: &Connection, feature: Feature) -> Result<bool, DbErr> {
+    has_process_before(connection, feature.first_version()).await
 }
 
-/// Returns true while a service of 0.3.0 or earlier, which has no event log, is connected to the database.
-///
-/// Behind a pooler, a service also counts for a minute after it has polled or written its outbox.
-///
-/// Meanwhile, these are refused with `UPGRADE_IN_PROGRESS`, because 0.3.0 would mishandle them:
-///
-/// - Access reviews, phone requests, and the deletion of a root.
-/// - Draft directories, a 101st directory, and moves that disable group mappings.
-/// - Platform applications, `organisations_claim`, workload bindings, and client IDs that are not UUIDs.
-/// - In `usher apply`, `protected` and the rotation of a webhook secret by `secret_version`.
-///
-/// Archives, restores, moves and role deletions then lock all tenants. If 0.3.0 starts during one, it answers
-/// `UNAVAILABLE`.
-///
-/// The check does not change what the old processes do themselves:
-///
-/// - They accept a removed key until they restart.
-/// - Their lost events cannot be fetched again, and they do not prune the event log.
-/// - They send each email once, but ignore the send rate, and do not extend the links of waiting invitations.
-/// - They let tenants set callbacks of platform applications. Newer releases do not send those.
-/// - An old gateway hides the import notice `quoted_rows`. It can also refuse a newer gateway's invitation form, until
-///   the inviter chooses the application again.
-pub async fn has_process_without_log(database: &Database) -> Result<bool, DbErr> {
-    sees_process_without_log(database.write()).await
-}
-
-/// Answers [`has_process_without_log`] on this connection, so that a transaction needs no second one.
-pub async fn sees_process_without_log(connection: &Connection) -> Result<bool, DbErr> {
-    let connected = select_connected("( 0[.]3[.].*)?");
-    // A trigger on each outbox sets the sequence. `CASE` saves the slow read of the settings.
+async fn has_process_before(connection: &Connection, version: Version) -> Result<bool, DbErr> {
+    if connection.get_database_backend() != DbBackend::Postgres {
+        return Ok(false);
+    }
+    if connection.is_transaction() {
+        // PostgreSQL would repeat what the transaction saw at its first look.
+        connection.execute_unprepared("SELECT pg_stat_clear_snapshot()").await?;
+    }
+    let Version(major, minor) = version;
+    // `CASE` saves the slow read of the settings.
     let select = format!(
-        "{connected} UNION ALL SELECT 'pooled' FROM pg_sequences WHERE sequencename = 'older_process_seen_at'
-        HAVING CASE WHEN max(last_value) > extract(epoch FROM clock_timestamp()) - 60 THEN EXISTS ({POOLED}) END"
+        "SELECT 1 FROM ({SIGNALS}) AS signals WHERE version::numeric[] < '{{{major},{minor}}}'
+        HAVING CASE WHEN bool_and(needs_pooler) THEN EXISTS ({POOLED}) ELSE count(*) > 0 END"
     );
-    Ok(find_process(connection, select).await?.is_some())
+    let select = Statement::from_string(DbBackend::Postgres, select);
+    Ok(connection.query_one_raw(select).await?.is_some())
 }
 
-/// Returns true behind a pooler. There, a process is unseen before its first poll, and while it waits for the broker.
+/// Tells later releases that a process of this one runs. Call it several times a minute.
+///
+/// It depends on neither the connection's name nor the broker. Each minor version's format creates its sequence.
+pub async fn heartbeat(database: &Database) -> Result<(), DbErr> {
+    const SET: &str = concat!(
+        "SELECT setval('heartbeat_",
+        env!("CARGO_PKG_VERSION_MAJOR"),
+        "_",
+        env!("CARGO_PKG_VERSION_MINOR"),
+        "', extract(epoch FROM clock_timestamp())::bigint)"
+    );
+    if database.write().get_database_backend() != DbBackend::Postgres {
+        return Ok(());
+    }
+    database.write().execute_unprepared(SET).await.map(drop)
+}
+
+/// Returns true behind a pooler. There, a process without a heartbeat is unseen before its first poll, and while it
+/// waits for the broker.
 pub async fn may_miss_processes(connection: &Connection) -> Result<bool, DbErr> {
     if connection.get_database_backend() != DbBackend::Postgres {
         return Ok(false);
     }
     let select = Statement::from_string(DbBackend::Postgres, POOLED);
     Ok(connection.query_one_raw(select).await?.is_some())
-}
-
-/// Selects the names of connected services. `version` is a regular expression for the end of the name.
-fn select_connected(version: &str) -> String {
-    format!(
-        "SELECT application_name FROM pg_stat_activity WHERE datname = current_database()
-        AND application_name ~ '^usher-(identity|organisation|notification){version}$'"
-    )
-}
-
-/// Returns the first name that a query of PostgreSQL's current activity selects.
-async fn find_process(connection: &Connection, select: String) -> Result<Option<String>, DbErr> {
-    if connection.get_database_backend() != DbBackend::Postgres {
-        return Ok(None);
-    }
-    if connection.is_transaction() {
-        // PostgreSQL would repeat what the transaction saw at its first look.
-        connection.execute_unprepared("SELECT pg_stat_clear_snapshot()").await?;
-    }
-    let select = Statement::from_string(connection.get_database_backend(), select);
-    connection.query_one_raw(select).await?.map(|row| row.try_get_by_index(0)).transpose()
 }
 
 /// Makes 0.2.0 refuse to start on these tables, from now on. Later releases are unaffected.
@@ -97,3 +171,6 @@ pub async fn lock_out_older(database: &Database) -> Result<(), DbErr> {
     let update = "UPDATE formats SET oldest_reader = 3 WHERE format = 3";
     database.write().execute_unprepared(update).await.map(drop)
 }
+
+#[cfg(test)]
+mod tests;

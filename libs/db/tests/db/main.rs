@@ -7,7 +7,6 @@ mod idempotency;
 mod keys;
 mod login;
 mod migration;
-mod older;
 mod outbox;
 mod pages;
 mod prune;

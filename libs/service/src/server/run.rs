@@ -232,6 +232,9 @@ fn common_timers(
         |rows, work| Timer::prune(&format!("{service}.{rows}-prune"), database, clock, work);
     let mut timers = vec![
         relay::measurement(service, database.clone(), clock.clone()),
+        Timer::measurement(&format!("{service}.heartbeat"), database.clone(), |it| {
+            Box::pin(db::migration::heartbeat(it))
+        }),
         prune("inbox", |it, now| Box::pin(inbox::prune(it, now - INBOX_RETENTION))),
         prune("event-log", |it, now| Box::pin(event_log::prune(it, now - EVENT_LOG_RETENTION))),
         prune("idempotency-keys", |it, now| {

@@ -2,7 +2,10 @@ use api::identity::v1::{
     CreateDirectoryDraftRequest, CreateDirectoryDraftResponse, CreateDirectoryRequest,
     CreateDirectoryResponse, Directory,
 };
-use db::{Transaction, migration::sees_process_without_log};
+use db::{
+    Transaction,
+    migration::{Feature, is_blocked},
+};
 use kernel::{Fields, Mask, parse_key};
 use sea_orm::{
     ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, QuerySelect,
@@ -101,8 +104,9 @@ async fn insert(tx: &Transaction, settings: &Settings, key: Option<&str>) -> Res
     if count >= MAX_DIRECTORIES {
         return Err(Error::TooManyDirectories);
     }
-    let needs_upgrade = settings.row.is_draft() || count >= RELEASED_LIMIT;
-    if needs_upgrade && sees_process_without_log(tx).await? {
+    if settings.row.is_draft() && is_blocked(tx, Feature::DraftDirectories).await?
+        || count >= RELEASED_LIMIT && is_blocked(tx, Feature::ManyDirectories).await?
+    {
         return Err(Error::UpgradeInProgress);
     }
     let taken = OnConflict::column(directory::Column::Issuer).do_nothing().to_owned();

@@ -9,6 +9,7 @@ use std::num::NonZeroU32;
 
 use argon2::{Argon2, password_hash::phc::Output};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
+use db::migration::{Feature, is_blocked};
 use ring::{digest, hmac, pbkdf2};
 use secrecy::{ExposeSecret as _, SecretString};
 
@@ -55,7 +56,7 @@ pub(crate) async fn require_readable(
     let is_new = |text: &str| text.starts_with("$wp$") || text.starts_with("$bcrypt-sha256$");
     if stored.iter().any(|it| is_new(exported(it))) {
         anyhow::ensure!(
-            !db::migration::has_process_without_log(database).await?,
+            !is_blocked(database.read(), Feature::PrehashedBcrypt).await?,
             "Usher 0.3.0 is running, and cannot read $wp$ and $bcrypt-sha256$ hashes: finish the upgrade first"
         );
     }

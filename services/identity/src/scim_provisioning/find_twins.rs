@@ -1,5 +1,6 @@
 //! The search for the second accounts that 0.3.0 has made for SCIM users.
 
+use db::migration::{Feature, is_blocked};
 use kernel::{Duration, Time};
 use sea_orm::{
     ExprTrait as _, Order, QueryOrder as _, QuerySelect as _, entity::prelude::*,
@@ -42,7 +43,7 @@ pub(crate) async fn run(identity: &Identity, started_at: Time) -> Result<(), DbE
     let mark = |at: Option<Time>| {
         directory::Entity::update_many().col_expr(Column::TwinsSearchedAt, Expr::value(at))
     };
-    let has_older_process = db::migration::has_process_without_log(&identity.database).await?;
+    let has_older_process = is_blocked(identity.database.read(), Feature::AccountConflicts).await?;
     if has_older_process {
         let searched = Column::TwinsSearchedAt.is_not_null();
         mark(None).filter(searched).exec(identity.database.write()).await?;

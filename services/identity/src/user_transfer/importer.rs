@@ -1,4 +1,5 @@
 use anyhow::{anyhow, ensure};
+use db::migration::{Feature, is_blocked};
 use kernel::Time;
 use service::Infra;
 use transfer::{Account, Entry, Outcome, subject_as_id};
@@ -39,7 +40,10 @@ impl Importer {
         allows_lost_factors: bool,
     ) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
-        db::migration::require_none_older(&database).await?;
+        anyhow::ensure!(
+            !is_blocked(database.read(), Feature::UserImport).await?,
+            "a process of Usher 0.2.0 or earlier is running: finish the upgrade first"
+        );
         Ok(Self {
             key: ImportKey::read(infra, &database).await?,
             identity: Identity::open(infra, database)?,

@@ -5,7 +5,10 @@ use api::{
     operations::v1::HeldAddress,
     organisation::v1::AccessRequestMailDue,
 };
-use db::Transaction;
+use db::{
+    Transaction,
+    migration::{Feature, is_blocked},
+};
 use kernel::{Fields, Time, parse_id};
 use prost::Message as _;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
@@ -50,8 +53,7 @@ pub(crate) async fn erase_deliveries(
     }
     let person = ErasedPerson::parse(request)?;
     let database = &notification.database;
-    // 0.3.0 would send emails to a hashed address.
-    if db::migration::has_process_without_log(database).await? {
+    if is_blocked(database.read(), Feature::DeliveryErasure).await? {
         return Ok(EraseDeliveriesResponse::default());
     }
     let mut recipients = BTreeSet::new();

@@ -1,7 +1,10 @@
 use api::organisation::v1::{
     AccessRequestMail, GetAccessRequestMailRequest, GetAccessRequestMailResponse,
 };
-use db::DbErr;
+use db::{
+    DbErr,
+    migration::{Feature, is_blocked},
+};
 use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 
@@ -96,8 +99,7 @@ async fn application_link(
     mail: AccessRequestMail,
 ) -> Result<Option<String>, DbErr> {
     let is_approval = mail == AccessRequestMail::Decided && found.state == State::Approved;
-    // A notification service of 0.3.0 would refuse an email with this variable.
-    if !is_approval || db::migration::has_process_without_log(&service.database).await? {
+    if !is_approval || is_blocked(service.database.read(), Feature::ApplicationLinks).await? {
         return Ok(None);
     }
     let database = service.database.read();

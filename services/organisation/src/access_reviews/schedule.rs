@@ -3,6 +3,7 @@
 //! Each step commits with its events, so it happens exactly once, even after a crash.
 
 use api::organisation::v1::{AccessReviewMail as Mail, AccessReviewMailDue};
+use db::migration::{Feature, is_blocked};
 use kernel::{AuditAction, Duration, Months, Time};
 use sea_orm::{
     ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
@@ -72,8 +73,7 @@ pub(super) async fn run(service: &Organisations) -> Result<bool, DbErr> {
     let due = Entity::find().filter(Column::StepAt.lte(service.clock.now()));
     let due = due.order_by_asc(Column::StepAt).one(service.database.read()).await?;
     let Some(due) = due else { return Ok(false) };
-    // Release 0.3.0 has no templates for these emails.
-    if db::migration::has_process_without_log(&service.database).await? {
+    if is_blocked(service.database.read(), Feature::AccessReviews).await? {
         return Ok(false);
     }
     let taken = Box::pin(try_step(service, &due)).await;
@@ -172,7 +172,7 @@ pub(super) async fn ask_late(
     let Some(first) = people.first().filter(|_| review.state == State::Open) else { return Ok(()) };
     let pending = item::assigned(review.id, Some(first.place)).filter(item::is_pending());
     let pending = pending.limit(scan::BATCH_ITEMS as u64 + 1).all(change.connection()).await?;
-    if pending.len() > scan::BATCH_ITEMS || db::migration::sees_process_without_log(change).await? {
+    if pending.len() > scan::BATCH_ITEMS || is_blocked(change, Feature::AccessReviews).await? {
         return Ok(());
     }
     for member in Present::read(change, review, &pending, change.now).await?.members.values() {

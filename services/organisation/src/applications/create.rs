@@ -1,6 +1,7 @@
 use api::organisation::v1::{
     Application, ApplicationChanged, CreateApplicationRequest, CreateApplicationResponse,
 };
+use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Mask, Sealed, Time, Uuid, parse_id};
 use sea_orm::{ActiveValue::Set, DbErr, TryIntoModel as _};
 use service::Event;
@@ -156,8 +157,7 @@ async fn begin<'a>(
     if !chosen.is_available(&change, call, change.now).await? {
         return Err(Fields::rejected("client_id", NEVER_USED).into());
     }
-    // Usher 0.3.0 would not know the client, and would write the UUID into its tokens.
-    if chosen.client_id.is_some() && db::migration::sees_process_without_log(&change).await? {
+    if chosen.client_id.is_some() && is_blocked(&change, Feature::TextClientIds).await? {
         return Err(Error::UpgradeInProgress);
     }
     Ok(change)

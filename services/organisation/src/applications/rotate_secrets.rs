@@ -1,5 +1,8 @@
 use api::operations::v1::{RotateResourceSecretsRequest, RotateResourceSecretsResponse};
-use db::resource_keys::raise_secret_version;
+use db::{
+    migration::{Feature, is_blocked},
+    resource_keys::raise_secret_version,
+};
 use kernel::{AuditAction, Duration, Fields, parse_chosen_secret};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
@@ -71,8 +74,7 @@ async fn replace_callback_secret(
     secret: &[u8],
     overlap: Duration,
 ) -> Result<(), Error> {
-    // Release 0.3.0 would sign with the derived secret, which nobody knows.
-    if db::migration::sees_process_without_log(change).await? {
+    if is_blocked(change, Feature::WebhookSecretVersions).await? {
         return Err(Error::UpgradeInProgress);
     }
     let id = earlier.seed.id;

@@ -1,6 +1,7 @@
 use std::collections::BTreeSet;
 
 use api::organisation::v1::{CountOrphanedInvitationsRequest, CountOrphanedInvitationsResponse};
+use db::migration::{Feature, is_blocked};
 use kernel::{Time, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Func};
 
@@ -29,8 +30,10 @@ pub(crate) async fn count_orphaned(
     let database = service.database.read_with_custom_plans();
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::InvitationsRead)?;
-    // The take-over that follows could reach 0.3.0, which ignores the inviters and takes over everybody's invitations.
-    if !inviter_ids.is_empty() && db::migration::has_process_without_log(&service.database).await? {
+    // The take-over that follows could reach an older process.
+    if !inviter_ids.is_empty()
+        && is_blocked(service.database.read(), Feature::TakeOverByInviter).await?
+    {
         return Err(Error::UpgradeInProgress);
     }
 

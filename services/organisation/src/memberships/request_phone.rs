@@ -3,6 +3,7 @@ use api::{
     organisation::v1::{RequestMemberPhoneUpdateRequest, RequestMemberPhoneUpdateResponse},
 };
 use cache::RateLimit;
+use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed, parse_id};
 use sea_orm::EntityTrait as _;
 
@@ -40,8 +41,7 @@ pub(crate) async fn request_phone(
     if member.ok_or(Error::MembershipNotFound)?.is_service_account {
         return Err(Fields::rejected("user_id", Malformed("a person")).into());
     }
-    // In 0.3.0, identity would drop the email, and notification lacks its template.
-    if db::migration::has_process_without_log(&service.database).await? {
+    if is_blocked(service.database.read(), Feature::PhoneRequests).await? {
         return Err(Error::UpgradeInProgress);
     }
     let limits = [

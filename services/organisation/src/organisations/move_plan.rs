@@ -1,5 +1,6 @@
 //! Plans a move of an organisation to another parent. The preview and the move itself use the same plan.
 
+use db::migration::{Feature, is_blocked};
 use kernel::{Uuid, sha256};
 use sea_orm::{
     DbErr, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
@@ -241,9 +242,8 @@ async fn refuse(
         if let Some(other) = shared {
             return Err(taken_by(connection, call, other, service.clock.now()).await?);
         }
-        // Release 0.3.0 enables a disabled mapping when it saves it.
         let has_mappings = !subtree::enabled(connection, moved.id).await?.is_empty();
-        if has_mappings && db::migration::sees_process_without_log(connection).await? {
+        if has_mappings && is_blocked(connection, Feature::DisabledGroupMappings).await? {
             return Err(Error::UpgradeInProgress);
         }
     }

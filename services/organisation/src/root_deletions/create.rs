@@ -1,4 +1,5 @@
 use api::organisation::v1::{CreateRootDeletionRequest, CreateRootDeletionResponse};
+use db::migration::{Feature, is_blocked};
 use kernel::{DisplayName, Fields, parse_id};
 use sea_orm::IntoActiveModel as _;
 
@@ -31,8 +32,7 @@ pub(crate) async fn create(
     let spared = if erase_accounts { orphans::find_spared(service, id).await? } else { Vec::new() };
     let mut change = service.begin(call).await?;
     require_operator(&change, call, change.now).await?;
-    // Release 0.3.0 would let the tenant restore the root.
-    if db::migration::sees_process_without_log(&change).await? {
+    if is_blocked(&change, Feature::RootDeletion).await? {
         return Err(Error::UpgradeInProgress);
     }
     change.lock_trees(&[id]).await?;

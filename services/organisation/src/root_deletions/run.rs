@@ -11,6 +11,7 @@ use api::{
         PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
     },
 };
+use db::migration::{Feature, is_blocked};
 use kernel::{AuditAction, parse_id};
 use sea_orm::{Order, QueryOrder as _, entity::prelude::*, sea_query::NullOrdering};
 use service::Timer;
@@ -48,7 +49,7 @@ pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
         .filter(Column::DueAt.lte(now))
         .order_by_with_nulls(Column::AttemptedAt, Order::Asc, NullOrdering::First);
     let Some(deletion) = due.one(database.read()).await? else { return Ok(false) };
-    if db::migration::has_process_without_log(database).await? {
+    if is_blocked(database.read(), Feature::RootDeletion).await? {
         return Ok(false);
     }
     let id = deletion.organisation_id;
