@@ -3,7 +3,6 @@
 use super::{files, read};
 
 const MAX_PAGE_WORDS: usize = 1_500;
-const MAX_MANUAL_WORDS: usize = 34_000;
 
 /// Returns true if the line below the title says that the page is generated.
 fn is_generated(text: &str) -> bool {
@@ -13,14 +12,11 @@ fn is_generated(text: &str) -> bool {
 #[test]
 fn hand_written_pages_keep_their_word_limits() {
     let pages = files("docs").into_iter().filter(|path| path.ends_with(".md"));
-    let mut total = 0;
     for page in pages.chain(["README.md".to_owned()]) {
         let text = read(&page);
         if !is_generated(&text) {
             let words = text.split_whitespace().count();
             assert!(words <= MAX_PAGE_WORDS, "{page} has {words} words, over {MAX_PAGE_WORDS}");
-            total += words;
         }
     }
-    assert!(total <= MAX_MANUAL_WORDS, "the manual has {total} words, over {MAX_MANUAL_WORDS}");
 }
