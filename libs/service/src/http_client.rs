@@ -126,13 +126,10 @@ impl HttpClient {
     ///
     /// If people try Usher out on this machine, their applications are on this machine, too.
     pub fn new(settings: &Settings) -> Self {
-        let is_development = settings.environment == Environment::Development;
-        let public_url = Url::parse(&settings.public_url).ok();
-        let host = public_url.as_ref().and_then(Url::host);
         let trust = Trust {
             private_networks: settings.callback_private_networks,
-            this_machine: is_development && host.is_some_and(|host| is_loopback(&host)),
-            allows_local_http: is_development,
+            this_machine: settings.is_local_development(),
+            allows_local_http: settings.environment == Environment::Development,
         };
         let route = settings.callback_proxy_url.clone().map_or(Route::Direct, Route::ByAddress);
         Self { route, ..Self::with(trust) }

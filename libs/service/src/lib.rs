@@ -42,7 +42,8 @@ pub use server::module::{Check, Consumer, Drain, Module, SessionCheck};
 pub use server::run::{Listeners, run, stop_on_signal};
 pub use server::status::{INVALID_ARGUMENT, internal, invalid, refusal, unavailable};
 pub use settings::{
-    Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings, StatusTarget,
+    Environment, LogFormat, MailboxAccess, ProcessKind, RawSettings, SETTINGS, Setting, Settings,
+    StatusTarget,
 };
 pub use telemetry::collector::Collector;
 pub use telemetry::dependency_metrics::MAIL_QUEUES;

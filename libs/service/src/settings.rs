@@ -15,7 +15,8 @@ use std::{fmt, sync::Arc};
 use bus::BusUrl;
 use cache::CacheUrl;
 use db::DatabaseUrl;
-use kernel::MailDomain;
+use kernel::{MailDomain, is_loopback};
+use url::Url;
 
 use mail::{Dkim, MailUrl, SmsUrl, SmtpOptions};
 pub use raw::RawSettings;
@@ -93,6 +94,17 @@ pub enum Environment {
     Development,
 }
 
+/// The visitors who can read the embedded mailbox. Its links let them take over any account.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MailboxAccess {
+    /// Every visitor.
+    Open,
+    /// Visitors on this machine, and operators who have signed in.
+    Local,
+    /// Only operators who have signed in.
+    Operators,
+}
+
 /// The format of log lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogFormat {
@@ -150,9 +162,32 @@ impl Settings {
             // If a proxy is not listed, all people behind it seem to have the same IP address.
             reader.require("trusted_proxies");
             reader.reject_examples();
+            if settings.open_mailbox {
+                reader.reject("open_mailbox");
+            }
         }
         settings.refuse_embedded(&mut reader);
         if reader.wrong.is_empty() { Ok(settings) } else { Err(SettingsError(reader.wrong)) }
+    }
+
+    /// Returns the visitors who can read the embedded mailbox.
+    ///
+    /// A proxy on this machine can make every visitor seem local, so nobody counts as local if the settings suggest one.
+    pub fn mailbox_access(&self) -> MailboxAccess {
+        if self.open_mailbox {
+            MailboxAccess::Open
+        } else if self.is_local_development() && self.trusted_proxies.is_empty() {
+            MailboxAccess::Local
+        } else {
+            MailboxAccess::Operators
+        }
+    }
+
+    /// Returns true in development, if `public_url` names this machine.
+    pub(crate) fn is_local_development(&self) -> bool {
+        let public_url = Url::parse(&self.public_url).ok();
+        let host = public_url.as_ref().and_then(Url::host);
+        self.environment == Environment::Development && host.is_some_and(|host| is_loopback(&host))
     }
 
     /// Returns the settings of the SMTP transport.
@@ -267,6 +302,13 @@ mod tests {
                 Settings::parse(&raw(&pairs), ProcessKind::Migrate).unwrap();
             }
         }
+    }
+
+    #[test]
+    fn production_refuses_an_open_mailbox() {
+        let text = refusal(&[("OPEN_MAILBOX", "true")], ProcessKind::AllInOne);
+        let expected = "USHER_OPEN_MAILBOX: expected false, or true in development";
+        assert!(text.contains(expected), "{text}");
     }
 
     #[test]

@@ -124,6 +124,9 @@ settings! {
     smtp_url: MailUrl = |it| it.needed(MailUrl::parse, MailUrl::Mailbox(PathBuf::new()));
         secret("smtps://USER:PASSWORD@HOST:PORT, smtp://USER:PASSWORD@HOST:PORT?tls=required (without a password also tls=opportunistic or tls=none; on this machine tls is optional) or mailbox:DIRECTORY", "", &[Mailer]),
         "Mail server (SMTP), or a mailbox that a browser can read. For XOAUTH2, add the parameters client_id, token_url and, outside Microsoft 365, scope; the password is then the client secret";
+    open_mailbox: bool = |it| it.parse(bool::from_str);
+        plain("false, or true in development", "false", &[Gateway]),
+        "Lets every visitor read the mailbox of `usher up`, and so take over any account. It is for tests in containers. Without it, the mailbox needs an operator's sign-in behind a proxy or from another machine";
     smtp_ca: Option<Certificate> = |it| it.optional(parse_mail_certificates);
         secret("certificates in PEM", "", &[Mailer]),
         "CAs to trust for the mail server, in addition to the public ones";
