@@ -1,7 +1,8 @@
 //! The originals with which the organisation service compares its copies.
 
 use api::identity::v1::{
-    DirectoryState, ExportDirectoriesRequest, ExportDirectoriesResponse, ExportUserIdsRequest,
+    DirectoryState, ExportAccountUsageRequest, ExportAccountUsageResponse,
+    ExportDirectoriesRequest, ExportDirectoriesResponse, ExportUserIdsRequest,
     ExportUserIdsResponse, RepeatSuspensionRequest, RepeatSuspensionResponse,
 };
 use db::migration::{Feature, is_blocked};
@@ -16,7 +17,7 @@ use crate::{
     events::Actor,
     permissions::require_organisation_service,
     scim_provisioning::people,
-    users::suspension,
+    users::{suspension, usage},
 };
 
 /// Returns the identifiers of the next users: as many as `BatchGetUsers` takes.
@@ -39,6 +40,22 @@ pub(crate) async fn export_user_ids(
         ids: ids.iter().map(Uuid::to_string).collect(),
         has_older_process: is_blocked(identity.database.read(), Feature::EventLog).await?,
     })
+}
+
+/// Returns where up to 100 accounts are used.
+pub(crate) async fn export_account_usage(
+    identity: &Identity,
+    caller: &Caller,
+    request: ExportAccountUsageRequest,
+) -> Result<ExportAccountUsageResponse, Error> {
+    let ExportAccountUsageRequest { user_ids } = request;
+    require_organisation_service(caller)?;
+    if user_ids.len() > batch::MAX_REQUESTS {
+        return Err(Fields::rejected("user_ids", "expected at most 100 users").into());
+    }
+    let ids: Result<Vec<_>, _> = user_ids.iter().map(|it| parse_id(it)).collect();
+    let ids = Fields::only("user_ids", ids)?;
+    Ok(ExportAccountUsageResponse { accounts: usage::find(identity.database.read(), &ids).await? })
 }
 
 /// Returns the next directories, or one.

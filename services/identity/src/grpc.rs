@@ -40,6 +40,7 @@ service::rpcs! {
     }
 
     CopyService {
+        export_account_usage => copies::export_account_usage;
         export_user_ids => copies::export_user_ids;
         export_directories => copies::export_directories;
         repeat_suspension => copies::repeat_suspension;

@@ -49,17 +49,26 @@ pub(crate) async fn purge_organisations(
     Ok(PurgeOrganisationsResponse { has_more })
 }
 
-/// Erases the account of a former member, unless it is used elsewhere by now. Event: `identity.user.changed.v1`.
+/// Erases the account of a former member, or removes that of an invitee, unless it is used elsewhere by now.
+///
+/// Event: `identity.user.changed.v1`.
 pub(crate) async fn purge_account(
     identity: &Identity,
     caller: &Caller,
     request: PurgeAccountRequest,
 ) -> Result<PurgeAccountResponse, Error> {
-    let PurgeAccountRequest { user_id, updated_at, expires_at } = request;
+    let PurgeAccountRequest { user_id, updated_at, expires_at, usage, is_invitee } = request;
     let id = Fields::only("user_id", parse_id(&user_id))?;
     require_organisation_service(caller)?;
 
     if users::disposal::find_unused(identity, [id]).await?.is_empty() {
+        return Ok(PurgeAccountResponse {});
+    }
+    if is_invitee {
+        let due = users::disposal::candidates(identity.clock.now()).filter(user::Column::Id.eq(id));
+        if let Some(user) = due.one(identity.database.read()).await? {
+            users::disposal::remove(identity, &user).await?;
+        }
         return Ok(PurgeAccountResponse {});
     }
     let tx = identity.database.begin().await?;
@@ -67,7 +76,8 @@ pub(crate) async fn purge_account(
     let Some(user) = user else { return Ok(PurgeAccountResponse {}) };
     let now = identity.clock.now();
     // In both cases another tenant may have added the person, so the caller must decide again.
-    let has_changed = updated_at != Some(api::timestamp(user.updated_at));
+    let has_changed = updated_at != Some(api::timestamp(user.updated_at))
+        || usage != users::usage::find(&tx, &[id]).await?.pop();
     let is_late = expires_at.as_ref().and_then(api::time).is_none_or(|end| end <= now);
     if has_changed || is_late {
         return Err(Error::EtagMismatch);

@@ -28,6 +28,7 @@ pub(crate) mod suspension;
 mod unenrolled;
 pub(crate) mod unlock;
 pub(crate) mod update;
+pub(crate) mod usage;
 
 use api::organisation::v1::{
     GetOrganisationPathRequest, organisation_service_client::OrganisationServiceClient,

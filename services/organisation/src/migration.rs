@@ -42,6 +42,13 @@ pub const TABLES: Tables = Tables {
             postgres: include_str!("migration/format_4_postgres.sql"),
             sqlite: "",
         },
+        Step {
+            format: 5,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_5.sql"),
+            postgres: "",
+            sqlite: "",
+        },
     ],
     format_0: Some(Format0 { migrations: 20, fill: from_format_0::fill }),
     ..Tables::new("organisation", include_str!("migration/tables.sql"))

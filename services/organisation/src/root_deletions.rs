@@ -5,7 +5,8 @@
 pub(crate) mod cancel;
 pub(crate) mod create;
 pub(crate) mod get;
-pub(crate) mod orphans;
+mod orphans;
+pub(crate) mod ownership;
 pub(crate) mod preview;
 pub(crate) mod run;
 mod tables;

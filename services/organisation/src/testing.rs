@@ -86,6 +86,8 @@ impl TestService {
             directories: Arc::default(),
             failing_id: Arc::default(),
             purged: Arc::default(),
+            used_applications: Arc::default(),
+            lacks_usage: Arc::default(),
         };
         let routes = Routes::new(UserServiceServer::new(accounts.clone()))
             .add_service(copy_service_server::CopyServiceServer::new(accounts.clone()))

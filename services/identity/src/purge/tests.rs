@@ -1,15 +1,23 @@
-use api::organisation::v1::UnusedUser;
+use api::{
+    identity::v1::{CreateInvitedUserRequest, ExportAccountUsageRequest, SignInOutcome},
+    organisation::v1::UnusedUser,
+};
 use sea_orm::IntoActiveModel as _;
 use testkit::TestInfra;
 
 use super::*;
-use crate::testing::{OWNER, STAFF, TestService, reason, violations};
+use crate::{
+    entity::former_user,
+    testing::{OWNER, STAFF, TestService, reason, violations},
+};
 
 const SCOPES: &str = "users.read users.invite";
 
 testkit::on_both_databases!(
     a_purge_deletes_in_batches_and_only_what_it_names,
     a_purge_erases_only_an_account_that_is_still_unused,
+    only_a_successful_sign_in_is_the_use_of_an_application,
+    an_invitee_is_removed_unless_they_have_enrolled_or_are_being_invited,
 );
 
 async fn a_purge_deletes_in_batches_and_only_what_it_names(test_infra: TestInfra) {
@@ -71,6 +79,8 @@ async fn a_purge_erases_only_an_account_that_is_still_unused(test_infra: TestInf
         user_id: member.clone(),
         updated_at: Some(api::timestamp(account.updated_at)),
         expires_at: Some(api::timestamp(now + kernel::Duration::minutes(1))),
+        usage: users::usage::find(fixture.database.read(), &[account.id]).await.unwrap().pop(),
+        is_invitee: false,
     };
     let purge = async |scopes: &str, id: &str| {
         let request = PurgeAccountRequest { user_id: id.to_owned(), ..decision.clone() };
@@ -87,6 +97,8 @@ async fn a_purge_erases_only_an_account_that_is_still_unused(test_infra: TestInf
     for outdated in [
         PurgeAccountRequest { updated_at: past, ..decision.clone() },
         PurgeAccountRequest { expires_at: past, ..decision.clone() },
+        // As from release 0.4.0.
+        PurgeAccountRequest { usage: None, ..decision.clone() },
     ] {
         let answer = fixture.account(SCOPES).purge().purge_account(outdated).await;
         assert_eq!(reason(answer), "ETAG_MISMATCH");
@@ -99,4 +111,52 @@ async fn a_purge_erases_only_an_account_that_is_still_unused(test_infra: TestInf
         assert_eq!(purge(SCOPES, id).await, "OK");
         assert_eq!(count().await, left);
     }
+}
+
+async fn only_a_successful_sign_in_is_the_use_of_an_application(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let user = fixture.id_of(OWNER.0).await;
+    let entries =
+        [SignInOutcome::Succeeded, SignInOutcome::Unspecified].map(|outcome| sign_in::Model {
+            id: fixture.new_id(),
+            user_id: parse_id(&user).unwrap(),
+            application_id: Some(fixture.new_id()),
+            outcome: outcome.into(),
+            ..Default::default()
+        });
+    let tx = fixture.database.begin().await.unwrap();
+    sign_in::add(&tx, entries.to_vec()).await.unwrap();
+    tx.commit().await.unwrap();
+
+    let export = async |scopes: &str, count: usize| {
+        let request = ExportAccountUsageRequest { user_ids: vec![user.clone(); count] };
+        fixture.account(scopes).copies().export_account_usage(request).await
+    };
+    assert_eq!(reason(export("users.read", 1).await), "SCOPE_MISSING");
+    assert_eq!(violations(export(SCOPES, 101).await), ["user_ids"]);
+    let accounts = export(SCOPES, 1).await.unwrap().into_inner().accounts;
+    assert_eq!(accounts[0].application_ids, [entries[0].application_id.unwrap().to_string()]);
+}
+
+async fn an_invitee_is_removed_unless_they_have_enrolled_or_are_being_invited(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let invite = async |email: &str| {
+        let request = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
+        let answer = fixture.account(SCOPES).users().create_invited_user(request).await;
+        answer.unwrap().into_inner().user.unwrap().id
+    };
+    let ada = invite("ada@example.com").await;
+    invite("eve@example.com").await;
+    fixture.pass(kernel::Duration::days(7));
+    for user_id in [ada.clone(), invite("eve@example.com").await, fixture.id_of(OWNER.0).await] {
+        let unused = UnusedUser { user_id: user_id.clone(), ..Default::default() };
+        fixture.organisations().unused.insert(user_id.clone(), unused);
+        let request = PurgeAccountRequest { user_id, is_invitee: true, ..Default::default() };
+        fixture.account(SCOPES).purge().purge_account(request).await.unwrap();
+    }
+    let removed = former_user::Entity::find().all(fixture.database.read()).await.unwrap();
+    let removed = Vec::from_iter(removed.iter().map(|it| (it.id.to_string(), it.is_erased)));
+    assert_eq!(removed, [(ada, false)], "an erasure would clear other tenants' lists");
 }

@@ -1,5 +1,6 @@
 use std::collections::HashMap;
 
+use api::operations::v1::AccountUsage;
 use kernel::Uuid;
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
@@ -16,6 +17,7 @@ use crate::{
     },
     keys::encryption,
     passwords::imported,
+    users::usage,
 };
 
 const PAGE: u64 = 500;
@@ -25,8 +27,6 @@ pub struct Exporter {
     identity: Identity,
     has_credentials: bool,
     after: Uuid,
-    /// The application at which each person of the latest page has signed up, if they did.
-    pub sign_ups: HashMap<Uuid, Uuid>,
 }
 
 impl Exporter {
@@ -34,12 +34,7 @@ impl Exporter {
     pub async fn open(infra: &Infra, has_credentials: bool) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
         require_secret_key(infra, &database).await?;
-        Ok(Self {
-            identity: Identity::open(infra, database)?,
-            has_credentials,
-            after: Uuid::nil(),
-            sign_ups: HashMap::new(),
-        })
+        Ok(Self { identity: Identity::open(infra, database)?, has_credentials, after: Uuid::nil() })
     }
 
     /// Returns the next people, without their memberships. Empty after the last one.
@@ -50,7 +45,6 @@ impl Exporter {
             .filter(Column::Status.ne(Status::Invited));
         let users = users.order_by_asc(Column::Id).limit(PAGE).all(database).await?;
         self.after = users.last().map_or(self.after, |user| user.id);
-        self.sign_ups = users.iter().filter_map(|it| Some((it.id, it.signed_up_with?))).collect();
 
         let with_factors = users.iter().filter(|user| user.has_strong_factor()).map(|user| user.id);
         let rows =
@@ -64,6 +58,12 @@ impl Exporter {
             (user.id, self.describe(user, factors))
         };
         Ok(users.into_iter().map(describe).collect())
+    }
+
+    /// Returns where the people of a page use their accounts.
+    pub async fn usage(&self, people: &[(Uuid, Person)]) -> anyhow::Result<Vec<AccountUsage>> {
+        let ids = Vec::from_iter(people.iter().map(|(id, _)| *id));
+        Ok(usage::find(self.identity.database.read(), &ids).await?)
     }
 
     fn describe(&self, user: user::Model, factors: Vec<factor::Model>) -> Person {

@@ -122,15 +122,20 @@ pub(crate) async fn run(identity: &Identity, dry_run: bool) -> Result<Disposal, 
     Ok(disposal)
 }
 
+/// Selects the accounts that never enrolled, and for which no invitation can be under way.
+pub(crate) fn candidates(now: Time) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::Status.eq(Status::Invited))
+        .filter(Column::InvitedAt.lt(now - MIN_UNUSED_AGE))
+}
+
 /// Advances the cursor by a batch of invited accounts, and returns the unused ones. Returns `None` at the end.
 async fn next_batch(
     identity: &Identity,
     after: &mut Uuid,
 ) -> Result<Option<Vec<(Step, Model)>>, Error> {
     let now = identity.clock.now();
-    let batch = Entity::find()
-        .filter(Column::Status.eq(Status::Invited))
-        .filter(Column::InvitedAt.lt(now - MIN_UNUSED_AGE))
+    let batch = candidates(now)
         .filter(Column::Id.gt(*after))
         .order_by_asc(Column::Id)
         .limit(BATCH as u64)

@@ -12,6 +12,8 @@ pub(crate) struct Model {
     pub attempts: i32,
     /// The directory that provisioned the account when the deletion was confirmed.
     pub provisioned_by: Option<Uuid>,
+    /// True for an invitee who had not enrolled. They keep the account if they do.
+    pub is_invitee: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]

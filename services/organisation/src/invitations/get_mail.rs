@@ -27,7 +27,8 @@ use crate::{
 ///
 /// The answer is `superseded`, and no email must be sent, if there is a later issue or the invitation is no
 /// longer pending. The email about an expired invitation has no link, and is superseded if the invitation has
-/// not expired. That email and a reminder are also superseded if the invitee has all that is offered.
+/// not expired. That email and a reminder are also superseded if the invitee has all that is offered, or if the
+/// organisation is archived.
 ///
 /// Needs the scope `invitations.mail`.
 pub(crate) async fn get_mail(
@@ -95,9 +96,11 @@ async fn find_all(
             inviter_email,
             application,
         } = found.iter().find(|it| it.invitation.id == id).ok_or(Error::InvitationNotFound)?;
+        let chain = chains.get(&invitation.organisation_id);
+        let is_archived = chain.into_iter().flatten().any(|it| it.archived_by.is_some());
         if invitation.issue != issue
             || invitation.state_at(now) != state
-            || is_notice && covered.contains_key(&id)
+            || is_notice && (is_archived || covered.contains_key(&id))
         {
             return Ok(GetInvitationMailResponse { superseded: true, ..Default::default() });
         }

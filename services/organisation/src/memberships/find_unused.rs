@@ -10,7 +10,7 @@ use crate::{
     entity::{
         application_access,
         invitation::{self, DeliveryState, State},
-        membership, organisation, queued_mail,
+        membership, organisation, orphaned_account, queued_mail,
     },
     error::Error,
 };
@@ -80,6 +80,11 @@ pub(crate) async fn find_unused(
     let queued = queued_mail::Entity::find().select_only().column(of_invitation);
     let queued = queued.filter(of_invitation.is_in(last.values().map(|it| it.id)));
     let queued: Vec<Uuid> = queued.into_tuple().all(database).await?;
+    let orphans = orphaned_account::Entity::find()
+        .select_only()
+        .column(orphaned_account::Column::UserId)
+        .filter(orphaned_account::Column::UserId.is_in(unused()));
+    let orphans: Vec<Uuid> = orphans.into_tuple().all(database).await?;
     let users = unused().filter_map(|id| {
         let mut user = UnusedUser { user_id: id.to_string(), ..UnusedUser::default() };
         if let Some(invitation) = last.get(&id) {
@@ -95,6 +100,10 @@ pub(crate) async fn find_unused(
                 State::Declined => Some(api::timestamp(invitation.updated_at)),
                 State::Pending | State::Accepted | State::Revoked => None,
             };
+        }
+        // The deletion of a root will remove the account. A person who counts as informed gets no email meanwhile.
+        if orphans.contains(&id) {
+            user.informed_at.get_or_insert(api::timestamp(now));
         }
         Some(user)
     });

@@ -29,7 +29,7 @@ pub(crate) async fn create(
     let id = Fields::only("organisation_id", parse_id(&organisation_id))?;
 
     require_operator(service.database.read(), call, service.clock.now()).await?;
-    let spared = if erase_accounts { orphans::find_spared(service, id).await? } else { Vec::new() };
+    let accounts = if erase_accounts { Some(orphans::find(service, id).await?) } else { None };
     let mut change = service.begin(call).await?;
     require_operator(&change, call, change.now).await?;
     if is_blocked(&change, Feature::RootDeletion).await? {
@@ -56,8 +56,8 @@ pub(crate) async fn create(
     if !db::insert_all(&change, vec![row.into_active_model()]).await? {
         return Err(Error::DeletionScheduled);
     }
-    if erase_accounts {
-        orphans::store(&change, id, &spared).await?;
+    if let Some(accounts) = accounts {
+        orphans::store(&change, id, accounts).await?;
     }
     let record = Record::of("organisation", id, id);
     change.record(record.detail(format!("erase_accounts={erase_accounts}"))).await?;

@@ -1,7 +1,10 @@
-//! The accounts that the deletion of a root leaves without a membership.
+//! The accounts that go with a deleted root: those of its members, and of its invitees who never enrolled.
 
-use api::identity::v1::{
-    BatchGetUsersRequest, GetUserRequest, user_service_client::UserServiceClient,
+use std::collections::BTreeMap;
+
+use api::{
+    identity::v1::{ExportAccountUsageRequest, copy_service_client::CopyServiceClient},
+    operations::v1::AccountUsage,
 };
 use kernel::{Time, parse_id};
 use sea_orm::{
@@ -11,89 +14,105 @@ use sea_orm::{
 use service::batch;
 use tonic::Code;
 
+use super::ownership::{Ownership, has_place_elsewhere};
 use crate::{
     Organisations,
     entity::{
-        access_request::{self, Column as Request},
-        ancestor, application,
+        ancestor,
         invitation::{self, Column as Invitation},
         membership::{self, Column as Member},
-        organisation::PLATFORM,
-        orphaned_account,
+        orphaned_account::{self, Column as Orphan},
         person::{self, Column::UserId},
+        root_deletion,
     },
     error::Error,
 };
 
-/// The most people whose sign-up one call checks. The erasure checks everybody again.
-const CHECKED_SIGN_UPS: u64 = 10_000;
+/// The most members, and the most invitees, whose usage one call checks. [`refresh`] checks everybody.
+const CHECKED_ACCOUNTS: u64 = 10_000;
+
+/// The accounts that a deletion would take now.
+pub(super) struct Orphans {
+    pub members: Select<person::Entity>,
+    pub invitees: Vec<orphaned_account::Model>,
+}
 
 /// Selects the memberships of a tree.
 pub(super) fn members(root: Uuid) -> Select<membership::Entity> {
     membership::Entity::find().filter(ancestor::is_within(Member::OrganisationId, root))
 }
 
-/// Selects the people who belong only to this tree. Adding a stranger does not make their account the tenant's.
-pub(super) fn select(root: Uuid, spared: &[Uuid]) -> Select<person::Entity> {
-    let people = members(root)
+/// Finds the accounts that belong only to this tree. No transaction may be open.
+pub(super) async fn find(service: &Organisations, root: Uuid) -> Result<Orphans, Error> {
+    let database = service.database.read();
+    let ownership = Ownership::read(database, root).await?;
+    let consenting = members(root)
         .filter(Member::IsServiceAccount.eq(false))
+        // Adding a stranger does not make their account the tenant's.
         .filter(Member::LacksConsent.eq(false))
         .select_only()
         .column(Member::SubjectId);
-    person::Entity::find()
-        .filter(UserId.in_subquery(people.into_query()))
-        .filter(belongs_elsewhere(root).not())
-        .filter(UserId.is_not_in(spared.iter().copied()))
+    let people = person::Entity::find()
+        .filter(UserId.in_subquery(consenting.into_query()))
+        .filter(has_place_elsewhere(root, &UserId.into_expr()).not());
+    let ids = people.clone().select_only().column(UserId).order_by_asc(UserId);
+    let ids: Vec<Uuid> = ids.limit(CHECKED_ACCOUNTS).into_tuple().all(database).await?;
+    let spared = find_spared(service, &ownership, &ids).await?;
+    Ok(Orphans {
+        members: people.filter(UserId.is_not_in(spared)),
+        invitees: find_invitees(service, &ownership, Some(CHECKED_ACCOUNTS)).await?,
+    })
 }
 
-/// Returns the people of [`select`] who signed up at another tenant's application. No transaction may be open.
-pub(super) async fn find_spared(service: &Organisations, root: Uuid) -> Result<Vec<Uuid>, Error> {
-    let of_peer = |status| Error::Peer(Box::new(status));
-    let database = service.database.read();
-    let people = select(root, &[]).select_only().column(UserId).order_by_asc(UserId);
-    let people: Vec<Uuid> = people.limit(CHECKED_SIGN_UPS).into_tuple().all(database).await?;
-    let mut sign_ups = Vec::<(Uuid, Uuid)>::new();
-    for ids in people.chunks(batch::MAX_REQUESTS) {
-        let auth = service.peers.own().await.map_err(of_peer)?;
-        let mut users = UserServiceClient::new(service.peers.identity(auth));
-        let requests = ids.iter().map(|id| GetUserRequest { id: id.to_string() }).collect();
-        let found = match users.batch_get_users(BatchGetUsersRequest { requests }).await {
-            Err(status) if status.code() == Code::Unimplemented => break,
-            answer => answer.map_err(of_peer)?.into_inner().responses,
-        };
-        sign_ups.extend(found.into_values().filter_map(|it| {
-            let user = it.user?;
-            parse_id(&user.id).ok().zip(parse_id(&user.sign_up?.application_id).ok())
-        }));
-    }
-    if sign_ups.is_empty() {
-        return Ok(Vec::new());
-    }
-    let foreign = application::Entity::find()
-        .select_only()
-        .column(application::Column::Id)
-        .filter(application::Column::Id.is_in(sign_ups.iter().map(|(_, at)| *at)))
-        .filter(application::Column::OrganisationId.ne(PLATFORM))
-        .filter(ancestor::is_within(application::Column::OrganisationId, root).not());
-    let foreign: Vec<Uuid> = foreign.into_tuple().all(database).await?;
-    Ok(sign_ups.into_iter().filter(|(_, at)| foreign.contains(at)).map(|(user, _)| user).collect())
-}
-
-/// Stores the people of [`select`], so that nobody is erased who loses another membership after the confirmation.
-pub(super) async fn store(tx: &db::Connection, root: Uuid, spared: &[Uuid]) -> Result<(), DbErr> {
-    let rows = select(root, spared)
+/// Stores the accounts, so that nobody is erased who loses another membership after the confirmation.
+pub(super) async fn store(tx: &db::Transaction, root: Uuid, found: Orphans) -> Result<(), DbErr> {
+    let rows = found
+        .members
         .select_only()
         .expr(Expr::value(root))
         .column(UserId)
         .expr(Expr::value(0))
-        .column(person::Column::ProvisionedBy);
+        .column(person::Column::ProvisionedBy)
+        .expr(Expr::value(false));
     let insert = Query::insert()
         .into_table(orphaned_account::Entity)
-        .columns(orphaned_account::Column::iter())
+        .columns(Orphan::iter())
         .select_from(rows.into_query())
         .map_err(|error| DbErr::Custom(error.to_string()))?
         .to_owned();
-    tx.execute(&insert).await.map(drop)
+    tx.execute(&insert).await?;
+    store_invitees(tx, &found.invitees).await
+}
+
+/// Checks all stored accounts again, and adds missing invitees. Only the whole tree tells its directories and invitees.
+///
+/// The confirmation may have had too many people to check, or release 0.4.0 may have handled it.
+pub(super) async fn refresh(service: &Organisations, root: Uuid) -> Result<(), Error> {
+    let database = &service.database;
+    let ownership = Ownership::read(database.read(), root).await?;
+    let stored = orphaned_account::Entity::find()
+        .select_only()
+        .column(Orphan::UserId)
+        .filter(Orphan::OrganisationId.eq(root));
+    let stored: Vec<Uuid> = stored.into_tuple().all(database.read()).await?;
+    let spared = find_spared(service, &ownership, &stored).await?;
+    let invitees = find_invitees(service, &ownership, None).await?;
+
+    let tx = database.begin().await?;
+    let deletion = root_deletion::Entity::find_by_id(root).lock_exclusive().one(&*tx).await?;
+    // It was cancelled meanwhile, or another instance has begun to delete what was read.
+    if deletion.is_none_or(|it| !it.erases_accounts || it.attempted_at.is_some()) {
+        return Ok(());
+    }
+    for ids in spared.chunks(batch::MAX_REQUESTS) {
+        orphaned_account::Entity::delete_many()
+            .filter(Orphan::OrganisationId.eq(root))
+            .filter(Orphan::UserId.is_in(ids.to_vec()))
+            .exec(&*tx)
+            .await?;
+    }
+    store_invitees(&tx, &invitees).await?;
+    Ok(tx.commit().await?)
 }
 
 /// Blocks a person from joining and from being invited before `until`. Returns false if they belong elsewhere already.
@@ -111,30 +130,79 @@ pub(super) async fn mark(
     let mark = person::Entity::update_many()
         .col_expr(person::Column::ErasingUntil, Expr::value(until))
         .filter(UserId.eq(user))
-        .filter(belongs_elsewhere(root).not());
+        .filter(has_place_elsewhere(root, &UserId.into_expr()).not());
     Ok(mark.exec(&**tx).await?.rows_affected > 0)
 }
 
-/// Returns the condition that a person has a membership, a pending invitation or a pending request outside a tree.
-pub(crate) fn belongs_elsewhere(root: Uuid) -> Expr {
-    let invitations =
-        invitation::Entity::find().filter(Invitation::State.eq(invitation::State::Pending));
-    let requests =
-        access_request::Entity::find().filter(Request::State.eq(access_request::State::Pending));
-    has_outside(root, membership::Entity::find(), Member::SubjectId, Member::OrganisationId)
-        .or(has_outside(root, invitations, Invitation::InviteeId, Invitation::OrganisationId))
-        .or(has_outside(root, requests, Request::RequesterId, Request::OrganisationId))
+/// Reads up to 100 accounts from the identity service, and returns those that belong nowhere else.
+pub(super) async fn fetch_exclusive(
+    service: &Organisations,
+    ownership: &Ownership,
+    ids: &[Uuid],
+) -> Result<BTreeMap<Uuid, AccountUsage>, Error> {
+    let of_peer = |status| Error::Peer(Box::new(status));
+    let auth = service.peers.own().await.map_err(of_peer)?;
+    let mut identity = CopyServiceClient::new(service.peers.identity(auth));
+    let request = ExportAccountUsageRequest { user_ids: ids.iter().map(Uuid::to_string).collect() };
+    let accounts = match identity.export_account_usage(request).await {
+        Err(status) if status.code() == Code::Unimplemented => {
+            return Err(Error::UpgradeInProgress);
+        }
+        answer => answer.map_err(of_peer)?.into_inner().accounts,
+    };
+    let exclusive = ownership.find_exclusive(service.database.read(), &accounts).await?;
+    let by_id = accounts.into_iter().filter_map(|it| Some((parse_id(&it.user_id).ok()?, it)));
+    Ok(by_id.filter(|(id, _)| exclusive.contains(id)).collect())
 }
 
-fn has_outside<E: EntityTrait>(
-    root: Uuid,
-    rows: Select<E>,
-    user: E::Column,
-    organisation: E::Column,
-) -> Expr {
-    let path = ancestor::Entity::find()
-        .filter(ancestor::Column::OrganisationId.into_expr().eq(organisation.into_expr()))
-        .filter(ancestor::Column::AncestorId.eq(root));
-    let own = rows.filter(user.into_expr().eq(UserId.into_expr()));
-    Expr::exists(own.filter(Expr::exists(path.into_query()).not()).into_query())
+async fn find_spared(
+    service: &Organisations,
+    ownership: &Ownership,
+    ids: &[Uuid],
+) -> Result<Vec<Uuid>, Error> {
+    let mut spared = Vec::new();
+    for ids in ids.chunks(batch::MAX_REQUESTS) {
+        let exclusive = fetch_exclusive(service, ownership, ids).await?;
+        spared.extend(ids.iter().copied().filter(|id| !exclusive.contains_key(id)));
+    }
+    Ok(spared)
+}
+
+async fn find_invitees(
+    service: &Organisations,
+    ownership: &Ownership,
+    limit: Option<u64>,
+) -> Result<Vec<orphaned_account::Model>, Error> {
+    let memberships = membership::Entity::find()
+        .filter(Member::SubjectId.into_expr().eq(Invitation::InviteeId.into_expr()));
+    let ids = invitation::Entity::find()
+        .select_only()
+        .column(Invitation::InviteeId)
+        .distinct()
+        .filter(ancestor::is_within(Invitation::OrganisationId, ownership.root))
+        .filter(Invitation::State.ne(invitation::State::Accepted))
+        .filter(Expr::exists(memberships.into_query()).not())
+        .order_by_desc(Invitation::InviteeId);
+    let ids: Vec<Uuid> = ids.limit(limit).into_tuple().all(service.database.read()).await?;
+    let mut invitees = Vec::new();
+    for ids in ids.chunks(batch::MAX_REQUESTS) {
+        let mut accounts = fetch_exclusive(service, ownership, ids).await?;
+        accounts.retain(|_, it| !it.has_enrolled);
+        invitees.extend(accounts.into_iter().map(|(user_id, usage)| orphaned_account::Model {
+            organisation_id: ownership.root,
+            user_id,
+            attempts: 0,
+            provisioned_by: parse_id(&usage.provisioned_by_id).ok(),
+            is_invitee: true,
+        }));
+    }
+    Ok(invitees)
+}
+
+async fn store_invitees(
+    tx: &db::Transaction,
+    invitees: &[orphaned_account::Model],
+) -> Result<(), DbErr> {
+    let rows = Vec::from_iter(invitees.iter().cloned().map(orphaned_account::ActiveModel::from));
+    db::insert_all(tx, rows).await.map(drop)
 }

@@ -7,7 +7,10 @@ use sea_orm::{
     QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::UnionType,
 };
 
-use super::{find_archived_root, orphans};
+use super::{
+    find_archived_root,
+    orphans::{self, Orphans},
+};
 use crate::{
     Organisations,
     call::Call,
@@ -37,7 +40,7 @@ pub(crate) async fn preview(
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
     let root = find_archived_root(database, id).await?;
-    let accounts = orphans::select(id, &orphans::find_spared(service, id).await?);
+    let Orphans { members: accounts, invitees } = orphans::find(service, id).await?;
     let people = page.apply(accounts.clone(), None::<person::Column>, person::Column::UserId);
     let people = page.cut(people.all(database).await?, |it| it.user_id);
     let account = |it: person::Model| OrphanedAccount {
@@ -61,6 +64,7 @@ pub(crate) async fn preview(
         directories: find_directories(database, id).await?,
         accounts: people.rows.into_iter().map(account).collect(),
         account_count: number(accounts.count(database).await?),
+        invitee_count: number(invitees.len() as u64),
         next_page_token: people.next_page_token,
         protected: protection::in_subtree(id).one(database).await?.is_some(),
     })

@@ -5,19 +5,16 @@
 
 use std::time::Duration;
 
-use api::{
-    identity::v1::{GetUserRequest, User, user_service_client::UserServiceClient},
-    operations::v1::{
-        PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
-    },
+use api::operations::v1::{
+    PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
 };
 use db::migration::{Feature, is_blocked};
-use kernel::{AuditAction, parse_id};
+use kernel::AuditAction;
 use sea_orm::{Order, QueryOrder as _, entity::prelude::*, sea_query::NullOrdering};
 use service::Timer;
-use tonic::{Code, Status};
+use tonic::Status;
 
-use super::{orphans, tables};
+use super::{orphans, ownership::Ownership, tables};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -26,6 +23,7 @@ use crate::{
         application, audit_fact, audit_record, organisation, orphaned_account,
         root_deletion::{Column, Entity},
     },
+    error::Error,
 };
 
 const POLL: Duration = Duration::from_secs(5);
@@ -53,6 +51,12 @@ pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
         return Ok(false);
     }
     let id = deletion.organisation_id;
+    if deletion.erases_accounts && deletion.attempted_at.is_none() {
+        match orphans::refresh(service, id).await {
+            Err(Error::UpgradeInProgress) => return Ok(false),
+            outcome => outcome.map_err(usage_error)?,
+        }
+    }
     // Of this update and a cancellation, only the first succeeds.
     let start = Entity::update_many()
         .col_expr(Column::AttemptedAt, Expr::value(now))
@@ -187,46 +191,46 @@ async fn erase_next_or_finish(service: &Organisations, root: Uuid) -> Result<(),
     orphaned_account::Entity::delete_by_id((root, next.user_id)).exec(database).await.map(drop)
 }
 
-/// Erases an account, unless another tenant has added the person since the deletion was confirmed.
+/// Erases an account, unless it belongs elsewhere by now.
 async fn erase_unless_used(
     service: &Organisations,
     orphan: &orphaned_account::Model,
 ) -> Result<(), DbErr> {
-    let auth = service.peers.own().await.map_err(peer_error)?;
-    let mut users = UserServiceClient::new(service.peers.identity(auth.clone()));
-    let user = match users.get_user(GetUserRequest { id: orphan.user_id.to_string() }).await {
-        Err(status) if status.code() == Code::NotFound => return Ok(()),
-        answer => answer.map_err(peer_error)?.into_inner().user.unwrap_or_default(),
-    };
-    let has_new_directory =
-        parse_id(&user.provisioned_by_id).is_ok_and(|it| Some(it) != orphan.provisioned_by);
-    if has_new_directory || has_signed_up_elsewhere(service, &user).await? {
-        return Ok(());
-    }
+    let id = orphan.user_id;
+    let root = orphan.organisation_id;
+    // The tree is gone, so only the stored row tells which directory has served it.
+    let ownership = Ownership { root, directories: Vec::from_iter(orphan.provisioned_by) };
+    let exclusive = orphans::fetch_exclusive(service, &ownership, &[id]).await;
+    let Some(usage) = exclusive.map_err(usage_error)?.remove(&id) else { return Ok(()) };
 
-    let tx = service.database.begin().await?;
-    let expires_at = service.clock.now() + ERASURE_WINDOW;
-    let until = expires_at + ERASURE_MARGIN;
-    if !orphans::mark(&tx, orphan.organisation_id, orphan.user_id, until).await? {
-        return Ok(());
-    }
-    tx.commit().await?;
-    let request = PurgeAccountRequest {
-        user_id: user.id,
-        updated_at: user.updated_at,
-        expires_at: Some(api::timestamp(expires_at)),
+    let mut request = PurgeAccountRequest {
+        user_id: id.to_string(),
+        is_invitee: orphan.is_invitee,
+        ..Default::default()
     };
+    // An invitee needs no mark: a new invitation or an enrolment reaches the identity service first.
+    if !orphan.is_invitee {
+        let tx = service.database.begin().await?;
+        let expires_at = service.clock.now() + ERASURE_WINDOW;
+        if !orphans::mark(&tx, root, id, expires_at + ERASURE_MARGIN).await? {
+            return Ok(());
+        }
+        tx.commit().await?;
+        request.expires_at = Some(api::timestamp(expires_at));
+        request.updated_at = usage.updated_at;
+        request.usage = Some(usage);
+    }
+    let auth = service.peers.own().await.map_err(peer_error)?;
     let mut identity = PurgeServiceClient::new(service.peers.identity(auth));
     identity.purge_account(request).await.map(drop).map_err(peer_error)
 }
 
-/// Returns true if a person signed up at an application of a remaining tenant. They use it without a membership.
-async fn has_signed_up_elsewhere(service: &Organisations, user: &User) -> Result<bool, DbErr> {
-    let Some(id) = user.sign_up.as_ref().and_then(|it| parse_id(&it.application_id).ok()) else {
-        return Ok(false);
-    };
-    let found = application::Entity::find_by_id(id).one(service.database.read()).await?;
-    Ok(found.is_some_and(|it| it.organisation_id != organisation::PLATFORM))
+fn usage_error(error: Error) -> DbErr {
+    match error {
+        Error::Database(error) => error,
+        Error::Peer(status) => peer_error(*status),
+        _ => DbErr::Custom("erasing accounts waits for the identity service's upgrade".to_owned()),
+    }
 }
 
 fn peer_error(status: Status) -> DbErr {

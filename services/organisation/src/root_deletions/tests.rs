@@ -1,5 +1,6 @@
 //! Tests for the deletion of roots, and their shared functions.
 
+mod accounts;
 mod races;
 mod remains;
 mod tables;

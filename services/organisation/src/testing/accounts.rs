@@ -10,7 +10,7 @@ use api::identity::v1::{
     service_account_service_server::ServiceAccountService, user_service_server::UserService, *,
 };
 use api::operations::v1::{
-    PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
+    AccountUsage, PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
     PurgeOrganisationsResponse, purge_service_server::PurgeService,
 };
 use kernel::{Clock, Uuid};
@@ -33,10 +33,14 @@ pub(super) struct Accounts {
     pub answers_batches: Arc<AtomicBool>,
     /// `None` at first, so that no full sync runs behind the back of a test.
     pub directories: Arc<Mutex<Option<Vec<DirectoryState>>>>,
-    /// The user whom `GetUser` fails to read, or the organisation whose purge fails.
+    /// The user whom `GetUser` fails to read, or the user or organisation whose purge fails.
     pub failing_id: Arc<Mutex<Uuid>>,
     /// The identifiers of all purges so far.
     pub purged: Arc<Mutex<Vec<String>>>,
+    /// The applications that each user has signed in to.
+    pub used_applications: Arc<Mutex<HashMap<String, Vec<String>>>>,
+    /// True to lack `ExportAccountUsage`, as release 0.4.0 does.
+    pub lacks_usage: Arc<AtomicBool>,
 }
 
 impl Accounts {
@@ -52,6 +56,19 @@ impl Accounts {
     fn account(&self, email: &str) -> User {
         let mut users = self.users.lock().unwrap();
         users.entry(email.to_owned()).or_insert_with(|| self.new_user(email)).clone()
+    }
+
+    fn usage(&self) -> Vec<AccountUsage> {
+        let used = self.used_applications.lock().unwrap();
+        let describe = |user: User| AccountUsage {
+            has_enrolled: user.status() != UserStatus::Invited,
+            application_ids: used.get(&user.id).cloned().unwrap_or_default(),
+            user_id: user.id,
+            updated_at: user.updated_at,
+            sign_up_application_id: user.sign_up.unwrap_or_default().application_id,
+            provisioned_by_id: user.provisioned_by_id,
+        };
+        self.users.lock().unwrap().values().cloned().map(describe).collect()
     }
 
     fn new_user(&self, email: &str) -> User {
@@ -131,6 +148,18 @@ impl challenge_service_server::ChallengeService for Accounts {
 }
 
 impl copy_service_server::CopyService for Accounts {
+    async fn export_account_usage(
+        &self,
+        request: Request<ExportAccountUsageRequest>,
+    ) -> Result<Response<ExportAccountUsageResponse>, Status> {
+        if self.lacks_usage.load(Ordering::SeqCst) {
+            return Err(Status::unimplemented("not in this test"));
+        }
+        let mut accounts = self.usage();
+        accounts.retain(|it| request.get_ref().user_ids.contains(&it.user_id));
+        Ok(Response::new(ExportAccountUsageResponse { accounts }))
+    }
+
     async fn export_user_ids(
         &self,
         request: Request<ExportUserIdsRequest>,
@@ -182,6 +211,9 @@ impl PurgeService for Accounts {
         &self,
         request: Request<PurgeAccountRequest>,
     ) -> Result<Response<PurgeAccountResponse>, Status> {
+        if self.failing_id.lock().unwrap().to_string() == request.get_ref().user_id {
+            return Err(Status::internal("in this test"));
+        }
         self.purged.lock().unwrap().push(request.into_inner().user_id);
         Ok(Response::new(PurgeAccountResponse {}))
     }
@@ -191,6 +223,20 @@ impl super::TestService {
     /// Counts the calls that have asked another service to purge this identifier.
     pub(crate) fn purges(&self, id: &str) -> usize {
         self.accounts.purged.lock().unwrap().iter().filter(|it| *it == id).count()
+    }
+
+    /// Returns the usage of all accounts.
+    pub(crate) fn usage(&self) -> Vec<AccountUsage> {
+        self.accounts.usage()
+    }
+
+    pub(crate) fn use_application(&self, user: Uuid, application: &str) {
+        let mut used = self.accounts.used_applications.lock().unwrap();
+        used.entry(user.to_string()).or_default().push(application.to_owned());
+    }
+
+    pub(crate) fn set_lacks_usage(&self, lacks_usage: bool) {
+        self.accounts.lacks_usage.store(lacks_usage, Ordering::SeqCst);
     }
 
     /// Returns a function that brings back the users and service accounts as they are now.

@@ -22,6 +22,7 @@ use crate::{
         role,
     },
     grants::MemberKey,
+    root_deletions::ownership::Ownership,
 };
 
 const PAGE: u64 = 500;
@@ -32,11 +33,9 @@ pub struct Exporter {
     /// The key or the identifier of each organisation and application in the export.
     references: HashMap<Uuid, String>,
     /// The only root to export. `None` for the whole platform.
-    root: Option<Uuid>,
+    ownership: Option<Ownership>,
     /// The sources whose subjects the exported applications use.
     subject_sources: HashSet<String>,
-    /// The applications that are left out, except those of the platform.
-    foreign_applications: HashSet<Uuid>,
     /// The number of people whose credentials [`Self::restrict_to_root`] has withheld.
     pub withheld_people: usize,
     /// The number of memberships that it has found in sub-organisations that were archived on their own.
@@ -63,12 +62,15 @@ impl Exporter {
         change.record(record.detail(format!("credentials={has_credentials}"))).await?;
         change.commit_as_usher().await?;
         let platform = root.is_none().then(|| (PLATFORM, transfer::PLATFORM.to_owned()));
+        let ownership = match root {
+            Some(id) => Some(Ownership::read(service.database.read(), id).await?),
+            None => None,
+        };
         Ok(Self {
             service,
             references: HashMap::from_iter(platform),
-            root,
+            ownership,
             subject_sources: HashSet::new(),
-            foreign_applications: HashSet::new(),
             withheld_people: 0,
             archived_memberships: 0,
         })
@@ -81,18 +83,16 @@ impl Exporter {
     ) -> anyhow::Result<()> {
         let database = self.service.database.clone();
         let connection = database.read();
+        let root = self.ownership.as_ref().map(|it| it.root);
         let is_open = Condition::any()
             .add(organisation::Column::ArchivedBy.is_null())
-            .add_option(self.root.map(|id| organisation::Column::ArchivedBy.eq(id)));
+            .add_option(root.map(|id| organisation::Column::ArchivedBy.eq(id)));
         for depth in 1.. {
             let mut after = Uuid::nil();
             loop {
                 let page = organisation::Entity::find()
                     .filter(organisation::Column::Depth.eq(depth))
-                    .filter(ancestor::is_within(
-                        organisation::Column::Id,
-                        self.root.unwrap_or(PLATFORM),
-                    ))
+                    .filter(ancestor::is_within(organisation::Column::Id, root.unwrap_or(PLATFORM)))
                     .filter(is_open.clone())
                     .filter(organisation::Column::Id.gt(after));
                 let page = page.order_by_asc(organisation::Column::Id).limit(PAGE);
@@ -119,8 +119,6 @@ impl Exporter {
             if self.references.contains_key(&owner) {
                 ids.push(id);
                 self.subject_sources.insert(source);
-            } else if owner != PLATFORM {
-                self.foreign_applications.insert(id);
             }
         }
         for part in ids.chunks(PAGE as usize) {

@@ -1,5 +1,3 @@
-use std::collections::HashMap;
-
 use api::organisation::v1::CreateApplicationRequest;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use testkit::TestInfra;
@@ -60,8 +58,12 @@ async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: T
         ..Default::default()
     };
     let shop = rival.applications().create_application(request).await.unwrap().into_inner();
-    let shop: Uuid = shop.application.unwrap().id.parse().unwrap();
-    let sign_ups = HashMap::from([(shopper.id, shop)]);
+    let sign_up = api::identity::v1::SignUp {
+        application_id: shop.application.unwrap().id,
+        created_at: None,
+    };
+    fixture.change_account(&shopper, |user| user.sign_up = Some(sign_up));
+    let usage = fixture.usage();
     fixture.halt().await;
     let database = fixture.service.database.write();
     for (id, column, value) in [
@@ -83,7 +85,7 @@ async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: T
     let open = || Exporter::open(&fixture.test_infra.infra, true, Some(root.as_str()));
     let mut exporter = open().await.unwrap();
     exporter.catalogue(|_| Ok(())).await.unwrap();
-    exporter.restrict_to_root(&mut people, &sign_ups).await.unwrap();
+    exporter.restrict_to_root(&mut people, &usage).await.unwrap();
     let expected = [
         (owner.id, whole),
         (added.id, Person::default()),
@@ -104,7 +106,7 @@ async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: T
         finished_at: None,
     };
     deletion.into_active_model().insert(database).await.unwrap();
-    let overtaken = exporter.restrict_to_root(&mut people, &sign_ups).await;
+    let overtaken = exporter.restrict_to_root(&mut people, &usage).await;
     for refused in [overtaken, open().await.map(drop)] {
         assert_eq!(refused.unwrap_err().to_string(), "the root is partly deleted");
     }

@@ -54,7 +54,10 @@ pub(super) async fn run(options: ExportOptions) -> anyhow::Result<()> {
         for omission in rights.add_rights(&mut people).await? {
             println!("Left out with a membership that rests on groups: {omission}");
         }
-        rights.restrict_to_root(&mut people, &accounts.sign_ups).await?;
+        if root.is_some() {
+            let usage = accounts.usage(&people).await?;
+            rights.restrict_to_root(&mut people, &usage).await?;
+        }
         count += people.len();
         let mut lines = people.into_iter().flat_map(|(_, person)| lines_of(person));
         lines.try_for_each(|line| write(Record::Person(Box::new(line))))?;

@@ -38,7 +38,7 @@ stories::on_both_databases!(
 async fn a_deleted_root_leaves_only_its_audit_log_and_tombstones(platform: Platform) {
     let clock = platform.clock.as_ref().expect("a clock");
     let url = platform.data_url();
-    let gone = furnish(&platform, LEAVER, SAM, "eve@example.com").await;
+    let gone = furnish(&platform, LEAVER, SAM, &format!("eve@{LEAVER}.example")).await;
     let planted = Dump::read(&url).await.find(&[LEAVER]);
     for name in ["users", "service_accounts", "client_sessions", "senders", "template_versions"] {
         assert!(planted.iter().any(|it| table(it) == name), "{name}: {planted:#?}");

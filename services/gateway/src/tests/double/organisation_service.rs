@@ -99,6 +99,7 @@ answering!(RootDeletionService {
             directories: vec![ProvisioningDirectory { id: "d1".to_owned(), display_name: "Staff".to_owned() }],
             accounts: vec![OrphanedAccount { email: "left@example.com".to_owned(), ..Default::default() }],
             account_count: 1,
+            invitee_count: 2,
             ..Default::default()
         };
     create_root_deletion(CreateRootDeletionRequest) -> CreateRootDeletionResponse =

@@ -120,7 +120,6 @@ async fn a_sign_up_at_another_tenant_keeps_the_account(test_infra: TestInfra) {
         fixture.change_account(person, |user| user.sign_up = Some(sign_up));
     }
     schedule_with_erasure(&fixture, &root).await;
-    fixture.tell_sign_ins();
     let shown = super::preview(&fixture.operator(), &root).await.unwrap();
     assert_eq!(Vec::from_iter(shown.accounts.iter().map(|it| &it.email)), [&owner.email]);
     assert_eq!(shown.account_count, 1);

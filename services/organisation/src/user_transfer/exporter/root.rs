@@ -1,16 +1,14 @@
 //! Limits an export to what one tenant may take along.
 //!
-//! Platform applications are left out, as are sub-organisations that were archived on their own. A pending invitation
-//! or request in another root withholds a person's credentials, as a membership there does.
+//! Platform applications are left out, as are sub-organisations that were archived on their own.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashSet};
 
 use anyhow::{Context as _, ensure};
+use api::operations::v1::AccountUsage;
 use db::by_keys;
 use kernel::{Uuid, fold, parse_id};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _, QuerySelect as _,
-};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _};
 use transfer::Person;
 
 use super::Exporter;
@@ -18,23 +16,23 @@ use crate::{
     entity::{
         ancestor,
         membership::{self, Column as Member},
-        organisation, person, root_deletion,
+        organisation, root_deletion,
     },
-    root_deletions::orphans::belongs_elsewhere,
     user_transfer::catalogue::Catalogue,
 };
 
 impl Exporter {
     /// Keeps only the members of the chosen root, if there is one. Call it after [`Self::add_rights`].
     ///
-    /// Credentials and phone numbers stay only for current members who have consented, and whose account opens
-    /// nothing else. `sign_ups` has the application at which a person has created their account.
+    /// Credentials and phone numbers stay only for current members who have consented, and whose account belongs
+    /// nowhere else. A person who is missing from `usage` loses them too.
     pub async fn restrict_to_root(
         &mut self,
         people: &mut Vec<(Uuid, Person)>,
-        sign_ups: &HashMap<Uuid, Uuid>,
+        usage: &[AccountUsage],
     ) -> anyhow::Result<()> {
-        let Some(root) = self.root else { return Ok(()) };
+        let Some(ownership) = &self.ownership else { return Ok(()) };
+        let root = ownership.root;
         let connection = self.service.database.read();
         let now = self.service.clock.now();
         let ids = Vec::from_iter(people.iter().map(|(id, _)| *id));
@@ -52,13 +50,8 @@ impl Exporter {
                 consenting.insert(row.subject_id);
             }
         }
-        let own = person::Entity::find()
-            .select_only()
-            .column(person::Column::UserId)
-            .filter(person::Column::UserId.is_in(consenting.iter().copied()))
-            .filter(belongs_elsewhere(root).not());
-        let mut own = HashSet::<_>::from_iter(own.into_tuple::<Uuid>().all(connection).await?);
-        own.retain(|id| sign_ups.get(id).is_none_or(|it| !self.foreign_applications.contains(it)));
+        let mut own = ownership.find_exclusive(connection, usage).await?;
+        own.retain(|id| consenting.contains(id));
 
         people.retain(|(id, _)| members.contains(id));
         for (id, person) in people.iter_mut().filter(|(id, _)| !own.contains(id)) {

@@ -24,7 +24,7 @@ pub enum DeletionCommand {
         /// The root's exact name, as a confirmation.
         #[arg(long, value_name = "NAME")]
         confirm: Option<String>,
-        /// Also erase the accounts that are left without a membership.
+        /// Also erase the accounts that are left without a membership, and those of invitees who never enrolled.
         #[arg(long, requires = "confirm")]
         erase_accounts: bool,
     },
@@ -118,6 +118,7 @@ fn print_preview(
     for account in &preview.accounts {
         writeln!(out, "  {}", plain(&account.email))?;
     }
+    writeln!(out, "accounts of invitees who never enrolled: {}", preview.invitee_count)?;
     writeln!(out, "directories that still provision its people: {}", preview.directories.len())?;
     for directory in &preview.directories {
         writeln!(out, "  {}", plain(&directory.display_name))?;

@@ -1,0 +1,3 @@
+-- The deletion of a root also removes the accounts of its invitees. The lock is brief.
+ALTER TABLE orphaned_accounts ADD COLUMN is_invitee boolean NOT NULL DEFAULT false;
+CREATE INDEX orphaned_accounts_user ON orphaned_accounts (user_id);

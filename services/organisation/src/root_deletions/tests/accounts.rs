@@ -1,0 +1,174 @@
+//! The accounts that a root's export and its deletion may take.
+
+use api::organisation::v1::*;
+use kernel::Duration;
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use testkit::TestInfra;
+use transfer::{Person, Secret};
+
+use super::{
+    Scene, applications, confirmation, create, finish, map_staff, preview,
+    remains::schedule_with_erasure, run, state,
+};
+use crate::{
+    Exporter,
+    entity::orphaned_account,
+    invitations::tests::{invite, revoke},
+    testing::{TestService, reason},
+};
+
+testkit::on_both_databases!(
+    export_preview_and_deletion_spare_the_users_of_other_tenants,
+    use_elsewhere_after_the_start_of_a_deletion_keeps_the_account,
+    invitees_who_never_enrolled_go_without_an_email,
+    a_deletion_that_a_release_has_scheduled_follows_the_same_rule,
+    nobody_is_erased_while_the_identity_service_cannot_tell_their_usage,
+);
+
+async fn create_application(fixture: &TestService, organisation: &str, open: bool) -> String {
+    let request = CreateApplicationRequest { open, ..applications::new(organisation) };
+    let answer = fixture.operator().applications().create_application(request).await;
+    answer.unwrap().into_inner().application.unwrap().id
+}
+
+/// Returns a directory without mappings that provisions a member of this organisation.
+async fn unmapped_directory(fixture: &TestService, organisation: &str) -> Uuid {
+    let directory = fixture.directory().await;
+    let colleague = fixture.member("colleague@example.com", organisation, &["user"]).await;
+    fixture.provision(&colleague, directory, true).await;
+    directory
+}
+
+async fn export_preview_and_deletion_spare_the_users_of_other_tenants(test_infra: TestInfra) {
+    let Scene { fixture, root, school, other, .. } = Scene::set(test_infra).await;
+    let mut cases = Vec::new();
+    for (email, organisation, is_open, is_own) in [
+        ("own-open@example.com", &root, true, true),
+        ("foreign-closed@example.com", &other, false, true),
+        ("foreign-open@example.com", &other, true, false),
+    ] {
+        let member = fixture.member(email, &school, &["user"]).await;
+        fixture
+            .use_application(member.id, &create_application(&fixture, organisation, is_open).await);
+        cases.push((member, is_own));
+    }
+    let own = map_staff(&fixture, &school).await;
+    fixture.provision(&fixture.person("no-group@example.com"), own, true).await;
+    for (email, directory, is_own) in [
+        ("own-mapped@example.com", own, true),
+        ("own-unmapped@example.com", fixture.directory().await, true),
+        ("foreign-mapped@example.com", map_staff(&fixture, &other).await, false),
+        ("foreign-unmapped@example.com", unmapped_directory(&fixture, &other).await, false),
+    ] {
+        let member = fixture.member(email, &school, &["user"]).await;
+        fixture.provision(&member, directory, true).await;
+        cases.push((member, is_own));
+    }
+
+    let whole = Person { password_hash: Secret("hash".to_owned()), ..Person::default() };
+    let mut people = Vec::from_iter(cases.iter().map(|(it, _)| (it.id, whole.clone())));
+    let mut exporter =
+        Exporter::open(&fixture.test_infra.infra, true, Some(root.as_str())).await.unwrap();
+    exporter.catalogue(|_| Ok(())).await.unwrap();
+    exporter.restrict_to_root(&mut people, &fixture.usage()).await.unwrap();
+    schedule_with_erasure(&fixture, &root).await;
+    let shown = preview(&fixture.operator(), &root).await.unwrap().accounts;
+    finish(&fixture).await;
+    for (member, is_own) in cases {
+        let has_hash = people.contains(&(member.id, whole.clone()));
+        let is_shown = shown.iter().any(|it| it.email == member.email);
+        let is_erased = fixture.purges(&member.id.to_string()) > 0;
+        assert_eq!([has_hash, is_shown, is_erased], [is_own; 3], "{}", member.email);
+    }
+}
+
+async fn use_elsewhere_after_the_start_of_a_deletion_keeps_the_account(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, other, .. } = Scene::set(test_infra).await;
+    schedule_with_erasure(&fixture, &root).await;
+    fixture.pass(Duration::days(7));
+    assert!(run(&fixture.service).await.unwrap());
+    fixture.use_application(owner.id, &create_application(&fixture, &other, true).await);
+    finish(&fixture).await;
+    assert_eq!(fixture.purges(&owner.id.to_string()), 0);
+}
+
+async fn invitees_who_never_enrolled_go_without_an_email(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, other } = Scene::set(test_infra).await;
+    let invited = async |email: &str| invite(&owner, &school, email, &["user"]).await.unwrap();
+    let pending = invited("pending@example.com").await;
+    let revoked = invited("revoked@example.com").await;
+    let enrolled = invited("enrolled@example.com").await;
+    let shared = invited("shared@example.com").await;
+    let later = invited("later@example.com").await;
+    fixture.invite(&owner, &root, &pending.email).await;
+    revoke(&owner, &revoked.id).await.unwrap();
+    fixture.person(&enrolled.email);
+    fixture.invite(&fixture.operator(), &other, &shared.email).await;
+    schedule_with_erasure(&fixture, &root).await;
+    let shown = preview(&fixture.operator(), &root).await.unwrap();
+    assert_eq!([shown.account_count, shown.invitee_count], [1, 3]);
+
+    let request = FindUnusedUsersRequest { user_ids: vec![revoked.invitee_id.clone()] };
+    let mut identity = fixture.account("identity", "users.dispose").memberships();
+    let unused = identity.find_unused_users(request).await.unwrap().into_inner().users;
+    assert!(unused[0].informed_at.is_some(), "no email says that the registration has expired");
+    fixture.pass(Duration::days(3));
+    let notice = GetInvitationMailRequest {
+        invitation_id: pending.id.clone(),
+        issue: 1,
+        expired: true,
+        reminder: false,
+    };
+    let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
+    assert!(mailer.get_invitation_mail(notice).await.unwrap().into_inner().superseded);
+
+    fixture.invite(&fixture.operator(), &other, &later.email).await;
+    finish(&fixture).await;
+    let purges =
+        [pending, revoked, enrolled, shared, later].map(|it| fixture.purges(&it.invitee_id));
+    assert_eq!(purges, [1, 1, 0, 0, 0]);
+}
+
+async fn a_deletion_that_a_release_has_scheduled_follows_the_same_rule(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, other, .. } = Scene::set(test_infra).await;
+    let invitation = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
+    let directory = unmapped_directory(&fixture, &other).await;
+    fixture.provision(&owner, directory, true).await;
+    schedule_with_erasure(&fixture, &root).await;
+    let database = fixture.service.database.write();
+    orphaned_account::Entity::delete_many().exec(database).await.unwrap();
+    let released = orphaned_account::Model {
+        organisation_id: root.parse().unwrap(),
+        user_id: owner.id,
+        attempts: 0,
+        provisioned_by: Some(directory),
+        is_invitee: false,
+    };
+    released.into_active_model().insert(database).await.unwrap();
+    finish(&fixture).await;
+    assert_eq!([owner.id.to_string(), invitation.invitee_id].map(|id| fixture.purges(&id)), [0, 1]);
+}
+
+async fn nobody_is_erased_while_the_identity_service_cannot_tell_their_usage(
+    test_infra: TestInfra,
+) {
+    let Scene { fixture, owner, root, other, .. } = Scene::set(test_infra).await;
+    schedule_with_erasure(&fixture, &root).await;
+    let request = confirmation(&fixture, &other).await;
+    let request = CreateRootDeletionRequest { erase_accounts: true, ..request };
+    fixture.set_lacks_usage(true);
+    assert_eq!(reason(preview(&fixture.operator(), &other).await), "UPGRADE_IN_PROGRESS");
+    assert_eq!(reason(create(&fixture.operator(), request).await), "UPGRADE_IN_PROGRESS");
+    finish(&fixture).await;
+    assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
+
+    // The identity service is rolled back after the start.
+    fixture.set_lacks_usage(false);
+    assert!(run(&fixture.service).await.unwrap());
+    fixture.set_lacks_usage(true);
+    while let Ok(true) = run(&fixture.service).await {}
+    assert_eq!(fixture.purges(&owner.id.to_string()), 0);
+    fixture.set_lacks_usage(false);
+    finish(&fixture).await;
+    assert_eq!(fixture.purges(&owner.id.to_string()), 1);
+}
