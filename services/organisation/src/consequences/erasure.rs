@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use api::operations::v1::HeldAddress;
 use db::Transaction;
-use kernel::{AuditAction, Duration, Time};
+use kernel::{AuditAction, Duration, EmailAddress, Time};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -13,8 +13,8 @@ use sea_orm::{
 
 use crate::{
     entity::{
-        access_request, audit_record,
-        invitation::{Column, Entity, State},
+        access_request, audit_fact, audit_record,
+        invitation::{Column, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, person,
     },
     writers::Update,
@@ -23,22 +23,34 @@ use crate::{
 /// Internal: time after its end in which an erased person's invitation keeps what its webhook needs. The second pass of
 /// the erasure comes later.
 const ERASED_CALLBACK_RETENTION: Duration = Duration::hours(1);
+/// The refused rows of uploaded files that one query reads.
+const ROWS_PER_READ: u64 = 1_000;
 
 /// Clears a user's settled invitations, their rows in uploaded files, and the reasons of their access requests.
+///
+/// The invitations include those of [`find_corrected`].
 pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
-    let is_settled = || Column::InviteeId.eq(user).and(Column::State.ne(State::Pending));
+    let corrected = find_corrected(tx, user).await?;
+    let is_theirs =
+        Column::InviteeId.eq(user).or(Column::Id.is_in(corrected.iter().map(|it| it.id)));
+    let is_settled = || is_theirs.clone().and(Column::State.ne(State::Pending));
     let is_named = || is_settled().and(Column::Email.ne(""));
     let named = Entity::find().filter(is_named()).order_by_asc(Column::Id);
     // The lock also keeps the timer from indexing the words again.
     for invitation in named.lock(LockType::NoKeyUpdate).all(&**tx).await? {
         let is_linked = import_row::Column::InvitationId.eq(invitation.id);
-        let files = import_row::Entity::find().select_only().column(import_row::Column::ImportId);
-        let files = files.filter(is_linked.clone()).into_query();
-        let is_in_same_file = import_row::Column::ImportId.in_subquery(files);
-        erase_rows(tx, is_unlinked(&invitation.email).and(is_in_same_file)).await?;
+        // A wrong address may be another person's, with rows of their own.
+        if invitation.invitee_id == user {
+            let files =
+                import_row::Entity::find().select_only().column(import_row::Column::ImportId);
+            let files = files.filter(is_linked.clone()).into_query();
+            let is_in_same_file = import_row::Column::ImportId.in_subquery(files);
+            erase_unlinked(tx, &invitation.email, is_in_same_file).await?;
+            // Only its invitations tell the address of an account that was removed as unused.
+            erase_address(tx, &invitation.email, invitation.created_at..=invitation.updated_at)
+                .await?;
+        }
         erase_rows(tx, is_linked).await?;
-        // Only its invitations tell the address of an account that was removed as unused.
-        erase_address(tx, &invitation.email, invitation.created_at..=invitation.updated_at).await?;
         let words = invitation_word::Column::InvitationId.eq(invitation.id);
         invitation_word::Entity::delete_many().filter(words).exec(&**tx).await?;
     }
@@ -74,6 +86,54 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
         .map(drop)
 }
 
+/// Returns the invitations that were meant for a user, but had a wrong address and therefore another invitee.
+///
+/// In every release, a correction revokes one invitation and creates the next at the same microsecond. So does the
+/// replacement of a first owner, which is a correction if the name stays.
+pub(crate) async fn find_corrected(
+    connection: &db::Connection,
+    user: Uuid,
+) -> Result<Vec<Model>, DbErr> {
+    let mut corrected = Vec::<Model>::new();
+    let mut unchecked = Entity::find().filter(Column::InviteeId.eq(user)).all(connection).await?;
+    while let Some(next) = unchecked.pop() {
+        let revoked = Entity::find()
+            .filter(Column::OrganisationId.eq(next.organisation_id))
+            .filter(Column::State.eq(State::Revoked))
+            .filter(Column::DeletedAt.eq(next.created_at))
+            .filter(Column::InviteeId.ne(user))
+            .filter(Column::Id.is_not_in(corrected.iter().map(|it| it.id)));
+        for wrong in revoked.all(connection).await? {
+            let has_same_name =
+                !next.display_name.is_empty() && wrong.display_name == next.display_name;
+            if has_same_name || may_be_correction(connection, &wrong, &next).await? {
+                unchecked.push(wrong.clone());
+                corrected.push(wrong);
+            }
+        }
+    }
+    Ok(corrected)
+}
+
+/// Returns false if the audit log shows that another action has ended `wrong` or created `next`. It may be pruned.
+async fn may_be_correction(
+    connection: &db::Connection,
+    wrong: &Model,
+    next: &Model,
+) -> Result<bool, DbErr> {
+    let correction = AuditAction::InvitationsCorrectEmail.as_str();
+    for id in [wrong.id, next.id] {
+        let records = audit_record::Entity::find()
+            .filter(audit_record::Column::TargetId.eq(id))
+            .filter(audit_record::Column::At.eq(next.created_at));
+        let records = records.all(connection).await?;
+        if !records.is_empty() && records.iter().all(|it| it.action != correction) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
 /// Moves the start of each period in which a user held an address past the last evidence that another person held it.
 ///
 /// The identity service has no record of addresses given up under 0.3.0 or earlier. Another account's invitation is
@@ -105,8 +165,16 @@ pub(crate) async fn exclude_earlier_holders(
             .filter(audit_record::Column::Refusal.eq(""))
             .filter(audit_record::Column::At.between(proof.created_at, until))
             .order_by_asc(audit_record::Column::Id);
-        let change = changes.one(connection).await?;
-        held.since = Some(api::timestamp(change.map_or(proof.created_at, |it| it.at)));
+        let mut changed_at = changes.one(connection).await?.map(|it| it.at);
+        if changed_at.is_none() {
+            // Pruning keeps only the time of the account's newest record. The change was not later than that.
+            let pruned = audit_fact::about([proof.invitee_id])
+                .filter(audit_fact::Column::Kind.eq(audit_fact::Kind::Used))
+                .filter(audit_fact::Column::At.gte(proof.created_at))
+                .order_by_desc(audit_fact::Column::At);
+            changed_at = pruned.one(connection).await?.map(|it| Ord::min(it.at, until));
+        }
+        held.since = Some(api::timestamp(changed_at.unwrap_or(proof.created_at)));
     }
     Ok(())
 }
@@ -123,13 +191,51 @@ pub(crate) async fn erase_address(
         .column(Id)
         .filter(Expr::col(Id.as_column_ref()).equals(import_row::Column::ImportId.as_column_ref()))
         .filter(CreatedAt.between(*period.start(), *period.end()));
-    erase_rows(connection, is_unlinked(email).and(Expr::exists(file.into_query()))).await
+    erase_unlinked(connection, email, Expr::exists(file.into_query())).await
 }
 
-/// Returns the condition for rows with an address. A row that has an invitation belongs to its invitee instead.
-fn is_unlinked(email: &str) -> Expr {
-    let has_address = Func::lower(Expr::col(import_row::Column::Email)).is_in([email]);
-    has_address.and(import_row::Column::InvitationId.is_null())
+/// Clears the rows with an address in some files. A row that has an invitation belongs to its invitee instead.
+async fn erase_unlinked(
+    connection: &db::Connection,
+    email: &str,
+    is_in_files: Expr,
+) -> Result<(), DbErr> {
+    use import_row::Column as Row;
+    let is_unlinked = Row::InvitationId.is_null().and(is_in_files);
+    let cell = || Func::lower(Expr::col(Row::Email));
+    erase_rows(connection, cell().is_in([email]).and(is_unlinked.clone())).await?;
+
+    // A refused row has its whole cell, such as `Ada <ada@example.com>`. SQL can normalise only ASCII.
+    let is_not_ascii = Expr::cust("octet_length(email) > length(email)");
+    let files = invitation_import::Entity::find()
+        .select_only()
+        .column(invitation_import::Column::Id)
+        .filter(invitation_import::Column::RefusedRows.gt(0));
+    let refused = import_row::Entity::find()
+        .select_only()
+        .columns([Row::Id, Row::Email])
+        .filter(Row::ImportId.in_subquery(files.into_query()))
+        .filter(Row::State.eq(import_row::State::Refused))
+        .filter(cell().like(format!("%{email}%")).or(is_not_ascii))
+        .filter(is_unlinked)
+        .order_by_asc(Row::Id)
+        .limit(ROWS_PER_READ);
+    let mut after = Uuid::nil();
+    loop {
+        let page = refused.clone().filter(Row::Id.gt(after));
+        let page: Vec<(Uuid, String)> = page.into_tuple().all(connection).await?;
+        let Some((last, _)) = page.last() else { return Ok(()) };
+        after = *last;
+        let theirs = page.iter().filter(|(_, text)| names_address(text, email));
+        erase_rows(connection, Row::Id.is_in(Vec::from_iter(theirs.map(|(id, _)| *id)))).await?;
+    }
+}
+
+/// Returns true if a word of the text is this normalised address.
+fn names_address(text: &str, email: &str) -> bool {
+    text.split(|c: char| c.is_whitespace() || "<>()[],;:\"".contains(c))
+        .flat_map(|word| [word, word.trim_matches(['\'', '.'])])
+        .any(|word| EmailAddress::parse(word).is_ok_and(|it| it.as_str() == email))
 }
 
 /// Clears rows of uploaded files. A row that waits is refused later, because it has no address any more.

@@ -25,7 +25,7 @@ use tonic::Code;
 use super::{identity, peer_error};
 use crate::{
     Organisations,
-    consequences::erasure::{erase_address, erase_user, exclude_earlier_holders},
+    consequences::erasure::{erase_address, erase_user, exclude_earlier_holders, find_corrected},
     entity::{
         access_request, audit_fact, audit_record,
         invitation::{Column, Entity, State},
@@ -71,7 +71,7 @@ struct FoundInvitations {
     addresses: Vec<HeldAddress>,
     own: Vec<String>,
     of_others: Vec<String>,
-    /// The other accounts that were invited or emailed while the address counts as the person's.
+    /// The other accounts that were invited or emailed while the address counts as the person's, or by mistake.
     earlier_users: BTreeSet<String>,
 }
 
@@ -86,13 +86,15 @@ async fn clear(
     if !erasure.is_certain && !was_erased(database.read(), user).await? {
         return Ok(None);
     }
+    let corrected = find_corrected(database.read(), user).await?;
     let tx = database.begin().await?;
     erase_user(&tx, user, service.clock.now()).await?;
     tx.commit().await?;
 
     let own = Entity::find().select_only().column(Column::Id).filter(Column::InviteeId.eq(user));
     let own: Vec<Uuid> = own.into_tuple().all(database.read()).await?;
-    let own = Vec::from_iter(own.iter().map(Uuid::to_string));
+    let own =
+        Vec::from_iter(own.iter().chain(corrected.iter().map(|it| &it.id)).map(Uuid::to_string));
     let ids = [&own[..], std::slice::from_ref(&erasure.user_id)].concat();
     // A response can have the person's data until the erasure has arrived here.
     let until =
@@ -105,6 +107,15 @@ async fn clear(
     let mut addresses = erasure.addresses.clone();
     exclude_earlier_holders(database.read(), user, &mut addresses).await?;
     let mut found = FoundInvitations { addresses, own, ..Default::default() };
+    for wrong in &corrected {
+        // With another invitation, the account at the wrong address may have been a stranger's.
+        let others = Entity::find()
+            .filter(Column::InviteeId.eq(wrong.invitee_id))
+            .filter(Column::Id.ne(wrong.id));
+        if others.one(database.read()).await?.is_none() {
+            found.earlier_users.insert(wrong.invitee_id.to_string());
+        }
+    }
     for held in &found.addresses {
         let period = held.period();
         erase_address(database.write(), &held.email, period.clone()).await?;

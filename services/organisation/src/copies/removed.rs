@@ -30,6 +30,12 @@ pub(super) async fn has_remains(
     if user.status() != UserStatus::Disposed {
         return Ok(false);
     }
+    // Releases up to 0.4.0 leave these.
+    if user.erased
+        && erasure::find_corrected(connection, id).await?.iter().any(|it| !it.email.is_empty())
+    {
+        return Ok(true);
+    }
     let is_due = Column::State.is_in([State::Pending, State::Accepted]).or(user.erased);
     let invitations = invitations_of(id).filter(Column::Email.ne("")).filter(is_due);
     let groups = group_member::Entity::find().filter(group_member::Column::UserId.eq(id));

@@ -31,6 +31,7 @@ testkit::on_both_databases!(
     files_that_cannot_be_imported_are_refused_with_the_problem,
     the_values_for_empty_fields_have_the_limits_of_an_invitation,
     an_erased_person_is_forgotten_in_all_files,
+    an_erasure_finds_the_address_inside_a_refused_cell,
     only_inviters_see_an_import_and_it_is_deleted_after_thirty_days,
 );
 
@@ -351,6 +352,33 @@ async fn an_erased_person_is_forgotten_in_all_files(test_infra: TestInfra) {
         let left: Vec<_> = left.iter().map(|row| (&*row.email, &*row.display_name)).collect();
         assert_eq!(left, [("", ""), ("eve@example.com", "Eve")]);
     }
+}
+
+async fn an_erasure_finds_the_address_inside_a_refused_cell(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let theirs = [
+        "Ada Byron <Ada@example.com>",
+        "Ada [mailto:ada@example.com]",
+        "Äda <Ａda@example.com>",
+        "ada@example.com ada@home.example",
+    ];
+    let others = ["Näda <nada@example.com>", "Ada <ada@example.com.au>"];
+    let lines = Vec::from_iter(theirs.iter().chain(&others).map(|it| format!("{it},Ada,?!")));
+    let file = format!("email,name,role\neve@example.com,Eve,user\n{}", lines.join("\n"));
+    let import = upload(&owner, &root, file).await.unwrap();
+    wait(&owner, &import.id, State::Ready).await;
+
+    let held = kernel::Time::UNIX_EPOCH..=fixture.now();
+    erasure::erase_address(fixture.service.database.write(), "ada@example.com", held)
+        .await
+        .unwrap();
+    let left = rows(&owner, &import.id, &[RowState::Refused]).await;
+    let (cleared, kept) = left.split_at(theirs.len());
+    for row in cleared {
+        assert_eq!([&row.email, &row.display_name, &row.message], [""; 3]);
+    }
+    assert_eq!(Vec::from_iter(kept.iter().map(|it| &it.email)), others);
 }
 
 async fn only_inviters_see_an_import_and_it_is_deleted_after_thirty_days(test_infra: TestInfra) {

@@ -1,12 +1,16 @@
 use std::sync::Arc;
 
 use api::{
+    identity::v1::UserStatus,
     notification::v1::{
         EraseDeliveriesRequest, EraseDeliveriesResponse,
         delivery_service_server::{DeliveryService, DeliveryServiceServer},
     },
     operations::v1::{Erasure, HeldAddress},
-    organisation::v1::{CreateAccessRequestRequest, RevokeInvitationRequest},
+    organisation::v1::{
+        CorrectInvitationEmailRequest, CreateAccessRequestRequest, Invitation,
+        RevokeInvitationRequest,
+    },
 };
 use kernel::{AuditAction, Duration};
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
@@ -17,8 +21,9 @@ use tonic::{Request, Response, Status, service::Routes};
 use super::{FoundInvitations, clear, erase_deliveries, was_erased};
 use crate::{
     audit::write::{Record, insert, usher_row},
-    entity::{access_request, audit_fact, invitation, organisation::PLATFORM},
-    invitations::tests::{accept, get, revoke},
+    copies::users::{self, Trigger},
+    entity::{access_request, audit_fact, audit_record, invitation, organisation::PLATFORM},
+    invitations::tests::{accept, get, invite_with, revoke},
     testing::{TestService, reason},
 };
 
@@ -29,6 +34,8 @@ testkit::on_both_databases!(
     an_address_counts_from_the_last_proof_of_another_holder,
     an_erasure_is_known_after_its_audit_record_was_pruned,
     an_erasure_waits_until_its_deliveries_are_gone,
+    an_erasure_reaches_the_invitations_before_a_correction,
+    a_full_sync_clears_the_corrected_invitation_that_a_release_left,
 );
 
 const ADA: &str = "ada@example.com";
@@ -158,6 +165,88 @@ async fn an_address_counts_from_the_last_proof_of_another_holder(test_infra: Tes
     tx.commit().await.unwrap();
     let found = clear(service, &erasure).await.unwrap().unwrap();
     assert_eq!(*found.addresses[0].period().start(), moved_at);
+
+    prune_audit_log(&fixture).await;
+    let found = clear(service, &erasure).await.unwrap().unwrap();
+    assert_eq!(*found.addresses[0].period().start(), moved_at, "also without the record");
+}
+
+async fn prune_audit_log(fixture: &TestService) {
+    let database = fixture.service.database.write();
+    let records = audit_record::Entity::find().all(database).await.unwrap();
+    audit_fact::keep(database, &records).await.unwrap();
+    audit_record::Entity::delete_many().exec(database).await.unwrap();
+}
+
+/// Invites Ada at two wrong addresses and then at her own, where she accepts. Returns the wrong invitations.
+async fn invite_with_corrections(fixture: &TestService, root: &str) -> [Invitation; 2] {
+    let operator = fixture.operator();
+    let correct = async |id: &str, email: &str| {
+        fixture.pass(Duration::seconds(1));
+        let request = CorrectInvitationEmailRequest {
+            id: id.to_owned(),
+            email: email.to_owned(),
+            ..Default::default()
+        };
+        let answer = operator.invitations().correct_invitation_email(request).await;
+        answer.unwrap().into_inner().invitation.unwrap()
+    };
+    let first = invite_with(&operator, root, "ada@exmaple.com", |it| {
+        it.first_name = "Ada".to_owned();
+        it.phone = "+447700900123".to_owned();
+        it.personal_message = "Welcome".to_owned();
+    });
+    let first = first.await.unwrap();
+    let second = correct(&first.id, "adam@example.com").await;
+    let right = correct(&second.id, ADA).await;
+    accept(&fixture.person(ADA), &right.id).await.unwrap();
+    [first, second]
+}
+
+async fn assert_cleared(fixture: &TestService, id: &str) {
+    let it = get(&fixture.operator(), id).await;
+    assert_eq!([it.email, it.display_name, it.first_name, it.phone, it.personal_message], [""; 5]);
+}
+
+async fn an_erasure_reaches_the_invitations_before_a_correction(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let wrong = invite_with_corrections(&fixture, &root).await;
+    // The second wrong address is a colleague's. His own invitation ends at the time of the correction.
+    let of_adam = fixture.invite(&owner, &root, "adam@example.com").await;
+    revoke(&owner, &of_adam).await.unwrap();
+
+    let user_id = fixture.person(ADA).id.to_string();
+    let erasure = Erasure { user_id, is_certain: true, ..Default::default() };
+    for _pass in 0..2 {
+        let found = clear(&fixture.service, &erasure).await.unwrap().unwrap();
+        for invitation in &wrong {
+            assert_cleared(&fixture, &invitation.id).await;
+            assert!(found.own.contains(&invitation.id), "its deliveries go too");
+        }
+        assert_eq!(Vec::from_iter(found.earlier_users), [&*wrong[0].invitee_id]);
+        assert_eq!(get(&owner, &of_adam).await.email, "adam@example.com");
+    }
+}
+
+async fn a_full_sync_clears_the_corrected_invitation_that_a_release_left(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC").await;
+    let [wrong, _] = invite_with_corrections(&fixture, &root).await;
+    let ada = fixture.person(ADA);
+    fixture.change_account(&ada, |user| {
+        user.set_status(UserStatus::Disposed);
+        user.erased = true;
+        user.email.clear();
+    });
+    users::follow(&fixture.service, ada.id, Trigger::FullSync).await.unwrap();
+    let left = "UPDATE invitations SET email = 'ada@exmaple.com', first_name = 'Ada' WHERE state = 'revoked'";
+    fixture.service.database.write().execute_unprepared(left).await.unwrap();
+    prune_audit_log(&fixture).await;
+
+    fixture.tell_sign_ins();
+    users::refresh(&fixture.service, &[ada.id], Trigger::FullSync).await.unwrap();
+    assert_cleared(&fixture, &wrong.id).await;
 }
 
 async fn an_erasure_is_known_after_its_audit_record_was_pruned(test_infra: TestInfra) {
