@@ -363,7 +363,7 @@ impl Error {
             }),
             Self::AlreadyGranted => plain(AlreadyExists, "ALREADY_GRANTED", "the requester already has this"),
             Self::MemberRequired => plain(FailedPrecondition, "MEMBER_REQUIRED", "only an active member of the organisation can request or get this"),
-            Self::NothingToUndo => plain(FailedPrecondition, "NOTHING_TO_UNDO", "there was no such removal or rejection within the last day"),
+            Self::NothingToUndo => plain(FailedPrecondition, "NOTHING_TO_UNDO", "there was no such removal or rejection within the last day, or the person has left or lost their access since; invite them instead"),
             Self::InvitationSuperseded => plain(FailedPrecondition, "INVITATION_SUPERSEDED", "this invitation no longer applies; ask for a new one"),
             Self::AddressSuppressed => plain(FailedPrecondition, "ADDRESS_SUPPRESSED", "the address is on the suppression list, so nothing was sent; lift the suppression, or correct the address"),
             Self::LogoNotFound => plain(NotFound, "LOGO_NOT_FOUND", "there is no such logo"),

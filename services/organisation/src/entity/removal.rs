@@ -1,7 +1,10 @@
 use kernel::Time;
 use sea_orm::{ExprTrait as _, Select, entity::prelude::*};
 
-use super::membership::State;
+use super::{
+    ancestor,
+    membership::{self, State},
+};
 use crate::domain::MAX_UNDO_TIME;
 
 /// A removed membership. It is kept for a day, so that the removal can be undone.
@@ -36,6 +39,26 @@ pub(crate) fn undoable(now: Time) -> Select<Entity> {
     Entity::find()
         .filter(Column::RemovedAt.gt(now - MAX_UNDO_TIME))
         .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)))
+}
+
+/// Deletes the removals whose undo would bring back a member who has left voluntarily.
+///
+/// These are the removals below the organisation, and those of the moves that led to it.
+pub(crate) async fn delete_after_leaving(
+    connection: &db::Connection,
+    left: &membership::Model,
+) -> Result<(), DbErr> {
+    let is_below = Column::OrganisationId.in_subquery(ancestor::subtree(left.organisation_id));
+    // A move ends one membership and begins the next in one change, so both have the same microsecond.
+    let mut is_obsolete = is_below.or(Column::RemovedAt.eq(left.created_at));
+    loop {
+        let theirs = Entity::delete_many().filter(Column::SubjectId.eq(left.subject_id));
+        let deleted = theirs.filter(is_obsolete).exec_with_returning(connection).await?;
+        if deleted.is_empty() {
+            return Ok(());
+        }
+        is_obsolete = Column::RemovedAt.is_in(deleted.iter().map(|it| it.joined_at));
+    }
 }
 
 /// Deletes the removals that nobody can undo any more.

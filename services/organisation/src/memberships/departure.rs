@@ -47,7 +47,9 @@ pub(crate) async fn end(
     require_other_owner(change, member).await?;
     let cause = if is_move { Cause::MemberMove(roles) } else { Cause::Removal(roles) };
     endings::end(change, member.row(), cause).await?;
-    if subject != call.subject {
+    if subject == call.subject {
+        removal::delete_after_leaving(change, member.row()).await?;
+    } else {
         removal::Entity::insert(describe(call, member, change.now).into_active_model())
             .exec_without_returning(change.connection())
             .await?;

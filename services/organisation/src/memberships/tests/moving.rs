@@ -5,7 +5,7 @@ use kernel::{Duration, Uuid};
 use testkit::TestInfra;
 use tonic::Status;
 
-use super::*;
+use super::{restoring::restore, *};
 use crate::{
     entity::organisation::{lock_roles, lock_trees},
     invitations::tests::{application, invite, policy},
@@ -17,6 +17,7 @@ testkit::on_both_databases!(
     a_moved_member_keeps_roles_dates_suspension_and_shared_access,
     t06_a_move_is_checked_as_an_addition_and_a_removal,
     of_two_moves_of_one_member_only_one_happens,
+    no_undo_brings_back_a_moved_member_who_has_left,
 );
 
 fn request(member: &Account, from: &str, to: &str) -> MoveMembershipRequest {
@@ -125,6 +126,32 @@ async fn t06_a_move_is_checked_as_an_addition_and_a_removal(test_infra: TestInfr
     }
     let to_platform = send(&operator, request(&bob, &hill, &Uuid::nil().to_string())).await;
     assert_eq!(to_platform.unwrap_err().code(), tonic::Code::InvalidArgument);
+}
+
+async fn no_undo_brings_back_a_moved_member_who_has_left(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let (owner, root) = fixture.root("Northfield").await;
+    let hill = fixture.organisation(&owner, "Hillside", &root).await;
+    let oak = fixture.organisation(&owner, "Oakwood", &root).await;
+    let elm = fixture.organisation(&owner, "Elmwood", &root).await;
+    let class = fixture.organisation(&owner, "Class", &elm).await;
+    let choir = fixture.organisation(&owner, "Choir", &root).await;
+    let ada = fixture.member("ada@example.com", &hill, &["user"]).await;
+    for place in [&class, &choir] {
+        fixture.grant(&ada, place.parse().unwrap(), &["user"]).await;
+        fixture.pass(Duration::seconds(1));
+        remove(&owner, place, &ada).await.unwrap();
+    }
+    for (from, to) in [(&hill, &oak), (&oak, &elm)] {
+        fixture.pass(Duration::seconds(1));
+        send(&owner, request(&ada, from, to)).await.unwrap();
+    }
+
+    remove(&ada, &elm, &ada).await.unwrap();
+    for place in [&oak, &hill, &class] {
+        assert_eq!(reason(restore(&owner, place, &ada).await), "NOTHING_TO_UNDO");
+    }
+    restore(&owner, &choir, &ada).await.expect("this removal has nothing to do with her leaving");
 }
 
 async fn of_two_moves_of_one_member_only_one_happens(test_infra: TestInfra) {
