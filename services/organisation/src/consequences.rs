@@ -69,7 +69,7 @@ use crate::{
         organisation::PLATFORM,
         role,
     },
-    grants::{Difference, Effect},
+    grants::{Difference, Effect, MemberKey},
     webhooks,
     writers::Outdated,
 };
@@ -103,8 +103,8 @@ pub(crate) enum Cause<'a> {
     TakeOver,
     /// A membership reaches its start.
     Start,
-    /// A caller withdraws a member's access.
-    Withdrawal,
+    /// A caller withdraws a member's access to this application. They may have had none.
+    Withdrawal(MemberKey, Uuid),
     /// A caller suspends a member.
     Suspension,
     /// A member with these roles leaves or is removed.
@@ -216,7 +216,11 @@ async fn derive(
                 requests::close_granted(change, member).await?;
             }
         }
-        Cause::Founding | Cause::Withdrawal | Cause::BindingLeft(_) => {
+        Cause::Withdrawal(member, application) => {
+            endings::end_offers_of_access(change, *member, *application).await?;
+            report(change, difference, cause).await?;
+        }
+        Cause::Founding | Cause::BindingLeft(_) => {
             report(change, difference, cause).await?;
         }
         Cause::Suspension | Cause::Removal(_) | Cause::MemberMove(_) | Cause::Erasure(_) => {

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     AccessRequestMail, ReopenAccessRequestRequest, ReopenAccessRequestResponse,
 };
-use kernel::{Fields, parse_id};
+use kernel::{AuditAction, Fields, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
 use super::{reload, require_to_decide};
@@ -13,7 +13,7 @@ use crate::{
     domain::MAX_UNDO_TIME,
     entity::{
         access_request::{self, Column, Entity, Model, State},
-        audit_record, membership,
+        audit_record, invitation, membership,
     },
     error::Error,
 };
@@ -55,6 +55,9 @@ pub(crate) async fn reopen(
         // Its approval makes a member, so it would undo a later removal or suspension.
         return Err(Error::NothingToUndo);
     }
+    if was_access_withdrawn(&change, &found).await? {
+        return Err(Error::NothingToUndo);
+    }
     let pending = access_request::pending_of(&change, found.requester_id, found.organisation_id);
     if let Some(same) = pending.await?.iter().find(|it| it.target == found.target) {
         return Err(Error::AccessRequestPending { id: same.id });
@@ -93,4 +96,26 @@ pub(crate) async fn reopen(
     lifecycle::publish_mails(&change, &reopened, &others, AccessRequestMail::Asked).await?;
     let access_request = Some(reload(&change, &reopened).await?);
     change.commit(ReopenAccessRequestResponse { access_request }).await
+}
+
+/// Returns true if the requested access was withdrawn since. That would have ended the request, had it been pending.
+async fn was_access_withdrawn(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
+    let application = match found.invitation_id {
+        Some(id) => {
+            let offer = invitation::Entity::find_by_id(id).one(connection).await?;
+            offer.and_then(|it| it.application_id)
+        }
+        None => found.application_id,
+    };
+    let Some(application) = application else { return Ok(false) };
+    let actions = [AuditAction::ApplicationsWithdrawAccess];
+    audit_record::has_changed_access(
+        connection,
+        found.requester_id,
+        found.organisation_id,
+        application,
+        &actions,
+        found.id,
+    )
+    .await
 }

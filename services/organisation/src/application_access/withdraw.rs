@@ -4,6 +4,7 @@ use kernel::{Fields, parse_id};
 use crate::{
     Organisations,
     call::Call,
+    consequences::settlement,
     domain::permission::Permission,
     entity::{application, application_access},
     error::Error,
@@ -12,6 +13,8 @@ use crate::{
 };
 
 /// Removes a member's access to an application. Removing it twice has the same effect as removing it once.
+///
+/// Their open invitations and requests for the application at this organisation end, too.
 ///
 /// This also works if the organisation was moved and can no longer use the application.
 ///
@@ -42,6 +45,7 @@ pub(crate) async fn withdraw(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
+    settlement::lock_offered(&change, subject, organisation).await?;
     let member = Member::lock(&change, subject, organisation).await?;
     let access = member.as_ref().and_then(|it| it.holding().access.get(&application));
     if !application_access::etag_matches(&etag, access.map(|access| &access.roles)) {

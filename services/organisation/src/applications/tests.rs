@@ -10,6 +10,7 @@ mod platform;
 mod search;
 mod secret_urls;
 mod settings;
+mod withdrawing;
 
 use api::organisation::v1::*;
 use kernel::Uuid;

@@ -171,14 +171,29 @@ pub(crate) fn offered_below(invitee: Uuid, organisation: Uuid) -> Select<Entity>
         .order_by_asc(Column::Id)
 }
 
-/// Locks the roles of the tree, and the pending invitations of a user in an organisation and below it.
+/// Locks the roles of the tree, and the open invitations of a user in an organisation and below it.
 pub(crate) async fn lock_offered_below(
     tx: &db::Transaction,
     invitee: Uuid,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
     organisation::lock_roles(tx, organisation, false).await?;
-    offered_below(invitee, organisation).lock(LockType::NoKeyUpdate).all(&**tx).await.map(|_| ())
+    let is_below = Column::OrganisationId.in_subquery(ancestor::subtree(organisation));
+    lock_open(tx, invitee, is_below).await.map(drop)
+}
+
+/// Locks the pending and expired invitations of a user at some organisations.
+async fn lock_open(
+    tx: &db::Transaction,
+    invitee: Uuid,
+    is_there: Expr,
+) -> Result<Vec<Model>, DbErr> {
+    let open = Entity::find()
+        .filter(Column::InviteeId.eq(invitee))
+        .filter(is_there)
+        .filter(Column::State.is_in([State::Pending, State::Expired]))
+        .order_by_asc(Column::Id);
+    open.lock(LockType::NoKeyUpdate).all(&**tx).await
 }
 
 /// The locked invitations of a user at an organisation that are pending or expired.
@@ -193,12 +208,7 @@ pub(crate) async fn lock_offered(
     organisation: Uuid,
 ) -> Result<Offered, DbErr> {
     organisation::lock_roles(tx, organisation, false).await?;
-    let open = Entity::find()
-        .filter(Column::InviteeId.eq(subject))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .order_by_asc(Column::Id);
-    open.lock(LockType::NoKeyUpdate).all(&**tx).await.map(Offered)
+    lock_open(tx, subject, Column::OrganisationId.eq(organisation)).await.map(Offered)
 }
 
 /// Takes the locks of [`lock_offered_below`] at `from` and of [`lock_offered`] at `to`, in the lock order.
@@ -213,12 +223,9 @@ pub(crate) async fn lock_offered_for_move(
     for place in [from, to] {
         organisation::lock_roles(tx, place, false).await?;
     }
-    let open = Entity::find()
-        .filter(Column::InviteeId.eq(subject))
-        .filter(ancestor::is_within(Column::OrganisationId, from).or(Column::OrganisationId.eq(to)))
-        .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .order_by_asc(Column::Id);
-    let mut open = open.lock(LockType::NoKeyUpdate).all(&**tx).await?;
+    let is_there =
+        ancestor::is_within(Column::OrganisationId, from).or(Column::OrganisationId.eq(to));
+    let mut open = lock_open(tx, subject, is_there).await?;
     open.retain(|it| it.organisation_id == to);
     Ok(Offered(open))
 }

@@ -140,6 +140,26 @@ pub(crate) async fn stopped_accounts(
     Ok(latest.into_iter().filter_map(|(id, is_stopped)| is_stopped.then_some(id)).collect())
 }
 
+/// Returns true if, after the identifier `since` was made, one of these actions changed a member's access to an
+/// application. Pruned records do not count.
+pub(crate) async fn has_changed_access(
+    connection: &db::Connection,
+    person: Uuid,
+    organisation: Uuid,
+    application: Uuid,
+    actions: &[AuditAction],
+    since: Uuid,
+) -> Result<bool, DbErr> {
+    let records = Entity::find()
+        .filter(Column::TargetId.eq(person))
+        .filter(Column::Id.gt(since))
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::Action.is_in(actions.iter().map(|it| it.as_str())))
+        .filter(Column::Details.starts_with(format!("application={application}")))
+        .filter(Column::Refusal.eq(""));
+    Ok(records.one(connection).await?.is_some())
+}
+
 /// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,
 /// or was suspended or removed there or above.
 pub(crate) async fn has_changed_member(

@@ -1,6 +1,11 @@
 //! The next link of an invitation. An administrator, the help desk or the invitee can ask for it.
 
-use kernel::Time;
+use std::collections::BTreeSet;
+
+use kernel::{
+    AuditAction::{ApplicationsGrantAccess, ApplicationsWithdrawAccess},
+    Time,
+};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use super::{
@@ -14,7 +19,7 @@ use crate::{
     consequences::settlement,
     domain::rights::Rights,
     entity::{
-        audit_record,
+        audit_record::{has_changed_access, has_changed_member},
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
         membership, organisation, person, queued_mail,
     },
@@ -58,20 +63,33 @@ pub(super) async fn keep_inviter(
 }
 
 /// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
-/// their membership. An old email must not undo that.
+/// their membership or of their access to the offered application. An old email must not undo that.
 async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
     let later = invitation::Entity::find()
         .filter(Column::OrganisationId.eq(found.organisation_id))
         .filter(Column::Email.eq(&found.email))
         .filter(Column::Id.gt(found.id));
-    Ok(later.one(connection).await?.is_some()
-        || audit_record::has_changed_member(
-            connection,
-            found.invitee_id,
-            found.organisation_id,
-            found.id,
-        )
-        .await?)
+    if later.one(connection).await?.is_some() {
+        return Ok(true);
+    }
+    // The new link can go to the account that has the address now.
+    let holders = person::of_emails(connection, &[found.email.as_str()]).await?;
+    let invitees =
+        BTreeSet::from_iter(holders.values().map(|it| it.user_id).chain([found.invitee_id]));
+    let place = found.organisation_id;
+    let actions = [ApplicationsGrantAccess, ApplicationsWithdrawAccess];
+    for invitee in invitees {
+        if has_changed_member(connection, invitee, place, found.id).await? {
+            return Ok(true);
+        }
+        if let Some(application) = found.application_id
+            && has_changed_access(connection, invitee, place, application, &actions, found.id)
+                .await?
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.

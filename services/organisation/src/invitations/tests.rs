@@ -11,6 +11,7 @@ use std::{
 use api::organisation::v1::*;
 use bus::{Message, Queue};
 use db::outbox;
+use kernel::Sealed;
 use sea_orm::{
     ActiveModelTrait as _, ColumnTrait as _, EntityTrait as _, IntoActiveModel as _,
     QueryFilter as _,
@@ -108,6 +109,12 @@ pub(crate) async fn reissue(by: &Account, id: &str) -> Result<Invitation, Status
     let request = ReissueInvitationRequest { id: id.to_owned(), ..Default::default() };
     let answer = by.invitations().reissue_invitation(request).await?.into_inner();
     Ok(answer.invitation.unwrap())
+}
+
+pub(crate) async fn renew(fixture: &TestService, invitation: &Invitation) -> Result<(), Status> {
+    let sealed = Sealed { id: invitation.id.parse().unwrap(), generation: invitation.issue };
+    let request = RenewInvitationLinkRequest { link_token: fixture.service.link_key.seal(sealed) };
+    fixture.anybody().renew_invitation_link(request).await.map(drop)
 }
 
 pub(crate) async fn update(

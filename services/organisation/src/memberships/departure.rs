@@ -77,6 +77,8 @@ pub(crate) async fn suspend(
 }
 
 /// Withdraws a locked member's access to an application. Returns false if there was none.
+///
+/// The caller has locked their open invitations, because those for the application end in either case.
 pub(crate) async fn withdraw_access(
     change: &Change<'_>,
     member: Option<&Member>,
@@ -89,17 +91,19 @@ pub(crate) async fn withdraw_access(
         return Err(Denied::FromGroup.into());
     }
     let subject = member.row().subject_id;
+    let organisation = member.row().organisation_id;
     let held = Access::SubjectId
         .eq(subject)
-        .and(Access::OrganisationId.eq(member.row().organisation_id))
+        .and(Access::OrganisationId.eq(organisation))
         .and(Access::ApplicationId.eq(application));
     let difference = withdrawal::delete_access(change, held).await?;
-    if difference.0.is_empty() {
-        return Ok(false);
+    let had_access = !difference.0.is_empty();
+    if had_access {
+        group_queue::add_if_provisioned(change, subject, change.now).await?;
     }
-    group_queue::add_if_provisioned(change, subject, change.now).await?;
-    consequences::apply(change, difference, Cause::Withdrawal).await?;
-    Ok(true)
+    let cause = Cause::Withdrawal((subject, organisation), application);
+    consequences::apply(change, difference, cause).await?;
+    Ok(had_access)
 }
 
 /// Refuses to remove the last permanent owner of a root.

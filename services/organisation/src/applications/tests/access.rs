@@ -27,7 +27,7 @@ testkit::on_both_databases!(
     a_removed_application_disappears_from_requests_and_invitations,
 );
 
-fn withdrawal(
+pub(super) fn withdrawal(
     application: &str,
     organisation: &str,
     of: &Account,

@@ -1,12 +1,11 @@
 use api::organisation::v1::*;
-use kernel::{Duration, Sealed};
+use kernel::Duration;
 use sea_orm::EntityTrait as _;
 use testkit::TestInfra;
-use tonic::Status;
 
 use crate::{
     entity::invitation,
-    invitations::tests::{accept, demote, get, invite, policy, reissue, revoke},
+    invitations::tests::{accept, demote, get, invite, policy, reissue, renew, revoke},
     testing::{TestService, reason},
 };
 
@@ -19,12 +18,6 @@ testkit::on_both_databases!(
     an_expired_invitation_ends_when_its_invitee_joins,
     invitations_are_counted_by_the_week_of_their_creation,
 );
-
-async fn renew(fixture: &TestService, invitation: &Invitation) -> Result<(), Status> {
-    let sealed = Sealed { id: invitation.id.parse().unwrap(), generation: invitation.issue };
-    let request = RenewInvitationLinkRequest { link_token: fixture.service.link_key.seal(sealed) };
-    fixture.anybody().renew_invitation_link(request).await.map(drop)
-}
 
 async fn a_link_is_renewed_once_with_the_life_of_the_organisation(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;

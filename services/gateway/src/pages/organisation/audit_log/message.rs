@@ -106,6 +106,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         }
         ("invitation", MembersSuspend, "membership_ended") => "history-invitation-suspended",
         ("invitation", _, "membership_ended") => "history-invitation-ended",
+        ("invitation", _, "access_withdrawn") => "history-invitation-access-withdrawn",
         ("invitation", _, "joined") => "history-invitation-joined",
         ("invitation", _, "address_replaced") => "history-invitation-misdirected",
         ("invitation", _, "") if state == "accepted" => "history-needless",
@@ -115,6 +116,7 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
 
         ("access_request", MembersSuspend, "membership_ended") => "history-request-suspended",
         ("access_request", _, "membership_ended") => "history-request-ended",
+        ("access_request", _, "access_withdrawn") => "history-request-access-withdrawn",
         ("access_request", _, "granted") => "history-request-granted",
         ("access_request", _, "role_deleted" | "application_removed" | "organisation_moved") => {
             "history-request-gone"

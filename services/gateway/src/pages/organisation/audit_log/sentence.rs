@@ -139,6 +139,8 @@ mod tests {
             ("members.suspend access_request reason=membership_ended", "was suspended"),
             ("members.end access_request reason=membership_ended", "a membership ended"),
             ("access_requests.withdraw access_request reason=membership_ended", "withdrew"),
+            ("applications.withdraw_access invitation reason=access_withdrawn", "was removed"),
+            ("applications.withdraw_access access_request reason=access_withdrawn", "was removed"),
             ("roles.delete access_request reason=role_deleted", "no longer available"),
             ("access_requests.remind_and_expire access_request overdue", "in time"),
             ("access_requests.keep_time access_request overdue", "in time"),
