@@ -9,6 +9,7 @@
 //! - `invariants`: the three rules that must hold after each step.
 //! - `directory`: the steps of SCIM, and a model of what its groups give.
 //! - `origins`: the rules about the roles that groups give.
+//! - `links`: expired and renewed links, which must undo no later decision.
 //! - `reviews`: the decisions of access reviews, and their rules.
 //!
 //! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
@@ -16,6 +17,7 @@
 mod consequences;
 mod directory;
 mod invariants;
+mod links;
 mod origins;
 mod reviews;
 mod snapshot;
@@ -35,6 +37,7 @@ use self::{directory::Directory, snapshot::Snapshot, steps::Kind};
 use crate::{
     applications::tests::{add_role, create, grant},
     entity::organisation::PLATFORM,
+    invitations::tests::policy,
     organisations::tests::sign_in::set_factor,
     testing::{Account, Dice, TestService},
 };
@@ -46,7 +49,7 @@ const STEPS: usize = 120;
 #[ignore = "needs PostgreSQL: cargo xtask test"]
 async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     let requested = std::env::var("USHER_TEST_SEEDS").ok();
-    let seeds: Range<u64> = requested.as_deref().map_or(0..size(4, 12), crate::tests::range);
+    let seeds: Range<u64> = requested.as_deref().map_or(1..size(5, 13), crate::tests::range);
     let mut done = BTreeMap::<Kind, usize>::new();
     for seed in seeds.clone() {
         let mut world = World::create(seed).await;
@@ -62,6 +65,7 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
                 world.succeeded.insert(step.kind);
                 story.push(world.describe(&step));
                 world.directory.note_moves(&before, &after);
+                world.note_overruled(&step, &before, &after);
                 world.note_consent(&step, &before, &after);
             }
             if let Err(why) = world.check(&step, &answer, &before, &after).await {
@@ -91,6 +95,8 @@ struct World {
     /// The subject and the organisation of each membership that its person, or one of their managers, has wanted.
     /// The directory counts as a manager.
     consents: HashSet<(Uuid, Uuid)>,
+    /// The invitations that were open when a caller took from their invitee what they offer.
+    overruled: BTreeSet<Uuid>,
     directory: Directory,
     /// The open access reviews, each with true if it is about an application.
     reviews: Vec<(String, bool)>,
@@ -105,6 +111,7 @@ impl World {
             organisations: BTreeMap::new(),
             accounts: BTreeMap::new(),
             consents: HashSet::new(),
+            overruled: BTreeSet::new(),
             directory: Directory::default(),
             reviews: Vec::new(),
         };
@@ -120,6 +127,7 @@ impl World {
     async fn create_root(&mut self, name: &str, shared: &str) {
         let (owner, root) = self.fixture.root(name).await;
         self.join(&format!("{name}-owner"), &owner, name, &root);
+        policy(&self.fixture, &root, |it| it.life_hours = 1).await;
         let request = CreateRoleRequest {
             organisation_id: root.clone(),
             key: "helper".to_owned(),

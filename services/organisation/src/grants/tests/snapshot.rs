@@ -120,6 +120,14 @@ impl Snapshot {
             && self.roles == other.roles
     }
 
+    /// Returns the application, the subject and the organisation of each role that is held in an application.
+    pub(super) fn access(&self) -> impl Iterator<Item = (Uuid, Uuid, Uuid)> {
+        self.memberships.iter().flat_map(move |(&(subject, at), held)| {
+            let roles = held.roles.iter().map(|id| &self.roles[id]);
+            roles.filter(|it| it.is_application_role).map(move |it| (it.owner_id, subject, at))
+        })
+    }
+
     /// Returns an organisation and all above it.
     pub(super) fn path(&self, id: Uuid) -> Vec<Uuid> {
         std::iter::successors(Some(id), |id| self.organisations[id].parent_id).collect()

@@ -9,7 +9,7 @@ use crate::{
     applications::tests::grant,
     domain::{MAX_UNDO_TIME, permission::Permission},
     entity::{access_request, application, invitation, organisation::PLATFORM},
-    invitations::tests::{accept, invite_with, reissue},
+    invitations::tests::{accept, invite_with, reissue, renew},
     organisations::tests::sign_in::set_policy,
     testing::{Account, reason},
 };
@@ -31,6 +31,7 @@ pub(super) enum Kind {
     WithdrawAccess,
     Invite,
     Reissue,
+    Renew,
     Accept,
     Request,
     Approve,
@@ -55,7 +56,7 @@ pub(super) enum Kind {
 }
 
 /// Each kind of step, and how often it is drawn.
-const WEIGHTS: [(Kind, usize); 30] = [
+const WEIGHTS: [(Kind, usize); 31] = [
     (Kind::Add, 8),
     (Kind::SetRoles, 4),
     (Kind::SetValidity, 6),
@@ -64,9 +65,10 @@ const WEIGHTS: [(Kind, usize); 30] = [
     (Kind::Remove, 2),
     (Kind::Restore, 3),
     (Kind::GrantAccess, 4),
-    (Kind::WithdrawAccess, 2),
-    (Kind::Invite, 5),
+    (Kind::WithdrawAccess, 4),
+    (Kind::Invite, 7),
     (Kind::Reissue, 2),
+    (Kind::Renew, 5),
     (Kind::Accept, 4),
     (Kind::Request, 5),
     (Kind::Approve, 5),
@@ -76,7 +78,7 @@ const WEIGHTS: [(Kind, usize); 30] = [
     (Kind::ChangeRole, 2),
     (Kind::Archive, 2),
     (Kind::Move, 2),
-    (Kind::PassTime, 1),
+    (Kind::PassTime, 4),
     (Kind::Provision, 2),
     (Kind::Deactivate, 2),
     (Kind::Reactivate, 2),
@@ -100,7 +102,7 @@ pub(super) struct Step {
     pub at: Uuid,
     /// Another organisation of the same root, or the same one.
     pub other: Uuid,
-    /// The invitation, the access request, the group, the mapping or its change.
+    /// The invitation, the access request, the application, the group, the mapping or its change.
     pub id: Uuid,
     /// Chooses the roles, the times and the values of the call.
     pub number: usize,
@@ -122,8 +124,11 @@ impl Step {
         self.choose(0, &["user", "user", "helper", "approver", "admin", "owner"]).to_owned()
     }
 
-    /// Returns the application of the platform, or that of the root.
+    /// Returns the application that the step aims at, or else that of the platform or of the root.
     pub(super) fn application<'a>(&self, now: &'a Snapshot) -> Option<&'a application::Model> {
+        if let Some(target) = now.applications.iter().find(|it| it.id == self.id) {
+            return Some(target);
+        }
         // Seven shares no factor with the base of the digits, so this is independent of the other choices.
         let owner =
             if self.number % 7 < 3 { PLATFORM } else { now.organisations[&self.at].root_id };
@@ -150,7 +155,9 @@ impl World {
         };
         let kinds = Vec::from_iter(WEIGHTS.iter().flat_map(weigh));
         let mut kind = *self.dice.pick(&kinds);
-        if matches!(kind, Kind::Accept | Kind::Reissue) && self.draw_target(kind, now).is_none() {
+        if matches!(kind, Kind::Accept | Kind::Reissue | Kind::Renew)
+            && self.draw_target(kind, now).is_none()
+        {
             kind = Kind::Invite;
         }
         let mut places = Vec::from_iter(self.organisations.keys().copied());
@@ -197,12 +204,20 @@ impl World {
     /// Draws the row, the subject and the organisation for a step that needs an earlier one.
     fn draw_target(&mut self, kind: Kind, now: &Snapshot) -> Option<(Uuid, Uuid, Uuid)> {
         let targets: Vec<_> = match kind {
-            Kind::Accept | Kind::Reissue => {
-                let pending = now
-                    .invitations
-                    .iter()
-                    .filter(|it| it.state_at(now.now) == invitation::State::Pending);
-                pending.map(|it| (it.id, it.invitee_id, it.organisation_id)).collect()
+            Kind::Accept | Kind::Reissue | Kind::Renew => {
+                let fitting = now.invitations.iter().filter(|it| match it.state_at(now.now) {
+                    invitation::State::Pending => kind != Kind::Renew,
+                    invitation::State::Expired => kind != Kind::Accept,
+                    _ => kind == Kind::Renew && self.overruled.contains(&it.id),
+                });
+                fitting.map(|it| (it.id, it.invitee_id, it.organisation_id)).collect()
+            }
+            // Half of the invitations offer more to members who have access already.
+            Kind::Invite if self.dice.roll(2) == 0 => now.access().collect(),
+            Kind::WithdrawAccess if self.dice.roll(4) > 0 => {
+                let is_invited =
+                    |subject| now.invitations.iter().any(|it| it.invitee_id == subject);
+                now.access().filter(|(_, subject, _)| is_invited(*subject)).collect()
             }
             Kind::Approve => {
                 let pending = now
@@ -250,6 +265,10 @@ impl World {
                     .await
             }
             Kind::Reissue => reason(reissue(by, &step.id.to_string()).await),
+            Kind::Renew => {
+                let offer = now.invitations.iter().find(|it| it.id == step.id).unwrap();
+                reason(renew(&self.fixture, &offer.clone().into_proto(now.now)).await)
+            }
             Kind::Accept => reason(accept(by, &step.id.to_string()).await),
             Kind::Approve => {
                 let request =
@@ -258,7 +277,7 @@ impl World {
             }
             Kind::Review => self.decide(by, step).await,
             Kind::PassTime => {
-                self.fixture.pass(Duration::days(1));
+                self.fixture.pass(Duration::hours(step.choose(0, &[1, 1, 1, 24])));
                 self.fixture.sweep_memberships().await;
                 "OK".to_owned()
             }
@@ -359,7 +378,7 @@ impl World {
     async fn offer(&self, by: &Account, step: &Step, application_id: String) -> String {
         let organisation_id = step.at.to_string();
         let subject = &self.accounts[&step.subject].1;
-        let has_application = step.choose(2, &[true, false]);
+        let has_application = !step.id.is_nil() || step.choose(2, &[true, false]);
         match step.kind {
             Kind::GrantAccess => {
                 let request =
