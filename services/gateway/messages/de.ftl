@@ -775,9 +775,18 @@ orphans-about = Die einladende Person ist ausgeschieden oder hat ihre Rechte ver
 orphans-more = Es können noch mehr sein.
 orphans-takeable =
     { $count ->
-        [0] Das kann nur, wer alles Angebotene vergeben darf. Sonst müssen sie widerrufen werden.
-       *[other] Sie können { $count } davon übernehmen. Die anderen bieten mehr an, als Sie vergeben dürfen.
+        [0] Das kann nur, wer alles Angebotene vergeben darf. Sonst müssen sie widerrufen werden, ebenso Einladungen an die einladende Person selbst.
+       *[other] Sie können { $count } davon übernehmen. Die anderen bieten mehr an, als Sie vergeben dürfen, oder gingen an die einladende Person selbst. Widerrufen Sie, was nicht gebraucht wird.
     }
+orphans-privileged =
+    { $count ->
+        [one] Eine Einladung bietet mehr als die Standardrollen an
+       *[other] { $count } Einladungen bieten mehr als die Standardrollen an
+    }
+orphans-privileged-about = Diese werden nur übernommen, wenn Sie sie auswählen. Prüfen Sie jede Adresse: Sie könnte der einladenden Person gehören.
+orphans-privileged-more = Die nächsten erscheinen, wenn Sie diese übernommen oder widerrufen haben.
+orphans-upgrade = Usher wird gerade aktualisiert. Übernehmen Sie die Einladungen danach, oder senden Sie sie jetzt erneut.
+invitation-not-resendable = Diese Einladung lässt sich weder erneut senden noch übernehmen. Widerrufen Sie sie, und laden Sie die Person neu ein, wenn sie diese Rollen haben soll.
 orphans-take-over = Einladungen übernehmen
 orphans-taken =
     { $count ->

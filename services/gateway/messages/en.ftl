@@ -775,9 +775,18 @@ orphans-about = The inviter has left or lost their rights. Taking over makes the
 orphans-more = There may be more.
 orphans-takeable =
     { $count ->
-        [0] That needs somebody who may grant all that was offered. Otherwise they must be revoked.
-       *[other] You can take over { $count } of them. The others offer more than you may grant.
+        [0] That needs somebody who may grant all that was offered. Otherwise, or if the inviter invited themselves, they must be revoked.
+       *[other] You can take over { $count } of them. The others offer more than you may grant, or the inviter invited themselves. Revoke those that are not needed.
     }
+orphans-privileged =
+    { $count ->
+        [one] One invitation offers more than the default roles
+       *[other] { $count } invitations offer more than the default roles
+    }
+orphans-privileged-about = These are taken over only if you tick them. Check each address: it could be the inviter’s own.
+orphans-privileged-more = The next ones appear when you have taken over or revoked these.
+orphans-upgrade = Usher is being upgraded. Take them over afterwards, or resend them now.
+invitation-not-resendable = This invitation cannot be resent or taken over. Revoke it, and invite the person again if they should have these roles.
 orphans-take-over = Take over invitations
 orphans-taken =
     { $count ->

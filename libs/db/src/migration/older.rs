@@ -54,6 +54,8 @@ pub enum Feature {
     RootDeletion,
     /// They do not take the lock of a single tree.
     RootLocks,
+    /// They ignore `skip_privileged`, and also take over the invitations that nobody has chosen.
+    SelectiveTakeOver,
     /// They ignore the chosen inviters, and take over everybody's invitations.
     TakeOverByInviter,
     /// They do not know the client, and write the application's UUID into its tokens.
@@ -89,6 +91,7 @@ impl Feature {
             | Self::TextClientIds
             | Self::WebhookSecretVersions
             | Self::WorkloadBindings => Version(0, 4),
+            Self::SelectiveTakeOver => Version(0, 5),
         }
     }
 }

@@ -98,7 +98,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
             .refuses(409, &["INVITATION_PENDING", "ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
             .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED", "MEMBERSHIP_SUSPENDED"])
-            .refuses(409, &["INVITER_LOST_RIGHT"])
+            .refuses(409, &["INVITER_LOST_RIGHT", "INVITATION_SUPERSEDED"])
             .refuses(409, &["ADDRESS_SUPPRESSED"])
             .refuses(429, &["TOO_MANY_INVITATIONS"])
             .handle(reissue),

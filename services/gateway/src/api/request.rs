@@ -152,6 +152,9 @@ fn from_query(field: &Field, query: &mut Query) -> Option<Value> {
     let name = field.name.as_str();
     match &field.kind {
         Kind::Number => number(field.proto.as_ref()?, query.number(name).into()),
+        Kind::Texts => {
+            Some(Value::List(query.texts(name).into_iter().map(Value::String).collect()))
+        }
         Kind::Flag => Some(Value::Bool(query.flag(name))),
         Kind::Time => Some(Value::Message(reflect(&query.time(name)?))),
         Kind::Words(words) => word(field.proto.as_ref()?, query.one_of(name, words)),

@@ -119,6 +119,8 @@ pub(super) const EXISTING_INVITATION: &[Row] = &[
     ("INVITATION_DECLINED", "changed", "invitation-settled"),
     ("INVITATION_REVOKED", "changed", "invitation-settled"),
     ("INVITATION_EXPIRED", "changed", "invitation-settled"),
+    ("INVITER_LOST_RIGHT", "changed", "invitation-not-resendable"),
+    ("INVITATION_SUPERSEDED", "changed", "invitation-not-resendable"),
     ("PERMISSION_MISSING", "changed", "problem-forbidden"),
 ];
 

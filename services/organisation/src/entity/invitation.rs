@@ -143,6 +143,11 @@ pub(crate) fn callback_hash(application: Uuid, url: &str, source_id: &str) -> Ve
 }
 
 impl Model {
+    /// Returns true if the inviter has invited themselves. Such an offer must not outlast their rights.
+    pub(crate) fn is_to_inviter(&self) -> bool {
+        self.inviter_id == self.invitee_id
+    }
+
     /// The state at a given time.
     pub(crate) fn state_at(&self, now: Time) -> State {
         self.state.at(now, self.expires_at)

@@ -3,7 +3,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use kernel::{Time, Uuid};
 
 use crate::{
-    domain::{role::Roles, validity::Validity},
+    domain::{
+        permission::Permission,
+        role::{BuiltIn, Roles},
+        validity::Validity,
+    },
     entity::application::UsableApplication,
 };
 
@@ -37,6 +41,29 @@ impl Holding {
     /// Creates an active holding without access to applications.
     pub(crate) fn new(roles: Roles, validity: Validity) -> Self {
         Self { roles, validity, ..Self::default() }
+    }
+
+    /// Returns true if it has more than `user`, this default role, and the default role of each application.
+    ///
+    /// A role that can grant rights always counts, because its grantor may have made it the default.
+    pub(crate) fn is_privileged(&self, default_key: &str) -> bool {
+        const GRANTING: [Permission; 8] = [
+            Permission::MembersCreate,
+            Permission::MembersUpdate,
+            Permission::InvitationsCreate,
+            Permission::InvitationsUpdate,
+            Permission::RequestsDecide,
+            Permission::RolesManage,
+            Permission::ApplicationsManage,
+            Permission::ApplicationsGrant,
+        ];
+        let has_default_roles = self.roles.iter().all(|role| {
+            role.id == BuiltIn::User.id() || role.key.eq_ignore_ascii_case(default_key)
+        });
+        let has_default_access =
+            self.access.values().all(|it| it.roles.iter().all(|role| role.id == it.default_role));
+        let can_grant = GRANTING.into_iter().any(|it| self.roles.permissions().contains(it));
+        can_grant || !has_default_roles || !has_default_access
     }
 
     /// Returns the holding with exactly these roles in an application.

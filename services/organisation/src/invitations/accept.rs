@@ -76,7 +76,8 @@ pub(crate) async fn accept(
     let inviter =
         membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)
             .await?;
-    let Acceptance { offer, policy, is_first_owner } = evaluate(&change, &found, &inviter).await?;
+    let Acceptance { offer, policy, is_first_owner, .. } =
+        evaluate(&change, &found, &inviter).await?;
     // The person's address may have changed since the invitation.
     offers::require_domain(&policy, email.as_str())?;
     if needs_directory {

@@ -28,6 +28,7 @@ use crate::{
     error::Error,
     grants::{Grantor, Holding, ResolvedOffer},
     offers::require_domain,
+    roles::default_key,
 };
 
 /// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
@@ -41,6 +42,8 @@ pub(crate) struct Acceptance {
     pub policy: InvitationPolicy,
     /// True for the first owner of an onboarded root, who needs no inviter's rights and no approval.
     pub is_first_owner: bool,
+    /// See [`Holding::is_privileged`].
+    pub is_privileged: bool,
 }
 
 /// The rights of inviters, by inviter and organisation.
@@ -96,11 +99,7 @@ pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
     if offer.inviter_id == kernel::PROVISIONING_ID {
         return Grantor::of_provisioning();
     }
-    Grantor {
-        kind: offer.inviter_kind.into(),
-        rights,
-        to_self: offer.inviter_id == offer.invitee_id,
-    }
+    Grantor { kind: offer.inviter_kind.into(), rights, to_self: offer.is_to_inviter() }
 }
 
 /// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
@@ -155,7 +154,7 @@ pub(crate) async fn build_protos(
         if invitation.acceptable {
             invitation.gives_no_access = context.gives_no_access(offer);
             match context.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
-                Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner }) => {
+                Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner, .. }) => {
                     invitation.approval_required = policy.approval_required()
                         && !is_first_owner
                         && !is_first_approver(connection, offer, &roles, now).await?;
@@ -280,12 +279,9 @@ impl AcceptanceContext {
         {
             return Err(Error::InviterLostRight);
         }
-        let offer = resolved.authorise(&grantor, until);
-        Ok(Acceptance {
-            offer: offer.map_err(|_| Error::InviterLostRight)?,
-            policy,
-            is_first_owner,
-        })
+        let offer = resolved.authorise(&grantor, until).map_err(|_| Error::InviterLostRight)?;
+        let is_privileged = offer.is_privileged(default_key(chain));
+        Ok(Acceptance { offer, policy, is_first_owner, is_privileged })
     }
 
     fn gives_no_access(&self, offer: &Model) -> bool {
@@ -314,7 +310,9 @@ impl AcceptanceContext {
             && call.has_scope(onboarding::SCOPE);
         let may_offer = rights.allow(Permission::InvitationsReissue)
             && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();
-        invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);
+        let stays_blocked = offer.is_to_inviter() && !invitation.obstacle.is_empty();
+        invitation.may_reissue =
+            !offer.email.is_empty() && !stays_blocked && (is_onboarding || may_offer);
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no

@@ -1,23 +1,33 @@
 use std::collections::BTreeSet;
 
-use api::organisation::v1::{CountOrphanedInvitationsRequest, CountOrphanedInvitationsResponse};
+use api::organisation::v1::{
+    CountOrphanedInvitationsRequest, CountOrphanedInvitationsResponse, Invitation,
+};
 use db::migration::{Feature, is_blocked};
 use kernel::{Time, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Func};
 
-use super::orphans::{self, Orphans};
+use super::{
+    acceptance,
+    orphans::{self, MAX_TAKE_OVER_CHOICES, Orphans},
+};
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
-    entity::invitation::{self, BATCH, Column, Entity, State},
+    entity::{
+        application,
+        invitation::{self, BATCH, Column, Entity, Model, State},
+        organisation,
+    },
     error::Error,
 };
 
 /// Different offers, and then invitations, that a count of invitations to take over checks.
 const MAX_CHECKED_OFFERS: usize = 2_000;
 
-/// Counts the pending invitations whose inviter has left or lost the right to offer them.
+/// Counts the pending invitations whose inviter has left or lost the right to offer them, and lists the privileged
+/// ones that the caller can take over.
 ///
 /// Needs `invitations.read` at the organisation.
 pub(crate) async fn count_orphaned(
@@ -46,17 +56,56 @@ pub(crate) async fn count_orphaned(
     }
     let pending = pending.filter(Column::InviterId.is_in(inviters));
     let mut after = Uuid::nil();
+    let mut listed = Vec::new();
+    let mut is_complete = false;
     for _ in 0..MAX_CHECKED_OFFERS / BATCH {
         let batch = orphans::next_batch(&pending, after).all(database).await?;
-        let Some(last) = batch.last() else { return Ok(answer) };
+        let Some(last) = batch.last() else {
+            is_complete = true;
+            break;
+        };
         after = last.id;
-        let Orphans { all, taken } = Orphans::among(database, call, batch, now).await?;
-        answer.count += all.len() as i32;
+        let Orphans { count, ordinary, privileged } =
+            Orphans::among(database, call, batch, now).await?;
+        answer.count += count as i32;
         if rights.allow(Permission::InvitationsUpdate) {
-            answer.takeable += taken.len() as i32;
+            answer.takeable += (ordinary.len() + privileged.len()) as i32;
+            answer.privileged_count += privileged.len() as i32;
+            listed.extend(privileged);
+            listed.truncate(MAX_TAKE_OVER_CHOICES);
         }
     }
-    Ok(CountOrphanedInvitationsResponse { has_more: true, ..answer })
+    answer.has_more |= !is_complete;
+    answer.privileged = build_protos(service, listed, now).await?;
+    answer.can_skip_privileged = answer.takeable > 0
+        && !is_blocked(service.database.read(), Feature::SelectiveTakeOver).await?;
+    Ok(answer)
+}
+
+/// Converts invitations to their API form, with the names of their organisations and applications.
+async fn build_protos(
+    service: &Organisations,
+    rows: Vec<Model>,
+    now: Time,
+) -> Result<Vec<Invitation>, DbErr> {
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let database = service.database.read();
+    let organisations = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
+    let offered =
+        Vec::from_iter(rows.iter().filter_map(|it| Some((it.organisation_id, it.application_id?))));
+    let usable = application::find_usable_at_each(database, &offered).await?;
+    let mut names = organisation::names(database, &organisations).await?;
+    names.extend(usable.into_values().map(|it| (it.application.id, it.application.display_name)));
+    let mut invitations =
+        acceptance::build_protos(service, database, rows.clone(), None, now).await?;
+    let name = |id: Uuid| names.get(&id).cloned().unwrap_or_default();
+    for (invitation, row) in invitations.iter_mut().zip(rows) {
+        invitation.organisation_display_name = name(row.organisation_id);
+        invitation.application_display_name = row.application_id.map(name).unwrap_or_default();
+    }
+    Ok(invitations)
 }
 
 /// Returns the inviters of offers that cannot be accepted, and whether there may be more.
@@ -97,7 +146,10 @@ mod tests {
     use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{TestService, reason};
+    use crate::{
+        invitations::tests::{demote, invite},
+        testing::{TestService, reason},
+    };
 
     #[tokio::test]
     #[ignore = "needs PostgreSQL: cargo xtask test"]
@@ -117,5 +169,27 @@ mod tests {
         count(Vec::new()).await.unwrap();
         released.commit().await.unwrap();
         count(vec![owner.id.to_string()]).await.unwrap();
+    }
+
+    #[tokio::test]
+    #[ignore = "needs PostgreSQL: cargo xtask test"]
+    async fn skipping_privileged_invitations_waits_for_the_upgrade_on_postgres() {
+        let fixture = TestService::set(TestInfra::postgres().await).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        invite(&mary, &root, "private@example.com", &["admin"]).await.unwrap();
+        demote(&fixture, &mary, &root).await;
+        let request =
+            CountOrphanedInvitationsRequest { organisation_id: root, ..Default::default() };
+        let can_skip = async || {
+            let counted = owner.invitations().count_orphaned_invitations(request.clone()).await;
+            counted.unwrap().into_inner().can_skip_privileged
+        };
+        let released = fixture.service.database.begin().await.unwrap();
+        let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
+        released.execute_unprepared(rename).await.unwrap();
+        assert!(!can_skip().await);
+        released.commit().await.unwrap();
+        assert!(can_skip().await);
     }
 }

@@ -16,11 +16,16 @@ use crate::{
     error::Error,
 };
 
+/// Inviters or invitations that one take-over can name, and privileged invitations that are listed for it.
+pub(super) const MAX_TAKE_OVER_CHOICES: usize = 100;
+
 /// The orphans among some invitations.
 pub(super) struct Orphans {
-    pub all: Vec<Model>,
-    /// Those that the caller may offer, with the caller as their inviter.
-    pub taken: Vec<Model>,
+    pub count: usize,
+    /// Those that the caller can take over, and that offer only default roles.
+    pub ordinary: Vec<Model>,
+    /// Those that the caller can take over, and that offer more.
+    pub privileged: Vec<Model>,
 }
 
 impl Orphans {
@@ -30,13 +35,31 @@ impl Orphans {
         pending: Vec<Model>,
         now: Time,
     ) -> Result<Self, DbErr> {
-        let all = filter(connection, pending, now, |it| matches!(it, Err(Error::InviterLostRight)))
-            .await?;
+        let mut found =
+            filter(connection, pending, now, |it| matches!(it, Err(Error::InviterLostRight)))
+                .await?;
+        let mut orphans = Self { count: found.len(), ordinary: Vec::new(), privileged: Vec::new() };
+        found.retain(|it| !it.is_to_inviter());
         let inviter_kind = call.grantor_kind().into();
         let by_caller = |it: &Model| Model { inviter_id: call.subject, inviter_kind, ..it.clone() };
-        let offers = all.iter().map(by_caller).collect();
-        Ok(Self { taken: filter(connection, offers, now, Result::is_ok).await?, all })
+        let offers = Vec::from_iter(found.iter().map(by_caller));
+        let decisions = evaluate(connection, &offers, now).await?;
+        for (orphan, decision) in found.into_iter().zip(decisions) {
+            match decision {
+                Ok(acceptance) if acceptance.is_privileged => orphans.privileged.push(orphan),
+                Ok(_) => orphans.ordinary.push(orphan),
+                Err(_) => {}
+            }
+        }
+        Ok(orphans)
     }
+}
+
+pub(super) fn parse_choices(ids: &[String]) -> Result<Vec<Uuid>, Malformed> {
+    if ids.len() > MAX_TAKE_OVER_CHOICES {
+        return Err(Malformed("at most 100 identifiers"));
+    }
+    ids.iter().map(|id| parse_id(id)).collect()
 }
 
 /// Returns the organisation of a request, and selects the pending invitations that it means.
@@ -47,11 +70,7 @@ pub(super) fn select(
 ) -> Result<(Uuid, Select<Entity>), Error> {
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(organisation));
-    let inviters: Result<Vec<Uuid>, _> = match inviters.len() {
-        0..=100 => inviters.iter().map(|id| parse_id(id)).collect(),
-        _ => Err(Malformed("at most 100 identifiers")),
-    };
-    let inviters = fields.read("inviter_ids", inviters);
+    let inviters = fields.read("inviter_ids", parse_choices(inviters));
     let (organisation, inviters) = organisation.zip(inviters).ok_or(Error::Invalid(fields))?;
     let within = match recursive {
         true => Column::OrganisationId.in_subquery(open_subtree(organisation)),
@@ -75,11 +94,19 @@ pub(super) async fn filter(
     now: Time,
     keep: fn(&Result<Acceptance, Error>) -> bool,
 ) -> Result<Vec<Model>, DbErr> {
+    let decisions = evaluate(connection, &offers, now).await?;
+    Ok(offers.into_iter().zip(decisions).filter(|(_, it)| keep(it)).map(|(it, _)| it).collect())
+}
+
+async fn evaluate(
+    connection: &db::Connection,
+    offers: &[Model],
+    now: Time,
+) -> Result<Vec<Result<Acceptance, Error>>, DbErr> {
     if offers.is_empty() {
-        return Ok(offers);
+        return Ok(Vec::new());
     }
     let pairs = BTreeSet::from_iter(offers.iter().map(|it| (it.inviter_id, it.organisation_id)));
     let inviters = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
-    let decisions = acceptance::evaluate(connection, &offers, &inviters, now).await?;
-    Ok(offers.into_iter().zip(decisions).filter(|(_, it)| keep(it)).map(|(it, _)| it).collect())
+    acceptance::evaluate(connection, offers, &inviters, now).await
 }

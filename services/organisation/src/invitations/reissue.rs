@@ -63,7 +63,12 @@ pub(crate) async fn reissue(
         resolved.authorise(&call.grantor(&rights, invitee.id), found.membership_expires_at)?;
     }
     people::remember_caller(&change, call).await?;
-    let inviter = Inviter { id: call.subject, kind: call.grantor_kind().into(), rights };
+    let inviter = if found.is_to_inviter() && found.inviter_id != call.subject {
+        // Otherwise, resending all invitations would give a demoted administrator their role back.
+        rotate_link::keep_inviter(service, &change, &found).await?
+    } else {
+        Inviter { id: call.subject, kind: call.grantor_kind().into(), rights }
+    };
     let (change, found) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
     let found = platform_callback::for_reader(&change, call, found, now).await?;
     let invitation = Some(Invitation { gives_no_access, ..found.into_proto(now) });

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     InvitationUpdated, TakeOverInvitationsRequest, TakeOverInvitationsResponse,
 };
-use kernel::Uuid;
+use kernel::{Fields, Malformed, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
@@ -12,7 +12,7 @@ use crate::{
     call::Call,
     change::Change,
     domain::permission::Permission,
-    entity::invitation::{self, Column, Model},
+    entity::invitation::{self, Column, InviterKind, Model},
     error::Error,
     people,
     writers::Update,
@@ -23,16 +23,27 @@ use crate::{
 ///
 /// Nobody could accept these invitations any more. Their links stay the same, and no email is sent.
 ///
-/// Needs `invitations.update` at the organisation. An invitation that the caller may not offer is not
-/// changed, but counted. Event for each changed invitation: `organisation.invitation.updated.v1`.
+/// Needs `invitations.update` at the organisation. An invitation that the caller may not offer, or that the inviter
+/// has sent to themselves, is only counted. Event for each changed invitation: `organisation.invitation.updated.v1`.
 pub(crate) async fn take_over(
     service: &Organisations,
     call: &Call,
     request: TakeOverInvitationsRequest,
 ) -> Result<TakeOverInvitationsResponse, Error> {
-    let TakeOverInvitationsRequest { organisation_id, recursive, request_id: _, inviter_ids } =
-        request;
+    let TakeOverInvitationsRequest {
+        organisation_id,
+        recursive,
+        request_id: _,
+        inviter_ids,
+        skip_privileged,
+        privileged_ids,
+    } = request;
     let (organisation, selected) = orphans::select(&organisation_id, recursive, &inviter_ids)?;
+    let chosen = Fields::only("privileged_ids", orphans::parse_choices(&privileged_ids))?;
+    if !skip_privileged && !chosen.is_empty() {
+        let expected = Malformed("true, because privileged_ids is set");
+        return Err(Fields::rejected("skip_privileged", expected).into());
+    }
 
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
@@ -45,22 +56,29 @@ pub(crate) async fn take_over(
         let pending = batch.all(change.connection()).await?;
         let Some(last) = pending.last() else { break };
         after = last.id;
-        let Orphans { all, taken } = Orphans::among(&change, call, pending, change.now).await?;
-        save(&change, &taken, &all).await?;
+        let Orphans { count, ordinary, privileged } =
+            Orphans::among(&change, call, pending, change.now).await?;
+        let takeable = ordinary.len() + privileged.len();
+        let mut taken = ordinary;
+        taken.extend(
+            privileged.into_iter().filter(|it| !skip_privileged || chosen.contains(&it.id)),
+        );
+        save(&change, call, &taken).await?;
         answer.taken_over += taken.len() as i32;
-        answer.left += (all.len() - taken.len()) as i32;
+        answer.skipped += (takeable - taken.len()) as i32;
+        answer.left += (count - takeable) as i32;
     }
     change.commit(answer).await
 }
 
 /// Stores the new inviter, publishes the events and writes the audit records.
-///
-/// `before` contains the invitations with their earlier inviter.
-async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<(), DbErr> {
-    let Some(Model { inviter_id, inviter_kind, .. }) = taken.first() else { return Ok(()) };
+async fn save(change: &Change<'_>, call: &Call, taken: &[Model]) -> Result<(), DbErr> {
+    if taken.is_empty() {
+        return Ok(());
+    }
     Update::new(invitation::Entity, Column::Id.is_in(taken.iter().map(|it| it.id)), change.now)
-        .set(Column::InviterId, *inviter_id)
-        .set(Column::InviterKind, *inviter_kind)
+        .set(Column::InviterId, call.subject)
+        .set(Column::InviterKind, InviterKind::from(call.grantor_kind()))
         .exec(change)
         .await?;
     let event = |it: &Model| {
@@ -72,12 +90,11 @@ async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<
     };
     let events: Vec<_> = taken.iter().map(event).collect();
     change.publish(events).await?;
-    let is_taken = |it: &&Model| taken.iter().any(|taken| taken.id == it.id);
     let record = |it: &Model| {
         let record = Record::of("invitation", it.id, it.organisation_id).invitation(it.id);
         record.detail(format!("inviter_before={}", it.inviter_id))
     };
-    change.record_each(before.iter().filter(is_taken).map(record).collect()).await
+    change.record_each(taken.iter().map(record).collect()).await
 }
 
 #[cfg(test)]
@@ -87,11 +104,18 @@ mod tests {
 
     use super::*;
     use crate::{
-        invitations::tests::{accept, get, invite},
-        testing::{Account, TestService, reason},
+        applications::tests::add_role,
+        invitations::tests::{
+            accept, application, demote, get, invite, invite_with, policy, reissue,
+        },
+        testing::{Account, TestService, reason, violations},
     };
 
-    testkit::on_both_databases!(one_call_takes_over_the_invitations_of_former_members);
+    testkit::on_both_databases!(
+        one_call_takes_over_the_invitations_of_former_members,
+        an_invitation_to_the_inviter_is_neither_taken_over_nor_reissued,
+        privileged_invitations_are_listed_and_taken_over_only_if_chosen,
+    );
 
     async fn take_over(
         by: &Account,
@@ -158,5 +182,75 @@ mod tests {
         accept(&ada, &offered.id).await.unwrap();
         let taken = take_over(&owner, &root).await.unwrap();
         assert_eq!((taken.taken_over, taken.left), (1, 0));
+    }
+
+    async fn an_invitation_to_the_inviter_is_neither_taken_over_nor_reissued(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        let own = invite(&mary, &school, &mary.email, &["admin"]).await.unwrap();
+        demote(&fixture, &mary, &root).await;
+
+        let taken = take_over(&owner, &root).await.unwrap();
+        assert_eq!((taken.taken_over, taken.left), (0, 1));
+        assert_eq!(reason(reissue(&owner, &own.id).await), "INVITER_LOST_RIGHT");
+        assert_eq!(reason(accept(&mary, &own.id).await), "INVITER_LOST_RIGHT");
+    }
+
+    async fn privileged_invitations_are_listed_and_taken_over_only_if_chosen(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        policy(&fixture, &school, |it| it.default_role = "admin".to_owned()).await;
+        let payroll = application(&fixture, &root, "Payroll", true).await;
+        add_role(&fixture, &payroll, "chief", false).await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        let to_payroll = async |email, role: &str| {
+            let offer = invite_with(&mary, &root, email, |it| {
+                it.application_id.clone_from(&payroll);
+                it.application_roles = vec![role.to_owned()];
+            });
+            offer.await.unwrap().id
+        };
+        let ordinary = to_payroll("ada@example.com", "customer").await;
+        let chief = to_payroll("bob@example.com", "chief").await;
+        let admin = invite(&mary, &root, "private@example.com", &["admin"]).await.unwrap().id;
+        let by_default = invite(&mary, &school, "eve@example.com", &[]).await.unwrap().id;
+        demote(&fixture, &mary, &root).await;
+
+        let request = CountOrphanedInvitationsRequest {
+            organisation_id: root.clone(),
+            recursive: true,
+            ..Default::default()
+        };
+        let counted =
+            owner.invitations().count_orphaned_invitations(request).await.unwrap().into_inner();
+        assert_eq!((counted.takeable, counted.privileged_count), (4, 3));
+        assert_eq!(
+            Vec::from_iter(counted.privileged.iter().map(|it| &it.id)),
+            [&chief, &admin, &by_default]
+        );
+        assert_eq!(counted.privileged[0].application_display_name, "Payroll");
+        assert_eq!(counted.privileged[2].organisation_display_name, "School");
+
+        let mut request = TakeOverInvitationsRequest {
+            organisation_id: root.clone(),
+            recursive: true,
+            privileged_ids: vec![chief.clone()],
+            ..Default::default()
+        };
+        let refused = owner.invitations().take_over_invitations(request.clone()).await;
+        assert_eq!(violations(refused), ["skip_privileged"]);
+        request.skip_privileged = true;
+        let taken = owner.invitations().take_over_invitations(request).await.unwrap().into_inner();
+        assert_eq!((taken.taken_over, taken.skipped, taken.left), (2, 2, 0));
+        for (id, works) in [(ordinary, true), (chief, true), (admin, false), (by_default, false)] {
+            assert_eq!(get(&owner, &id).await.acceptable, works);
+        }
     }
 }

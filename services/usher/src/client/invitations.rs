@@ -5,12 +5,12 @@ mod import;
 mod key;
 mod list;
 mod print;
+mod take_over;
 
 use api::organisation::v1::{
     BatchCheckPermissionsRequest, CheckPermissionRequest, CorrectInvitationEmailRequest,
     GetInvitationRequest, ReissueInvitationRequest, ResendInvitationRequest,
-    RevokeInvitationRequest, TakeOverInvitationsRequest,
-    invitation_service_client::InvitationServiceClient,
+    RevokeInvitationRequest, invitation_service_client::InvitationServiceClient,
     permission_service_client::PermissionServiceClient,
 };
 use clap::{Args, Subcommand, ValueEnum};
@@ -18,8 +18,8 @@ use kernel::Permission;
 
 use self::key::InvitationKey;
 use super::{
-    Options, lookup,
-    output::{Out, Output, json_message},
+    Options,
+    output::Out,
     paging::Limit,
     refusal::{response, to_error},
     session::Session,
@@ -93,15 +93,9 @@ pub enum InvitationsCommand {
     },
     /// Become the inviter of the pending invitations whose inviter has lost their rights.
     ///
-    /// Their links work again, and no email is sent. The command exits with 1 if some offer more than you may grant.
-    TakeOver {
-        /// Organisation of the invitations.
-        #[arg(long, value_name = "NAME_OR_ID")]
-        organisation: String,
-        /// Include the invitations of all sub-organisations.
-        #[arg(long)]
-        recursive: bool,
-    },
+    /// Their links work again, and no email is sent. The command exits with 1 if some offer more than you may grant,
+    /// or were sent by the inviter to themselves.
+    TakeOver(take_over::TakeOver),
 }
 
 /// The state of an invitation.
@@ -194,24 +188,7 @@ impl InvitationsCommand {
                     list::Filter { organisation, recursive, state, query, delivery_state, limit };
                 return list::list(session, filter, output, out).await;
             }
-            Self::TakeOver { organisation, recursive } => {
-                let organisation_id = lookup::organisation(session, &organisation).await?;
-                let request =
-                    TakeOverInvitationsRequest { organisation_id, recursive, ..Default::default() };
-                let answer = response(client.take_over_invitations(request).await)?;
-                match output {
-                    Output::Json => json_message(out, &answer)?,
-                    Output::Table => {
-                        writeln!(out, "Invitations taken over: {}", answer.taken_over)?
-                    }
-                }
-                let left = answer.left;
-                anyhow::ensure!(
-                    left == 0,
-                    "invitations that offer more than you may grant: {left}"
-                );
-                return Ok(());
-            }
+            Self::TakeOver(command) => return command.run(session, output, out).await,
             Self::Create(invitee) => create::create(session, *invitee).await?,
             Self::Revoke { invitation } => {
                 let id = invitation.id(session).await?;

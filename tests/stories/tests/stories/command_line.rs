@@ -200,6 +200,8 @@ async fn a_leaver_is_removed_everywhere_and_her_invitations_are_kept() {
     }
     usher.run(&format!("members add {MARY} --organisation Oakwood"), 0).await;
     mary.invite(&hillside, "tom@example.com", "user").await;
+    let deputy = mary.invite(&hillside, "deputy@example.com", "admin").await;
+    mary.invite(&hillside, "private@example.com", "admin").await;
     let link = platform.link_mailed_to("tom@example.com").await;
 
     let refusal =
@@ -214,7 +216,7 @@ async fn a_leaver_is_removed_everywhere_and_her_invitations_are_kept() {
     usher.refusal("members remove mary@example.co --organisation Hillside").await;
     let (printed, warnings) = usher.run(&at_hillside("remove"), 0).await;
     assert!(printed.contains("Oakwood       still a member"));
-    assert!(warnings.contains("--recursive") && warnings.contains("no longer be accepted: 1"));
+    assert!(warnings.contains("--recursive") && warnings.contains("no longer be accepted: 3"));
     assert!(usher.run(&at_hillside("remove"), 0).await.0.contains("not a member"));
     assert_eq!(usher.json(&at_hillside("restore")).await["roles"], json!(["admin"]));
 
@@ -226,7 +228,13 @@ async fn a_leaver_is_removed_everywhere_and_her_invitations_are_kept() {
     assert_eq!(usher.count("members list --query mary@").await, 0);
 
     assert!(usher.run("invitations list --organisation Hillside", 0).await.1.contains("take-over"));
-    usher.run("invitations take-over --organisation NT-1 --recursive", 0).await;
+    let take_over = "invitations take-over --organisation NT-1 --recursive";
+    let (printed, warnings) =
+        usher.run(&format!("{take_over} --skip-privileged --include {deputy}"), 0).await;
+    assert!(printed.contains("taken over: 2"), "{printed}");
+    assert!(warnings.contains("private@") && !warnings.contains("deputy@"), "{warnings}");
+    let (printed, warnings) = usher.run(take_over, 0).await;
+    assert!(printed.contains("taken over: 1") && warnings.contains("private@"), "{warnings}");
     assert_eq!(platform.anonymous().enrol(&link, "Tom Jones", PASSWORD).await.0, 200);
 }
 

@@ -132,6 +132,39 @@ async fn the_list_and_the_overview_say_what_leavers_leave_behind() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn invitations_with_more_than_default_roles_are_taken_over_only_if_ticked() {
+    let scene = Scene::set().await;
+    let Scene { platform, owner, trust, hill, .. } = &scene;
+    let head = platform.member(owner, trust, "head@example.com", "admin").await;
+    let own = head.invite(hill, "head@example.com", "admin").await;
+    let private = head.invite(hill, "private@example.com", "admin").await;
+    let deputy = head.invite(hill, "deputy@example.com", "admin").await;
+    let bursar = head.invite(hill, "bursar@example.com", "approver").await;
+    let teacher = head.invite(hill, "teacher@example.com", "user").await;
+    let head = text(&head.get("/api/me").await.expect(200)["id"]);
+    let demotion = json!({ "roles": ["user"] });
+    owner.patch(&format!("/api/organisations/{trust}/members/{head}"), &demotion).await.expect(200);
+
+    let page = scene.open(&format!("/organisations/{trust}")).await;
+    let unticked = |id: &str| format!("name=\"privileged\" value=\"{id}\">");
+    says(&page, &["3 invitations offer more", "private@example.com", &unticked(&private)]);
+    for id in [&own, &teacher] {
+        assert!(!page.contains(&unticked(id)), "{page}");
+    }
+    let page = scene.press(&page, TAKE_OVER, ("privileged", &deputy)).await;
+    says(&page, &["2 invitations work again", &unticked(&private)]);
+    let page = scene.open(&format!("/organisations/{hill}/invitations/{own}")).await;
+    says(&page, &["cannot be resent or taken over"]);
+
+    let path = format!(
+        "/api/organisation-invitations/take-over?organisation_id={hill}&skip_privileged=true\
+         &privileged_ids={own}&privileged_ids={bursar}"
+    );
+    let answer = owner.post(&path, &json!({})).await.expect(200);
+    assert_eq!(answer, json!({ "taken_over": 1, "skipped": 1, "left": 1 }));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_member_moves_in_one_step_on_the_page_and_over_rest() {
     let scene = Scene::set().await;
     let path = format!("{}/move", scene.page_of_mary());

@@ -49,6 +49,12 @@ impl Query {
         text
     }
 
+    /// Reads all values of a parameter that may be repeated.
+    pub fn texts(&mut self, name: &str) -> Vec<String> {
+        self.known.push(name.to_owned());
+        self.pairs.iter().filter(|(given, _)| given == name).map(|(_, text)| text.clone()).collect()
+    }
+
     /// Reads an integer; 0 if the parameter is missing.
     pub fn number(&mut self, name: &str) -> i32 {
         let text = self.text(name);

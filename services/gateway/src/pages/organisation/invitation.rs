@@ -124,7 +124,11 @@ impl OneInvitation {
 
     /// Says why the link does not work, and what to do. A release up to 0.3.0 gives no diagnosis.
     fn obstacle(&self) -> String {
+        let Invitation { inviter_id, invitee_id, .. } = &self.invitation;
         match obstacle(self.invitation.diagnosis()) {
+            Some("obstacle-inviter") if inviter_id == invitee_id => {
+                translate("invitation-not-resendable")
+            }
             Some(message) => translate(&format!("{message}.next")),
             None => translate("invitation-obstacle"),
         }

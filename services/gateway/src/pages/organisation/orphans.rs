@@ -47,6 +47,10 @@ impl Orphans {
         let counted = found.map(|it| it.into_inner()).unwrap_or_default();
         Self { request, counted, request_id: gateway.clock.new_id().to_string() }
     }
+
+    fn has_unlisted(&self) -> bool {
+        self.counted.privileged_count as usize > self.counted.privileged.len()
+    }
 }
 
 #[derive(Template)]
@@ -58,6 +62,8 @@ struct TakenOver {
 }
 
 /// `POST /organisations/{id}/take-over`: takes over the invitations of each `inviter`, or of all, here and below.
+///
+/// Those with more than default roles must be ticked as `privileged`.
 ///
 /// Errors: 403 without the permission `invitations.update`.
 pub(super) async fn take_over(
@@ -71,6 +77,8 @@ pub(super) async fn take_over(
         recursive: true,
         request_id: form.text("request_id").to_owned(),
         inviter_ids: inviters.clone(),
+        skip_privileged: true,
+        privileged_ids: form.texts("privileged").map(str::to_owned).collect(),
     };
     let mut invitations = gateway.invitations(person.clone());
     let taken_over = match form.submit(invitations.take_over_invitations(request)).await {

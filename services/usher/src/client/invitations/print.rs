@@ -35,7 +35,7 @@ pub(super) fn many(
     if orphaned > 0 {
         eprintln!(
             "warning: {orphaned} of these cannot be accepted, because the inviter has lost their rights. Use \
-             `usher invitations take-over`"
+             `usher invitations take-over --skip-privileged`"
         );
     }
     Ok(())
