@@ -10,6 +10,8 @@ pub(crate) mod get_mail;
 pub(crate) mod list;
 pub(crate) mod list_items;
 pub(crate) mod list_progress;
+mod moves;
+mod omissions;
 mod present;
 pub(crate) mod remind;
 mod reviewers;

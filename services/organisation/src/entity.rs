@@ -3,6 +3,7 @@
 pub(crate) mod access_request;
 pub(crate) mod access_review;
 pub(crate) mod access_review_item;
+pub(crate) mod access_review_omission;
 pub(crate) mod ancestor;
 pub(crate) mod application;
 pub(crate) mod application_access;

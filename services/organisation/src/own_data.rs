@@ -88,7 +88,7 @@ pub(crate) async fn get(
 }
 
 fn build_item(row: &item::Model) -> Result<AccessReviewItem, DbErr> {
-    Ok(AccessReviewItem { membership: Some(row.recorded()?), ..row.to_proto() })
+    Ok(AccessReviewItem { membership: Some(row.recorded()?), ..row.to_proto()? })
 }
 
 /// Returns the condition for invitations to an address while it was the person's. Without addresses, it is false.

@@ -138,7 +138,7 @@ async fn execute(
     let (subject, place) = row.member();
     let held = present.held(&row).ok_or(Error::MembershipNotFound)?;
     reviewers::require(review, call.subject, rights, held)?;
-    if choice.etag != present::etag(&held.membership) {
+    if choice.etag != present::etag(&row, &held.membership) {
         return Err(Error::EtagMismatch);
     }
     match (choice.decision, review.application_id) {
@@ -157,6 +157,7 @@ async fn execute(
     row.decider_id = Some(call.subject);
     row.decided_at = Some(change.now);
     row.is_outdated = false;
+    row.is_moved = false;
     save_item(change, row).await?;
     let details = format!("review={}\ndecision={}", review.id, choice.decision.to_value());
     let record = Record::of("membership", subject, place).action(call.action);

@@ -1,7 +1,7 @@
-use api::organisation::v1::{AccessReview, GetAccessReviewRequest, GetAccessReviewResponse};
+use api::organisation::v1::{GetAccessReviewRequest, GetAccessReviewResponse};
 use kernel::{Fields, parse_id};
 
-use super::{find_readable, view};
+use super::{find_readable, omissions, view};
 use crate::{Organisations, call::Call, entity::access_review_item as item, error::Error};
 
 /// Returns a review with the counts of all items, or of those that one organisation decides.
@@ -20,6 +20,12 @@ pub(crate) async fn get(
     let database = service.database.read();
     let counts = view::count(database, item::assigned(id, reviewer), item::Column::ReviewId);
     let counts = Some(counts.await?.remove(&id).unwrap_or_default());
-    let found = view::build_protos(database, call, &[review], service.clock.now()).await?.pop();
-    Ok(GetAccessReviewResponse { access_review: found.map(|it| AccessReview { counts, ..it }) })
+    let found =
+        view::build_protos(database, call, std::slice::from_ref(&review), service.clock.now());
+    let mut shown = found.await?.pop().unwrap_or_default();
+    shown.counts = counts;
+    if reviewer.is_none() {
+        omissions::show(database, &review, &mut shown).await?;
+    }
+    Ok(GetAccessReviewResponse { access_review: Some(shown) })
 }

@@ -70,7 +70,7 @@ pub(crate) async fn list_items(
         let is_visible = rights.require(Permission::MembersRead).is_ok();
         let person = |id: Uuid| people.get(&id).filter(|_| is_visible || is_known(id));
         let decider = row.decider_id.and_then(person);
-        let mut shown = row.to_proto();
+        let mut shown = row.to_proto()?;
         shown.decider_id = row.decider_id.map(|id| id.to_string()).unwrap_or_default();
         shown.decider_display_name = decider.map(view::name_of).unwrap_or_default();
         let is_undecided = row.decision == Decision::Undecided || row.is_outdated;
@@ -99,7 +99,7 @@ pub(crate) async fn list_items(
                 membership.display_name = view::name_of(person);
             }
         }
-        shown.etag = present::etag(&membership);
+        shown.etag = present::etag(&row, &membership);
         items.push(AccessReviewItem { membership: Some(membership), ..shown });
     }
     Ok(ListAccessReviewItemsResponse { items, next_page_token })

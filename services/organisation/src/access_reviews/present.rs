@@ -1,11 +1,11 @@
 //! The rights that the members of a review have now.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1::{Membership, MembershipState};
 use kernel::{Time, Uuid};
 use prost::Message as _;
-use sea_orm::{DbErr, Select};
+use sea_orm::{DbErr, QueryFilter as _, Select};
 
 use crate::{
     domain::role::{BuiltIn, Roles},
@@ -19,6 +19,8 @@ use crate::{
     grants::MemberKey,
     memberships::view,
 };
+
+const INACTIVE_DAYS: i32 = 90;
 
 /// The present state of some items. It has nothing about organisations that have moved out of the review.
 pub(super) struct Present {
@@ -70,6 +72,39 @@ impl Present {
         self.members.get(&row.member())?.as_ref()
     }
 
+    /// True if an item's membership has ended, while its organisation is still in the review.
+    pub fn has_ended(&self, row: &item::Model) -> bool {
+        self.chains.contains_key(&row.organisation_id) && !self.members.contains_key(&row.member())
+    }
+
+    /// Returns the value that closing stores in [`item::Model::closing_rights`].
+    pub fn closing_rights(&self, row: &item::Model) -> Option<Vec<u8>> {
+        let is_covered = self.chains.contains_key(&row.organisation_id);
+        is_covered.then(|| self.held(row).map(Held::encode).unwrap_or_default())
+    }
+
+    /// Sets the rights and the priority of new items, and drops those that the review does not cover.
+    pub async fn describe(
+        &self,
+        connection: &db::Connection,
+        mut items: Vec<item::Model>,
+        now: Time,
+    ) -> Result<Vec<item::Model>, DbErr> {
+        let is_inactive = membership::is_inactive(INACTIVE_DAYS, now);
+        let inactive = memberships_of(connection, &items).filter(is_inactive);
+        let inactive = inactive.all(connection).await?;
+        let inactive: HashSet<_> =
+            inactive.iter().map(|it| (it.subject_id, it.organisation_id)).collect();
+        items.retain_mut(|row| {
+            let Some(held) = self.held(row) else { return false };
+            let is_active = !inactive.contains(&row.member());
+            row.priority = vec![u8::from(is_active), u8::from(!held.is_administrator())];
+            row.rights = held.encode();
+            !self.open_chain(row.organisation_id).is_empty()
+        });
+        Ok(items)
+    }
+
     /// Returns an organisation and its ancestors. Empty if it is archived or has moved out of the review.
     pub fn open_chain(&self, place: Uuid) -> Vec<Uuid> {
         let chain = self.chains.get(&place).filter(|it| it[0].archived_by.is_none());
@@ -83,6 +118,7 @@ impl Present {
             row.decider_id = None;
             row.decided_at = None;
         }
+        row.is_moved &= !self.members.contains_key(&row.member());
         let held = self.held(row).map(|it| &it.membership);
         if row.decided_at.is_none() {
             row.decision = match (held, row.reviewer_organisation_id) {
@@ -92,7 +128,7 @@ impl Present {
             };
         }
         row.is_outdated = match (row.decision, held) {
-            (Decision::Keep, Some(held)) => etag(held) != etag(&row.recorded()?),
+            (Decision::Keep, Some(held)) => etag(row, held) != etag(row, &row.recorded()?),
             (Decision::Suspend, Some(held)) => held.state() != MembershipState::Suspended,
             (Decision::Remove, Some(_)) => true,
             _ => false,
@@ -119,7 +155,7 @@ impl Held {
         rights.encode_to_vec()
     }
 
-    pub fn is_administrator(&self) -> bool {
+    fn is_administrator(&self) -> bool {
         let user = BuiltIn::User;
         let mut others = self.roles.iter().filter(|it| !it.key.eq_ignore_ascii_case(user.key()));
         others.any(|it| !it.permissions.is_subset_of(user.permissions()))
@@ -127,7 +163,7 @@ impl Held {
 }
 
 /// Returns a hash of a membership's roles, applications, dates and suspension. A new name does not change it.
-pub(super) fn etag(membership: &Membership) -> String {
+pub(super) fn etag(row: &item::Model, membership: &Membership) -> String {
     let applications = membership.applications.iter();
     let mut parts =
         Vec::from_iter(applications.map(|it| format!("{} {}", it.id, it.roles.join(" "))));
@@ -136,6 +172,8 @@ pub(super) fn etag(membership: &Membership) -> String {
     parts.push((membership.state() == MembershipState::Suspended).to_string());
     let dates = [membership.valid_from, membership.expires_at];
     parts.extend(dates.map(|it| it.unwrap_or_default().seconds.to_string()));
+    // A choice about the old organisation must not apply to the new one. Other items keep the hash of release 0.4.0.
+    parts.extend(row.has_followed.then(|| row.organisation_id.to_string()));
     let hash = kernel::sha256(parts.join("\n").as_bytes());
     hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
@@ -152,7 +190,7 @@ pub(super) async fn covered(
     Ok(chains)
 }
 
-pub(super) fn memberships_of(
+fn memberships_of(
     connection: &db::Connection,
     items: &[item::Model],
 ) -> Select<membership::Entity> {

@@ -11,9 +11,7 @@ use sea_orm::{
 };
 
 use super::{
-    lock,
-    present::{Present, memberships_of},
-    record, reviewers, save, save_item, schedule,
+    lock, moves, omissions, present::Present, record, reviewers, save, save_item, schedule,
 };
 use crate::{
     Organisations,
@@ -28,7 +26,6 @@ const INTERVAL: Duration = Duration::hours(1);
 pub(super) const BATCH_ITEMS: usize = 500;
 const BATCH_ORGANISATIONS: usize = 20;
 pub(super) const FEED_ENTRIES: i64 = 10_000;
-const INACTIVE_DAYS: i32 = 90;
 
 /// Stores a draft as a new review, and fills its first batch. `None` if its application cannot be used there.
 pub(super) async fn start(change: &Change<'_>, mut review: Model) -> Result<Option<Model>, DbErr> {
@@ -69,6 +66,7 @@ pub(super) async fn advance(change: &Change<'_>, review: &mut Model) -> Result<(
         review.state = State::Open;
         review.scan_at = Some(change.now + INTERVAL);
     } else if is_done && refresh(change, review).await? {
+        omissions::record(change, review).await?;
         review.state = State::Closed;
         review.closed_at = Some(change.now);
         review.scan_at = None;
@@ -178,29 +176,18 @@ async fn insert_items(
     place: Uuid,
     members: &[membership::Model],
 ) -> Result<(), DbErr> {
-    let items = Vec::from_iter(members.iter().map(|it| item::Model {
-        review_id: review.id,
-        id: change.service.clock.new_id(),
-        organisation_id: place,
-        subject_id: it.subject_id,
-        ..Default::default()
-    }));
+    let clock = &change.service.clock;
+    let items =
+        Vec::from_iter(members.iter().map(|it| item::Model::new(review.id, clock.new_id(), it)));
     let present = Present::read(change, review, &items, change.now).await?;
     let chain = present.open_chain(place);
     if chain.is_empty() {
         return Ok(());
     }
     let people = reviewers::at(change, review, &chain).await?;
-    let is_inactive = membership::is_inactive(INACTIVE_DAYS, change.now);
-    let inactive = memberships_of(change, &items).filter(is_inactive);
-    let inactive = inactive.all(change.connection()).await?;
-    let inactive: HashSet<_> = inactive.into_iter().map(|it| it.subject_id).collect();
     let mut rows = Vec::new();
-    for mut row in items {
+    for mut row in present.describe(change, items, change.now).await? {
         let Some(held) = present.held(&row) else { continue };
-        let is_active = !inactive.contains(&row.subject_id);
-        row.priority = vec![u8::from(is_active), u8::from(!held.is_administrator())];
-        row.rights = held.encode();
         reviewers::assign(&people, review, held, &mut row);
         present.compare(&mut row)?;
         rows.push(row.into_active_model());
@@ -208,7 +195,7 @@ async fn insert_items(
     db::insert_all(change, rows).await.map(drop)
 }
 
-/// Compares a batch with the present rights, and reassigns items without a valid decision. True after the last batch.
+/// Updates a batch of items, and follows their members' moves. Returns true after the last batch.
 ///
 /// It continues a running scan, or else takes the changed items. If those exceed a batch, it starts a scan.
 async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr> {
@@ -218,11 +205,30 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
         None => read_feed(change, review).await?,
     };
     let parts = found.chunk_by(|a, b| a.organisation_id == b.organisation_id);
-    let parts = Vec::from_iter(parts.take(BATCH_ORGANISATIONS));
-    let items = parts.concat();
-    let present = Present::read(change, review, &items, change.now).await?;
+    let items = Vec::from_iter(parts.take(BATCH_ORGANISATIONS)).concat();
+    let ended = update_items(change, review, &items).await?;
+    let arrivals = Box::pin(moves::follow(change, review, ended)).await?;
+    if !arrivals.is_empty() {
+        update_items(change, review, &arrivals).await?;
+    }
+    let cursor = review.scan_after.and(items.last()).map_or(Uuid::nil(), |it| it.id);
+    review.scan_after = (items.len() == BATCH_ITEMS || items.len() < found.len()).then_some(cursor);
+    Ok(review.scan_after.is_none())
+}
+
+/// Compares items with the present rights, and reassigns those without a valid decision. Closing records the rights.
+///
+/// Returns the items whose membership has ended.
+async fn update_items(
+    change: &Change<'_>,
+    review: &Model,
+    items: &[item::Model],
+) -> Result<Vec<item::Model>, DbErr> {
+    let present = Present::read(change, review, items, change.now).await?;
     let mut asked = HashSet::new();
-    for part in parts {
+    let mut ended = Vec::new();
+    let mut unchanged = Vec::new();
+    for part in items.chunk_by(|a, b| a.organisation_id == b.organisation_id) {
         let chain = present.open_chain(part[0].organisation_id);
         let people = reviewers::at(change, review, &chain).await?;
         for stored in part {
@@ -240,12 +246,27 @@ async fn refresh(change: &Change<'_>, review: &mut Model) -> Result<bool, DbErr>
                     schedule::ask_late(change, review, new).await?;
                 }
             }
+            if review.state == State::Closing {
+                match present.closing_rights(&row) {
+                    Some(rights) if rights == row.rights => unchanged.push(row.id),
+                    rights => row.closing_rights = rights,
+                }
+            }
+            if present.has_ended(&row) {
+                ended.push(row.clone());
+            }
             if row != *stored {
                 save_item(change, row).await?;
             }
         }
     }
-    let cursor = review.scan_after.and(items.last()).map_or(Uuid::nil(), |it| it.id);
-    review.scan_after = (items.len() == BATCH_ITEMS || items.len() < found.len()).then_some(cursor);
-    Ok(review.scan_after.is_none())
+    // Most members close with their recorded rights, so one statement writes them all.
+    if !unchanged.is_empty() {
+        let copy = item::Entity::update_many()
+            .col_expr(item::Column::ClosingRights, Expr::col(item::Column::Rights))
+            .filter(item::Column::ReviewId.eq(review.id))
+            .filter(item::Column::Id.is_in(unchanged));
+        copy.exec(change.connection()).await?;
+    }
+    Ok(ended)
 }

@@ -2,7 +2,9 @@
 
 mod crossings;
 mod deciding;
+mod evidence;
 mod managing;
+mod moving;
 mod reading;
 mod reassigning;
 
@@ -58,7 +60,7 @@ async fn get(by: &Account, id: &str, reviewer: &str) -> Result<AccessReview, Sta
     Ok(by.access_reviews().get_access_review(request).await?.into_inner().access_review.unwrap())
 }
 
-async fn close(by: &Account, id: &str) -> Result<AccessReview, Status> {
+pub(crate) async fn close(by: &Account, id: &str) -> Result<AccessReview, Status> {
     let request = CloseAccessReviewRequest { id: id.to_owned(), ..Default::default() };
     Ok(by.access_reviews().close_access_review(request).await?.into_inner().access_review.unwrap())
 }

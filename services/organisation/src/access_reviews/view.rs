@@ -77,13 +77,14 @@ pub(super) async fn count(
     items: Select<Entity>,
     key: Column,
 ) -> Result<HashMap<Uuid, AccessReviewCounts>, DbErr> {
-    let columns = [key, Column::Decision, Column::IsOutdated];
+    let columns = [key, Column::Decision, Column::IsOutdated, Column::IsMoved];
     let sizes = [Column::Id.count(), Column::ReviewerOrganisationId.count()];
     let sizes = items.select_only().columns(columns).exprs(sizes);
     let rows = columns.into_iter().fold(sizes, |rows, column| rows.group_by(column));
-    let rows: Vec<(Uuid, Decision, bool, i64, i64)> = rows.into_tuple().all(connection).await?;
+    let rows: Vec<(Uuid, Decision, bool, bool, i64, i64)> =
+        rows.into_tuple().all(connection).await?;
     let mut all = HashMap::<_, AccessReviewCounts>::new();
-    for (id, decision, is_outdated, size, assigned) in rows {
+    for (id, decision, is_outdated, is_moved, size, assigned) in rows {
         let counts = all.entry(id).or_default();
         let [size, assigned] = [size, assigned].map(|it| i32::try_from(it).unwrap_or_default());
         let not_renewable = if is_outdated { size - assigned } else { 0 };
@@ -99,6 +100,9 @@ pub(super) async fn count(
         *counter += size - not_renewable;
         counts.not_reviewable += not_renewable;
         counts.total += size;
+        if is_moved && decision == Decision::Gone {
+            counts.moved += size;
+        }
     }
     Ok(all)
 }

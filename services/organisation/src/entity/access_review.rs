@@ -36,6 +36,8 @@ pub(crate) struct Model {
     pub reminded_at: Option<DateTimeUtc>,
     /// When the starter was last told that the due date has passed.
     pub reported_at: Option<DateTimeUtc>,
+    /// The memberships that had no item at closing. `None` before, and if release 0.4.0 has closed the review.
+    pub omitted_count: Option<i32>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]

@@ -25,6 +25,12 @@ pub(crate) struct Model {
     pub decided_at: Option<DateTimeUtc>,
     /// True if the decision is no longer valid: the member is back, or has different rights.
     pub is_outdated: bool,
+    /// True if the member has moved to another organisation without this item.
+    pub is_moved: bool,
+    /// True if the item has followed its member from another organisation.
+    pub has_followed: bool,
+    /// The rights at closing, encoded like `rights`. Empty if the access had ended, and `None` if they are unknown.
+    pub closing_rights: Option<Vec<u8>>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -45,13 +51,19 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
+    /// Returns an item without rights or a reviewer.
+    pub(crate) fn new(review_id: Uuid, id: Uuid, member: &super::membership::Model) -> Self {
+        let super::membership::Model { organisation_id, subject_id, .. } = *member;
+        Self { review_id, id, organisation_id, subject_id, ..Default::default() }
+    }
+
     /// The key of the membership.
     pub(crate) fn member(&self) -> (Uuid, Uuid) {
         (self.subject_id, self.organisation_id)
     }
 
     /// Returns the stored fields, without the membership and the decider.
-    pub(crate) fn to_proto(&self) -> AccessReviewItem {
+    pub(crate) fn to_proto(&self) -> Result<AccessReviewItem, DbErr> {
         let decision = match self.decision {
             Decision::Undecided => AccessReviewDecision::Undecided,
             Decision::Keep => AccessReviewDecision::Keep,
@@ -60,7 +72,8 @@ impl Model {
             Decision::NotReviewable => AccessReviewDecision::NotReviewable,
             Decision::Gone => AccessReviewDecision::Gone,
         };
-        AccessReviewItem {
+        let closing_rights = self.closing_rights.as_deref().filter(|it| !it.is_empty());
+        Ok(AccessReviewItem {
             id: self.id.to_string(),
             decision: decision.into(),
             decided_at: self.decided_at.map(api::timestamp),
@@ -68,13 +81,20 @@ impl Model {
             is_not_renewable: self.is_outdated && self.reviewer_organisation_id.is_none(),
             is_inactive: matches!(self.priority[..], [0, _]),
             is_administrator: matches!(self.priority[..], [_, 0]),
+            is_moved: self.is_moved,
+            closing_membership: closing_rights.map(|it| self.decode(it)).transpose()?,
+            is_closing_recorded: self.closing_rights.is_some(),
             ..Default::default()
-        }
+        })
     }
 
     /// Returns the membership at the decision or, without one, at the start. It has no name, address or sign-in.
     pub(crate) fn recorded(&self) -> Result<Membership, DbErr> {
-        let rights = Membership::decode(self.rights.as_slice());
+        self.decode(&self.rights)
+    }
+
+    fn decode(&self, rights: &[u8]) -> Result<Membership, DbErr> {
+        let rights = Membership::decode(rights);
         Ok(Membership {
             organisation_id: self.organisation_id.to_string(),
             user_id: self.subject_id.to_string(),

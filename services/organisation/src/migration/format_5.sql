@@ -1,3 +1,19 @@
+-- Access reviews follow moves, and record the rights and the omissions at closing. No table is rewritten.
+ALTER TABLE access_reviews ADD COLUMN omitted_count integer;
+ALTER TABLE access_review_items ADD COLUMN is_moved boolean NOT NULL DEFAULT false;
+ALTER TABLE access_review_items ADD COLUMN has_followed boolean NOT NULL DEFAULT false;
+ALTER TABLE access_review_items ADD COLUMN closing_rights bytea;
+CREATE TABLE access_review_omissions (
+    review_id uuid NOT NULL REFERENCES access_reviews (id) ON DELETE CASCADE,
+    organisation_id uuid NOT NULL,
+    organisation_name text NOT NULL,
+    is_archived boolean NOT NULL,
+    member_count bigint NOT NULL,
+    PRIMARY KEY (review_id, organisation_id)
+);
+-- Open reviews read the change feed again, to find the members who have already moved.
+UPDATE access_reviews SET feed_position = 0 WHERE state = 'open';
+
 -- The deletion of a root also removes the accounts of its invitees. The lock is brief.
 ALTER TABLE orphaned_accounts ADD COLUMN is_invitee boolean NOT NULL DEFAULT false;
 CREATE INDEX orphaned_accounts_user ON orphaned_accounts (user_id);

@@ -9,10 +9,10 @@ use crate::{
     change::Change,
     consequences::{self, Cause},
     entity::{
-        access_request, access_review, access_review_item, application, group_mapping,
-        group_mapping_change, imported_membership, imported_role, invitation, invitation_import,
-        invitation_import_row, lapsed_membership, logo, onboarding, organisation, ownerless_root,
-        queued_mail, removal, role,
+        access_request, access_review, access_review_item, access_review_omission, application,
+        group_mapping, group_mapping_change, imported_membership, imported_role, invitation,
+        invitation_import, invitation_import_row, lapsed_membership, logo, onboarding,
+        organisation, ownerless_root, queued_mail, removal, role,
     },
     grants::withdrawal,
     webhooks::failed_callback,
@@ -34,11 +34,17 @@ pub(super) async fn delete_people(change: &Change<'_>, id: Uuid) -> Result<bool,
     };
     let in_platform_reviews = access_review_item::of_all(reviews_of(organisation::PLATFORM))
         .filter(access_review_item::Column::OrganisationId.eq(id));
+    let platform_reviews =
+        reviews_of(organisation::PLATFORM).select_only().column(access_review::Column::Id);
+    let platform_omissions = access_review_omission::Entity::find()
+        .filter(access_review_omission::Column::ReviewId.in_subquery(platform_reviews.into_query()))
+        .filter(access_review_omission::Column::OrganisationId.eq(id));
     Ok(db::prune_batch(change, import_rows).await?
         || db::prune_batch(change, imports).await?
         || db::prune_batch(change, access_review_item::of_all(reviews_of(id))).await?
         || db::prune_batch(change, reviews_of(id)).await?
         || db::prune_batch(change, in_platform_reviews).await?
+        || db::prune_batch(change, platform_omissions).await?
         || delete_of::<group_mapping::Entity>(change, id).await?
         || delete_of::<group_mapping_change::Entity>(change, id).await?
         || delete_of::<onboarding::Entity>(change, id).await?

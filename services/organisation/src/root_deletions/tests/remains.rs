@@ -11,8 +11,8 @@ use testkit::TestInfra;
 use super::{Scene, applications, confirmation, create, finish, run, schedule, state};
 use crate::{
     entity::{
-        access_review_item, audit_fact, audit_record, imported_role, invitation,
-        removed_application,
+        access_review_item, access_review_omission, audit_fact, audit_record, imported_role,
+        invitation, removed_application,
     },
     testing::{TestService, reason},
 };
@@ -138,11 +138,19 @@ async fn a_review_of_the_platform_loses_only_the_deleted_tree(test_infra: TestIn
         due_at: Some(api::timestamp(fixture.now() + Duration::days(1))),
         ..Default::default()
     };
-    fixture.operator().access_reviews().create_access_review(review).await.unwrap();
+    let mut reviews = fixture.operator().access_reviews();
+    let review = reviews.create_access_review(review).await.unwrap().into_inner().access_review;
+    for root in [&staying, &leaving] {
+        fixture.member("late@example.com", root, &["user"]).await;
+    }
+    crate::access_reviews::tests::close(&fixture.operator(), &review.unwrap().id).await.unwrap();
     schedule(&fixture, &leaving).await;
     finish(&fixture).await;
     let items =
         access_review_item::Entity::find().all(fixture.service.database.read()).await.unwrap();
     let places = Vec::from_iter(items.iter().map(|it| it.organisation_id.to_string()));
     assert!(places.contains(&staying) && !places.contains(&leaving), "{places:?}");
+    let omissions = access_review_omission::Entity::find().all(fixture.service.database.read());
+    let names = omissions.await.unwrap().into_iter().map(|it| it.organisation_name);
+    assert_eq!(Vec::from_iter(names), ["Staying"]);
 }

@@ -12,7 +12,7 @@ use crate::{TABLES, testing::TestService};
 testkit::on_both_databases!(a_deletion_empties_each_table_of_only_its_own_tree);
 
 /// The tables that lose all rows of the tree.
-const DELETED: &str = "access_requests access_review_items access_reviews
+const DELETED: &str = "access_requests access_review_items access_review_omissions access_reviews
     application_access application_words applications failed_callbacks
     group_mapping_changes group_mappings imported_memberships imported_roles invitation_import_rows invitation_imports
     invitation_words invitations lapsed_memberships logos mail_queue mapped_applications membership_roles memberships
@@ -35,6 +35,8 @@ const ROWS: &str = "
         no_approvers, decision_reason, created_at, remind_at, due_at, expires_at)
         SELECT id, organisation_id, id, '', '', '', 'rejected', false, false, '', created_at, created_at, created_at,
         created_at INVITATION;
+    INSERT INTO access_review_omissions SELECT DISTINCT review_id, organisation_id, '', false, 1
+        FROM access_review_items WHERE organisation_id IN (SELECT organisation_id INVITATION);
     INSERT INTO failed_callbacks
         SELECT id, id, '', id, id, '', '', search_name, 1, '', created_at, created_at, false INVITATION;
     INSERT INTO group_mapping_changes
