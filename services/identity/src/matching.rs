@@ -18,9 +18,9 @@ use crate::{
         scim_user::{
             self,
             Column::{DirectoryId, EmailHash, ExternalIdHash, UserNameHash},
-            caseless_hash, exact_hash,
+            caseless_hash, exact_hash, is_linked_to_other,
         },
-        user::{self, Cause, Column, Status},
+        user::{self, Column, Status},
     },
 };
 
@@ -154,19 +154,25 @@ impl Candidates {
                 _ if decision(&found.decisions, user.id) == Some(true) || is_subject => {
                     Identifier::Same
                 }
+                None if is_linked_to_other(connection, user, directory, &found.claimant.id)
+                    .await? =>
+                {
+                    Identifier::Other
+                }
                 None => Identifier::Unknown,
                 Some(known) if *known != hash => Identifier::Other,
                 Some(_) if keys.stable_hash.is_some() => Identifier::Same,
                 Some(_) if keys.addresses.contains(&user.email) => Identifier::Alike,
                 Some(_) => Identifier::Unknown,
             };
-            candidate.address = if main.contains(&user.email) {
+            let is_different = decision(&found.decisions, user.id) == Some(false);
+            // An inactive person needs no address, so their successor keeps it.
+            let keeps_address = is_different && !found.claimant.is_active;
+            candidate.address = if main.contains(&user.email) && !keeps_address {
                 main_or_given_up(user, record.as_ref(), domains)?
             } else if record.as_ref().is_some_and(|it| it.user_name_hash == user_name_hash) {
                 Address::Main
-            } else if keys.addresses.contains(&user.email)
-                && decision(&found.decisions, user.id) != Some(false)
-            {
+            } else if keys.addresses.contains(&user.email) && !is_different {
                 Address::Alias
             } else {
                 Address::Unrelated
@@ -226,6 +232,12 @@ impl Candidates {
                 Some(email) if recorded.iter().any(|it| it == email) => Address::Recorded,
                 _ => Address::Unrelated,
             };
+            if (candidate.identifier, candidate.address) == (Identifier::Unknown, Address::Main)
+                && let Some(record) = record
+                && record.is_of_other(connection, &subject).await?
+            {
+                candidate.identifier = Identifier::Other;
+            }
         }
         Ok(found)
     }
@@ -295,8 +307,7 @@ impl Candidates {
 pub(crate) fn state_of(user: &user::Model) -> State {
     match user.status {
         Status::Invited => State::Invited,
-        // The bit outlives the deletion of the directory.
-        Status::Suspended if user.suspension_causes & Cause::Directory as i32 != 0 => State::Leaver,
+        _ if user.is_leaver() => State::Leaver,
         _ if user.is_email_unverified => State::Unverified,
         _ if user.is_disputed() => State::Disputed,
         _ => State::Ordinary,

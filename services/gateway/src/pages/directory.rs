@@ -127,6 +127,7 @@ pub(super) fn failed(
         },
         DirectoryFailure::OtherPerson => (StatusCode::FORBIDDEN, "other-person"),
         DirectoryFailure::AccountUnusable => (StatusCode::FORBIDDEN, "unusable"),
+        DirectoryFailure::DomainRemoved => (StatusCode::FORBIDDEN, "domain-removed"),
     };
     let is_from_account = is_signed_in && next.starts_with("/account?");
     let advice = match (message, is_from_account) {

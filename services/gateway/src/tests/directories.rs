@@ -228,6 +228,17 @@ async fn different_person_says_what_becomes_of_the_account() {
 }
 
 #[tokio::test]
+async fn only_same_person_suspends_the_successor_of_an_inactive_person() {
+    let double = owner().await;
+    let conflict =
+        DirectoryConflict { is_inactive: true, is_predecessor: true, ..conflict(Kind::Successor) };
+    let page = ask(&double, conflict.clone(), "different").await;
+    page.says("stays as it is");
+    page.does_not_say("is suspended");
+    ask(&double, conflict, "same").await.says("as inactive, so the account is suspended");
+}
+
+#[tokio::test]
 async fn a_late_delete_asks_whether_the_person_has_left() {
     let double = owner().await;
     for (decision, label, effect) in

@@ -13,7 +13,9 @@
 
 use api::identity::v1::{
     DirectoryConflictKind::Renamed,
-    DirectoryFailure::{AccountUnusable, AddressReused, AddressUnverified, NoAccount, OtherPerson},
+    DirectoryFailure::{
+        AccountUnusable, AddressReused, AddressUnverified, DomainRemoved, NoAccount, OtherPerson,
+    },
 };
 use kernel::{EmailAddress, Uuid};
 
@@ -36,7 +38,7 @@ use crate::{
     error::Error,
     matching::Candidates,
     openid::client,
-    sign_in::{Policy, invitee},
+    sign_in::{Policy, invitee, linking},
     users::disposal,
 };
 
@@ -92,6 +94,18 @@ pub(super) async fn find_account(
     let needs_code = needs_code && pending.session.is_none();
     if let Some(conflict) = conflict.clone().filter(|_| pending.session.is_none()) {
         return Ok(Err(Failure::of_conflict(conflict)));
+    }
+    let vouched = vouched_email.as_ref().map(EmailAddress::as_str);
+    // `check_usable` has the better reason for a suspended account.
+    if let Some(user) = known.as_ref().filter(|it| it.status != user::Status::Suspended)
+        && !linking::reaches(database, row.id, &domains, user, vouched).await?
+    {
+        let reason = format!(
+            "the account {} is outside the directory's domains, and cannot move to the token's address: \
+            add its domain again, or separate it",
+            user.id
+        );
+        return Ok(Err(Failure::new(DomainRemoved, reason)));
     }
     let actual_email = match (&vouched_email, &known) {
         (None, Some(known)) => known.email.clone(),

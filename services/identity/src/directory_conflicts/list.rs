@@ -65,6 +65,8 @@ pub(crate) async fn list(
             is_sso: row.is_sso,
             can_be_same: row.can_be_same(account),
             can_be_different: row.can_be_different(account),
+            is_inactive: !row.is_claimant_active,
+            is_predecessor: row.is_predecessor(account),
             attempted_at: Some(api::timestamp(row.attempted_at)),
             display_name: row.claimant_name,
             email: row.claimant_email,

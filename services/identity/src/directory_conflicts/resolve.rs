@@ -129,6 +129,7 @@ async fn effect_of(
         (Kind::LateDelete, true) => return Ok(Effect::Deactivate),
         (_, true) => return Ok(Effect::HandOver),
         (Kind::Alias | Kind::LateDelete, false) => return Ok(Effect::Keep),
+        (_, false) if conflict.is_predecessor(account) => return Ok(Effect::Keep),
         // A colleague who was only renamed stays in.
         (Kind::FormerAddress, false) => scim_user::new_address(connection, account).await?,
         (_, false) => None,

@@ -7,7 +7,8 @@ use sea_orm::{
 };
 
 use super::{
-    scim_user::{exact_hash, is_address_given_up},
+    directory_domain,
+    scim_user::{self, exact_hash, is_address_given_up, is_linked_to_other},
     user::{self, Cause, Status},
 };
 use crate::domain::matching::Doubt;
@@ -150,16 +151,15 @@ impl Model {
         account: &user::Model,
     ) -> Result<bool, DbErr> {
         let has_cause = match self.kind() {
-            Kind::Successor if self.is_sso => {
-                account.directory_id == Some(self.directory_id)
-                    || account.status == Status::Suspended
+            Kind::Successor => {
+                account.status == Status::Suspended
+                    || self.has_other_identifier(connection, account).await?
             }
-            Kind::Successor => account.status == Status::Suspended,
             Kind::FormerAddress => {
                 account.has_cause(Cause::Directory)
                     || is_address_given_up(connection, account).await?
             }
-            Kind::Renamed => account.directory_id.is_none(),
+            Kind::Renamed => account.directory_id != Some(self.directory_id),
             Kind::Unverified => account.is_email_unverified,
             Kind::Disputed => account.is_disputed(),
             Kind::LateDelete => {
@@ -169,7 +169,49 @@ impl Model {
             _ => true,
         };
         let is_freed = account.email != self.account_email && self.kind() != Kind::LateDelete;
-        Ok(has_cause && self.is_same_person.is_none() && !is_freed)
+        Ok(has_cause
+            && self.is_same_person.is_none()
+            && !is_freed
+            && !self.has_changed_hands(connection, account).await?)
+    }
+
+    /// Returns true if the account's subject or `externalId` is not the person's.
+    async fn has_other_identifier(
+        &self,
+        connection: &db::Connection,
+        account: &user::Model,
+    ) -> Result<bool, DbErr> {
+        let directory = self.directory_id;
+        if !self.is_sso {
+            return is_linked_to_other(connection, account, directory, &self.claimant_id).await;
+        }
+        if account.directory_id == Some(directory) {
+            return Ok(true);
+        }
+        match scim_user::Entity::find_by_id((account.id, directory)).one(connection).await? {
+            Some(record) => record.is_of_other(connection, &self.claimant_id).await,
+            None => Ok(false),
+        }
+    }
+
+    /// Returns true if the account is another directory's by now, so that no decision here may move or suspend it.
+    async fn has_changed_hands(
+        &self,
+        connection: &db::Connection,
+        account: &user::Model,
+    ) -> Result<bool, DbErr> {
+        // A leaver's record still holds its `userName`, and a late delete still ends group roles.
+        let has_left = account.is_leaver() || self.kind() == Kind::LateDelete;
+        if has_left && account.provisioned_by == Some(self.directory_id) {
+            return Ok(false);
+        }
+        let holder = directory_domain::holder(connection, account).await?;
+        Ok(holder.is_some_and(|it| it != self.directory_id))
+    }
+
+    /// Returns true if an inactive person has the address of somebody who has not left, and who therefore keeps it.
+    pub(crate) fn is_predecessor(&self, account: &user::Model) -> bool {
+        self.kind() == Kind::Successor && !self.is_claimant_active && !account.is_leaver()
     }
 
     /// Returns true if that decision ends the conflict. Two accounts are never merged.

@@ -4,7 +4,8 @@ use api::identity::v1::{ScimContact, ScimName, ScimRecord};
 use kernel::{Clock, EmailAddress};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{directory_domain, user};
+use super::{directory, directory_domain, user};
+use crate::domain::{issuer::IssuerKind, matching::IdentifierPair};
 
 /// A user as a directory has sent them with SCIM. Their SCIM `id` is that of their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -81,6 +82,20 @@ impl Model {
             && account.is_at(domains)
             && record.addresses().iter().any(|it| it.contains('@'))
             && !main_addresses(&record, domains).contains(&account.email))
+    }
+
+    /// Returns true if this record is known to be another person's than the one with this SSO subject.
+    pub(crate) async fn is_of_other(
+        &self,
+        connection: &db::Connection,
+        subject: &str,
+    ) -> Result<bool, DbErr> {
+        are_two_people(connection, self.directory_id, self.pair_with(subject)?).await
+    }
+
+    fn pair_with(&self, subject: &str) -> Result<IdentifierPair, DbErr> {
+        let external_id = self.parse_record()?.external_id.unwrap_or_default();
+        Ok(IdentifierPair { subject: subject.to_owned(), external_id })
     }
 
     fn to_proto(&self) -> Result<ScimRecord, DbErr> {
@@ -189,6 +204,46 @@ pub(crate) async fn find_given_up(
 /// Returns true if a deleted directory had given up the address of an account.
 pub(crate) fn was_given_up(account: &user::Model) -> bool {
     account.given_up_email.as_ref() == Some(&account.email)
+}
+
+/// Returns true if an account is known to be linked to another person than the one with this `externalId`.
+pub(crate) async fn is_linked_to_other(
+    connection: &db::Connection,
+    account: &user::Model,
+    directory: Uuid,
+    external_id: &str,
+) -> Result<bool, DbErr> {
+    let subject = account.directory_subject.clone();
+    let pair = IdentifierPair { subject, external_id: external_id.to_owned() };
+    Ok(account.directory_id == Some(directory)
+        && are_two_people(connection, directory, pair).await?)
+}
+
+/// Returns true if a subject and an `externalId` differ, although they are of one kind at this directory.
+async fn are_two_people(
+    connection: &db::Connection,
+    directory: Uuid,
+    pair: IdentifierPair,
+) -> Result<bool, DbErr> {
+    const SAMPLE: u64 = 20;
+    if !pair.differs() {
+        return Ok(false);
+    }
+    let accounts = user::Entity::find()
+        .filter(user::Column::DirectoryId.eq(directory))
+        .filter(user::Column::ProvisionedBy.eq(directory))
+        .order_by_asc(user::Column::DirectorySubject);
+    let accounts = accounts.limit(SAMPLE).all(connection).await?;
+    let keys = Vec::from_iter(accounts.iter().map(|it| (it.id, directory)));
+    let mut sample = Vec::new();
+    for record in by_keys(connection, keys).await? {
+        if let Some(account) = accounts.iter().find(|it| it.id == record.user_id) {
+            sample.push(record.pair_with(&account.directory_subject)?);
+        }
+    }
+    let row = directory::Entity::find_by_id(directory).one(connection).await?;
+    let is_entra = row.is_some_and(|it| IssuerKind::of(&it.issuer) == Ok(IssuerKind::Entra));
+    Ok(pair.is_of_one_kind(is_entra, &sample))
 }
 
 /// Returns the next records of a directory, in the order of their sort keys.

@@ -188,6 +188,11 @@ impl Model {
         self.causes() & cause as i32 != 0
     }
 
+    /// Returns true if a directory has deactivated the account, even one that was deleted since.
+    pub(crate) fn is_leaver(&self) -> bool {
+        self.status == Status::Suspended && self.suspension_causes & Cause::Directory as i32 != 0
+    }
+
     /// Returns `updated_at` for a change. It advances even if this machine's clock is behind, because the organisation
     /// service ignores a state that is older than its copy.
     pub(crate) fn next_update(&self, now: Time) -> Time {

@@ -3,7 +3,7 @@
 //! | The account's address is | The record is active | The record is inactive |
 //! |---|---|---|
 //! | at the directory's domains | The name and the address follow | The name follows, and the account is suspended |
-//! | elsewhere by now | The request is refused | The account is released, and suspended only if it has no way in |
+//! | elsewhere by now | The request is refused, unless the domain was renamed | The account is released, and suspended only if it has no way in |
 //!
 //! A phone number is never copied, because the account's number can be a second factor. No email is sent.
 
@@ -16,7 +16,7 @@ use super::{Call, outcome::Refusal};
 use crate::{
     email_addresses::{free_address, is_placeholder},
     entity::{
-        directory_conflict, former_address,
+        directory_conflict, directory_domain, former_address,
         scim_user::{self, external_id_hash},
         ticket,
         user::{self, Cause, Status},
@@ -70,9 +70,7 @@ impl Update<'_> {
         let Call { identity, directory, .. } = *self.call;
         let account = &mut account;
         refuse_owner(account)?;
-        // The subject has found a new record's account, whose domain may be an earlier one.
-        let is_linked = self.before.is_none() && account.directory_id == Some(directory);
-        if !account.is_at(self.domains) && !is_linked && !is_placeholder(&account.email) {
+        if !account.is_at(self.domains) && !self.brings_back(account).await? {
             return self.release(account).await;
         }
         let is_adopted = self.before.is_none() && account.status != Status::Invited;
@@ -118,6 +116,16 @@ impl Update<'_> {
         Ok(Applied { detail, ..Applied::default() })
     }
 
+    /// Returns true if the record still reaches an account whose address is outside the domains.
+    async fn brings_back(&self, account: &user::Model) -> Result<bool, Refusal> {
+        let directory = self.call.directory;
+        let is_renamed = account.directory_id == Some(directory)
+            && (self.after.active || self.before.is_none())
+            && scim_user::address_of(self.after, self.domains).is_some();
+        Ok((is_renamed || is_placeholder(&account.email))
+            && directory_domain::is_unclaimed(self.tx, account, directory).await?)
+    }
+
     /// Notes who is leaving, so that no successor gets their account.
     async fn note_leaver(&self, account: &mut user::Model) -> Result<(), Refusal> {
         account.leaver_external_id_hash = external_id_hash(self.after);
@@ -155,7 +163,8 @@ impl Update<'_> {
     /// Ends the provisioning of an account that has left the domains, and with it the roles that groups gave.
     async fn release(&self, account: &mut user::Model) -> Result<Applied, Refusal> {
         if self.after.active {
-            let detail = "The account's email address is no longer at the directory's domains.";
+            let detail = "The account's email address is no longer at the directory's domains. \
+                The platform owner can add its domain again, or separate the account.";
             return Err(scim::Error::new(403, detail).into());
         }
         let Call { identity, directory, .. } = *self.call;

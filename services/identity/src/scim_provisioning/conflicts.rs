@@ -9,7 +9,7 @@ use crate::{
     domain::matching::{Address, Identifier, State, is_stable, may_be_leaver},
     entity::{
         directory_conflict::{Claimant, Model},
-        scim_user::{exact_hash, external_id_hash},
+        scim_user::{exact_hash, external_id_hash, is_linked_to_other},
         user::{self, Status},
     },
     events::Actor,
@@ -41,6 +41,19 @@ pub(super) fn is_successor(
         && left_as.as_ref().is_some_and(|it| *it != exact_hash(id))
         && !is_subject
         && !candidates.is_confirmed(account.id)
+}
+
+/// Returns true if a record gets the `externalId` of another person than the one whom its account is linked to.
+pub(super) async fn changes_person(
+    tx: &Transaction,
+    candidates: &Candidates,
+    account: &user::Model,
+    before: &scim::User,
+) -> Result<bool, Refusal> {
+    let Claimant { directory, id, .. } = &candidates.claimant;
+    Ok(before.external_id.as_ref() != Some(id)
+        && !candidates.is_confirmed(account.id)
+        && is_linked_to_other(tx, account, *directory, id).await?)
 }
 
 /// Returns the conflict of a user that exists. For a successor, it is about the user's own account.

@@ -61,6 +61,8 @@ pub(super) struct Refusal {
     pub conflict: Option<Uuid>,
     /// The conflict to list on the directory's page.
     pub listed: Option<Box<directory_conflict::Model>>,
+    /// True if the user must be deactivated, because an earlier request may have reactivated a leaver for a successor.
+    pub deactivates: bool,
     /// The name of the user or group that was not created.
     pub name: String,
 }
@@ -77,7 +79,7 @@ impl Refusal {
 
 impl From<scim::Error> for Refusal {
     fn from(error: scim::Error) -> Self {
-        Self { error, conflict: None, listed: None, name: String::new() }
+        Self { error, conflict: None, listed: None, deactivates: false, name: String::new() }
     }
 }
 

@@ -21,6 +21,7 @@ use super::{
 use crate::{
     Identity,
     domain::matching::{Identifier, State},
+    email_addresses::placeholder,
     entity::{
         directory, directory_conflict, directory_domain,
         scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
@@ -106,9 +107,12 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
         let account = match candidates.decide(&call.identity.clock) {
             Ok(Some(found)) => found.user.clone(),
             Ok(None) => {
-                let new =
-                    activation::lock_or_create(&tx, email.as_str(), call.identity.clock.now())
-                        .await?;
+                let clock = &call.identity.clock;
+                let stays_with_successor = !record.active
+                    && candidates.accounts.iter().any(|it| it.user.email == email.as_str());
+                let email =
+                    if stays_with_successor { placeholder(clock.new_id()) } else { email.into() };
+                let new = activation::lock_or_create(&tx, &email, clock.now()).await?;
                 if new.status != user::Status::Invited {
                     // Another request has created it just now.
                     continue;
@@ -174,8 +178,7 @@ pub(super) async fn change(
 ) -> Result<Reply, Refusal> {
     let tx = call.identity.database.begin().await?;
     let (row, applied) = match write(call, &tx, id, Some(change), false).await {
-        // An earlier request may have reactivated the leaver for this successor.
-        Err(refusal) if refusal.listed.as_ref().is_some_and(|it| it.account_id == id) => {
+        Err(refusal) if refusal.deactivates => {
             drop(tx);
             deactivate(call.identity, call.directory, id).await?;
             return Err(refusal);
@@ -270,14 +273,18 @@ async fn write(
     let person = if after.active { after.clone() } else { before.clone().with_original_name() };
     let mut candidates =
         Candidates::of_record(tx, call.directory, &domains, &person, false).await?;
-    let is_successor = after.active && conflicts::is_successor(&candidates, &account, &before);
+    candidates.claimant.is_active = after.active;
+    let deactivates = after.active && conflicts::is_successor(&candidates, &account, &before);
+    let is_successor = deactivates
+        || after.active && conflicts::changes_person(tx, &candidates, &account, &before).await?;
     let conflict =
         conflicts::of_existing(&call.identity.clock, &mut candidates, &account, is_successor);
     if let Some(holder) = holder.filter(|_| after.active) {
-        return Err(Refusal { listed: conflict, ..Refusal::because_of(holder, USER_NAME_TAKEN) });
+        let refusal = Refusal::because_of(holder, USER_NAME_TAKEN);
+        return Err(Refusal { listed: conflict, deactivates, ..refusal });
     }
     if let Some(conflict) = conflict.clone().filter(|_| is_successor) {
-        return Err(conflicts::refusal(conflict));
+        return Err(Refusal { deactivates, ..conflicts::refusal(conflict) });
     }
     let update =
         Update { call, tx, domains: &domains, before: Some(&before), after: &after, deletes };

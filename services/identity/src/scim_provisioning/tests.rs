@@ -14,10 +14,12 @@ use crate::{
 
 mod accounts;
 mod conflicts;
+mod domains;
 mod groups;
 mod open_conflicts;
 mod replay;
 mod sign_in;
+mod subjects;
 mod tokens;
 
 /// An address at the directory's domain that has no account.
@@ -50,8 +52,13 @@ impl Scene {
 
     /// Creates another directory for a domain, and returns its token.
     async fn other_directory(&self, domain: &str) -> String {
+        self.directory_at(format!("{}/other", self.issuer.url), domain).await
+    }
+
+    /// Creates a directory for an issuer and a domain, and returns its token.
+    async fn directory_at(&self, issuer: String, domain: &str) -> String {
         let directory = Some(Directory {
-            issuer: format!("{}/other", self.issuer.url),
+            issuer,
             client_secret: Issuer::CLIENT_SECRET.to_owned(),
             domains: vec![domain.to_owned()],
             ..self.directory.clone()

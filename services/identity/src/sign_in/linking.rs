@@ -1,7 +1,7 @@
 //! SSO account linking: the changes to an account after a federated login, made only after MFA.
 
 use api::identity::v1::{AccountMail, UserChange};
-use db::Transaction;
+use db::{Connection, Transaction};
 use kernel::{Duration, EmailAddress, Uuid};
 use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
 use serde::{Deserialize, Serialize};
@@ -56,10 +56,14 @@ impl FederatedLogin {
         if user.is_disputed() {
             return Err(Error::EmailDisputed);
         }
+        let domains = directory_domain::of(tx, self.directory).await?;
+        if !reaches(tx, self.directory, &domains, user, self.vouched_email.as_deref()).await? {
+            return Err(Error::ChallengeInvalid);
+        }
         let is_linked = user.directory_id == Some(self.directory);
         if is_linked && user.directory_subject == self.subject {
             self.follow_name(identity, tx, user).await?;
-            self.follow_address(identity, tx, user).await?;
+            self.follow_address(identity, tx, &domains, user).await?;
             return Ok(Vec::new());
         }
         let has_directory = directory::Entity::find_by_id(self.directory)
@@ -75,7 +79,7 @@ impl FederatedLogin {
         let ended = self.link(identity, tx, user).await?;
         // The directory may have renamed the person while their password held the address back.
         if user.follows_scim() {
-            self.follow_address(identity, tx, user).await?;
+            self.follow_address(identity, tx, &domains, user).await?;
         }
         Ok(ended)
     }
@@ -154,23 +158,25 @@ impl FederatedLogin {
 
     /// Gives the account the address that the person has in the directory now, unless an account in use has it.
     ///
-    /// A provisioned account follows only to the address of its SCIM record, which a password may have held back.
+    /// A provisioned account follows only to the address of its SCIM record, which a password may have held back. From a
+    /// removed domain, it does not wait for SCIM.
     ///
     /// The person has no password with which they could change it. Event: `identity.user.changed.v1`.
     async fn follow_address(
         self,
         identity: &Identity,
         tx: &Transaction,
+        domains: &[String],
         user: &mut user::Model,
     ) -> Result<(), Error> {
         let email = self.vouched_email.filter(|it| *it != user.email && user.needs_directory());
+        let email = email.filter(|it| user::has_domain(it, domains));
         let Some(email) = email.and_then(|it| EmailAddress::parse(&it).ok()) else { return Ok(()) };
-        if user.follows_scim() {
+        if user.follows_scim() && user.is_at(domains) {
             let record =
                 scim_user::Entity::find_by_id((user.id, self.directory)).one(&**tx).await?;
             let Some(record) = record else { return Ok(()) };
-            let domains = directory_domain::of(tx, self.directory).await?;
-            if scim_user::address_of(&record.parse_record()?, &domains).as_ref() != Some(&email) {
+            if scim_user::address_of(&record.parse_record()?, domains).as_ref() != Some(&email) {
                 return Ok(());
             }
         }
@@ -185,6 +191,25 @@ impl FederatedLogin {
         set_addresses(tx, user, user.updated_at).await?;
         Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
     }
+}
+
+/// Returns true if a directory may sign in to an account: its address is at the domains, or this sign-in moves it there.
+pub(crate) async fn reaches(
+    connection: &Connection,
+    directory: Uuid,
+    domains: &[String],
+    user: &user::Model,
+    vouched_email: Option<&str>,
+) -> Result<bool, Error> {
+    if user.is_at(domains) {
+        return Ok(true);
+    }
+    let follows = user.directory_id == Some(directory) && user.needs_directory();
+    let email = vouched_email.filter(|it| follows && user::has_domain(it, domains));
+    let Some(Ok(email)) = email.map(EmailAddress::parse) else { return Ok(false) };
+    let holder = user::of_email(&email).one(connection).await?;
+    Ok(holder.is_none_or(|it| it.status == user::Status::Invited)
+        && directory_domain::is_unclaimed(connection, user, directory).await?)
 }
 
 /// Returns the name that an account has after a sign-in in which the directory has offered this one.

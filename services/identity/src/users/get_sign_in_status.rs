@@ -92,12 +92,11 @@ async fn diagnose(
     let is_released = is_placeholder(&user.email);
     let uses_password = !user.needs_directory();
     // A directory with the address's domain links the account at its first sign-in.
-    let domain = user.email.rsplit('@').next().unwrap_or_default();
-    let sso = directory_domain::Entity::find_by_id(domain.to_owned());
+    let has_sso = directory_domain::holder(connection, user).await?.is_some();
     let lacks_password = user.status == user::Status::Active
         && !user.has_password
         && !user.has_strong_factor()
-        && sso.one(connection).await?.is_none();
+        && !has_sso;
     let needs_password = uses_password && (user.must_change_password || lacks_password);
     let states = [
         (Reason::AccountDeactivated, user.has_cause(Cause::Directory)),
@@ -114,7 +113,7 @@ async fn diagnose(
     let directory = user.directory_id.or(user.provisioned_by);
     let to_diagnosis = |(reason, _): (Reason, bool)| Diagnosis {
         reason: reason.into(),
-        is_blocking: true,
+        is_blocking: reason != Reason::DomainRemoved || !has_sso,
         directory_id: directory.map(|id| id.to_string()).unwrap_or_default(),
         directory_display_name: status.directory_display_name.clone(),
         time: status

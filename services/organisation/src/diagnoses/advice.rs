@@ -29,7 +29,7 @@ fn of(reason: Reason) -> (Actor, &'static str) {
         Reason::EmailDisputed => (PlatformAdministrator, "Two addresses dispute the account. Decide which one keeps it."),
         Reason::LockedByPasswords => (HelpDesk, "The account is locked after wrong passwords. Verify the caller, and unlock it."),
         Reason::LockedByCodes => (HelpDesk, "The account is locked after wrong MFA codes. Verify the caller, and unlock it."),
-        Reason::DomainRemoved => (PlatformOwner, "The address's domain was removed from the directory. Add it again, or separate the account."),
+        Reason::DomainRemoved => (PlatformOwner, "The address's domain was removed from the directory. If another directory has it, the person signs in there. Otherwise add it again, separate the account, or have the provider send an address at a remaining domain."),
         Reason::DirectoryConflict => (PlatformOwner, "A person of the directory may or may not own an existing account. Resolve the conflict."),
         Reason::AddressReleased => (PlatformOwner, "The address has gone to another account. Give this one a new address."),
         Reason::AddressUnverified => (Person, "The imported address is not confirmed. The next sign-in emails a code."),

@@ -70,11 +70,12 @@ impl Question {
                 (is_linked && (conflict.is_sso || kind == Kind::Successor), "conflict-same.link"),
                 (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
                 (kind == Kind::Alias, "conflict-same.alias"),
+                (conflict.is_inactive, "conflict-same.inactive"),
                 (conflict.is_sso && is_deactivated(account), "conflict-same.deactivated"),
                 (is_resumable(account), "conflict-same.suspended"),
             ]
         } else {
-            let stays = kind == Kind::Alias;
+            let stays = kind == Kind::Alias || conflict.is_predecessor;
             let moves = kind == Kind::FormerAddress && has_new_address;
             let is_provisioned = account.provisioned_by_id == self.place.directory.id;
             let is_active = account.status() == UserStatus::Active;
@@ -82,7 +83,7 @@ impl Question {
                 (stays, "conflict-different.stays"),
                 (moves, "conflict-different.moves"),
                 (!stays && !moves, "conflict-different.suspends"),
-                (kind == Kind::Successor && is_active, "conflict-different.active"),
+                (kind == Kind::Successor && is_active && !stays, "conflict-different.active"),
                 (!stays && !moves && is_provisioned, "conflict-different.record"),
                 (conflict.own_account.is_some(), "conflict-different.own"),
                 (conflict.own_account.is_none(), "conflict-different.new"),

@@ -115,3 +115,37 @@ fn an_okta_identifier_has_exactly_20_characters() {
         assert_eq!(is_stable(&"00ub0oNGTSWTBKOLGLNRX"[..length]), length == 20);
     }
 }
+
+#[test]
+fn a_subject_and_an_external_id_name_two_people_only_if_they_are_of_one_kind() {
+    let pair = |[subject, external_id]: [&str; 2]| IdentifierPair {
+        subject: subject.to_owned(),
+        external_id: external_id.to_owned(),
+    };
+    let okta = ["00ub0oNGTSWTBKOLGLNR", "00ub0oNGTSWTBKOLGLNr"];
+    let uuids = ["0a21f0f2-8d2a-4f8e-bf98-7363c4aed4ef", "e94b0c6f-3a57-4d20-9f86-17c2d5b8a041"];
+    let opaque = ["5f7c8ec7c33c6c004bbafe82", "64b1d2a09e4f7a0012c3d5e6"];
+    let upper_case = uuids[0].to_uppercase();
+    let equal = [uuids[0], upper_case.as_str()];
+    for (identifiers, is_entra, sample, expected) in [
+        (okta, false, vec![], true),
+        (okta, false, vec![okta; 2], true),
+        (okta, false, vec![okta; 3], false),
+        (uuids, true, vec![[uuids[0], "ann"]; 3], true),
+        (uuids, false, vec![], false),
+        (uuids, false, vec![uuids, uuids, uuids, equal], true),
+        (equal, true, vec![], false),
+        ([uuids[0], "ann"], true, vec![equal], false),
+        (["17", "18"], false, vec![equal], false),
+        (["17", "18"], false, vec![["19", "19"]], true),
+        (["17", "ann"], false, vec![["19", "19"]], false),
+        (["a", "ann"], false, vec![["alan", "alan"]], false),
+        (opaque, false, vec![[opaque[0]; 2]], true),
+        (["17", ""], false, vec![["19", "19"]], false),
+    ] {
+        let known = Vec::from_iter(sample.iter().copied().map(pair));
+        let pair = pair(identifiers);
+        let are_two = pair.differs() && pair.is_of_one_kind(is_entra, &known);
+        assert_eq!(are_two, expected, "{identifiers:?} {sample:?}");
+    }
+}

@@ -9,6 +9,7 @@ use crate::testing::{STAFF, staff};
 
 testkit::on_both_databases!(
     t24_an_sso_sign_in_still_needs_mfa,
+    a_domain_that_is_removed_during_mfa_signs_nobody_in,
     a_factor_of_the_directory_counts_only_if_the_owner_trusts_it,
     t24_an_account_is_linked_only_after_its_second_factor,
     a_passkey_alone_does_not_let_a_leaver_in,
@@ -61,6 +62,22 @@ async fn t24_an_sso_sign_in_still_needs_mfa(test_infra: TestInfra) {
     fixture.refresh(&tokens).await.unwrap();
     fixture.pass(Duration::hours(6));
     assert_eq!(reason(fixture.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
+}
+
+async fn a_domain_that_is_removed_during_mfa_signs_nobody_in(test_infra: TestInfra) {
+    let fixture = local_fixture(test_infra).await;
+    let (issuer, stored) = fixture.with_directory(false).await;
+    let owner = fixture.owner().await;
+    fixture.want_factor(SignInFactor::Code);
+    let token = fixture.sign_in_at(&issuer, staff()).await.challenge_token;
+    fixture.enter_code(&token).await;
+    let request = UpdateDirectoryRequest {
+        directory: Some(Directory { domains: vec!["other.example".to_owned()], ..stored }),
+        update_mask: Some(prost_types::FieldMask { paths: vec!["domains".to_owned()] }),
+        ..Default::default()
+    };
+    owner.directories().update_directory(request).await.unwrap();
+    assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_INVALID");
 }
 
 async fn a_factor_of_the_directory_counts_only_if_the_owner_trusts_it(test_infra: TestInfra) {

@@ -1,0 +1,120 @@
+//! Linked accounts whose domain is removed, renamed, or given to another directory.
+
+use api::identity::v1::{
+    DirectoryFailure::DomainRemoved, begin_directory_sign_in_request::Person, *,
+};
+use serde_json::{Value, json};
+use testkit::{Issuer, Signature, TestInfra};
+
+use super::{
+    BOB, Scene,
+    conflicts::{NEW, user},
+    named, replace,
+    sign_in::{account_of, vouched},
+};
+use crate::testing::{STAFF, staff};
+
+testkit::on_both_databases!(
+    a_removed_domain_signs_nobody_in,
+    an_account_at_another_directorys_domain_does_not_follow_its_old_provider,
+    conflicts_pass_to_the_new_directory_of_a_domain,
+    linked_accounts_follow_a_renamed_domain_by_sso_or_by_scim,
+);
+
+/// The domain that the directory has afterwards, and an address there.
+const KEPT: &str = "kept.example";
+const MOVED: &str = "ada@kept.example";
+
+impl Scene {
+    /// Types any address of the remaining domain, and signs in with these claims.
+    async fn sign_in_by_kept_domain(&self, claims: Value) -> FinishDirectorySignInResponse {
+        self.issuer.answer_with(claims, Signature::Genuine);
+        let typed = Person::Email(format!("anybody@{KEPT}"));
+        let callback = self.fixture.sso_callback_of(&self.issuer, typed).await;
+        self.fixture.come_back(callback).await.unwrap()
+    }
+
+    /// Gives the domain of `STAFF` to a new directory. Returns its provider and its token.
+    async fn hand_over(&self) -> (Issuer, String) {
+        self.set_domains(&[KEPT]).await;
+        let issuer = Issuer::start("", self.fixture.test_infra.infra.clock.clone()).await;
+        let token = self.directory_at(issuer.url.clone(), "staff.example").await;
+        (issuer, token)
+    }
+
+    async fn is_diagnosed_as_blocked(&self, id: &str) -> bool {
+        self.fixture.sign_in_status(id).await.diagnoses.iter().any(|it| it.is_blocking)
+    }
+}
+
+async fn a_removed_domain_signs_nobody_in(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = account_of(&scene, staff()).await.unwrap();
+    scene.set_domains(&[KEPT]).await;
+    let taken = "bob@kept.example";
+    scene.create(named(taken)).await;
+    for claims in [staff(), json!({"sub": "ada", "email": MOVED}), vouched("ada", taken)] {
+        assert_eq!(scene.sign_in_by_kept_domain(claims).await.failure(), DomainRemoved);
+    }
+    assert!(scene.is_diagnosed_as_blocked(&ada).await);
+
+    scene.set_domains(&[KEPT, "staff.example"]).await;
+    assert_eq!(account_of(&scene, staff()).await, Some(ada));
+}
+
+async fn an_account_at_another_directorys_domain_does_not_follow_its_old_provider(
+    test_infra: TestInfra,
+) {
+    let scene = Scene::set(test_infra).await;
+    let ada = account_of(&scene, staff()).await.unwrap();
+    let (issuer, token) = scene.hand_over().await;
+    assert_eq!(scene.post(&user(MOVED, "ada")).await, 403);
+    assert_eq!(scene.sign_in_by_kept_domain(vouched("ada", MOVED)).await.failure(), DomainRemoved);
+    scene.create(json!({"userName": MOVED, "externalId": "ada", "active": false})).await;
+    assert_eq!(scene.set_active(&ada, true).await, 403);
+
+    assert!(!scene.is_diagnosed_as_blocked(&ada).await);
+    assert_eq!(scene.send_with(&token, "POST /Users", named(STAFF.0)).await.1["id"], ada);
+    let signed_in = scene.fixture.sign_in_at(&issuer, vouched("new", STAFF.0)).await;
+    assert_eq!(signed_in.user.unwrap().id, ada);
+    scene.send_with(&token, &format!("DELETE /Users/{ada}"), Value::Null).await;
+    assert_eq!(scene.user(&ada).await.status(), UserStatus::Suspended);
+}
+
+async fn conflicts_pass_to_the_new_directory_of_a_domain(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let ada = account_of(&scene, staff()).await.unwrap();
+    assert_eq!(account_of(&scene, vouched("successor", STAFF.0)).await, None);
+    let (issuer, token) = scene.hand_over().await;
+    assert_eq!(scene.doubts().await, []);
+
+    scene.send_with(&token, "POST /Users", named(STAFF.0)).await;
+    scene.send_with(&token, &format!("PATCH /Users/{ada}"), replace(named(NEW))).await;
+    scene.directory.id = scene.user(&ada).await.provisioned_by_id;
+    scene.issuer = issuer;
+    assert_eq!(account_of(&scene, vouched("new", NEW)).await, None);
+    assert_eq!(scene.resolve(ConflictDecision::SamePerson).await, "OK");
+    assert_eq!(account_of(&scene, vouched("new", NEW)).await, Some(ada));
+}
+
+async fn linked_accounts_follow_a_renamed_domain_by_sso_or_by_scim(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = account_of(&scene, staff()).await.unwrap();
+    let bob = scene.create(named(BOB)).await;
+    account_of(&scene, vouched("bob", BOB)).await.unwrap();
+    let byron = scene.create(named(NEW)).await;
+    account_of(&scene, vouched("byron", NEW)).await.unwrap();
+    scene.set_domains(&[KEPT]).await;
+
+    assert_eq!(scene.patch(&byron, json!({"displayName": "Byron"})).await, 403);
+    assert_eq!(scene.patch(&byron, named("byron@kept.example")).await, 200);
+    assert_eq!(scene.user(&byron).await.email, "byron@kept.example");
+    for (subject, id) in [("ada", &ada), ("bob", &bob), ("byron", &byron)] {
+        let email = format!("{subject}@{KEPT}");
+        let account = scene.sign_in_by_kept_domain(vouched(subject, &email)).await.user.unwrap();
+        assert_eq!((&account.id, account.email), (id, email));
+        assert!(!scene.is_diagnosed_as_blocked(id).await);
+    }
+    assert_eq!(scene.set_active(&bob, false).await, 200);
+    assert_eq!(scene.user(&bob).await.status(), UserStatus::Suspended);
+}
