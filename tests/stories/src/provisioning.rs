@@ -16,6 +16,10 @@ use crate::{Client, Platform, ScimClient};
 
 /// Connects the directory "Entra" for the domain `staff.example`. Returns its provider and its id.
 pub async fn add_directory(platform: &Platform) -> (Issuer, String) {
+    add_directory_for(platform, "staff.example").await
+}
+
+async fn add_directory_for(platform: &Platform, domain: &str) -> (Issuer, String) {
     let clock = platform.clock.clone().map_or(Clock::System, Clock::Manual);
     let issuer = Issuer::start(Issuer::ENTRA, clock).await;
     let directory = json!({
@@ -23,7 +27,7 @@ pub async fn add_directory(platform: &Platform) -> (Issuer, String) {
         "issuer": issuer.url,
         "client_id": Issuer::CLIENT_ID,
         "client_secret": Issuer::CLIENT_SECRET,
-        "domains": ["staff.example"],
+        "domains": [domain],
     });
     let owner = platform.owner().await;
     let created = owner.post("/api/directories", &directory).await.expect(201);
@@ -63,7 +67,12 @@ pub struct Provisioning {
 impl Provisioning {
     /// Connects the directory, and issues its token.
     pub async fn at(platform: &Platform) -> Self {
-        let (issuer, directory) = add_directory(platform).await;
+        Self::for_domain(platform, "staff.example").await
+    }
+
+    /// Connects a directory with a provider of its own for a domain, and issues its token.
+    pub async fn for_domain(platform: &Platform, domain: &str) -> Self {
+        let (issuer, directory) = add_directory_for(platform, domain).await;
         let owner = platform.owner().await;
         let request = RotateScimTokenRequest { directory_id: directory.clone(), overlap: None };
         let mut tokens = ScimServiceClient::new(platform.identity());

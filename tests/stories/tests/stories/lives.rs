@@ -1,8 +1,10 @@
 //! A model test of account matching. An employer hires, renames, dismisses and rehires people, and passes their
-//! addresses on. The model knows the true person behind each account.
+//! addresses on. Some use SSO before SCIM sends them, and some domains change hands. The
+//! model knows the true person behind each account.
 //!
 //! It leaves out what Usher cannot know: `docs/admin/account-matching.md` lists those cases.
 
+mod domains;
 mod employer;
 mod people;
 
@@ -95,6 +97,8 @@ struct Person {
     user_name: String,
     email: String,
     is_employed: bool,
+    /// True if they have gone to another company with their domain.
+    is_transferred: bool,
     /// The identifier of their SCIM user, as far as the provider knows it.
     scim_id: Option<String>,
     /// The addresses that they have lost. These pass on once Usher has been told.
@@ -148,12 +152,14 @@ impl Lives {
     async fn run(&mut self, steps: usize) {
         for _ in 0..steps {
             let who = self.roll(self.people.len());
-            let step = self.roll(12);
+            let step = self.roll(15);
             match (step, self.people[who].is_employed) {
                 (0, _) => self.hire().await,
                 (1 | 2, _) => self.invite_and_hire().await,
                 (3, _) => self.resolve_one().await,
-                (4..=6, false) => self.rehire(who).await,
+                (12 | 13, _) => self.use_sso_before_scim().await,
+                (14, _) => self.give_up_domain().await,
+                (4..=6, false) if !self.people[who].is_transferred => self.rehire(who).await,
                 (_, false) => {}
                 (4 | 5, true) => self.rename(who).await,
                 (6 | 7, true) => self.dismiss(who).await,
@@ -283,7 +289,12 @@ impl Lives {
             true => (conflict.can_be_same, ConflictDecision::SamePerson),
             false => (conflict.can_be_different, ConflictDecision::DifferentPerson),
         };
-        if is_offered {
+        let Person { is_employed, email, .. } = &self.people[holder];
+        let is_renamed = holder != who && *is_employed && *email != account.email;
+        if is_renamed && account.provisioned_by_id.is_empty() && !account.directory_id.is_empty() {
+            // The preview advises this, because the decision would lock the holder out.
+            self.try_sign_in(holder).await;
+        } else if is_offered {
             let request = ResolveDirectoryConflictRequest {
                 id: conflict.id.clone(),
                 decision: decision.into(),

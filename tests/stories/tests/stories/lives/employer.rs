@@ -53,6 +53,33 @@ impl Lives {
         self.provision(who).await;
     }
 
+    /// A person uses SSO, and SCIM has yet to send them. Their address may have a predecessor or a successor.
+    pub(super) async fn use_sso_before_scim(&mut self) {
+        let address = self.new_address();
+        let (who, _) = self.join_by_sso(&address).await;
+        // A nickname cannot be compared with a subject.
+        if !self.has_stable_ids {
+            return;
+        }
+        match self.roll(3) {
+            0 => {
+                let new = self.new_address();
+                self.log.push(format!("P{who} becomes {new}, without SCIM"));
+                self.set_address(who, new);
+                self.free.push(address);
+            }
+            1 => {
+                let predecessor = self.employ(address.clone(), address);
+                self.people[predecessor].is_employed = false;
+                if !self.provision(predecessor).await && self.roll(2) == 0 {
+                    self.resolve_all().await;
+                    assert!(self.provision(predecessor).await, "{:#?}", self.log);
+                }
+            }
+            _ => {}
+        }
+    }
+
     pub(super) async fn rename(&mut self, who: usize) {
         if self.provision(who).await {
             self.release_addresses(who);
@@ -98,6 +125,10 @@ impl Lives {
 
     fn give_address(&mut self, who: usize) {
         let address = self.any_address();
+        self.set_address(who, address);
+    }
+
+    pub(super) fn set_address(&mut self, who: usize, address: String) {
         self.people[who].user_name.clone_from(&address);
         self.people[who].email = address;
     }
@@ -105,14 +136,7 @@ impl Lives {
     /// Sends a person's present state. Returns false if Usher refuses it.
     pub(super) async fn provision(&mut self, who: usize) -> bool {
         let person = self.people[who].clone();
-        let record = json!({
-            "schemas": [ScimClient::USER],
-            "userName": person.user_name,
-            "externalId": person.external_id,
-            "displayName": person.name,
-            "emails": [{ "value": person.email, "primary": true }],
-            "active": person.is_employed,
-        });
+        let record = person.record();
         // Okta looks the `userName` up first, and reuses a leaver's user.
         let reuses = self.has_stable_ids && person.is_employed && self.roll(2) == 0;
         let known = match person.scim_id {
@@ -154,6 +178,20 @@ impl Lives {
         let found =
             self.staff.scim.get(&format!("/Users?filter=userName eq \"{user_name}\"")).await;
         found.expect(200)["Resources"][0]["id"].as_str().map(str::to_owned)
+    }
+}
+
+impl Person {
+    /// Returns the person as a SCIM user.
+    pub(super) fn record(&self) -> Value {
+        json!({
+            "schemas": [ScimClient::USER],
+            "userName": self.user_name,
+            "externalId": self.external_id,
+            "displayName": self.name,
+            "emails": [{ "value": self.email, "primary": true }],
+            "active": self.is_employed,
+        })
     }
 }
 

@@ -2,12 +2,12 @@
 
 use api::identity::v1::{
     BeginDirectorySignInRequest, DirectoryFailure, FinishDirectorySignInRequest,
-    RequestPasswordResetRequest, ResetPasswordRequest, begin_directory_sign_in_request::Person,
-    challenge_service_client::ChallengeServiceClient,
+    FinishDirectorySignInResponse, RequestPasswordResetRequest, ResetPasswordRequest,
+    begin_directory_sign_in_request::Person, challenge_service_client::ChallengeServiceClient,
     directory_service_client::DirectoryServiceClient,
 };
 use serde_json::json;
-use stories::Process;
+use stories::{Process, Provisioning};
 use testkit::Signature;
 
 use super::Lives;
@@ -52,6 +52,17 @@ impl Lives {
         self.provision(who).await;
     }
 
+    /// A new employee becomes an administrator, and links their account. Returns the person and the account.
+    pub(super) async fn join_by_sso(&mut self, email: &str) -> (usize, String) {
+        let member = self.platform.member(&self.staff.owner, &self.root, email, "admin").await;
+        let id = text(&member.get("/api/me").await.expect(200)["id"]);
+        let who = self.employ(email.to_owned(), email.to_owned());
+        self.log.push(format!("P{who} enrols as {email}"));
+        self.enter(who, &id, true);
+        assert!(self.try_sign_in(who).await, "{:#?}", self.log);
+        (who, id)
+    }
+
     pub(super) async fn grant(&mut self, who: usize) {
         let Some(id) = self.people[who].scim_id.clone() else { return };
         let member = json!({ "user_id": id, "roles": ["admin"] });
@@ -75,25 +86,8 @@ impl Lives {
     }
 
     pub(super) async fn try_sign_in(&mut self, who: usize) -> bool {
-        let person = self.people[who].clone();
-        let claims = json!({ "oid": person.subject, "email": person.email, "xms_edov": true, "name": person.name });
-        self.staff.issuer.answer_with(claims, Signature::Genuine);
-        let mut client = DirectoryServiceClient::new(self.platform.identity());
-        let request = BeginDirectorySignInRequest {
-            person: Some(Person::Email(person.email)),
-            ..Default::default()
-        };
-        let begun = client.begin_directory_sign_in(request).await.expect("a sign-in").into_inner();
-        let (code, state) = self.staff.issuer.visit(&begun.url);
-        let request = FinishDirectorySignInRequest {
-            directory_id: self.staff.directory.clone(),
-            browser_token: begun.browser_token,
-            code,
-            state,
-            ..Default::default()
-        };
-        let answer =
-            client.finish_directory_sign_in(request).await.expect("an answer").into_inner();
+        let person = &self.people[who];
+        let answer = self.sign_in_at(&self.staff, person, &person.email).await;
         self.log.push(format!("P{who} signs in: {:?}", answer.failure()));
         // Every refusal must list a conflict, except `NoAccount`: SCIM has yet to create that account.
         if !matches!(answer.failure(), DirectoryFailure::Unspecified | DirectoryFailure::NoAccount)
@@ -105,6 +99,32 @@ impl Lives {
         }
         // A challenge asks for an emailed code, so it is no refusal.
         answer.user.is_some() || !answer.challenge_token.is_empty()
+    }
+
+    /// A person types an address that leads to a provider, and signs in there.
+    pub(super) async fn sign_in_at(
+        &self,
+        provider: &Provisioning,
+        person: &super::Person,
+        typed: &str,
+    ) -> FinishDirectorySignInResponse {
+        let claims = json!({ "oid": person.subject, "email": person.email, "xms_edov": true, "name": person.name });
+        provider.issuer.answer_with(claims, Signature::Genuine);
+        let mut client = DirectoryServiceClient::new(self.platform.identity());
+        let request = BeginDirectorySignInRequest {
+            person: Some(Person::Email(typed.to_owned())),
+            ..Default::default()
+        };
+        let begun = client.begin_directory_sign_in(request).await.expect("a sign-in").into_inner();
+        let (code, state) = provider.issuer.visit(&begun.url);
+        let request = FinishDirectorySignInRequest {
+            directory_id: provider.directory.clone(),
+            browser_token: begun.browser_token,
+            code,
+            state,
+            ..Default::default()
+        };
+        client.finish_directory_sign_in(request).await.expect("an answer").into_inner()
     }
 
     /// A person asks for a new password at their own mailbox, and uses any link that arrives.
