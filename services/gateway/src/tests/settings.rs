@@ -50,7 +50,7 @@ async fn a_deletion_preview_names_directories_and_left_accounts() {
     }
     page.says("never registered: 2");
 
-    let upgrade = refusal(Code::FailedPrecondition, "UPGRADE_IN_PROGRESS", &[]);
+    let upgrade = refusal("UPGRADE_IN_PROGRESS", &[]);
     double.refuse("preview_root_deletion", upgrade);
     let page = browse_signed_in(&double.gateway, &format!("{SETTINGS}/delete")).await;
     page.says("Try again after the upgrade");
