@@ -7,6 +7,7 @@
 //! - `notes.json`: the [`Notes`] of the people.
 
 mod company;
+pub mod customer;
 mod factors;
 mod notes;
 mod people;
@@ -28,7 +29,7 @@ pub use company::{
     IMPORTED_PASSWORD, MIA, MIA_SUBJECT, NOAH, follow_feed, import, send_webhooks_to,
 };
 pub use factors::{JUDY, answer_with_passkey};
-pub use notes::{Company, Factors, Notes, OpenId, School};
+pub use notes::{Company, Customer, Factors, Notes, OpenId, School};
 pub use people::{invite_and_revoke, invite_grace};
 pub use school::{KEN, LENA, LOGO, sign_in_at_directory};
 
@@ -40,7 +41,7 @@ pub const PORTAL: &str = "portal";
 
 /// Lets people use the program of a release, and writes the data that they leave into a folder.
 ///
-/// It needs the PostgreSQL server of a test run.
+/// It needs the PostgreSQL server of a test run, and `faketime`.
 pub async fn write(program: &Path, folder: &Path) -> anyhow::Result<()> {
     let program = program.canonicalize().with_context(|| program.display().to_string())?;
 

@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// The commit of the last release, from whose chart and image the trial upgrades.
-pub const RELEASE: &str = "8089864";
+pub const RELEASE: &str = "701281a";
 
 /// Makes the images, starts the cluster, and runs the trial in its network. `program` replaces the optimised build.
 ///

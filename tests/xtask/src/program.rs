@@ -114,6 +114,9 @@ fn tools(program: &str, arguments: &[&str]) -> Result<Tools> {
     if arguments.contains(&"alerts") {
         names.extend(["Prometheus", "OpenSSL", "slapd"]);
     }
+    if program == "releases" {
+        names.push("faketime");
+    }
     Tools::named(names)
 }
 

@@ -77,6 +77,7 @@ const TOOLS: &[Tool] = &[
     Tool::new("OpenSSL", Scope::NoTests, &[OPENSSL]),
     Tool::new("Patroni", Scope::NoTests, &[PATRONI]),
     Tool::new("h2load", Scope::NoTests, &[H2LOAD]),
+    Tool::new("faketime", Scope::NoTests, &[Program::new("faketime").debian("faketime")]),
     Tool::new("wrk", Scope::NoTests, &[Program::new("wrk").debian("wrk")]),
     Tool::new("better-auth", Scope::NoTests, &[NPM]).with(&[(
         "USHER_TEST_BETTER_AUTH",

@@ -29,6 +29,8 @@ pub struct Notes {
     pub school: Option<School>,
     /// The organisation with imported and provisioned people. `None` for releases before 0.3.0.
     pub company: Option<Company>,
+    /// The organisation that uses a platform application. `None` for releases before 0.4.0.
+    pub customer: Option<Customer>,
     /// The secret of the service account [`super::PORTAL`].
     pub portal_secret: String,
     /// The head of the history, as `usher audit verify` shows it.
@@ -90,6 +92,27 @@ pub struct Company {
     pub olga: String,
     /// The deactivated member of that group.
     pub paul: String,
+}
+
+/// A root that uses a platform application, and what else the features of 0.4.0 have left.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Customer {
+    /// The identifier of the organisation.
+    pub id: String,
+    /// The identifier of the platform application, which has a text as its client ID.
+    pub invoices: String,
+    /// The secret with which that application authenticates.
+    pub client_secret: String,
+    /// A removed application, whose audit records are pruned.
+    pub removed_application: String,
+    /// The path of Vera's invitation link, which expired before her access was withdrawn.
+    pub expired_link: String,
+    /// The member whom the closed review has kept.
+    pub uma: String,
+    /// The path of the open review.
+    pub open_review: String,
+    /// The path of another root's scheduled deletion.
+    pub deletion: String,
 }
 
 /// The secrets of a person's second factors.

@@ -1,6 +1,6 @@
 //! People use the program of a release until it crashes.
 
-use std::{collections::BTreeMap, fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path, process::Command};
 
 use anyhow::{Context as _, ensure};
 use api::{
@@ -14,9 +14,9 @@ use api::{
 use kernel::Clock;
 use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform};
-use testkit::{HttpSink, Reply, eventually, with_token};
+use testkit::{HttpSink, Kubernetes, Reply, eventually, with_token};
 
-use super::{Notes, OpenId, PORTAL, company, run_command, school, text};
+use super::{Notes, OpenId, PORTAL, company, customer, run_command, school, text};
 
 const ADA: &str = "ada@example.com";
 /// He wants no mails.
@@ -27,25 +27,35 @@ const WORDS: &str = "Subject: Welcome to {{ organisation_name }}\n\n[Your first 
 
 /// Returns the stopped platform, and what the people know.
 ///
-/// The owner has four organisations, which have all kinds of data. Five invitations are pending:
+/// The owner has six organisations, which have all kinds of data. Six invitations are pending:
 ///
 /// - The mails to Eve, Lena and Rita were sent.
+/// - The mail to Wim is held since a restore.
 /// - The mail to Frank waits, because the mail server refused it for now.
 /// - The invitation of Grace was stored just before the crash. Its event is still in the outbox.
 pub(super) async fn use_program(
     program: &Path,
     settings: &[(&str, &str)],
 ) -> anyhow::Result<(Platform, Notes)> {
+    let cluster = Kubernetes::start(Clock::System).await;
+    let faketime = faketime_library()?;
     let usual = [
+        // The program starts in the past, so that it has audit records to prune.
+        ("LD_PRELOAD", faketime.as_str()),
+        ("FAKETIME", "-100d"),
+        ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
+        ("USHER_AUDIT_RETENTION", "90d"),
         // Frank's mail must still wait when the program ends.
         ("USHER_RETRY_STEPS", "5m"),
         // The application runs on this machine.
         ("USHER_CALLBACK_PRIVATE_NETWORKS", "true"),
     ];
-    let mut platform = Platform::up_with_program(program, &[&usual, settings].concat()).await;
+    let variables = [&usual[..], &customer::workload_settings(&cluster), settings].concat();
+    let mut platform = Platform::up_with_program(program, &variables).await;
+    let mut customer = customer::create(program, &mut platform, settings).await?;
     // Passkeys need a host name.
     let url = platform.http.replace("127.0.0.1", "localhost");
-    restart(&mut platform, ("USHER_PUBLIC_URL", &url)).await?;
+    start(&mut platform, ("USHER_PUBLIC_URL", &url)).await;
     platform.http = url;
     let owner = platform.owner().await;
     let root = owner.create_organisation("ABC Holdings", None).await;
@@ -85,6 +95,8 @@ pub(super) async fn use_program(
 
     let school = school::create(&platform, &owner, &root, &child, &application).await?;
     let company = company::create(program, &platform, &owner, &school.directory, settings).await?;
+    let customer_paths =
+        customer::complete(&mut customer, &platform, &owner, &company.scim_token).await;
     let portal_secret = create_portal(&platform, &owner).await?;
     let credentials = ("USHER_TOKEN", owner.token());
     fs::write(platform.folder().join("words.md"), WORDS)?;
@@ -115,10 +127,11 @@ pub(super) async fn use_program(
     .await;
 
     let verified = run_command(program, &platform, credentials, "audit verify").await?;
+    ensure!(verified["pruned"].as_u64() > Some(0), "no audit record was pruned");
     let head = &verified["head"];
     let history_head = format!("{}:{}", head["sequence"], text(&head["hash"]));
     let mut responses = BTreeMap::new();
-    for path in [
+    let paths = [
         format!("/api/organisations/{root}"),
         format!("/api/organisations/{child}"),
         format!("/api/organisations/{root}/members"),
@@ -138,7 +151,9 @@ pub(super) async fn use_program(
         format!("/api/directories/{}/group-mappings", school.directory),
         format!("/api/applications/{application}/failed-callbacks"),
         format!("/api/applications/{}/failed-callbacks", company.wiki),
-    ] {
+        format!("/api/directories/{}/conflicts", school.directory),
+    ];
+    for path in paths.into_iter().chain(customer_paths) {
         responses.insert(path.clone(), owner.get(&path).await.expect(200));
     }
     let mut outputs = BTreeMap::new();
@@ -169,6 +184,7 @@ pub(super) async fn use_program(
         open_id,
         school: Some(school),
         company: Some(company),
+        customer: Some(customer),
         portal_secret,
         history_head,
         responses,
@@ -187,15 +203,32 @@ async fn crash(platform: &mut Platform, owner: &Client, organisation: &str) -> a
 }
 
 /// Stops the program, and starts it with one more environment variable.
-async fn restart(platform: &mut Platform, variable: (&str, &str)) -> anyhow::Result<()> {
+pub(super) async fn restart(platform: &mut Platform, variable: (&str, &str)) -> anyhow::Result<()> {
+    stop(platform).await?;
+    start(platform, variable).await;
+    Ok(())
+}
+
+pub(super) async fn stop(platform: &mut Platform) -> anyhow::Result<()> {
     let process = platform.process("usher");
     // `usher up` exits with an error if it is stopped before its own readiness check has passed.
     eventually("it has started", async || process.stdout().find("Usher is ready")).await;
     process.terminate();
     ensure!(process.exit().await.success(), "{}", process.stderr());
-    process.start_again_with(&[variable]);
-    platform.wait_until_ready().await;
     Ok(())
+}
+
+/// Starts the stopped program with one more environment variable. Unless that is `FAKETIME`, it has today's date.
+async fn start(platform: &mut Platform, variable: (&str, &str)) {
+    platform.process("usher").start_again_with(&[("FAKETIME", "+0"), variable]);
+    platform.wait_until_ready().await;
+}
+
+/// Returns the library that shifts a program's clock by the variable `FAKETIME`.
+fn faketime_library() -> anyhow::Result<String> {
+    let output =
+        Command::new("faketime").args(["-m", "-f", "+0", "printenv", "LD_PRELOAD"]).output();
+    Ok(String::from_utf8(output.context("faketime")?.stdout)?.trim().to_owned())
 }
 
 /// Invites Grace, and returns the status. The owner may repeat the request, because it has an identifier.

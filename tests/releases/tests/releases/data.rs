@@ -5,7 +5,10 @@ use std::{fs, path::Path};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::{Database, DatabaseUrl};
 use kernel::{Clock, Duration, ManualClock};
-use releases::data::{Notes, OpenId, SERVICES, invite_and_revoke, invite_grace, run_command};
+use releases::data::{
+    Notes, OpenId, SERVICES, customer::workload_settings, invite_and_revoke, invite_grace,
+    run_command,
+};
 use ring::hmac;
 use sea_orm::ConnectionTrait as _;
 use serde_json::{Value, json};
@@ -13,11 +16,22 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, Process, binary};
 use tempfile::TempDir;
 use testkit::{
-    HttpRequest, HttpSink, Issuer, eventually,
+    HttpRequest, HttpSink, Issuer, Kubernetes, eventually,
     servers::{PostgresDatabase, Servers},
 };
 
-use crate::{company, school};
+use crate::{company, customer, school};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_go_on_with_sqlite_data_of_701281a() {
+    people_go_on("701281a/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn people_go_on_with_postgres_data_of_701281a() {
+    people_go_on("701281a/postgres").await;
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_go_on_with_sqlite_data_of_8089864() {
@@ -65,8 +79,8 @@ async fn people_go_on_with_postgres_data_of_c31d241() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
-async fn people_go_on_after_a_copy_of_8089864_to_postgres() {
-    people_go_on_after_a_copy("8089864/sqlite").await;
+async fn people_go_on_after_a_copy_of_701281a_to_postgres() {
+    people_go_on_after_a_copy("701281a/sqlite").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -98,7 +112,8 @@ async fn people_go_on_with(data: &str, loaded: Data) {
     let is_copy = data.ends_with("sqlite") && loaded.database.is_some();
     let issuer = loaded.issuer.clone();
     let database_url = loaded.url.clone();
-    let (platform, notes) = loaded.open().await;
+    let cluster = Kubernetes::start(Clock::Manual(loaded.clock.clone())).await;
+    let (platform, notes) = loaded.open(&workload_settings(&cluster)).await;
     let owner = platform.owner().await;
     everything_is_as_it_was(&platform, &owner, &notes).await;
     ada_is_still_signed_in(&platform, &notes).await;
@@ -130,6 +145,17 @@ async fn people_go_on_with(data: &str, loaded: Data) {
     assert_eq!(repeated.expect("an answer"), expected);
     waiting_mails_go_out_once(&platform, &owner, is_copy).await;
     the_history_is_intact(&platform, &owner, &notes).await;
+    if let Some(customer) = &notes.customer {
+        customer::the_text_client_id_authenticates(&platform, customer).await;
+        customer::the_workload_signs_in(&platform, &cluster).await;
+        customer::a_client_id_from_pruned_records_stays_taken(&owner, customer).await;
+        customer::the_open_review_removes_a_member_and_closes(&owner, customer).await;
+        customer::the_conflict_is_resolved(&owner, &notes).await;
+        customer::the_held_email_waits_for_the_operator(&platform, &owner).await;
+        customer::an_expired_link_does_not_undo_the_withdrawal(&platform, customer).await;
+        // This comes last, because a week passes.
+        customer::the_scheduled_deletion_runs(&platform, customer).await;
+    }
 }
 
 /// The databases of a release, as its program has left them.
@@ -181,11 +207,14 @@ impl Data {
         Self { folder, database, url, notes, clock, issuer }
     }
 
-    /// Starts the present version on the data.
-    async fn open(self) -> (Platform, Notes) {
+    /// Starts the present version on the data, with the settings of these environment variables.
+    async fn open(self, variables: &[(&str, &str)]) -> (Platform, Notes) {
         let Self { folder, database, notes, clock, .. } = self;
         let mut raw = RawSettings::default();
         raw.set("callback_private_networks", "true");
+        for (name, value) in variables {
+            raw.set(&name.trim_start_matches("USHER_").to_lowercase(), *value);
+        }
         (Platform::on_localhost_with(folder, database, raw, clock).await, notes)
     }
 
@@ -224,7 +253,7 @@ async fn kill_and_repeat_upgrade(name: &str) {
     let lines = [&plan, &rest].map(|text| text.lines().skip(1).collect::<Vec<_>>());
     assert_eq!(lines[0], lines[1], "only the first service was upgraded");
     assert!(rest.starts_with("identity: up to date"), "{rest}");
-    let (platform, notes) = data.open().await;
+    let (platform, notes) = data.open(&[]).await;
     everything_is_as_it_was(&platform, &platform.owner().await, &notes).await;
 }
 

@@ -1,4 +1,5 @@
 mod company;
+mod customer;
 mod data;
 mod interface;
 mod queues;
