@@ -3210,6 +3210,7 @@ review-decision = Entscheidung
     .suspended = Gesperrt
     .not-reviewable = Nicht prüfbar
     .gone = Schon entfallen
+    .moved = Gewechselt
     .changed = Seit der Entscheidung geändert
     .by = Entschieden von
     .at = Entschieden am
@@ -3219,10 +3220,32 @@ review-stands = Gilt noch
     .no = Nein
     .not-renewable = Nein (nicht prüfbar)
 review-evidence = Nachweis
-    .scope = Wer erst nach Beginn der Prüfung Zugriff erhalten hat, ist nicht erfasst. Im Audit-Log steht, wer ein Mitglied entfernt und wer die Prüfung abgeschlossen hat.
-    .terms = „Nicht prüfbar“ heißt, dass keine andere Person entscheiden durfte. „Schon entfallen“ heißt, dass der Zugriff außerhalb der Prüfung endete oder die Organisation verschoben wurde.
+    .scope = Wer erst nach Beginn der Prüfung Zugriff erhalten hat, ist nicht erfasst. Das gilt auch für Organisationen, die zu Beginn geschlossen waren oder nicht dazugehörten. Im Audit-Log steht, wer ein Mitglied entfernt und wer die Prüfung abgeschlossen hat.
+    .terms = „Nicht prüfbar“ heißt, dass keine andere Person entscheiden durfte, etwa in einer geschlossenen Organisation. „Schon entfallen“ heißt, dass der Zugriff außerhalb der Prüfung endete oder die Organisation verschoben wurde. „Gewechselt“ heißt, dass das Mitglied in eine andere Organisation gewechselt ist. Seine Rechte dort sind nur erfasst, wenn es eine weitere Zeile hat.
+    .names = Die Namen sind die heutigen. Die Kennung unter einem Namen ändert sich nie: Sie ist das Ende der ID in der CSV-Datei.
     .stands = Eine Entscheidung gilt, solange sie nicht rückgängig gemacht wurde und das Mitglied keine anderen Rechte hat. Sonst zählt sie in den Summen als nicht entschieden oder nicht prüfbar. „Behalten“ gilt auch nach dem Ausscheiden. Änderungen nach dem Verschieben einer Organisation sind nicht erfasst.
     .draft = Diese Prüfung ist noch nicht abgeschlossen. Ihr Nachweis kann sich noch ändern. Bis dahin zeigt er die aktuellen Rechte der Mitglieder, nicht die bei der Entscheidung.
     .part = Diese Seite zeigt nur einen Teil der Liste. Die CSV-Datei enthält alle Zeilen.
     .member-id = ID des Mitglieds
     .decider-id = ID der prüfenden Person
+review-closing = Rechte beim Abschluss
+    .roles = Rollen beim Abschluss
+    .applications = Anwendungen beim Abschluss
+    .none = Kein Zugriff
+    .unrecorded = Nicht festgehalten
+    .unknown = Eine frühere Version hat diese Prüfung abgeschlossen. Sie hat weder die Rechte beim Abschluss festgehalten noch, was nicht erfasst wurde.
+review-omitted = Nicht erfasst
+    .none = Jedes Mitglied im Umfang der Prüfung hat eine Zeile.
+    .below = Die Prüfung umfasst keine Unterorganisationen.
+    .others = Weitere Organisationen
+    .members =
+        { $count ->
+            [one] Ein Mitglied nicht erfasst
+           *[other] { $count } Mitglieder nicht erfasst
+        }
+    .archived =
+        { $count ->
+            [0] Nicht erfasst (geschlossene Organisation)
+            [one] Ein Mitglied nicht erfasst (geschlossene Organisation)
+           *[other] { $count } Mitglieder nicht erfasst (geschlossene Organisation)
+        }

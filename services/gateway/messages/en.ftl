@@ -3210,6 +3210,7 @@ review-decision = Decision
     .suspended = Suspended
     .not-reviewable = Not reviewable
     .gone = Already gone
+    .moved = Moved
     .changed = Changed since the decision
     .by = Decided by
     .at = Decided at
@@ -3219,10 +3220,32 @@ review-stands = Still stands
     .no = No
     .not-renewable = No (not reviewable)
 review-evidence = Evidence
-    .scope = People who got access after the review started are not covered. The audit log says who removed a member and who closed the review.
-    .terms = “Not reviewable” means that nobody else had the right to decide, as with an only owner. “Already gone” means that the access ended outside the review, or that its organisation moved away.
+    .scope = People who got access after the review started are not covered, nor are organisations that were closed or elsewhere at its start. The audit log says who removed a member and who closed the review.
+    .terms = “Not reviewable” means that nobody else had the right to decide, as with an only owner or a closed organisation. “Already gone” means that the access ended outside the review, or that its organisation moved away. “Moved” means that the member went to another organisation. Their rights there are covered only if they have another row.
+    .names = Names are those of today. The identifier below a name never changes: it is the end of the ID in the CSV file.
     .stands = A decision stands unless it was undone or the member holds other rights. Otherwise, the totals count it as undecided or not reviewable. “Kept” still stands after the member has left. Changes after an organisation moved away are not covered.
     .draft = This review is not closed yet, so its evidence can still change. Until then, it shows the present rights of members, not those at the decision.
     .part = This page has only a part of the list. The CSV file has all rows.
     .member-id = Member ID
     .decider-id = Reviewer ID
+review-closing = Rights at closing
+    .roles = Roles at closing
+    .applications = Applications at closing
+    .none = No access
+    .unrecorded = Not recorded
+    .unknown = An earlier version closed this review. It recorded neither the rights at closing nor what the review left out.
+review-omitted = Left out
+    .none = Every member in the review’s scope has a row.
+    .below = The review does not cover sub-organisations.
+    .others = Other organisations
+    .members =
+        { $count ->
+            [one] One member left out
+           *[other] { $count } members left out
+        }
+    .archived =
+        { $count ->
+            [0] Left out (closed organisation)
+            [one] One member left out (closed organisation)
+           *[other] { $count } members left out (closed organisation)
+        }

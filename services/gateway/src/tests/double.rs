@@ -126,6 +126,7 @@ struct State {
     /// The filter of the last call that read the audit log.
     history_filter: organisation::AuditFilter,
     import: InvitationImport,
+    review: Option<organisation::AccessReview>,
     review_items: Vec<organisation::AccessReviewItem>,
     /// The number of entries in the lists of organisations and of access to an application.
     entries: usize,
@@ -345,6 +346,10 @@ impl Double {
 
     pub fn import_is(&self, import: InvitationImport) {
         self.world.0.lock().unwrap().import = import;
+    }
+
+    pub fn review_is(&self, review: organisation::AccessReview) {
+        self.world.0.lock().unwrap().review = Some(review);
     }
 
     pub fn review_items_are(&self, items: Vec<organisation::AccessReviewItem>) {

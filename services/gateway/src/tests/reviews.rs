@@ -165,3 +165,40 @@ async fn the_evidence_identifies_unnamed_people_and_shows_their_state() {
         }
     }
 }
+
+#[tokio::test]
+async fn the_evidence_shows_moves_identifiers_omissions_and_the_rights_at_closing() {
+    let double = Double::start().await;
+    let closed = AccessReview { closed_at: Some(Default::default()), ..Default::default() };
+    let omissions = vec![AccessReviewOmission {
+        organisation_display_name: "Oakwood".to_owned(),
+        is_archived: true,
+        member_count: 2,
+        ..Default::default()
+    }];
+    double.review_is(AccessReview { omitted_count: Some(3), omissions, ..closed.clone() });
+    let promoted =
+        Membership { role_display_names: vec!["Bursar".to_owned()], ..Default::default() };
+    let recorded = |name| AccessReviewItem { is_closing_recorded: true, ..item(name) };
+    let mut ada = AccessReviewItem { closing_membership: Some(promoted), ..recorded("Ada") };
+    ada.membership.as_mut().unwrap().user_id = "4703c390-b36e-733a-95b1-d794b9f59b9c".to_owned();
+    let bob = AccessReviewItem { decision: Gone.into(), is_moved: true, ..recorded("Bob") };
+    double.review_items_are(vec![ada, bob, recorded("Eve")]);
+
+    let page = browse_signed_in(&double.gateway, &format!("{PATH}/evidence")).await;
+    page.says(">b9f59b9c<");
+    page.says("<td>Moved</td>");
+    let file = browse_signed_in(&double.gateway, &format!("{PATH}/evidence.csv")).await;
+    file.says("Bob,,,,Moved,");
+    file.says("Oakwood,,,,,2 members left out (closed organisation),");
+    for words in ["Bursar", "No access", "Oakwood", "Other organisations", "One member left out"] {
+        page.says(words);
+        file.says(words);
+    }
+
+    double.review_is(closed);
+    let old = browse_signed_in(&double.gateway, &format!("{PATH}/evidence")).await;
+    old.says("An earlier version closed this review");
+    old.does_not_say("Rights at closing");
+    old.does_not_say("Every member in");
+}

@@ -94,7 +94,7 @@ fn state(review: &AccessReview) -> String {
 }
 
 /// Returns each count with its message.
-fn figures(counts: &Option<AccessReviewCounts>) -> [(&'static str, i32); 6] {
+fn figures(counts: &Option<AccessReviewCounts>) -> [(&'static str, i32); 7] {
     let counts = counts.unwrap_or_default();
     [
         ("review-decision.undecided", counts.undecided),
@@ -102,6 +102,7 @@ fn figures(counts: &Option<AccessReviewCounts>) -> [(&'static str, i32); 6] {
         ("review-decision.removed", counts.removed),
         ("review-decision.suspended", counts.suspended),
         ("review-decision.not-reviewable", counts.not_reviewable),
-        ("review-decision.gone", counts.gone),
+        ("review-decision.gone", counts.gone - counts.moved),
+        ("review-decision.moved", counts.moved),
     ]
 }

@@ -21,7 +21,7 @@ answering!(AccessReviewService as services {
     create_access_review(CreateAccessReviewRequest) -> CreateAccessReviewResponse =
         CreateAccessReviewResponse { access_review: review() };
     get_access_review(GetAccessReviewRequest) -> GetAccessReviewResponse =
-        GetAccessReviewResponse { access_review: review() };
+        GetAccessReviewResponse { access_review: services.0.lock().unwrap().review.clone().or_else(review) };
     list_access_reviews(ListAccessReviewsRequest) -> ListAccessReviewsResponse = Default::default();
     update_access_review(UpdateAccessReviewRequest) -> UpdateAccessReviewResponse =
         UpdateAccessReviewResponse { access_review: review() };

@@ -12,13 +12,14 @@ use tonic::Status;
 
 use super::{
     figures,
-    item::{Row, or_unnamed},
+    item::{Row, or_unnamed, roles_and_state},
     path, read, state, title,
 };
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
     pages::{lists, organisation::members::state_in_words, tabs::Tabs},
-    web::{SignedIn, page},
+    translate,
+    web::{SignedIn, language::counted, page},
 };
 
 /// Rows on one page of an access review's evidence.
@@ -33,6 +34,19 @@ struct Evidence {
     is_continued: bool,
     /// The page token of the next page.
     token: String,
+}
+
+/// An organisation with members whom the review has left out, in words.
+#[derive(Clone)]
+struct Omission {
+    organisation: String,
+    text: String,
+}
+
+/// A line of the CSV file.
+enum Line {
+    Item(Box<Row>),
+    Omission(Omission),
 }
 
 /// `GET /organisations/{id}/reviews/{review_id}/evidence?page_token=`: shows who held what, and who decided what.
@@ -61,7 +75,9 @@ pub(super) async fn show(
     }
 }
 
-/// `GET /organisations/{id}/reviews/{review_id}/evidence.csv`: returns all items, with the errors of [`show`].
+/// `GET /organisations/{id}/reviews/{review_id}/evidence.csv`: returns all items, and then the omissions.
+///
+/// Errors: those of [`show`].
 pub(super) async fn export(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
@@ -81,9 +97,33 @@ pub(super) async fn export(
         "state",
         "review-evidence.member-id",
         "review-evidence.decider-id",
+        "review-closing.roles",
+        "review-closing.applications",
     ];
-    let cells = |row: Row, _| {
-        [
+    let omissions = omissions(&review);
+    let lines = move |token| {
+        let page = read_rows(gateway.clone(), person.clone(), id.clone(), token);
+        let omissions = omissions.clone();
+        async move {
+            let (rows, next) = page.await?;
+            let mut lines = Vec::from_iter(rows.into_iter().map(Box::new).map(Line::Item));
+            if next.is_empty() {
+                lines.extend(omissions.into_iter().map(Line::Omission));
+            }
+            Ok::<_, Status>((lines, next))
+        }
+    };
+    let name = match review.state() {
+        AccessReviewState::Closed => "access-review",
+        AccessReviewState::Filling => "access-review-incomplete",
+        _ => "access-review-draft",
+    };
+    lists::export(name, titles, lines, |line, _| cells(line)).await
+}
+
+fn cells(line: Line) -> [String; 14] {
+    match line {
+        Line::Item(row) => [
             row.member.organisation_display_name.clone(),
             row.name(),
             row.member.email.clone(),
@@ -94,17 +134,41 @@ pub(super) async fn export(
             row.decider(),
             moment(row.item.decided_at).map(|at| api::stamp(&at)).unwrap_or_default(),
             state_in_words(&row.member),
-            row.member.user_id,
-            row.item.decider_id,
-        ]
-    };
-    let rows = move |token| read_rows(gateway.clone(), person.clone(), id.clone(), token);
-    let name = match review.state() {
-        AccessReviewState::Closed => "access-review",
-        AccessReviewState::Filling => "access-review-incomplete",
-        _ => "access-review-draft",
-    };
-    lists::export(name, titles, rows, cells).await
+            row.member.user_id.clone(),
+            row.item.decider_id.clone(),
+            row.closing_roles(),
+            row.closing_applications(),
+        ],
+        Line::Omission(omission) => {
+            let mut cells = <[String; 14]>::default();
+            let [organisation, _, _, _, _, decision, ..] = &mut cells;
+            *organisation = omission.organisation;
+            *decision = omission.text;
+            cells
+        }
+    }
+}
+
+fn omissions(review: &AccessReview) -> Vec<Omission> {
+    let mut rest = review.omitted_count();
+    let mut all = Vec::new();
+    for it in &review.omissions {
+        let message =
+            if it.is_archived { "review-omitted.archived" } else { "review-omitted.members" };
+        let text = counted(message, &it.member_count);
+        all.push(Omission { organisation: it.organisation_display_name.clone(), text });
+        rest -= it.member_count;
+    }
+    if rest > 0 {
+        let text = counted("review-omitted.members", &rest);
+        all.push(Omission { organisation: translate("review-omitted.others"), text });
+    }
+    all
+}
+
+/// Returns the random end of a person's identifier or, if no name stands beside it, all of it.
+fn short_id<'a>(id: &'a str, name: &str) -> &'a str {
+    if name.is_empty() { id } else { id.get(id.len().saturating_sub(8)..).unwrap_or(id) }
 }
 
 async fn read_rows(

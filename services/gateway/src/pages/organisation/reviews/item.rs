@@ -36,7 +36,21 @@ impl Row {
     }
 
     pub fn applications(&self) -> String {
-        self.member.applications.iter().map(access_in_words).collect::<Vec<_>>().join("; ")
+        applications_of(&self.member)
+    }
+
+    /// Returns the roles and the state at closing, or why there were none. Empty if they are unknown.
+    pub fn closing_roles(&self) -> String {
+        match &self.item.closing_membership {
+            Some(member) => roles_and_state(member),
+            None if !self.item.is_closing_recorded => String::new(),
+            None if self.item.is_moved => translate("review-decision.moved"),
+            None => translate("review-closing.none"),
+        }
+    }
+
+    pub fn closing_applications(&self) -> String {
+        self.item.closing_membership.as_ref().map(applications_of).unwrap_or_default()
     }
 
     pub fn origins(&self) -> RoleOrigins {
@@ -54,6 +68,7 @@ impl Row {
     pub fn mark(&self) -> String {
         let has_left = matches!(self.item.decision(), Decision::Remove | Decision::Gone);
         match state_in_words(&self.member) {
+            _ if self.item.is_moved && !has_left => translate("review-decision.moved"),
             state if !state.is_empty() && (!has_left || self.item.is_pending) => state,
             _ if self.member.is_service_account => translate("review.service-account"),
             _ if self.item.is_inactive => translate("members-inactive"),
@@ -68,6 +83,7 @@ impl Row {
             Decision::Remove => "review-decision.removed",
             Decision::Suspend => "review-decision.suspended",
             Decision::NotReviewable => "review-decision.not-reviewable",
+            Decision::Gone if self.item.is_moved => "review-decision.moved",
             Decision::Gone => "review-decision.gone",
         })
     }
@@ -85,6 +101,16 @@ impl Row {
             false => translate("review-stands.yes"),
         }
     }
+}
+
+fn applications_of(member: &Membership) -> String {
+    member.applications.iter().map(access_in_words).collect::<Vec<_>>().join("; ")
+}
+
+pub(super) fn roles_and_state(member: &Membership) -> String {
+    let roles = role_list(&member.role_display_names);
+    let state = state_in_words(member);
+    if state.is_empty() { roles } else { format!("{roles} ({state})") }
 }
 
 /// Replaces the empty name of a person who was erased, or whom the reader may no longer see.
