@@ -158,7 +158,7 @@ async fn invitations_with_more_than_default_roles_are_taken_over_only_if_ticked(
 
     let path = format!(
         "/api/organisation-invitations/take-over?organisation_id={hill}&skip_privileged=true\
-         &privileged_ids={own}&privileged_ids={bursar}"
+         &privileged_ids={own},{bursar}"
     );
     let answer = owner.post(&path, &json!({})).await.expect(200);
     assert_eq!(answer, json!({ "taken_over": 1, "skipped": 1, "left": 1 }));

@@ -153,6 +153,7 @@ impl Field {
         ParameterBuilder::new()
             .name(&self.name)
             .parameter_in(ParameterIn::Query)
+            .explode(matches!(self.kind, Kind::Texts).then_some(false))
             .required(if self.is_required { Required::True } else { Required::False })
             .description(self.about())
             .schema(Some(self.schema()))

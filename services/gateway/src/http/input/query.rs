@@ -49,10 +49,9 @@ impl Query {
         text
     }
 
-    /// Reads all values of a parameter that may be repeated.
+    /// Reads a list that is separated by commas; empty if the parameter is missing.
     pub fn texts(&mut self, name: &str) -> Vec<String> {
-        self.known.push(name.to_owned());
-        self.pairs.iter().filter(|(given, _)| given == name).map(|(_, text)| text.clone()).collect()
+        self.text(name).split_terminator(',').map(str::to_owned).collect()
     }
 
     /// Reads an integer; 0 if the parameter is missing.
