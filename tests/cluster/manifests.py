@@ -334,6 +334,12 @@ class Chart(unittest.TestCase):
         mount = {"name": "home", "mountPath": release.env("gateway")["HOME"]}
         self.assertIn(mount, release.container("gateway")["volumeMounts"])
 
+    def test_the_mailbox_of_the_trial_is_open_only_to_a_forwarded_port(self):
+        release = Release("trial")
+        self.assertNotIn("--http", release.container("trial")["args"])
+        for name in ["USHER_ENVIRONMENT", "USHER_PUBLIC_URL", "USHER_TRUSTED_PROXIES", "USHER_OPEN_MAILBOX"]:
+            self.assertNotIn(name, release.env("trial"))
+
     def test_the_trial_keeps_its_volume(self):
         claim = Release("trial").one("PersistentVolumeClaim", "trial")
         self.assertEqual(claim["metadata"]["annotations"], {"helm.sh/resource-policy": "keep"})

@@ -476,7 +476,8 @@ problem-link-invalid = Dieser Link ist ungültig. Vielleicht fehlt ein Teil: Öf
 ## Mailbox
 
 mailbox = Postfach
-mailbox-about = E-Mails bleiben auf diesem Rechner. Wer diese Adresse öffnen kann, kann diese E-Mails lesen.
+mailbox-about = E-Mails bleiben auf diesem Rechner. Wer diese E-Mails lesen kann, kann ihre Links verwenden.
+mailbox-closed = Um das Postfach zu lesen, melden Sie sich als Betreiber der Plattform an. Für Tests öffnet die Einstellung USHER_OPEN_MAILBOX=true es für alle, außer im Produktivbetrieb.
 mailbox-filter = Nur E-Mails an diese Adresse
 mailbox-show = Anzeigen
 mailbox-empty = Es gibt keine E-Mails.

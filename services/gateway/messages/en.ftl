@@ -476,7 +476,8 @@ problem-link-invalid = This link is not valid. Part of it may be missing: open i
 ## Mailbox
 
 mailbox = Mailbox
-mailbox-about = Email stays on this machine. Everybody who can open this address can read these emails.
+mailbox-about = Email stays on this machine. Everybody who can read these emails can use their links.
+mailbox-closed = To read the mailbox, sign in as an operator of the platform. For tests, the setting USHER_OPEN_MAILBOX=true opens it to everybody, except in production.
 mailbox-filter = Only email to this address
 mailbox-show = Show
 mailbox-empty = There are no emails.

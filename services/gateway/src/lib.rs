@@ -30,7 +30,7 @@ mod web;
 mod tests;
 
 use mail::Mail;
-use service::{Environment, Infra, Module};
+use service::{Infra, Module};
 
 use crate::{
     http::{clients::Gateway, fallback},
@@ -58,14 +58,12 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         status_targets: infra.settings.status_targets.as_slice().into(),
     };
     let peers = gateway.peers.clone();
-    let operators =
-        (infra.settings.environment == Environment::Production).then(|| gateway.clone());
     let mut routes = api::routes().merge(openid::routes()).map(|router| {
         router.merge(scim::routes()).merge(pages::routes()).with_state(gateway.clone())
     });
     if let Some(Mail::Mailbox(mailbox)) = &infra.mail {
-        routes =
-            routes.merge(mailbox::routes(mailbox.clone(), &infra.settings.public_url, operators));
+        let access = infra.settings.mailbox_access();
+        routes = routes.merge(mailbox::routes(mailbox.clone(), access, gateway.clone()));
     }
     let routes = api::openapi::serve(routes)
         .fallback(move |request: axum::extract::Request| web::unknown_path(gateway, request))

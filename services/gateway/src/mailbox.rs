@@ -1,8 +1,7 @@
 //! The mailbox of the embedded mode: emails stay in a folder on this machine, where people and tests can read
 //! them.
 //!
-//! Outside production, everybody who can reach the port can read it. In production only operators of the
-//! platform can.
+//! The settings decide who can read it: see [`MailboxAccess`].
 
 mod find;
 mod guard;
@@ -10,11 +9,10 @@ mod list;
 mod read;
 mod show;
 
-use std::sync::Arc;
-
 use axum::middleware;
 use kernel::EmailAddress;
 use mail::Mailbox;
+use service::MailboxAccess;
 
 use crate::{
     api::openapi::Routes,
@@ -22,20 +20,14 @@ use crate::{
 };
 
 /// Builds the routes of the mailbox.
-///
-/// `operators` is set only in production. The routes use it to check that the caller has the permission
-/// `operations.manage`.
-pub(crate) fn routes(mailbox: Mailbox, public_url: &str, operators: Option<Gateway>) -> Routes {
-    let own: Arc<str> = public_url.into();
+pub(crate) fn routes(mailbox: Mailbox, access: MailboxAccess, gateway: Gateway) -> Routes {
+    let own = gateway.public_url.clone();
     let programs = Routes::new().add("mailbox", vec![find::endpoint()]);
     programs.map(|router| {
-        let mut router =
-            router.route("/mailbox", get(list::list)).route("/mailbox/{id}", get(show::show));
-        if let Some(gateway) = operators {
-            router = router
-                .route_layer(middleware::from_fn_with_state(gateway, guard::require_operator));
-        }
         router
+            .route("/mailbox", get(list::list))
+            .route("/mailbox/{id}", get(show::show))
+            .route_layer(middleware::from_fn_with_state((access, gateway), guard::require_access))
             .route_layer(middleware::from_fn_with_state(own, guard::require_own_host))
             .with_state(mailbox)
     })

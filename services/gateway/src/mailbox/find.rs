@@ -49,6 +49,8 @@ pub(super) fn endpoint() -> Endpoint<Mailbox> {
         .for_everybody()
         .query([Field::text("to", "Only emails to this address.")])
         .answers_list::<Mail>()
+        .refuses(401, &["TOKEN_INVALID"])
+        .refuses(403, &["PERMISSION_MISSING"])
         .refuses(421, &["HOST_UNKNOWN"])
         .handle(find)
 }

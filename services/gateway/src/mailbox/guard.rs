@@ -1,25 +1,34 @@
-use std::{net::IpAddr, sync::Arc};
+use std::{
+    net::{IpAddr, SocketAddr},
+    sync::Arc,
+};
 
 use axum::{
-    extract::{Request, State},
-    http::{HeaderMap, StatusCode, Uri, header::HOST, uri::Authority},
+    RequestExt as _,
+    extract::{ConnectInfo, Request, State},
+    http::{HeaderMap, StatusCode, Uri, Version, header::HOST, uri::Authority},
     middleware::Next,
     response::{IntoResponse as _, Response},
 };
-use kernel::Permission;
-use tonic::Code;
+use kernel::{Permission, is_loopback};
+use service::MailboxAccess;
+use url::Url;
 
 use crate::{
     http::{bearer::Bearer, clients::Gateway, problem::Problem},
     web::session::{Session, redirect_to_sign_in},
 };
 
-/// The permission to read the mailbox of a platform in production.
+/// The permission to read the mailbox where it needs a sign-in.
 const OPERATE: Permission = Permission::OperationsManage;
+
+const REFUSAL: &str = "Only operators of the platform can read the mailbox here. Send an \
+                       operator's access token. For tests, USHER_OPEN_MAILBOX=true opens it to \
+                       everybody, except in production.";
 
 /// Refuses a request whose host name is not one of ours.
 ///
-/// The emails contain links that let people in, and reading them needs no sign-in. So pages of other sites
+/// The emails contain links that let people in, and reading them may need no sign-in. So pages of other sites
 /// must not reach the mailbox through a browser on this machine. They could if their host name resolved to
 /// this machine (DNS rebinding).
 ///
@@ -38,43 +47,75 @@ pub(crate) async fn require_own_host(
     Problem::new(StatusCode::MISDIRECTED_REQUEST, "HOST_UNKNOWN", detail).into_response()
 }
 
-/// Refuses callers who do not hold `operations.manage` at the platform.
+/// Refuses a request that needs an operator's sign-in, and has none.
 ///
 /// A browser without a session is redirected to the sign-in page. A client must send its token.
-pub(crate) async fn require_operator(
-    State(gateway): State<Gateway>,
-    Session(session): Session,
-    token: Result<Bearer, Problem>,
-    request: Request,
+pub(crate) async fn require_access(
+    State((access, gateway)): State<(MailboxAccess, Gateway)>,
+    mut request: Request,
     next: Next,
 ) -> Response {
-    let is_page = request.uri().path().starts_with("/mailbox");
-    let caller = match (token, session) {
-        (Ok(token), _) => token.into(),
-        (Err(_), Some(session)) if is_page => session,
-        (Err(_), None) if is_page => return redirect_to_sign_in("/mailbox"),
-        (Err(problem), _) => return problem.into_response(),
+    let outcome = match access {
+        MailboxAccess::Open => Ok(()),
+        MailboxAccess::Local if is_local(&request) => Ok(()),
+        MailboxAccess::Local | MailboxAccess::Operators => {
+            require_operator(&gateway, &mut request).await
+        }
     };
-    match gateway.allows_at_platform(caller, OPERATE).await {
-        Ok(true) => next.run(request).await,
-        Ok(false) => {
-            let detail = "Only operators of the platform can read the mailbox.";
-            let mut problem = Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail);
-            problem.metadata.insert("permission".to_owned(), OPERATE.as_str().to_owned());
-            problem.into_response()
-        }
-        Err(status) if is_page && status.code() == Code::Unauthenticated => {
-            redirect_to_sign_in("/mailbox")
-        }
-        Err(status) => Problem::from(status).into_response(),
+    match outcome {
+        Ok(()) => next.run(request).await,
+        Err(problem) if problem.status != StatusCode::UNAUTHORIZED => problem.into_response(),
+        Err(_) if is_page(&request) => redirect_to_sign_in("/mailbox"),
+        Err(problem) => Problem { detail: REFUSAL.into(), ..problem }.into_response(),
     }
 }
 
-fn is_own(headers: &HeaderMap, uri: &Uri, public_url: &str) -> bool {
+/// Refuses callers who do not hold `operations.manage` at the platform.
+async fn require_operator(gateway: &Gateway, request: &mut Request) -> Result<(), Problem> {
+    let caller = match request.extract_parts_with_state::<Bearer, _>(gateway).await {
+        Ok(token) => token.into(),
+        Err(_) if is_page(request) => {
+            let Session(session) = request.extract_parts_with_state(gateway).await?;
+            session.ok_or_else(Problem::token_invalid)?
+        }
+        Err(problem) => return Err(problem),
+    };
+    if gateway.allows_at_platform(caller, OPERATE).await? {
+        return Ok(());
+    }
+    let mut problem = Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", REFUSAL);
+    problem.metadata.insert("permission".to_owned(), OPERATE.as_str().to_owned());
+    Err(problem)
+}
+
+fn is_page(request: &Request) -> bool {
+    request.uri().path().starts_with("/mailbox")
+}
+
+/// Returns true if a request comes from this machine, and shows no sign of a proxy.
+fn is_local(request: &Request) -> bool {
+    let peer = request.extensions().get::<ConnectInfo<SocketAddr>>();
+    let url = authority(request.headers(), request.uri())
+        .and_then(|authority| Url::parse(&format!("http://{authority}")).ok());
+    // Proxies have many names for these headers, such as `X-Forwarded-Proto` and `X-Real-IP`.
+    let is_forwarding =
+        |name: &str| name.contains("forwarded") || name.ends_with("-ip") || name == "via";
+    peer.is_some_and(|peer| peer.ip().to_canonical().is_loopback())
+        && url.as_ref().and_then(Url::host).is_some_and(|host| is_loopback(&host))
+        && !request.headers().keys().any(|name| is_forwarding(name.as_str()))
+        // A bare `proxy_pass` of nginx replaces the host and adds no header, but most versions use HTTP/1.0.
+        && request.version() != Version::HTTP_10
+}
+
+/// Returns the host and port that a request names.
+fn authority(headers: &HeaderMap, uri: &Uri) -> Option<Authority> {
     let named = headers.get(HOST).and_then(|host| host.to_str().ok());
     // HTTP/2 has the host in the request target instead.
-    let named = named.or_else(|| uri.authority().map(Authority::as_str));
-    let Some(Ok(authority)) = named.map(str::parse::<Authority>) else { return false };
+    named.or_else(|| uri.authority().map(Authority::as_str))?.parse().ok()
+}
+
+fn is_own(headers: &HeaderMap, uri: &Uri, public_url: &str) -> bool {
+    let Some(authority) = authority(headers, uri) else { return false };
     let host = authority.host().trim_matches(['[', ']']);
     let public = public_url.parse::<Uri>();
     host == "localhost"

@@ -1,9 +1,15 @@
+use std::net::SocketAddr;
+
+use axum::{
+    extract::ConnectInfo,
+    http::{Version, request::Builder},
+};
 use mail::{Mail, MailUrl};
 
 use super::{double::Double, invite::browse_signed_in, *};
 
 pub(super) fn embedded(directory: &std::path::Path) -> Infra {
-    embedded_with(directory, &[])
+    embedded_with(directory, &[("open_mailbox", "true")])
 }
 
 fn embedded_with(directory: &std::path::Path, more: &[(&str, &str)]) -> Infra {
@@ -54,7 +60,7 @@ async fn a_mail_can_be_read_and_its_html_cannot_run_scripts() {
     list.is_page(StatusCode::OK);
     list.says(&format!("/mailbox/{id}"));
     list.does_not_say("<b>Join");
-    list.says("Everybody who can open this address can read these emails.");
+    list.says("Everybody who can read these emails can use their links.");
     list.says("<a href=\"/\">Go to the home page</a>");
     let mail = browse(&gateway, &format!("/mailbox/{id}")).await;
     mail.is_page(StatusCode::OK);
@@ -147,4 +153,120 @@ async fn in_production_only_operators_can_open_the_mailbox() {
     let answer = call(&gateway, "GET", "/api/mailbox?to=ada@example.com", "").await;
     answer.is_problem(StatusCode::FORBIDDEN, "PERMISSION_MISSING");
     assert_eq!(answer.json()["metadata"]["permission"], "operations.manage");
+}
+
+/// A gateway in development, with one email in its mailbox.
+struct Site {
+    gateway: Router,
+    double: Double,
+    /// The paths of the API, the list and the email.
+    paths: [String; 3],
+    _directory: tempfile::TempDir,
+}
+
+const ALLOWED: [u16; 3] = [200; 3];
+const NEEDS_SIGN_IN: [u16; 3] = [401, 303, 303];
+
+impl Site {
+    async fn start(settings: &[(&str, &str)]) -> Self {
+        let double = Double::start().await;
+        let directory = tempfile::tempdir().unwrap();
+        let id = Clock::System.new_id();
+        std::fs::write(directory.path().join(format!("{id}.eml")), MAIL).unwrap();
+        let services = [("organisation_url", &*double.url), ("identity_url", &*double.url)];
+        let infra = embedded_with(directory.path(), &[&services[..], settings].concat());
+        let gateway = crate::build(&infra).unwrap().http.unwrap();
+        let paths = ["/api/mailbox".to_owned(), "/mailbox".to_owned(), format!("/mailbox/{id}")];
+        Self { gateway, double, paths, _directory: directory }
+    }
+
+    /// Sends a request to each path, and returns the statuses.
+    async fn statuses(&self, request: impl Fn() -> Builder) -> Vec<u16> {
+        let mut statuses = Vec::new();
+        for path in &self.paths {
+            let answer =
+                send(&self.gateway, request().uri(path).body(Body::empty()).unwrap()).await;
+            statuses.push(answer.status.as_u16());
+        }
+        statuses
+    }
+}
+
+fn from_peer(ip: &str) -> Builder {
+    Request::builder().extension(ConnectInfo(SocketAddr::new(ip.parse().unwrap(), 40000)))
+}
+
+fn local() -> Builder {
+    from_peer("127.0.0.1")
+}
+
+#[tokio::test]
+async fn only_a_visitor_on_this_machine_needs_no_sign_in() {
+    let site = Site::start(&[("trusted_proxies", "none")]).await;
+    for ip in ["127.0.0.1", "::1", "::ffff:127.0.0.1"] {
+        assert_eq!(site.statuses(|| from_peer(ip)).await, ALLOWED, "{ip}");
+    }
+    // A forwarded port can have another number.
+    for host in ["localhost:9000", "[::1]:8080"] {
+        assert_eq!(site.statuses(|| local().header("host", host)).await, ALLOWED, "{host}");
+    }
+    for ip in ["172.17.0.1", "2001:db8::1", "::ffff:192.0.2.1"] {
+        assert_eq!(site.statuses(|| from_peer(ip)).await, NEEDS_SIGN_IN, "{ip}");
+    }
+    assert_eq!(site.statuses(Request::builder).await, NEEDS_SIGN_IN, "the peer is unknown");
+    assert_eq!(site.statuses(|| local().header("host", "evil.example")).await, [421; 3]);
+}
+
+#[tokio::test]
+async fn a_request_through_a_proxy_needs_a_sign_in() {
+    let site = Site::start(&[]).await;
+    for (name, value) in [
+        ("forwarded", "for=192.0.2.1"),
+        ("x-forwarded-for", "127.0.0.1"),
+        ("x-forwarded-for", ""),
+        ("x-forwarded-host", "usher.example"),
+        ("x-forwarded-proto", "https"),
+        ("x-real-ip", "192.0.2.1"),
+        ("cf-connecting-ip", "192.0.2.1"),
+        ("via", "1.1 proxy"),
+        ("host", "192.0.2.7"),
+    ] {
+        assert_eq!(site.statuses(|| local().header(name, value)).await, NEEDS_SIGN_IN, "{name}");
+    }
+    assert_eq!(site.statuses(|| local().version(Version::HTTP_10)).await, NEEDS_SIGN_IN);
+}
+
+#[tokio::test]
+async fn with_the_settings_of_a_proxy_only_operators_can_open_the_mailbox() {
+    for setting in [
+        ("public_url", "https://usher.example"),
+        ("public_url", "http://192.0.2.7:8080"),
+        ("trusted_proxies", "10.0.0.0/8"),
+    ] {
+        let site = Site::start(&[setting]).await;
+        assert_eq!(site.statuses(local).await, NEEDS_SIGN_IN, "{setting:?}");
+        let signed_in = || local().header("authorization", "Bearer t");
+        assert_eq!(site.statuses(signed_in).await, ALLOWED, "{setting:?}");
+        site.double.deny_permissions();
+        assert_eq!(site.statuses(signed_in).await, [403; 3], "{setting:?}");
+    }
+}
+
+#[tokio::test]
+async fn every_refusal_names_the_setting_that_opens_the_mailbox() {
+    let public = [("public_url", "http://usher:8080"), ("trusted_proxies", "10.0.0.0/8")];
+    let site = Site::start(&public).await;
+    site.double.deny_permissions();
+    for refusal in [
+        browse(&site.gateway, "/api/mailbox").await,
+        call(&site.gateway, "GET", "/api/mailbox", "").await,
+        browse(&site.gateway, "/sign-in?next=/mailbox").await,
+        browse_signed_in(&site.gateway, "/mailbox").await,
+    ] {
+        refusal.says("USHER_OPEN_MAILBOX=true");
+    }
+
+    let site = Site::start(&[public[0], public[1], ("open_mailbox", "true")]).await;
+    let container = || from_peer("10.0.0.2").header("host", "usher:8080").header("via", "1.1 a");
+    assert_eq!(site.statuses(container).await, ALLOWED);
 }

@@ -98,6 +98,7 @@ fn error_page(problem: &Problem, mut response: Response, asked: &str) -> Respons
                 translate("problem-unseen")
             }
             StatusCode::NOT_FOUND => translate("problem-not-found"),
+            StatusCode::FORBIDDEN if asked.starts_with("/mailbox") => translate("mailbox-closed"),
             StatusCode::FORBIDDEN => translate("problem-forbidden"),
             StatusCode::SERVICE_UNAVAILABLE => translate("problem-unavailable"),
             _ => return None,
