@@ -49,7 +49,7 @@ pub struct Prepared {
     addresses: Addresses,
     sockets: [TcpListener; 5],
     /// True if the data folder is one of `usher up --example`.
-    is_example: bool,
+    pub(crate) is_example: bool,
 }
 
 /// A running all-in-one process.

@@ -15,7 +15,7 @@ use kernel::Clock;
 use mail::MailUrl;
 use secrecy::ExposeSecret as _;
 use serde_json::json;
-use service::{Environment, RawSettings, Settings, Telemetry};
+use service::{Environment, MailboxAccess, RawSettings, Settings, Telemetry};
 
 use crate::{
     all_in_one::{self, Addresses, Running, connectable},
@@ -52,6 +52,7 @@ pub struct UpOptions {
     #[arg(long, requires = "apply", conflicts_with = "example")]
     keep_going: bool,
     /// Fill an empty data folder with a trust, three schools, an application and people, and print whom to sign in as.
+    /// Their passwords are public, so a public URL needs USHER_OPEN_MAILBOX=true.
     #[arg(long, conflicts_with = "apply")]
     example: bool,
     /// Write the addresses to this file as JSON, once Usher is ready and the file of --apply is applied.
@@ -78,15 +79,7 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     }
     let mut raw = RawSettings::load(options.config.as_deref())?;
     if options.example {
-        let is_local = ["database_url", "smtp_url"].iter().all(|name| raw.text(name).is_empty());
-        ensure!(
-            is_local,
-            "--example needs the embedded database and mailbox: unset database_url and smtp_url"
-        );
-        ensure!(
-            ["", "development"].contains(&raw.text("environment")),
-            "--example has public passwords, so it is only for development: unset environment"
-        );
+        check_example_settings(&options, raw.clone()).await?;
         write_example(&data_dir.join(example::FILE_NAME))?;
     }
     let has_default_owner = options.example && default_to_example_owner(&mut raw);
@@ -100,6 +93,14 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let addresses = Addresses { http, grpc, management };
     let prepared = all_in_one::prepare(data_dir, addresses, raw).await?;
     warn_of_unused_data(data_dir, &prepared.settings.database_url).await;
+    let is_local =
+        http.ip().is_loopback() && prepared.settings.mailbox_access() == MailboxAccess::Local;
+    if prepared.is_example && !is_local {
+        eprintln!(
+            "usher: the accounts of --example have public passwords: change them before other \
+             people can reach Usher"
+        );
+    }
     let telemetry = Telemetry::start(&prepared.settings)?;
     let stop = service::stop_on_signal()?;
     let settings = prepared.settings.clone();
@@ -130,6 +131,28 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let outcome = running.join().await;
     telemetry.stop();
     outcome
+}
+
+/// Refuses settings with which the example's public passwords would do harm. Writes nothing to the data folder.
+async fn check_example_settings(options: &UpOptions, mut raw: RawSettings) -> anyhow::Result<()> {
+    let is_local = ["database_url", "smtp_url"].iter().all(|name| raw.text(name).is_empty());
+    ensure!(
+        is_local,
+        "--example needs the embedded database and mailbox: unset database_url and smtp_url"
+    );
+    ensure!(
+        ["", "development"].contains(&raw.text("environment")),
+        "--example has public passwords, so it is only for development: unset environment"
+    );
+    raw.set_default("public_url", format!("http://{}", connectable(options.http)));
+    let settings = all_in_one::embedded(&options.data_dir, raw, true).await?;
+    ensure!(
+        settings.mailbox_access() != MailboxAccess::Operators,
+        "--example has public passwords, so it needs a loopback public_url and no trusted_proxies: \
+         start without --example, or set USHER_OPEN_MAILBOX=true to let every visitor into every \
+         account"
+    );
+    Ok(())
 }
 
 /// Applies the file of the options, and then writes the ready file.
@@ -224,14 +247,23 @@ fn address_banner(running: &Running, settings: &Settings) -> String {
     if *url != running.url() {
         lines.push(format!("                       (listening on {http})"));
     }
-    if matches!(settings.smtp_url, MailUrl::Mailbox(_)) {
+    if let MailUrl::Mailbox(folder) = &settings.smtp_url {
         let hint = "emails stay here; to send them, set USHER_SMTP_URL";
         lines.push(format!("  Mailbox              {url}/mailbox"));
         lines.push(format!("                       ({hint})"));
-        if settings.environment == Environment::Development {
-            let warning = "anybody who can reach this address can read them, and use their links";
-            lines.push(format!("                       Warning: {warning}"));
-        }
+        let readers = match settings.mailbox_access() {
+            MailboxAccess::Open => {
+                "Warning: anybody who can reach this address can read them, and use their links"
+            }
+            MailboxAccess::Local => {
+                "Anybody on this machine can read them. Behind a proxy, set USHER_PUBLIC_URL"
+            }
+            // The owner's sign-in may itself need an emailed code.
+            MailboxAccess::Operators => {
+                &format!("Sign in as the platform owner, or read the files in {}", folder.display())
+            }
+        };
+        lines.push(format!("                       {readers}"));
     }
     if settings.environment == Environment::Development {
         lines.push(format!("  Example application  {url}/example"));
@@ -269,12 +301,14 @@ mod tests {
             "USHER_PUBLIC_URL=https://usher.example usher accounts recover",
             "Pages and REST       https://usher.example\n",
             "https://usher.example/mailbox",
-            "Warning: anybody who can reach this address",
+            "Sign in as the platform owner, or read the files in",
             "https://usher.example/example",
         ] {
             assert!(banner.contains(expected), "{expected}: {banner}");
         }
         assert!(banner.contains(&format!("listening on {}", running.addresses.http)), "{banner}");
+        let banner = address_banner(&running, &Settings { open_mailbox: true, ..settings });
+        assert!(banner.contains("Warning: anybody who can reach this address"), "{banner}");
         running.stop().await.unwrap();
     }
 

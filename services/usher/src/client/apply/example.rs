@@ -49,7 +49,7 @@ const PEOPLE: [(&str, &str); 5] = [
 
 /// Sets the example's platform owner, and returns true, unless the settings say something about the owner.
 ///
-/// A generated password would protect nothing: every visitor can read a reset link in the example's mailbox.
+/// A generated password would protect little: every visitor on this machine can read a reset link in the mailbox.
 pub(crate) fn default_to_example_owner(raw: &mut RawSettings) -> bool {
     let is_unset = raw.text("owner_email").is_empty() && raw.text("owner_password").is_empty();
     if is_unset {

@@ -77,3 +77,38 @@ async fn production_gets_no_owner_with_a_public_password() {
     assert!(usher.stderr().contains("public passwords"), "{}", usher.stderr());
     assert!(!folder.path().join("usher-data/example.toml").exists());
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_example_is_public_only_with_an_open_mailbox() {
+    let folder = tempfile::tempdir().unwrap();
+    let ports = ["--http", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc-port", "0"];
+    let arguments = [&["up", "--example"], &ports[..]].concat();
+    let public_url = ("USHER_PUBLIC_URL", "https://usher.example");
+    for variable in [public_url, ("USHER_TRUSTED_PROXIES", "127.0.0.1")] {
+        let mut usher = Process::start(folder.path(), "usher", &arguments, &[variable]);
+        assert!(!usher.exit().await.success());
+        assert!(usher.stderr().contains("USHER_OPEN_MAILBOX=true"), "{}", usher.stderr());
+        assert!(!folder.path().join("usher-data/example.toml").exists());
+    }
+
+    // The refusals have left the folder empty.
+    drop(up(folder.path(), &["--example"], &[public_url, ("USHER_OPEN_MAILBOX", "true")]).await);
+    fs::remove_file(folder.path().join("ready.json")).unwrap();
+
+    // The accounts outlive the option.
+    let (usher, _) = up(folder.path(), &[], &[public_url]).await;
+    assert!(usher.stderr().contains("public passwords"), "{}", usher.stderr());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn behind_a_proxy_the_printed_password_opens_the_mailbox() {
+    let folder = tempfile::tempdir().unwrap();
+    let (usher, ready) = up(folder.path(), &[], &[("USHER_TRUSTED_PROXIES", "127.0.0.1")]).await;
+    let visitor = Client::anonymous(ready["url"].as_str().unwrap());
+    visitor.get("/api/mailbox").await.expect(401);
+
+    let banner = usher.stdout();
+    let password = banner.lines().find_map(|line| line.strip_prefix("  Password")).unwrap();
+    let owner = visitor.sign_in(ready["owner_email"].as_str().unwrap(), password.trim()).await;
+    owner.get("/api/mailbox").await.expect(200);
+}
