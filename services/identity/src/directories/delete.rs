@@ -1,13 +1,12 @@
 use api::identity::v1::{DeleteDirectoryRequest, DeleteDirectoryResponse};
-use db::{DbErr, Transaction};
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, sea_query::Expr};
 use service::Caller;
 
-use super::publish_change;
+use super::{given_up, publish_change};
 use crate::{
     Identity,
-    entity::{directory, scim_user, user},
+    entity::{directory, user},
     error::Error,
     permissions::require_owner,
 };
@@ -31,7 +30,7 @@ pub(crate) async fn delete(
     let Some(mut row) = directory::lock(&tx, id).await? else {
         return Ok(DeleteDirectoryResponse {});
     };
-    keep_given_up_addresses(&tx, &row).await?;
+    given_up::change_domains(&tx, &row, &[]).await?;
     let people =
         user::separate(&tx, user::Column::DirectoryId.eq(id), identity.clock.now()).await?;
     let ended = identity
@@ -50,29 +49,4 @@ pub(crate) async fn delete(
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(DeleteDirectoryResponse {})
-}
-
-/// Notes the addresses that the directory's records have given up. Their mailboxes may still be successors'.
-async fn keep_given_up_addresses(tx: &Transaction, row: &directory::Model) -> Result<(), DbErr> {
-    let domains = row.domains(tx).await?;
-    let mut after = Uuid::nil();
-    loop {
-        let records = scim_user::batch_after(tx, row.id, after).await?;
-        let Some(last) = records.last() else { return Ok(()) };
-        after = last.sort_key;
-        let ids = user::Column::Id.is_in(records.iter().map(|it| it.user_id));
-        let mut given_up = Vec::new();
-        for account in user::Entity::find().filter(ids).all(&**tx).await? {
-            if let Some(record) = records.iter().find(|it| it.user_id == account.id)
-                && record.has_given_up(&account, &domains)?
-            {
-                given_up.push(account.id);
-            }
-        }
-        user::Entity::update_many()
-            .col_expr(user::Column::GivenUpEmail, Expr::col(user::Column::Email))
-            .filter(user::Column::Id.is_in(given_up))
-            .exec(&**tx)
-            .await?;
-    }
 }

@@ -4,7 +4,7 @@ use sea_orm::{ActiveModelTrait, IntoActiveModel};
 use service::Caller;
 
 use super::{
-    describe, index, publish_change,
+    describe, given_up, index, publish_change,
     settings::{CHANGEABLE, Settings, parse_issuer},
 };
 use crate::{Identity, entity::directory, error::Error, permissions::require_operator};
@@ -63,6 +63,7 @@ pub(crate) async fn update(
     }
     saved?;
     index::store(&tx, &settings.row, &settings.domains).await?;
+    given_up::change_domains(&tx, &before, &settings.domains).await?;
     settings.save_domains(&tx).await?;
     let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;

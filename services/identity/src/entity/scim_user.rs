@@ -201,7 +201,7 @@ pub(crate) async fn find_given_up(
     Ok(found)
 }
 
-/// Returns true if a deleted directory had given up the address of an account.
+/// Returns true if a directory had given up the address of an account before it lost the domain.
 pub(crate) fn was_given_up(account: &user::Model) -> bool {
     account.given_up_email.as_ref() == Some(&account.email)
 }

@@ -85,7 +85,7 @@ pub(crate) struct Model {
     pub deactivated_at: Option<DateTimeUtc>,
     /// The `updated_at` at which a cause of suspension was last added.
     pub suspended_at: Option<DateTimeUtc>,
-    /// The address that the account's SCIM record had given up when its directory was deleted.
+    /// The address that the account's SCIM record had given up when its directory lost the domain, or was deleted.
     pub given_up_email: Option<String>,
 }
 

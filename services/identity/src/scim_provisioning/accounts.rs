@@ -3,7 +3,8 @@
 //! | The account's address is | The record is active | The record is inactive |
 //! |---|---|---|
 //! | at the directory's domains | The name and the address follow | The name follows, and the account is suspended |
-//! | elsewhere by now | The request is refused, unless the domain was renamed | The account is released, and suspended only if it has no way in |
+//! | at a domain that was renamed | A linked account follows | The account is suspended |
+//! | elsewhere by now | The request is refused | The account is released, and suspended only if it has no way in |
 //!
 //! A phone number is never copied, because the account's number can be a second factor. No email is sent.
 
@@ -119,16 +120,30 @@ impl Update<'_> {
     /// Returns true if the record still reaches an account whose address is outside the domains.
     async fn brings_back(&self, account: &user::Model) -> Result<bool, Refusal> {
         let directory = self.call.directory;
-        let is_renamed = account.directory_id == Some(directory)
-            && (self.after.active || self.before.is_none())
-            && scim_user::address_of(self.after, self.domains).is_some();
+        let is_at_domains = |record| scim_user::address_of(record, self.domains).is_some();
+        let is_renamed = if account.directory_id == Some(directory) {
+            is_at_domains(self.after)
+        } else {
+            // A password has held the address back. The directory cannot move this account, but can still suspend it.
+            !self.after.active
+                && account.provisioned_by == Some(directory)
+                && self.before.is_some_and(is_at_domains)
+        };
         Ok((is_renamed || is_placeholder(&account.email))
             && directory_domain::is_unclaimed(self.tx, account, directory).await?)
     }
 
     /// Notes who is leaving, so that no successor gets their account.
     async fn note_leaver(&self, account: &mut user::Model) -> Result<(), Refusal> {
-        account.leaver_external_id_hash = external_id_hash(self.after);
+        let sent = self.after.external_id.as_deref().unwrap_or_default();
+        // A deactivation is never refused, even if it already has the successor's identifier.
+        let names_other = self.before.is_some_and(|it| it.external_id != self.after.external_id)
+            && scim_user::is_linked_to_other(self.tx, account, self.call.directory, sent).await?;
+        account.leaver_external_id_hash = if names_other {
+            Some(scim_user::exact_hash(&account.directory_subject))
+        } else {
+            external_id_hash(self.after)
+        };
         account.clone().into_active_model().reset_all().update(&**self.tx).await?;
         Ok(())
     }

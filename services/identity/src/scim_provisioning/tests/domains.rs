@@ -12,11 +12,13 @@ use super::{
     named, replace,
     sign_in::{account_of, vouched},
 };
-use crate::testing::{STAFF, staff};
+use crate::testing::{STAFF, reason, staff};
 
 testkit::on_both_databases!(
     a_removed_domain_signs_nobody_in,
     an_account_at_another_directorys_domain_does_not_follow_its_old_provider,
+    an_address_stays_given_up_when_its_domain_is_removed,
+    a_deactivation_reaches_the_accounts_that_a_rename_left_behind,
     conflicts_pass_to_the_new_directory_of_a_domain,
     linked_accounts_follow_a_renamed_domain_by_sso_or_by_scim,
 );
@@ -79,6 +81,38 @@ async fn an_account_at_another_directorys_domain_does_not_follow_its_old_provide
     assert_eq!(signed_in.user.unwrap().id, ada);
     scene.send_with(&token, &format!("DELETE /Users/{ada}"), Value::Null).await;
     assert_eq!(scene.user(&ada).await.status(), UserStatus::Suspended);
+}
+
+async fn an_address_stays_given_up_when_its_domain_is_removed(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, "ann")).await;
+    let send_reset_link = async || {
+        let request = SendPasswordResetRequest { id: ann.clone(), ..Default::default() };
+        reason(scene.fixture.helpdesk().users().send_password_reset(request).await)
+    };
+    scene.patch(&ann, named(NEW)).await;
+    for domains in [&[KEPT][..], &[KEPT, "staff.example"]] {
+        scene.set_domains(domains).await;
+        assert_eq!(send_reset_link().await, "PROVISIONED_BY_DIRECTORY", "{domains:?}");
+    }
+    scene.patch(&ann, named(STAFF.0)).await;
+    assert_eq!(send_reset_link().await, "OK");
+}
+
+async fn a_deactivation_reaches_the_accounts_that_a_rename_left_behind(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.create(named(STAFF.0)).await;
+    let bob = scene.create(named(BOB)).await;
+    account_of(&scene, vouched("bob", BOB)).await.unwrap();
+    scene.set_domains(&[KEPT, "staff.example"]).await;
+    assert_eq!(scene.patch(&ada, named(MOVED)).await, 200);
+    assert_eq!(scene.user(&ada).await.email, STAFF.0, "her password holds the address back");
+    scene.set_domains(&[KEPT]).await;
+
+    for (id, email) in [(&ada, MOVED), (&bob, "bob@kept.example")] {
+        assert_eq!(scene.patch(id, json!({"userName": email, "active": false})).await, 200);
+        assert_eq!(scene.user(id).await.status(), UserStatus::Suspended, "{email}");
+    }
 }
 
 async fn conflicts_pass_to_the_new_directory_of_a_domain(test_infra: TestInfra) {

@@ -16,6 +16,8 @@ testkit::on_both_databases!(
     an_inactive_predecessor_does_not_suspend_the_successor,
     a_provisioned_account_is_not_linked_under_another_okta_id,
     a_linked_user_gets_another_okta_id_only_by_a_decision,
+    another_okta_id_does_not_pass_with_a_deactivation,
+    a_second_decision_frees_the_user_name_of_a_predecessor,
     uuids_are_compared_only_once_an_account_shows_that_there_is_no_broker,
 );
 
@@ -82,6 +84,27 @@ async fn a_linked_user_gets_another_okta_id_only_by_a_decision(test_infra: TestI
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 200);
     assert_eq!(account_of(&scene, vouched(ALAN, BOB)).await, Some(ann));
+}
+
+async fn another_okta_id_does_not_pass_with_a_deactivation(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(BOB, ANN)).await;
+    account_of(&scene, vouched(ANN, BOB)).await.unwrap();
+    assert_eq!(scene.patch(&ann, json!({"externalId": ALAN, "active": false})).await, 200);
+    assert_eq!(scene.set_active(&ann, true).await, 409);
+    assert_eq!(scene.patch(&ann, json!({"externalId": ANN, "active": true})).await, 200);
+}
+
+async fn a_second_decision_frees_the_user_name_of_a_predecessor(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let alan = account_of(&scene, vouched(ALAN, STAFF.0)).await.unwrap();
+    let left = json!({"userName": STAFF.0, "externalId": ANN, "active": false});
+    for (record, is_alan) in [(left, false), (user(STAFF.0, ALAN), true)] {
+        assert_eq!(scene.post(&record).await, 409);
+        assert_eq!(scene.resolve(DifferentPerson).await, "OK");
+        assert_eq!(scene.create(record).await == alan, is_alan);
+    }
+    assert_eq!(account_of(&scene, vouched(ALAN, STAFF.0)).await, Some(alan));
 }
 
 async fn uuids_are_compared_only_once_an_account_shows_that_there_is_no_broker(
