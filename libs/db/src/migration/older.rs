@@ -52,6 +52,8 @@ pub enum Feature {
     Retention,
     /// They let the tenant restore the root.
     RootDeletion,
+    /// With a deleted root, they erase accounts that another tenant's application or directory uses.
+    RootErasure,
     /// They do not take the lock of a single tree.
     RootLocks,
     /// They ignore `skip_privileged`, and also take over the invitations that nobody has chosen.
@@ -91,7 +93,7 @@ impl Feature {
             | Self::TextClientIds
             | Self::WebhookSecretVersions
             | Self::WorkloadBindings => Version(0, 4),
-            Self::SelectiveTakeOver => Version(0, 5),
+            Self::RootErasure | Self::SelectiveTakeOver => Version(0, 5),
         }
     }
 }

@@ -98,7 +98,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<PreviewRootDeletionResponse>()
             .refuses(403, &["SCOPE_MISSING"])
             .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["ARCHIVED_ROOT_REQUIRED", "UPGRADE_IN_PROGRESS"])
+            .refuses(409, &["ARCHIVED_ROOT_REQUIRED"])
             .forward::<PreviewRootDeletionRequest>(),
         Operation::post("/api/organisations/{id}/deletion", 201)
             .named("createRootDeletion", "Schedule the deletion of an archived root")

@@ -33,6 +33,7 @@ pub(super) const ORGANISATION: &[Row] = &[
 pub(super) const ROOT_DELETION: &[Row] = &[
     ("display_name", "display_name", "root-delete-wrong-name"),
     ("ETAG_MISMATCH", "preview", "root-delete-changed"),
+    ("UPGRADE_IN_PROGRESS", "preview", "root-delete-upgrade"),
 ];
 
 /// The logo of an organisation.

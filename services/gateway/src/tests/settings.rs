@@ -49,11 +49,7 @@ async fn a_deletion_preview_names_directories_and_left_accounts() {
         page.says(shown);
     }
     page.says("never registered: 2");
-
-    let upgrade = refusal("UPGRADE_IN_PROGRESS", &[]);
-    double.refuse("preview_root_deletion", upgrade);
-    let page = browse_signed_in(&double.gateway, &format!("{SETTINGS}/delete")).await;
-    page.says("Try again after the upgrade");
+    page.says("To include them, first delete the directories");
 }
 
 #[tokio::test]

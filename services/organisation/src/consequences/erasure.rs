@@ -17,7 +17,7 @@ use crate::{
         invitation::{Column, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, person,
     },
-    writers::Update,
+    writers::{Update, invitations::set_correction},
 };
 
 /// Internal: time after its end in which an erased person's invitation keeps what its webhook needs. The second pass of
@@ -31,6 +31,10 @@ const ROWS_PER_READ: u64 = 1_000;
 /// The invitations include those of [`find_corrected`].
 pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
     let corrected = find_corrected(tx, user).await?;
+    // A later pass cannot compare the names any more.
+    for (wrong, correction) in corrected.iter().filter_map(|it| Some((it.id, it.correction_id?))) {
+        set_correction(tx, wrong, correction).await?;
+    }
     let is_theirs =
         Column::InviteeId.eq(user).or(Column::Id.is_in(corrected.iter().map(|it| it.id)));
     let is_settled = || is_theirs.clone().and(Column::State.ne(State::Pending));
@@ -89,7 +93,8 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
 /// Returns the invitations that were meant for a user, but had a wrong address and therefore another invitee.
 ///
 /// In every release, a correction revokes one invitation and creates the next at the same microsecond. So does the
-/// replacement of a first owner, which is a correction if the name stays.
+/// replacement of a first owner, which is a correction if the name stays. Releases up to 0.4.0 store no
+/// `correction_id`, so it is filled in where the names or the audit log prove it.
 pub(crate) async fn find_corrected(
     connection: &db::Connection,
     user: Uuid,
@@ -104,30 +109,33 @@ pub(crate) async fn find_corrected(
             .filter(Column::InviteeId.ne(user))
             .filter(Column::Id.is_not_in(corrected.iter().map(|it| it.id)));
         for wrong in revoked.all(connection).await? {
-            let has_same_name =
-                !next.display_name.is_empty() && wrong.display_name == next.display_name;
-            if has_same_name || may_be_correction(connection, &wrong, &next).await? {
+            if is_correction(connection, &wrong, &next).await? {
                 unchecked.push(wrong.clone());
-                corrected.push(wrong);
+                corrected.push(Model { correction_id: Some(next.id), ..wrong });
             }
         }
     }
     Ok(corrected)
 }
 
-/// Returns false if the audit log shows that another action has ended `wrong` or created `next`. It may be pruned.
-async fn may_be_correction(
+/// Returns true only with evidence that `next` has corrected `wrong`, which may otherwise be another person's.
+async fn is_correction(
     connection: &db::Connection,
     wrong: &Model,
     next: &Model,
 ) -> Result<bool, DbErr> {
-    let correction = AuditAction::InvitationsCorrectEmail.as_str();
+    if let Some(id) = wrong.correction_id {
+        return Ok(id == next.id);
+    }
+    if wrong.has_name(&next.display_name) {
+        return Ok(true);
+    }
     for id in [wrong.id, next.id] {
         let records = audit_record::Entity::find()
             .filter(audit_record::Column::TargetId.eq(id))
+            .filter(audit_record::Column::Action.eq(AuditAction::InvitationsCorrectEmail.as_str()))
             .filter(audit_record::Column::At.eq(next.created_at));
-        let records = records.all(connection).await?;
-        if !records.is_empty() && records.iter().all(|it| it.action != correction) {
+        if records.one(connection).await?.is_none() {
             return Ok(false);
         }
     }

@@ -77,6 +77,8 @@ pub(crate) struct Model {
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
     pub deleted_at: Option<DateTimeUtc>,
+    /// The same person's invitation that has replaced this one, because its address was wrong.
+    pub correction_id: Option<Uuid>,
     /// The state of the newest email for the current issue. A new issue begins with `Queued`.
     pub delivery_state: Option<DeliveryState>,
     pub delivery_reason: String,
@@ -143,6 +145,11 @@ pub(crate) fn callback_hash(application: Uuid, url: &str, source_id: &str) -> Ve
 }
 
 impl Model {
+    /// Returns true if the invitee has a name, and it is this one.
+    pub(crate) fn has_name(&self, display_name: &str) -> bool {
+        !display_name.is_empty() && self.display_name == display_name
+    }
+
     /// Returns true if the inviter has invited themselves. Such an offer must not outlast their rights.
     pub(crate) fn is_to_inviter(&self) -> bool {
         self.inviter_id == self.invitee_id

@@ -14,6 +14,8 @@ pub(crate) struct Model {
     pub provisioned_by: Option<Uuid>,
     /// True for an invitee who had not enrolled. They keep the account if they do.
     pub is_invitee: bool,
+    /// True if `provisioned_by` had a mapping to the tree when the deletion started. Release 0.4.0 never sets it.
+    pub has_mapped_directory: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]

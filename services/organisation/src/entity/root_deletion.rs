@@ -18,6 +18,8 @@ pub(crate) struct Model {
     pub erases_accounts: bool,
     pub created_at: DateTimeUtc,
     pub due_at: DateTimeUtc,
+    /// The latest attempt to check the accounts, which must succeed before the first batch.
+    pub check_attempted_at: Option<DateTimeUtc>,
     /// The start of the latest batch. `None` while the deletion can be cancelled.
     pub attempted_at: Option<DateTimeUtc>,
     pub finished_at: Option<DateTimeUtc>,
@@ -54,6 +56,27 @@ pub(crate) async fn covers(connection: &db::Connection, id: Uuid) -> Result<bool
         .column(organisation::Column::RootId);
     let deletion = Entity::find().filter(Column::OrganisationId.in_subquery(root.into_query()));
     Ok(deletion.one(connection).await?.is_some())
+}
+
+/// Returns those of the organisations whose root is to be deleted with its accounts.
+pub(crate) async fn find_erasing(
+    connection: &db::Connection,
+    organisations: Vec<Uuid>,
+) -> Result<Vec<Uuid>, DbErr> {
+    if organisations.is_empty() {
+        return Ok(Vec::new());
+    }
+    let roots = Entity::find()
+        .select_only()
+        .column(Column::OrganisationId)
+        .filter(Column::ErasesAccounts.eq(true));
+    let erasing = organisation::Entity::find()
+        .select_only()
+        .column(organisation::Column::Id)
+        .filter(organisation::Column::Id.is_in(organisations))
+        .filter(organisation::Column::ArchivedBy.is_not_null())
+        .filter(organisation::Column::RootId.in_subquery(roots.into_query()));
+    erasing.into_tuple().all(connection).await
 }
 
 /// Gives each deletion that has not started its full waiting time again.

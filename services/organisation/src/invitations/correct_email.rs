@@ -21,6 +21,7 @@ use crate::{
     },
     error::Error,
     invitations,
+    writers::invitations::set_correction,
 };
 
 /// Revokes a pending or expired invitation and invites another address with the same offer, in one transaction.
@@ -77,6 +78,7 @@ pub(crate) async fn correct_email(
     change.record(record.detail("state=revoked")).await?;
     let gives_no_access = draft.gives_no_access;
     let created = create_one(service, &change, call, draft, account).await?;
+    set_correction(&change, id, created.id).await?;
     let created = platform_callback::for_reader(&change, call, created, change.now).await?;
     let invitation = Some(Invitation { gives_no_access, ..created.into_proto(change.now) });
     change.commit(CorrectInvitationEmailResponse { invitation }).await

@@ -16,7 +16,7 @@ use crate::{
         application::admits_invitee,
         invitation::{self, InvitationDetails, State},
         organisation::{self, PLATFORM},
-        role,
+        role, root_deletion,
     },
     error::Error,
 };
@@ -28,7 +28,7 @@ use crate::{
 /// The answer is `superseded`, and no email must be sent, if there is a later issue or the invitation is no
 /// longer pending. The email about an expired invitation has no link, and is superseded if the invitation has
 /// not expired. That email and a reminder are also superseded if the invitee has all that is offered, or if the
-/// organisation is archived.
+/// root is to be deleted with its accounts.
 ///
 /// Needs the scope `invitations.mail`.
 pub(crate) async fn get_mail(
@@ -88,6 +88,8 @@ async fn find_all(
     let has_notice = |id: Uuid| mails.iter().any(|mail| mail.is_notice && mail.id == id);
     let noticed = Vec::from_iter(rows.iter().filter(|it| has_notice(it.id)));
     let covered = invitation::find_covered(database, &noticed, now).await?;
+    let noticed_places = noticed.iter().map(|it| it.organisation_id).collect();
+    let erasing = root_deletion::find_erasing(database, noticed_places).await?;
     let answer = |&InvitationMail { id, issue, state, is_notice }| {
         let InvitationDetails {
             invitation,
@@ -96,11 +98,10 @@ async fn find_all(
             inviter_email,
             application,
         } = found.iter().find(|it| it.invitation.id == id).ok_or(Error::InvitationNotFound)?;
-        let chain = chains.get(&invitation.organisation_id);
-        let is_archived = chain.into_iter().flatten().any(|it| it.archived_by.is_some());
+        let is_erasing = erasing.contains(&invitation.organisation_id);
         if invitation.issue != issue
             || invitation.state_at(now) != state
-            || is_notice && (is_archived || covered.contains_key(&id))
+            || is_notice && (is_erasing || covered.contains_key(&id))
         {
             return Ok(GetInvitationMailResponse { superseded: true, ..Default::default() });
         }

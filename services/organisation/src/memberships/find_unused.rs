@@ -10,7 +10,7 @@ use crate::{
     entity::{
         application_access,
         invitation::{self, DeliveryState, State},
-        membership, organisation, orphaned_account, queued_mail,
+        membership, organisation, orphaned_account, queued_mail, root_deletion,
     },
     error::Error,
 };
@@ -80,6 +80,8 @@ pub(crate) async fn find_unused(
     let queued = queued_mail::Entity::find().select_only().column(of_invitation);
     let queued = queued.filter(of_invitation.is_in(last.values().map(|it| it.id)));
     let queued: Vec<Uuid> = queued.into_tuple().all(database).await?;
+    let erasing = root_deletion::find_erasing(database, organisations).await?;
+    // A running deletion has stored its invitees, and may have deleted their invitations.
     let orphans = orphaned_account::Entity::find()
         .select_only()
         .column(orphaned_account::Column::UserId)
@@ -102,7 +104,8 @@ pub(crate) async fn find_unused(
             };
         }
         // The deletion of a root will remove the account. A person who counts as informed gets no email meanwhile.
-        if orphans.contains(&id) {
+        let is_erasing = last.get(&id).is_some_and(|it| erasing.contains(&it.organisation_id));
+        if is_erasing || orphans.contains(&id) {
             user.informed_at.get_or_insert(api::timestamp(now));
         }
         Some(user)

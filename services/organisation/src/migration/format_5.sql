@@ -19,3 +19,8 @@ ALTER TABLE orphaned_accounts ADD COLUMN is_invitee boolean NOT NULL DEFAULT fal
 CREATE INDEX orphaned_accounts_user ON orphaned_accounts (user_id);
 -- An erasure finds the invitation that a correction has revoked. Writes wait about a second for a million invitations.
 CREATE INDEX invitations_deleted ON invitations (organisation_id, deleted_at) WHERE deleted_at IS NOT NULL;
+-- The invitation that has corrected a wrong address. No table is rewritten.
+ALTER TABLE invitations ADD COLUMN correction_id uuid;
+-- A root's deletion checks its accounts before it starts.
+ALTER TABLE root_deletions ADD COLUMN check_attempted_at timestamptz;
+ALTER TABLE orphaned_accounts ADD COLUMN has_mapped_directory boolean NOT NULL DEFAULT false;

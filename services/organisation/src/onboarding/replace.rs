@@ -14,6 +14,7 @@ use crate::{
         organisation,
     },
     error::Error,
+    writers::invitations::set_correction,
 };
 
 /// Revokes the invitation of a root's first owner, and invites another address.
@@ -47,9 +48,12 @@ pub(crate) async fn replace(
     }
     let earlier =
         invitation::Entity::find_by_id(open.invitation_id).all(change.connection()).await?;
-    settlement::revoke_each(&change, earlier, "replaced").await?;
+    settlement::revoke_each(&change, earlier.clone(), "replaced").await?;
     let (invitation_id, invitation) =
         first_owner::invite(service, &change, call, draft, account).await?;
+    if earlier.iter().any(|it| it.has_name(&invitation.display_name)) {
+        set_correction(&change, open.invitation_id, invitation_id).await?;
+    }
     Entity::update_many()
         .col_expr(Column::InvitationId, Expr::value(invitation_id))
         .filter(Column::OrganisationId.eq(id))

@@ -29,10 +29,12 @@ pub(crate) async fn create(
     let id = Fields::only("organisation_id", parse_id(&organisation_id))?;
 
     require_operator(service.database.read(), call, service.clock.now()).await?;
-    let accounts = if erase_accounts { Some(orphans::find(service, id).await?) } else { None };
+    let accounts =
+        if erase_accounts { Some(orphans::find_members(service, id).await?) } else { None };
     let mut change = service.begin(call).await?;
     require_operator(&change, call, change.now).await?;
-    if is_blocked(&change, Feature::RootDeletion).await? {
+    let feature = if erase_accounts { Feature::RootErasure } else { Feature::RootDeletion };
+    if is_blocked(&change, feature).await? {
         return Err(Error::UpgradeInProgress);
     }
     change.lock_trees(&[id]).await?;
@@ -49,6 +51,7 @@ pub(crate) async fn create(
         erases_accounts: erase_accounts,
         created_at: change.now,
         due_at: change.now + DELETED_ROOT_RETENTION,
+        check_attempted_at: None,
         attempted_at: None,
         finished_at: None,
     };

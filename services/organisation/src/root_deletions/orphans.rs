@@ -8,8 +8,8 @@ use api::{
 };
 use kernel::{Time, parse_id};
 use sea_orm::{
-    ExprTrait as _, Iterable as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*, sea_query::Query,
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::Query,
 };
 use service::batch;
 use tonic::Code;
@@ -31,62 +31,68 @@ use crate::{
 /// The most members, and the most invitees, whose usage one call checks. [`refresh`] checks everybody.
 const CHECKED_ACCOUNTS: u64 = 10_000;
 
-/// The accounts that a deletion would take now.
-pub(super) struct Orphans {
-    pub members: Select<person::Entity>,
-    pub invitees: Vec<orphaned_account::Model>,
-}
-
 /// Selects the memberships of a tree.
 pub(super) fn members(root: Uuid) -> Select<membership::Entity> {
     membership::Entity::find().filter(ancestor::is_within(Member::OrganisationId, root))
 }
 
-/// Finds the accounts that belong only to this tree. No transaction may be open.
-pub(super) async fn find(service: &Organisations, root: Uuid) -> Result<Orphans, Error> {
-    let database = service.database.read();
-    let ownership = Ownership::read(database, root).await?;
+/// Selects the members who have no place in another tree. Their applications and directories are not checked.
+pub(super) fn candidates(root: Uuid) -> Select<person::Entity> {
     let consenting = members(root)
         .filter(Member::IsServiceAccount.eq(false))
         // Adding a stranger does not make their account the tenant's.
         .filter(Member::LacksConsent.eq(false))
         .select_only()
         .column(Member::SubjectId);
-    let people = person::Entity::find()
+    person::Entity::find()
         .filter(UserId.in_subquery(consenting.into_query()))
-        .filter(has_place_elsewhere(root, &UserId.into_expr()).not());
-    let ids = people.clone().select_only().column(UserId).order_by_asc(UserId);
-    let ids: Vec<Uuid> = ids.limit(CHECKED_ACCOUNTS).into_tuple().all(database).await?;
-    let spared = find_spared(service, &ownership, &ids).await?;
-    Ok(Orphans {
-        members: people.filter(UserId.is_not_in(spared)),
-        invitees: find_invitees(service, &ownership, Some(CHECKED_ACCOUNTS)).await?,
-    })
+        .filter(has_place_elsewhere(root, &UserId.into_expr()).not())
 }
 
-/// Stores the accounts, so that nobody is erased who loses another membership after the confirmation.
-pub(super) async fn store(tx: &db::Transaction, root: Uuid, found: Orphans) -> Result<(), DbErr> {
-    let rows = found
-        .members
+/// Finds the members who belong only to this tree. No transaction may be open.
+pub(super) async fn find_members(
+    service: &Organisations,
+    root: Uuid,
+) -> Result<Select<person::Entity>, Error> {
+    let database = service.database.read();
+    let ownership = Ownership::read(database, root).await?;
+    let ids = candidates(root).select_only().column(UserId).order_by_asc(UserId);
+    let ids: Vec<Uuid> = ids.limit(CHECKED_ACCOUNTS).into_tuple().all(database).await?;
+    let spared = find_spared(service, &ownership, &ids).await?;
+    Ok(candidates(root).filter(UserId.is_not_in(spared)))
+}
+
+/// Counts the invitees who never enrolled and belong only to this tree. No transaction may be open.
+pub(super) async fn count_invitees(service: &Organisations, root: Uuid) -> Result<u64, Error> {
+    let ownership = Ownership::read(service.database.read(), root).await?;
+    Ok(find_invitees(service, &ownership, Some(CHECKED_ACCOUNTS)).await?.len() as u64)
+}
+
+/// Stores the members, so that nobody is erased who loses another membership after the confirmation.
+pub(super) async fn store(
+    tx: &db::Transaction,
+    root: Uuid,
+    members: Select<person::Entity>,
+) -> Result<(), DbErr> {
+    let rows = members
         .select_only()
         .expr(Expr::value(root))
         .column(UserId)
         .expr(Expr::value(0))
-        .column(person::Column::ProvisionedBy)
-        .expr(Expr::value(false));
+        .column(person::Column::ProvisionedBy);
     let insert = Query::insert()
         .into_table(orphaned_account::Entity)
-        .columns(Orphan::iter())
+        .columns([Orphan::OrganisationId, Orphan::UserId, Orphan::Attempts, Orphan::ProvisionedBy])
         .select_from(rows.into_query())
         .map_err(|error| DbErr::Custom(error.to_string()))?
         .to_owned();
-    tx.execute(&insert).await?;
-    store_invitees(tx, &found.invitees).await
+    tx.execute(&insert).await.map(drop)
 }
 
-/// Checks all stored accounts again, and adds missing invitees. Only the whole tree tells its directories and invitees.
+/// Checks all stored accounts again, and adds the invitees. Only the whole tree tells its directories and invitees.
 ///
-/// The confirmation may have had too many people to check, or release 0.4.0 may have handled it.
+/// The confirmation may have had too many people to check, or release 0.4.0 may have handled it. Invitees are stored
+/// this late because 0.4.0 would erase them even after they have enrolled.
 pub(super) async fn refresh(service: &Organisations, root: Uuid) -> Result<(), Error> {
     let database = &service.database;
     let ownership = Ownership::read(database.read(), root).await?;
@@ -111,7 +117,14 @@ pub(super) async fn refresh(service: &Organisations, root: Uuid) -> Result<(), E
             .exec(&*tx)
             .await?;
     }
-    store_invitees(&tx, &invitees).await?;
+    let invitees = Vec::from_iter(invitees.into_iter().map(orphaned_account::ActiveModel::from));
+    db::insert_all(&tx, invitees).await?;
+    orphaned_account::Entity::update_many()
+        .col_expr(Orphan::HasMappedDirectory, Expr::value(true))
+        .filter(Orphan::OrganisationId.eq(root))
+        .filter(Orphan::ProvisionedBy.is_in(ownership.directories))
+        .exec(&*tx)
+        .await?;
     Ok(tx.commit().await?)
 }
 
@@ -194,15 +207,8 @@ async fn find_invitees(
             attempts: 0,
             provisioned_by: parse_id(&usage.provisioned_by_id).ok(),
             is_invitee: true,
+            has_mapped_directory: false,
         }));
     }
     Ok(invitees)
-}
-
-async fn store_invitees(
-    tx: &db::Transaction,
-    invitees: &[orphaned_account::Model],
-) -> Result<(), DbErr> {
-    let rows = Vec::from_iter(invitees.iter().cloned().map(orphaned_account::ActiveModel::from));
-    db::insert_all(tx, rows).await.map(drop)
 }

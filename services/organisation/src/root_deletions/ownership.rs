@@ -4,7 +4,7 @@
 //!
 //! - the person has a membership, a pending invitation or a pending access request outside the tree;
 //! - they signed up at another tenant's application, or use an open one, which needs no membership;
-//! - a directory provisions it that is not the root's own.
+//! - a directory provisions it that is not the root's own. An own directory has enabled mappings, all to the tree.
 //!
 //! The platform's applications serve all tenants, so they do not count.
 
@@ -20,39 +20,23 @@ use crate::entity::{
     access_request::{self, Column as Request},
     ancestor,
     application::{self, Column as Application},
-    directory,
     group_mapping::{self, Column as Mapping},
     invitation::{self, Column as Invitation},
     membership::{self, Column as Member},
     organisation::PLATFORM,
-    person::{self, Column as Person},
 };
 
 /// The claim of one root to accounts.
 pub(crate) struct Ownership {
     pub root: Uuid,
-    /// The directories that serve the root. Those without a mapping to another tree are its own.
+    /// The directories with a mapping to the tree. Those without one to another tree are the root's own.
     pub directories: Vec<Uuid>,
 }
 
 impl Ownership {
-    /// Reads the directories that serve a root: they have a mapping to its tree, or only its members as active users.
     pub(crate) async fn read(connection: &db::Connection, root: Uuid) -> Result<Self, DbErr> {
-        let id = || directory::Column::Id.into_expr();
-        let mappings = enabled_mappings()
-            .filter(Mapping::DirectoryId.into_expr().eq(id()))
-            .filter(is_inside(root, Mapping::OrganisationId));
-        let memberships = membership::Entity::find()
-            .filter(Member::SubjectId.into_expr().eq(Person::UserId.into_expr()))
-            .filter(is_inside(root, Member::OrganisationId));
-        let strangers = person::Entity::find()
-            .filter(Person::ProvisionedBy.into_expr().eq(id()))
-            .filter(Person::IsDeactivated.eq(false))
-            .filter(Expr::exists(memberships.into_query()).not());
-        let serving = directory::Entity::find().select_only().column(directory::Column::Id).filter(
-            Expr::exists(mappings.into_query()).or(Expr::exists(strangers.into_query()).not()),
-        );
-        Ok(Self { root, directories: serving.into_tuple().all(connection).await? })
+        let mapped = mapped_directories().filter(is_inside(root, Mapping::OrganisationId));
+        Ok(Self { root, directories: mapped.into_tuple().all(connection).await? })
     }
 
     /// Returns those of the accounts that belong nowhere else.
@@ -90,10 +74,7 @@ impl Ownership {
     ) -> Result<HashSet<Uuid>, DbErr> {
         let ids = accounts.iter().filter_map(|it| parse_id(&it.provisioned_by_id).ok());
         let mut own: HashSet<_> = ids.filter(|id| self.directories.contains(id)).collect();
-        let shared = enabled_mappings()
-            .select_only()
-            .column(Mapping::DirectoryId)
-            .distinct()
+        let shared = mapped_directories()
             .filter(Mapping::DirectoryId.is_in(own.iter().copied()))
             .filter(is_inside(self.root, Mapping::OrganisationId).not());
         for id in shared.into_tuple::<Uuid>().all(connection).await? {
@@ -150,7 +131,11 @@ fn is_inside(root: Uuid, organisation: impl ColumnTrait) -> Expr {
     Expr::exists(path.into_query())
 }
 
-/// A disabled mapping is left over from a move, and says nothing about its directory's tenant.
-fn enabled_mappings() -> Select<group_mapping::Entity> {
-    group_mapping::Entity::find().filter(Mapping::FoldedName.ne(""))
+/// Selects the directories of enabled mappings. A disabled one is left over from a move, and proves nothing.
+fn mapped_directories() -> Select<group_mapping::Entity> {
+    group_mapping::Entity::find()
+        .select_only()
+        .column(Mapping::DirectoryId)
+        .distinct()
+        .filter(Mapping::FoldedName.ne(""))
 }

@@ -7,10 +7,7 @@ use sea_orm::{
     QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::UnionType,
 };
 
-use super::{
-    find_archived_root,
-    orphans::{self, Orphans},
-};
+use super::{find_archived_root, orphans};
 use crate::{
     Organisations,
     call::Call,
@@ -40,7 +37,14 @@ pub(crate) async fn preview(
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
     let root = find_archived_root(database, id).await?;
-    let Orphans { members: accounts, invitees } = orphans::find(service, id).await?;
+    let checked = async {
+        Ok((orphans::find_members(service, id).await?, orphans::count_invitees(service, id).await?))
+    };
+    let (accounts, invitee_count) = match checked.await {
+        // A deletion that keeps the accounts still needs the etag.
+        Err(Error::UpgradeInProgress) => (orphans::candidates(id), 0),
+        outcome => outcome?,
+    };
     let people = page.apply(accounts.clone(), None::<person::Column>, person::Column::UserId);
     let people = page.cut(people.all(database).await?, |it| it.user_id);
     let account = |it: person::Model| OrphanedAccount {
@@ -64,7 +68,7 @@ pub(crate) async fn preview(
         directories: find_directories(database, id).await?,
         accounts: people.rows.into_iter().map(account).collect(),
         account_count: number(accounts.count(database).await?),
-        invitee_count: number(invitees.len() as u64),
+        invitee_count: number(invitee_count),
         next_page_token: people.next_page_token,
         protected: protection::in_subtree(id).one(database).await?.is_some(),
     })

@@ -9,8 +9,12 @@ use api::operations::v1::{
     PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
 };
 use db::migration::{Feature, is_blocked};
-use kernel::AuditAction;
-use sea_orm::{Order, QueryOrder as _, entity::prelude::*, sea_query::NullOrdering};
+use kernel::{AuditAction, Time};
+use sea_orm::{
+    Order, QueryOrder as _,
+    entity::prelude::*,
+    sea_query::{Func, NullOrdering},
+};
 use service::Timer;
 use tonic::Status;
 
@@ -21,7 +25,7 @@ use crate::{
     change::Change,
     entity::{
         application, audit_fact, audit_record, organisation, orphaned_account,
-        root_deletion::{Column, Entity},
+        root_deletion::{Column, Entity, Model},
     },
     error::Error,
 };
@@ -42,20 +46,12 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
     let database = &service.database;
     let now = service.clock.now();
-    let due = Entity::find()
-        .filter(Column::FinishedAt.is_null())
-        .filter(Column::DueAt.lte(now))
-        .order_by_with_nulls(Column::AttemptedAt, Order::Asc, NullOrdering::First);
-    let Some(deletion) = due.one(database.read()).await? else { return Ok(false) };
-    if is_blocked(database.read(), Feature::RootDeletion).await? {
-        return Ok(false);
-    }
+    let Some(deletion) = find_next(database.read(), now).await? else { return Ok(false) };
     let id = deletion.organisation_id;
     if deletion.erases_accounts && deletion.attempted_at.is_none() {
-        match orphans::refresh(service, id).await {
-            Err(Error::UpgradeInProgress) => return Ok(false),
-            outcome => outcome.map_err(usage_error)?,
-        }
+        let turn = Entity::update_many().col_expr(Column::CheckAttemptedAt, Expr::value(now));
+        turn.filter(Column::OrganisationId.eq(id)).exec(database.write()).await?;
+        orphans::refresh(service, id).await.map_err(usage_error)?;
     }
     // Of this update and a cancellation, only the first succeeds.
     let start = Entity::update_many()
@@ -71,6 +67,23 @@ pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
         None => erase_next_or_finish(service, id).await?,
     }
     Ok(true)
+}
+
+/// Returns the due deletion whose turn it is, among those that need not wait for an upgrade.
+async fn find_next(connection: &db::Connection, now: Time) -> Result<Option<Model>, DbErr> {
+    let last_turn = Func::coalesce([Column::AttemptedAt, Column::CheckAttemptedAt].map(Expr::col));
+    let due = Entity::find()
+        .filter(Column::FinishedAt.is_null())
+        .filter(Column::DueAt.lte(now))
+        .order_by_with_nulls(Expr::from(last_turn), Order::Asc, NullOrdering::First);
+    let Some(next) = due.clone().one(connection).await? else { return Ok(None) };
+    if is_blocked(connection, Feature::RootDeletion).await? {
+        return Ok(None);
+    }
+    if next.erases_accounts && is_blocked(connection, Feature::RootErasure).await? {
+        return due.filter(Column::ErasesAccounts.eq(false)).one(connection).await;
+    }
+    Ok(Some(next))
 }
 
 /// Cancels the deletion of a root that release 0.3.0 has restored.
@@ -199,7 +212,8 @@ async fn erase_unless_used(
     let id = orphan.user_id;
     let root = orphan.organisation_id;
     // The tree is gone, so only the stored row tells which directory has served it.
-    let ownership = Ownership { root, directories: Vec::from_iter(orphan.provisioned_by) };
+    let mapped = orphan.provisioned_by.filter(|_| orphan.has_mapped_directory);
+    let ownership = Ownership { root, directories: Vec::from_iter(mapped) };
     let exclusive = orphans::fetch_exclusive(service, &ownership, &[id]).await;
     let Some(usage) = exclusive.map_err(usage_error)?.remove(&id) else { return Ok(()) };
 

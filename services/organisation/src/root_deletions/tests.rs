@@ -247,7 +247,7 @@ async fn accounts_are_erased_on_request_unless_they_belong_elsewhere(test_infra:
     let shared = fixture.member("shared@example.com", &school, &["user"]).await;
     fixture.member(&shared.email, &other, &["user"]).await;
     let provisioning = fixture.directory().await;
-    fixture.provision(&joining, provisioning, true).await;
+    fixture.provision(&shared, provisioning, true).await;
     let mapped = map_staff(&fixture, &school).await;
     map_staff(&fixture, &other).await;
     let request = confirmation(&fixture, &root).await;

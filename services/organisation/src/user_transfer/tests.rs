@@ -102,6 +102,7 @@ async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: T
         erases_accounts: false,
         created_at: fixture.now(),
         due_at: fixture.now(),
+        check_attempted_at: None,
         attempted_at: Some(fixture.now()),
         finished_at: None,
     };

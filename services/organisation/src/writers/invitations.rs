@@ -59,6 +59,19 @@ pub(crate) async fn delete(tx: &db::Connection, ids: Vec<Uuid>) -> Result<(), Db
     Entity::delete_many().filter(Column::Id.is_in(ids)).exec(tx).await.map(drop)
 }
 
+/// Records that a revoked invitation was meant for the invitee of `correction`, so that their erasure clears it.
+pub(crate) async fn set_correction(
+    tx: &db::Connection,
+    wrong: Uuid,
+    correction: Uuid,
+) -> Result<(), DbErr> {
+    let update = Update::keeping_etag(Entity, Column::Id.eq(wrong))
+        .set(Column::CorrectionId, correction)
+        .filter(Column::State.eq(State::Revoked));
+    // The API does not show the column, so the feed gets no entry.
+    update.run(tx).await.map(drop)
+}
+
 /// Removes the application from the matching invitations.
 pub(crate) async fn remove_application(
     tx: &db::Connection,

@@ -8,8 +8,8 @@ use api::{
     },
     operations::v1::{Erasure, HeldAddress},
     organisation::v1::{
-        CorrectInvitationEmailRequest, CreateAccessRequestRequest, Invitation,
-        RevokeInvitationRequest,
+        CorrectInvitationEmailRequest, CreateAccessRequestRequest, FirstOwner, Invitation,
+        OnboardOrganisationRequest, ReplaceFirstOwnerRequest, RevokeInvitationRequest,
     },
 };
 use kernel::{AuditAction, Duration};
@@ -22,7 +22,9 @@ use super::{FoundInvitations, clear, erase_deliveries, was_erased};
 use crate::{
     audit::write::{Record, insert, usher_row},
     copies::users::{self, Trigger},
-    entity::{access_request, audit_fact, audit_record, invitation, organisation::PLATFORM},
+    entity::{
+        access_request, audit_fact, audit_record, invitation, onboarding, organisation::PLATFORM,
+    },
     invitations::tests::{accept, get, invite_with, revoke},
     testing::{TestService, reason},
 };
@@ -36,6 +38,8 @@ testkit::on_both_databases!(
     an_erasure_waits_until_its_deliveries_are_gone,
     an_erasure_reaches_the_invitations_before_a_correction,
     a_full_sync_clears_the_corrected_invitation_that_a_release_left,
+    a_replaced_first_owner_is_not_erased_with_the_next,
+    a_replacement_with_the_same_name_is_a_correction_in_each_pass,
 );
 
 const ADA: &str = "ada@example.com";
@@ -215,6 +219,10 @@ async fn an_erasure_reaches_the_invitations_before_a_correction(test_infra: Test
     // The second wrong address is a colleague's. His own invitation ends at the time of the correction.
     let of_adam = fixture.invite(&owner, &root, "adam@example.com").await;
     revoke(&owner, &of_adam).await.unwrap();
+    // Only the stored correction is left as evidence.
+    prune_audit_log(&fixture).await;
+    let unnamed = "UPDATE invitations SET display_name = '' WHERE state = 'accepted'";
+    fixture.service.database.write().execute_unprepared(unnamed).await.unwrap();
 
     let user_id = fixture.person(ADA).id.to_string();
     let erasure = Erasure { user_id, is_certain: true, ..Default::default() };
@@ -226,6 +234,60 @@ async fn an_erasure_reaches_the_invitations_before_a_correction(test_infra: Test
         }
         assert_eq!(Vec::from_iter(found.earlier_users), [&*wrong[0].invitee_id]);
         assert_eq!(get(&owner, &of_adam).await.email, "adam@example.com");
+    }
+}
+
+/// Releases up to 0.4.0 do not store corrections.
+async fn forget_corrections(fixture: &TestService) {
+    let forget = "UPDATE invitations SET correction_id = NULL";
+    fixture.service.database.write().execute_unprepared(forget).await.unwrap();
+}
+
+/// Replaces a first owner of this name by Ada. Returns the first invitation and her erasure.
+async fn replace_by_ada(fixture: &TestService, name: &str) -> (String, Erasure) {
+    let owner = |email: &str, name: &str| FirstOwner {
+        email: email.to_owned(),
+        display_name: name.to_owned(),
+        ..Default::default()
+    };
+    fixture.platform_owner().await;
+    let mut billing = fixture.account("billing", onboarding::SCOPE).onboarding();
+    let request = OnboardOrganisationRequest {
+        display_name: "Acme".to_owned(),
+        owner: Some(owner("first@example.com", name)),
+        ..Default::default()
+    };
+    let first = billing.onboard_organisation(request).await.unwrap().into_inner();
+    fixture.pass(Duration::seconds(1));
+    let request = ReplaceFirstOwnerRequest {
+        organisation_id: first.organisation.unwrap().id,
+        owner: Some(owner(ADA, "Ada")),
+        ..Default::default()
+    };
+    let next = billing.replace_first_owner(request).await.unwrap().into_inner();
+    let ada = fixture.person(ADA);
+    accept(&ada, &next.invitation.unwrap().id).await.unwrap();
+    let erasure = Erasure { user_id: ada.id.to_string(), is_certain: true, ..Default::default() };
+    (first.invitation.unwrap().id, erasure)
+}
+
+async fn a_replaced_first_owner_is_not_erased_with_the_next(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (of_bob, erasure) = replace_by_ada(&fixture, "Bob").await;
+    prune_audit_log(&fixture).await;
+    let found = clear(&fixture.service, &erasure).await.unwrap().unwrap();
+    assert_eq!(get(&fixture.operator(), &of_bob).await.display_name, "Bob");
+    assert!(!found.own.contains(&of_bob) && found.earlier_users.is_empty());
+}
+
+async fn a_replacement_with_the_same_name_is_a_correction_in_each_pass(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (wrong, erasure) = replace_by_ada(&fixture, "Ada").await;
+    forget_corrections(&fixture).await;
+    for _pass in 0..2 {
+        let found = clear(&fixture.service, &erasure).await.unwrap().unwrap();
+        assert_cleared(&fixture, &wrong).await;
+        assert!(found.own.contains(&wrong), "its deliveries go too");
     }
 }
 
@@ -242,7 +304,7 @@ async fn a_full_sync_clears_the_corrected_invitation_that_a_release_left(test_in
     users::follow(&fixture.service, ada.id, Trigger::FullSync).await.unwrap();
     let left = "UPDATE invitations SET email = 'ada@exmaple.com', first_name = 'Ada' WHERE state = 'revoked'";
     fixture.service.database.write().execute_unprepared(left).await.unwrap();
-    prune_audit_log(&fixture).await;
+    forget_corrections(&fixture).await;
 
     fixture.tell_sign_ins();
     users::refresh(&fixture.service, &[ada.id], Trigger::FullSync).await.unwrap();

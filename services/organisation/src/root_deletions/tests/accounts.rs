@@ -2,13 +2,13 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use sea_orm::{Set, entity::prelude::*};
 use testkit::TestInfra;
 use transfer::{Person, Secret};
 
 use super::{
-    Scene, applications, confirmation, create, finish, map_staff, preview,
-    remains::schedule_with_erasure, run, state,
+    Scene, applications, archive, cancel, confirmation, create, finish, hold, map_staff, preview,
+    remains::schedule_with_erasure, run, schedule, state,
 };
 use crate::{
     Exporter,
@@ -23,6 +23,10 @@ testkit::on_both_databases!(
     invitees_who_never_enrolled_go_without_an_email,
     a_deletion_that_a_release_has_scheduled_follows_the_same_rule,
     nobody_is_erased_while_the_identity_service_cannot_tell_their_usage,
+    a_deletion_that_a_release_has_started_trusts_no_directory,
+    the_people_of_a_deleted_directory_go_with_the_root,
+    only_a_deletion_that_erases_accounts_stops_the_expiry_email,
+    a_deletion_that_cannot_check_its_accounts_holds_up_no_other,
 );
 
 async fn create_application(fixture: &TestService, organisation: &str, open: bool) -> String {
@@ -31,12 +35,29 @@ async fn create_application(fixture: &TestService, organisation: &str, open: boo
     answer.unwrap().into_inner().application.unwrap().id
 }
 
-/// Returns a directory without mappings that provisions a member of this organisation.
-async fn unmapped_directory(fixture: &TestService, organisation: &str) -> Uuid {
-    let directory = fixture.directory().await;
-    let colleague = fixture.member("colleague@example.com", organisation, &["user"]).await;
-    fixture.provision(&colleague, directory, true).await;
-    directory
+/// Replaces the stored accounts by one member, as release 0.4.0 stores them.
+async fn store_as_released(fixture: &TestService, root: &str, user: Uuid, directory: Uuid) {
+    let database = fixture.service.database.write();
+    orphaned_account::Entity::delete_many().exec(database).await.unwrap();
+    let released = orphaned_account::ActiveModel {
+        organisation_id: Set(root.parse().unwrap()),
+        user_id: Set(user),
+        attempts: Set(0),
+        provisioned_by: Set(Some(directory)),
+        ..Default::default()
+    };
+    released.insert(database).await.unwrap();
+}
+
+async fn has_expiry_email(fixture: &TestService, invitation: &str) -> bool {
+    let notice = GetInvitationMailRequest {
+        invitation_id: invitation.to_owned(),
+        issue: 1,
+        expired: true,
+        reminder: false,
+    };
+    let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
+    !mailer.get_invitation_mail(notice).await.unwrap().into_inner().superseded
 }
 
 async fn export_preview_and_deletion_spare_the_users_of_other_tenants(test_infra: TestInfra) {
@@ -56,9 +77,8 @@ async fn export_preview_and_deletion_spare_the_users_of_other_tenants(test_infra
     fixture.provision(&fixture.person("no-group@example.com"), own, true).await;
     for (email, directory, is_own) in [
         ("own-mapped@example.com", own, true),
-        ("own-unmapped@example.com", fixture.directory().await, true),
+        ("unmapped@example.com", fixture.directory().await, false),
         ("foreign-mapped@example.com", map_staff(&fixture, &other).await, false),
-        ("foreign-unmapped@example.com", unmapped_directory(&fixture, &other).await, false),
     ] {
         let member = fixture.member(email, &school, &["user"]).await;
         fixture.provision(&member, directory, true).await;
@@ -107,20 +127,13 @@ async fn invitees_who_never_enrolled_go_without_an_email(test_infra: TestInfra) 
     schedule_with_erasure(&fixture, &root).await;
     let shown = preview(&fixture.operator(), &root).await.unwrap();
     assert_eq!([shown.account_count, shown.invitee_count], [1, 3]);
+    let stored = orphaned_account::Entity::find().count(fixture.service.database.read());
+    assert_eq!(stored.await.unwrap(), 1, "0.4.0 would erase a stored invitee who enrols");
 
     let request = FindUnusedUsersRequest { user_ids: vec![revoked.invitee_id.clone()] };
     let mut identity = fixture.account("identity", "users.dispose").memberships();
     let unused = identity.find_unused_users(request).await.unwrap().into_inner().users;
     assert!(unused[0].informed_at.is_some(), "no email says that the registration has expired");
-    fixture.pass(Duration::days(3));
-    let notice = GetInvitationMailRequest {
-        invitation_id: pending.id.clone(),
-        issue: 1,
-        expired: true,
-        reminder: false,
-    };
-    let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
-    assert!(mailer.get_invitation_mail(notice).await.unwrap().into_inner().superseded);
 
     fixture.invite(&fixture.operator(), &other, &later.email).await;
     finish(&fixture).await;
@@ -129,24 +142,84 @@ async fn invitees_who_never_enrolled_go_without_an_email(test_infra: TestInfra) 
     assert_eq!(purges, [1, 1, 0, 0, 0]);
 }
 
+async fn only_a_deletion_that_erases_accounts_stops_the_expiry_email(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, .. } = Scene::set(test_infra).await;
+    let invitation = fixture.invite(&owner, &school, "ada@example.com").await;
+    archive(&owner, &root).await.unwrap();
+    fixture.pass(Duration::days(3));
+    assert!(has_expiry_email(&fixture, &invitation).await);
+    schedule_with_erasure(&fixture, &root).await;
+    assert!(!has_expiry_email(&fixture, &invitation).await);
+    assert_eq!(cancel(&fixture.operator(), &root).await, "OK");
+    schedule(&fixture, &root).await;
+    assert!(has_expiry_email(&fixture, &invitation).await);
+}
+
+async fn the_people_of_a_deleted_directory_go_with_the_root(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, .. } = Scene::set(test_infra).await;
+    fixture.provision(&owner, fixture.directory().await, true).await;
+    archive(&fixture.operator(), &root).await.unwrap();
+    assert_eq!(preview(&fixture.operator(), &root).await.unwrap().account_count, 0);
+    // `DeleteDirectory` does this without a user event.
+    fixture.change_account(&owner, |user| user.provisioned_by_id.clear());
+    schedule_with_erasure(&fixture, &root).await;
+    finish(&fixture).await;
+    assert_eq!(fixture.purges(&owner.id.to_string()), 1);
+}
+
 async fn a_deletion_that_a_release_has_scheduled_follows_the_same_rule(test_infra: TestInfra) {
-    let Scene { fixture, owner, root, other, .. } = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, .. } = Scene::set(test_infra).await;
     let invitation = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
-    let directory = unmapped_directory(&fixture, &other).await;
+    let directory = fixture.directory().await;
     fixture.provision(&owner, directory, true).await;
     schedule_with_erasure(&fixture, &root).await;
-    let database = fixture.service.database.write();
-    orphaned_account::Entity::delete_many().exec(database).await.unwrap();
-    let released = orphaned_account::Model {
-        organisation_id: root.parse().unwrap(),
-        user_id: owner.id,
-        attempts: 0,
-        provisioned_by: Some(directory),
-        is_invitee: false,
-    };
-    released.into_active_model().insert(database).await.unwrap();
+    store_as_released(&fixture, &root, owner.id, directory).await;
     finish(&fixture).await;
     assert_eq!([owner.id.to_string(), invitation.invitee_id].map(|id| fixture.purges(&id)), [0, 1]);
+}
+
+async fn a_deletion_that_a_release_has_started_trusts_no_directory(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, .. } = Scene::set(test_infra).await;
+    let directory = fixture.directory().await;
+    fixture.provision(&owner, directory, true).await;
+    schedule_with_erasure(&fixture, &root).await;
+    store_as_released(&fixture, &root, owner.id, directory).await;
+    let start = "UPDATE root_deletions SET attempted_at = due_at";
+    fixture.service.database.write().execute_unprepared(start).await.unwrap();
+    finish(&fixture).await;
+    assert_eq!(state(&fixture, &root).await, RootDeletionState::Done);
+    assert_eq!(fixture.purges(&owner.id.to_string()), 0);
+}
+
+async fn a_deletion_that_cannot_check_its_accounts_holds_up_no_other(test_infra: TestInfra) {
+    let Scene { fixture, root, other, .. } = Scene::set(test_infra).await;
+    schedule_with_erasure(&fixture, &root).await;
+    schedule(&fixture, &other).await;
+    fixture.set_lacks_usage(true);
+    fixture.pass(Duration::days(7));
+    let mut failures = 0;
+    for _ in 0..6 {
+        fixture.pass(Duration::seconds(1));
+        failures += usize::from(run(&fixture.service).await.is_err());
+    }
+    assert_eq!(state(&fixture, &other).await, RootDeletionState::Done);
+    assert_eq!(failures, 3);
+    assert_eq!(cancel(&fixture.operator(), &root).await, "OK");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn only_a_deletion_that_erases_accounts_waits_for_release_0_4() {
+    let Scene { fixture, root, other, .. } = Scene::set(TestInfra::postgres().await).await;
+    schedule_with_erasure(&fixture, &root).await;
+    let _released = hold(&fixture, "SET LOCAL application_name = 'usher-organisation 0.4.0'").await;
+    let request = confirmation(&fixture, &other).await;
+    let erasing = CreateRootDeletionRequest { erase_accounts: true, ..request.clone() };
+    assert_eq!(reason(create(&fixture.operator(), erasing).await), "UPGRADE_IN_PROGRESS");
+    create(&fixture.operator(), request).await.unwrap();
+    finish(&fixture).await;
+    assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
+    assert_eq!(state(&fixture, &other).await, RootDeletionState::Done);
 }
 
 async fn nobody_is_erased_while_the_identity_service_cannot_tell_their_usage(
@@ -154,12 +227,12 @@ async fn nobody_is_erased_while_the_identity_service_cannot_tell_their_usage(
 ) {
     let Scene { fixture, owner, root, other, .. } = Scene::set(test_infra).await;
     schedule_with_erasure(&fixture, &root).await;
+    fixture.set_lacks_usage(true);
     let request = confirmation(&fixture, &other).await;
     let request = CreateRootDeletionRequest { erase_accounts: true, ..request };
-    fixture.set_lacks_usage(true);
-    assert_eq!(reason(preview(&fixture.operator(), &other).await), "UPGRADE_IN_PROGRESS");
     assert_eq!(reason(create(&fixture.operator(), request).await), "UPGRADE_IN_PROGRESS");
-    finish(&fixture).await;
+    fixture.pass(Duration::days(7));
+    run(&fixture.service).await.unwrap_err();
     assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
 
     // The identity service is rolled back after the start.

@@ -6,7 +6,7 @@ use sea_orm::entity::prelude::*;
 use testkit::TestInfra;
 use tonic::Code;
 
-use super::{Scene, finish, remains::schedule_with_erasure};
+use super::{Scene, finish, map_staff, remains::schedule_with_erasure};
 use crate::{
     entity::invitation,
     grants::Holding,
@@ -61,7 +61,7 @@ async fn nobody_joins_while_their_account_may_be_erased(test_infra: TestInfra) {
 async fn only_a_new_directory_keeps_the_account(test_infra: TestInfra) {
     let Scene { fixture, owner, root, school, .. } = Scene::set(test_infra).await;
     let ada = fixture.member("ada@example.com", &school, &["user"]).await;
-    fixture.provision(&owner, fixture.directory().await, true).await;
+    fixture.provision(&owner, map_staff(&fixture, &school).await, true).await;
     schedule_with_erasure(&fixture, &root).await;
     fixture.provision(&ada, fixture.directory().await, true).await;
     finish(&fixture).await;

@@ -123,6 +123,13 @@ fn print_preview(
     for directory in &preview.directories {
         writeln!(out, "  {}", plain(&directory.display_name))?;
     }
+    if !preview.directories.is_empty() {
+        writeln!(
+            out,
+            "A directory's people keep their accounts unless it has group mappings, all to this root.\n\
+            To include them, first delete the directories that only this customer uses."
+        )?;
+    }
     if preview.protected {
         writeln!(out, "warning: protected resources would be deleted too")?;
     }

@@ -17,7 +17,7 @@ use crate::{
         problem::Problem,
     },
     pages::{form_messages, tabs::name_or_address},
-    web::{FormErrors, SignedIn, Submitted, notice::notice, page},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 /// The effects of a root's deletion, and the form that schedules it.
@@ -52,7 +52,7 @@ impl Preview {
 /// `GET /organisations/{id}/settings/delete?page_token=`: shows what the deletion of an archived root removes.
 ///
 /// Errors: 303 to the sign-in page without a session, and to the settings for other organisations; 403 for all but the
-/// platform owner; 409 during an upgrade.
+/// platform owner.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
@@ -63,14 +63,13 @@ pub(super) async fn show(
     ensure_valid([parameters.fields])?;
     match Preview::read(&gateway, &person, &id, page_token).await {
         Err(problem) if problem.reason == "ARCHIVED_ROOT_REQUIRED" => Ok(to_settings(&id)),
-        Err(problem) if problem.reason == "UPGRADE_IN_PROGRESS" => Ok(upgrade_notice(&id)),
         preview => Ok(page(StatusCode::OK, preview?)),
     }
 }
 
 /// `POST /organisations/{id}/settings/delete`: schedules the deletion, and leads to the settings (303).
 ///
-/// Errors: 422 with a new preview if the name is wrong or the tree has changed; 409 during an upgrade.
+/// Errors: 422 with a new preview if the name is wrong or the tree has changed.
 pub(super) async fn schedule(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
@@ -90,7 +89,6 @@ pub(super) async fn schedule(
         Err(it) if it.is("DELETION_SCHEDULED") || it.is("ARCHIVED_ROOT_REQUIRED") => {
             return Ok(to_settings(&id));
         }
-        Err(it) if it.is("UPGRADE_IN_PROGRESS") => return Ok(upgrade_notice(&id)),
         Err(rejection) => rejection.explain(form_messages::ROOT_DELETION)?,
     };
     let preview = Preview::read(&gateway, &person, &id, String::new()).await?;
@@ -100,9 +98,4 @@ pub(super) async fn schedule(
 /// Leads to the settings, which show the organisation's present state.
 fn to_settings(id: &str) -> Response {
     Redirect::to(&format!("/organisations/{id}/settings")).into_response()
-}
-
-fn upgrade_notice(id: &str) -> Response {
-    let settings = format!("/organisations/{id}/settings");
-    notice(StatusCode::CONFLICT, "root-delete-upgrade", Some(&settings))
 }
