@@ -138,7 +138,7 @@ async fn execute(
     let (subject, place) = row.member();
     let held = present.held(&row).ok_or(Error::MembershipNotFound)?;
     reviewers::require(review, call.subject, rights, held)?;
-    if choice.etag != present::etag(&row, &held.membership) {
+    if choice.etag != present::etag(&held.membership) {
         return Err(Error::EtagMismatch);
     }
     match (choice.decision, review.application_id) {

@@ -99,7 +99,7 @@ pub(crate) async fn list_items(
                 membership.display_name = view::name_of(person);
             }
         }
-        shown.etag = present::etag(&row, &membership);
+        shown.etag = present::etag(&membership);
         items.push(AccessReviewItem { membership: Some(membership), ..shown });
     }
     Ok(ListAccessReviewItemsResponse { items, next_page_token })

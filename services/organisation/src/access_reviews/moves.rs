@@ -20,9 +20,9 @@ use crate::{
 /// The new memberships that are read for one batch of items. Further ones count as left out.
 const DESTINATIONS: u64 = 2_000;
 
-/// Takes items whose membership has ended, and marks or follows their members' moves.
+/// Takes items whose membership has ended, and marks those whose members have moved.
 ///
-/// Returns the stored items at the new organisations, which have no reviewer yet.
+/// Returns the items that it adds at the new organisations, which have no reviewer yet.
 pub(super) async fn follow(
     change: &Change<'_>,
     review: &Model,
@@ -40,13 +40,7 @@ pub(super) async fn follow(
         let next =
             places.iter().find_map(|it| unreviewed.remove(&(it.subject_id, it.organisation_id)));
         if let Some(next) = next {
-            if row.decided_at.is_none() {
-                let followed = item::Model { id: row.id, has_followed: true, ..next };
-                save_item(change, followed.clone()).await?;
-                arrivals.push(followed);
-                continue;
-            }
-            // The decision is evidence, and says nothing about the rights at the new organisation.
+            // The old item stays: its decision is evidence, and an undo can bring its membership back.
             db::insert_all(change, vec![next.clone().into_active_model()]).await?;
             arrivals.push(next);
         }

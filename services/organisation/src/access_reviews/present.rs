@@ -128,7 +128,7 @@ impl Present {
             };
         }
         row.is_outdated = match (row.decision, held) {
-            (Decision::Keep, Some(held)) => etag(row, held) != etag(row, &row.recorded()?),
+            (Decision::Keep, Some(held)) => etag(held) != etag(&row.recorded()?),
             (Decision::Suspend, Some(held)) => held.state() != MembershipState::Suspended,
             (Decision::Remove, Some(_)) => true,
             _ => false,
@@ -163,7 +163,7 @@ impl Held {
 }
 
 /// Returns a hash of a membership's roles, applications, dates and suspension. A new name does not change it.
-pub(super) fn etag(row: &item::Model, membership: &Membership) -> String {
+pub(super) fn etag(membership: &Membership) -> String {
     let applications = membership.applications.iter();
     let mut parts =
         Vec::from_iter(applications.map(|it| format!("{} {}", it.id, it.roles.join(" "))));
@@ -172,8 +172,6 @@ pub(super) fn etag(row: &item::Model, membership: &Membership) -> String {
     parts.push((membership.state() == MembershipState::Suspended).to_string());
     let dates = [membership.valid_from, membership.expires_at];
     parts.extend(dates.map(|it| it.unwrap_or_default().seconds.to_string()));
-    // A choice about the old organisation must not apply to the new one. Other items keep the hash of release 0.4.0.
-    parts.extend(row.has_followed.then(|| row.organisation_id.to_string()));
     let hash = kernel::sha256(parts.join("\n").as_bytes());
     hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -25,10 +25,8 @@ pub(crate) struct Model {
     pub decided_at: Option<DateTimeUtc>,
     /// True if the decision is no longer valid: the member is back, or has different rights.
     pub is_outdated: bool,
-    /// True if the member has moved to another organisation without this item.
+    /// True if the member has moved to another organisation.
     pub is_moved: bool,
-    /// True if the item has followed its member from another organisation.
-    pub has_followed: bool,
     /// The rights at closing, encoded like `rights`. Empty if the access had ended, and `None` if they are unknown.
     pub closing_rights: Option<Vec<u8>>,
 }

@@ -1,7 +1,6 @@
 -- Access reviews follow moves, and record the rights and the omissions at closing. No table is rewritten.
 ALTER TABLE access_reviews ADD COLUMN omitted_count integer;
 ALTER TABLE access_review_items ADD COLUMN is_moved boolean NOT NULL DEFAULT false;
-ALTER TABLE access_review_items ADD COLUMN has_followed boolean NOT NULL DEFAULT false;
 ALTER TABLE access_review_items ADD COLUMN closing_rights bytea;
 CREATE TABLE access_review_omissions (
     review_id uuid NOT NULL REFERENCES access_reviews (id) ON DELETE CASCADE,

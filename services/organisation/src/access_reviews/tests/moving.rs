@@ -8,8 +8,8 @@ use super::{Scene, close, create, decide, get, item_of, items, member, new, remo
 use crate::testing::Account;
 
 testkit::on_both_databases!(
-    an_undecided_row_follows_its_member,
-    a_row_follows_a_move_in_two_steps_and_its_undo,
+    a_moved_member_gets_a_new_row,
+    both_memberships_have_a_row_after_a_move_in_two_steps_and_its_undo,
     a_decision_stays_and_the_new_membership_needs_another,
     a_row_says_moved_if_its_member_leaves_the_scope,
     a_leaver_who_joins_another_tenant_has_not_moved,
@@ -32,32 +32,35 @@ impl Scene {
 async fn rows_of(by: &Account, id: &str, who: &Account) -> Vec<String> {
     let mut rows = items(by, id, "").await.unwrap();
     rows.retain(|it| member(it).user_id == who.id.to_string());
+    rows.sort_by_key(|it| member(it).organisation_display_name.clone());
     Vec::from_iter(rows.iter().map(|it| {
         let mark = if it.is_moved { ", moved" } else { "" };
         format!("{}: {:?}{mark}", member(it).organisation_display_name, it.decision())
     }))
 }
 
-async fn an_undecided_row_follows_its_member(test_infra: TestInfra) {
+async fn a_moved_member_gets_a_new_row(test_infra: TestInfra) {
     let scene = Scene::without_timers(test_infra).await;
     let Scene { fixture, owner, root, head, .. } = &scene;
     let id = scene.start_at(root, 0).await;
     let stale = item_of(owner, &id, head).await;
     scene.move_member(owner, head, &scene.school, root).await;
-    assert_eq!(rows_of(owner, &id, head).await, ["Trust: Undecided"]);
-    let item = item_of(owner, &id, head).await;
-    assert!(item.id == stale.id && item.is_pending && item.is_administrator);
-    assert_eq!(decide(owner, &id, &[&stale], Keep).await, "ETAG_MISMATCH");
+    assert_eq!(rows_of(owner, &id, head).await, ["Hillside: Gone, moved", "Trust: Undecided"]);
+    let mut rows = items(owner, &id, "").await.unwrap().into_iter();
+    let item = rows.find(|it| member(it).user_id == head.id.to_string() && !it.is_moved).unwrap();
+    assert!(item.is_pending && item.is_administrator);
+    assert_eq!(decide(owner, &id, &[&stale], Keep).await, "MEMBERSHIP_NOT_FOUND");
     assert_eq!(decide(head, &id, &[&item], Keep).await, "SELF_REVIEW");
     assert_eq!(decide(owner, &id, &[&item], Remove).await, "OK");
     assert!(!fixture.allows(head, root, "organisations.read").await);
 }
 
-async fn a_row_follows_a_move_in_two_steps_and_its_undo(test_infra: TestInfra) {
+async fn both_memberships_have_a_row_after_a_move_in_two_steps_and_its_undo(test_infra: TestInfra) {
     let scene = Scene::without_timers(test_infra).await;
     let Scene { fixture, owner, root, school, ada, .. } = &scene;
     let oakwood = fixture.organisation(owner, "Oakwood", root).await;
     let joan = fixture.member("joan@example.com", &oakwood, &["admin"]).await;
+    fixture.pass(Duration::seconds(1));
     let id = scene.start_at(root, 0).await;
     assert!(scene.mails_to(&joan).await.is_empty());
     fixture.pass(Duration::seconds(1));
@@ -65,13 +68,14 @@ async fn a_row_follows_a_move_in_two_steps_and_its_undo(test_infra: TestInfra) {
     assert_eq!(rows_of(owner, &id, ada).await, ["Hillside: Gone"]);
     fixture.pass(Duration::seconds(1));
     fixture.grant(ada, oakwood.parse().unwrap(), &["user"]).await;
-    assert_eq!(rows_of(owner, &id, ada).await, ["Oakwood: Undecided"]);
+    assert_eq!(rows_of(owner, &id, ada).await.last().unwrap(), "Oakwood: Undecided");
     assert!(items(&joan, &id, &oakwood).await.unwrap()[0].may_keep);
     assert_eq!(scene.mails_to(&joan).await, [Asked]);
 
     restore(owner, school, ada).await;
+    assert_eq!(rows_of(owner, &id, ada).await, ["Hillside: Undecided", "Oakwood: Undecided"]);
     remove(owner, &oakwood, ada).await;
-    assert_eq!(rows_of(owner, &id, ada).await, ["Hillside: Undecided"]);
+    assert_eq!(rows_of(owner, &id, ada).await, ["Hillside: Undecided", "Oakwood: Gone"]);
 }
 
 async fn a_decision_stays_and_the_new_membership_needs_another(test_infra: TestInfra) {
@@ -125,8 +129,12 @@ async fn a_leaver_who_joins_another_tenant_has_not_moved(test_infra: TestInfra) 
     fixture.grant(head, annex.parse().unwrap(), &["user"]).await;
     scene.move_member(&platform, head, school, &other).await;
     fixture.grant(ada, other.parse().unwrap(), &["user"]).await;
-    for (id, of_head) in [(of_trust, "Hillside: Gone, moved"), (of_all, "Other: Undecided")] {
-        assert_eq!(rows_of(&platform, &id, head).await, [of_head]);
+    assert_eq!(rows_of(&platform, &of_trust, head).await, ["Hillside: Gone, moved"]);
+    assert_eq!(
+        rows_of(&platform, &of_all, head).await,
+        ["Hillside: Gone, moved", "Other: Undecided"]
+    );
+    for id in [of_trust, of_all] {
         assert_eq!(rows_of(&platform, &id, ada).await, ["Hillside: Gone"]);
     }
 }
