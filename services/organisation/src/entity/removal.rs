@@ -4,6 +4,7 @@ use sea_orm::{ExprTrait as _, Select, entity::prelude::*};
 use super::{
     ancestor,
     membership::{self, State},
+    organisation,
 };
 use crate::domain::MAX_UNDO_TIME;
 
@@ -43,14 +44,15 @@ pub(crate) fn undoable(now: Time) -> Select<Entity> {
 
 /// Deletes the removals whose undo would bring back a member who has left voluntarily.
 ///
-/// These are the removals below the organisation, and those of the moves that led to it.
+/// These are all their removals in the same root, and those of the moves that led there from other roots.
 pub(crate) async fn delete_after_leaving(
     connection: &db::Connection,
     left: &membership::Model,
 ) -> Result<(), DbErr> {
-    let is_below = Column::OrganisationId.in_subquery(ancestor::subtree(left.organisation_id));
+    let root = organisation::root(connection, left.organisation_id).await?;
+    let is_in_root = Column::OrganisationId.in_subquery(ancestor::subtree(root));
     // A move ends one membership and begins the next in one change, so both have the same microsecond.
-    let mut is_obsolete = is_below.or(Column::RemovedAt.eq(left.created_at));
+    let mut is_obsolete = is_in_root.or(Column::RemovedAt.eq(left.created_at));
     loop {
         let theirs = Entity::delete_many().filter(Column::SubjectId.eq(left.subject_id));
         let deleted = theirs.filter(is_obsolete).exec_with_returning(connection).await?;

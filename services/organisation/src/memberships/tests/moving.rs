@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     t06_a_move_is_checked_as_an_addition_and_a_removal,
     of_two_moves_of_one_member_only_one_happens,
     no_undo_brings_back_a_moved_member_who_has_left,
+    leaving_ends_an_undo_in_another_root_only_after_a_move_from_there,
 );
 
 fn request(member: &Account, from: &str, to: &str) -> MoveMembershipRequest {
@@ -129,29 +130,53 @@ async fn t06_a_move_is_checked_as_an_addition_and_a_removal(test_infra: TestInfr
 }
 
 async fn no_undo_brings_back_a_moved_member_who_has_left(test_infra: TestInfra) {
-    let fixture = TestService::of_depth(test_infra, 3).await;
+    let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("Northfield").await;
     let hill = fixture.organisation(&owner, "Hillside", &root).await;
     let oak = fixture.organisation(&owner, "Oakwood", &root).await;
     let elm = fixture.organisation(&owner, "Elmwood", &root).await;
-    let class = fixture.organisation(&owner, "Class", &elm).await;
-    let choir = fixture.organisation(&owner, "Choir", &root).await;
     let ada = fixture.member("ada@example.com", &hill, &["user"]).await;
-    for place in [&class, &choir] {
-        fixture.grant(&ada, place.parse().unwrap(), &["user"]).await;
-        fixture.pass(Duration::seconds(1));
-        remove(&owner, place, &ada).await.unwrap();
-    }
-    for (from, to) in [(&hill, &oak), (&oak, &elm)] {
+    for (from, to) in [(&hill, &oak), (&oak, &elm), (&elm, &oak)] {
         fixture.pass(Duration::seconds(1));
         send(&owner, request(&ada, from, to)).await.unwrap();
     }
+    // Bob moves in two steps.
+    let bob = fixture.member("bob@example.com", &hill, &["user"]).await;
+    fixture.grant(&bob, oak.parse().unwrap(), &["user"]).await;
+    fixture.pass(Duration::seconds(1));
+    remove(&owner, &hill, &bob).await.unwrap();
 
-    remove(&ada, &elm, &ada).await.unwrap();
-    for place in [&oak, &hill, &class] {
-        assert_eq!(reason(restore(&owner, place, &ada).await), "NOTHING_TO_UNDO");
+    for who in [&ada, &bob] {
+        remove(who, &oak, who).await.unwrap();
     }
-    restore(&owner, &choir, &ada).await.expect("this removal has nothing to do with her leaving");
+    let mut answers = Vec::new();
+    for (place, who) in [(&hill, &ada), (&elm, &ada), (&hill, &bob)] {
+        answers.push(reason(restore(&owner, place, who).await));
+    }
+    assert_eq!(answers, ["NOTHING_TO_UNDO"; 3]);
+}
+
+async fn leaving_ends_an_undo_in_another_root_only_after_a_move_from_there(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let platform = fixture.platform_owner().await;
+    let (_, north) = fixture.root("North").await;
+    let (_, choir) = fixture.root("Choir").await;
+    let (owner, south) = fixture.root("South").await;
+    let annex = fixture.organisation(&owner, "Annex", &south).await;
+    let ada = fixture.member("ada@example.com", &north, &["user"]).await;
+    for place in [&choir, &annex] {
+        fixture.grant(&ada, place.parse().unwrap(), &["user"]).await;
+    }
+    fixture.pass(Duration::seconds(1));
+    remove(&platform, &choir, &ada).await.unwrap();
+    fixture.pass(Duration::seconds(1));
+    send(&platform, request(&ada, &north, &south)).await.unwrap();
+
+    remove(&ada, &south, &ada).await.unwrap();
+    assert_eq!(reason(restore(&platform, &north, &ada).await), "NOTHING_TO_UNDO");
+    restore(&platform, &choir, &ada)
+        .await
+        .expect("this removal has nothing to do with her leaving");
 }
 
 async fn of_two_moves_of_one_member_only_one_happens(test_infra: TestInfra) {
