@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     AccessRequestMail, ReopenAccessRequestRequest, ReopenAccessRequestResponse,
 };
-use kernel::{AuditAction, Fields, parse_id};
+use kernel::{Fields, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
 use super::{reload, require_to_decide};
@@ -108,13 +108,11 @@ async fn was_access_withdrawn(connection: &db::Connection, found: &Model) -> Res
         None => found.application_id,
     };
     let Some(application) = application else { return Ok(false) };
-    let actions = [AuditAction::ApplicationsWithdrawAccess];
-    audit_record::has_changed_access(
+    audit_record::has_withdrawn_access(
         connection,
         found.requester_id,
         found.organisation_id,
         application,
-        &actions,
         found.id,
     )
     .await

@@ -140,24 +140,59 @@ pub(crate) async fn stopped_accounts(
     Ok(latest.into_iter().filter_map(|(id, is_stopped)| is_stopped.then_some(id)).collect())
 }
 
-/// Returns true if, after the identifier `since` was made, one of these actions changed a member's access to an
-/// application. Pruned records do not count.
-pub(crate) async fn has_changed_access(
+/// Selects the changes of a member's access to an application.
+fn of_access(person: Uuid, organisation: Uuid, application: Uuid) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::TargetId.eq(person))
+        .filter(Column::TargetKind.eq("application_access"))
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::Details.starts_with(format!("application={application}")))
+        .filter(Column::Refusal.eq(""))
+}
+
+/// Returns true if, after the identifier `since` was made, a member's access to an application was withdrawn. Pruned
+/// records do not count.
+pub(crate) async fn has_withdrawn_access(
     connection: &db::Connection,
     person: Uuid,
     organisation: Uuid,
     application: Uuid,
-    actions: &[AuditAction],
     since: Uuid,
 ) -> Result<bool, DbErr> {
-    let records = Entity::find()
-        .filter(Column::TargetId.eq(person))
+    let records = of_access(person, organisation, application)
         .filter(Column::Id.gt(since))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::Action.is_in(actions.iter().map(|it| it.as_str())))
-        .filter(Column::Details.starts_with(format!("application={application}")))
-        .filter(Column::Refusal.eq(""));
+        .filter(Column::Action.eq(AuditAction::ApplicationsWithdrawAccess.as_str()));
     Ok(records.one(connection).await?.is_some())
+}
+
+/// Returns true if, after the identifier `since` was made, a member has lost a role in an application.
+///
+/// A record names only the new roles, so it is compared with the earlier ones. Pruned records do not count.
+pub(crate) async fn has_reduced_access(
+    connection: &db::Connection,
+    person: Uuid,
+    organisation: Uuid,
+    application: Uuid,
+    since: Uuid,
+) -> Result<bool, DbErr> {
+    const RECORDS: u64 = 1_000;
+    let replacing = [AuditAction::ApplicationsGrantAccess, AuditAction::ApplicationsWithdrawAccess];
+    let latest = of_access(person, organisation, application).order_by_desc(Column::Id);
+    let latest = latest.limit(RECORDS).all(connection).await?;
+    let mut held = BTreeSet::new();
+    for record in latest.iter().rev() {
+        let roles = record.details.lines().find_map(|line| line.strip_prefix("roles="));
+        let roles = BTreeSet::from_iter(roles.unwrap_or_default().split_whitespace());
+        // An acceptance or an approval only adds roles.
+        if replacing.iter().any(|it| it.as_str() == record.action) {
+            if record.id > since && !held.is_subset(&roles) {
+                return Ok(true);
+            }
+            held.clear();
+        }
+        held.extend(roles);
+    }
+    Ok(false)
 }
 
 /// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,

@@ -2,10 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kernel::{
-    AuditAction::{ApplicationsGrantAccess, ApplicationsWithdrawAccess},
-    Time,
-};
+use kernel::Time;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use super::{
@@ -19,7 +16,7 @@ use crate::{
     consequences::settlement,
     domain::rights::Rights,
     entity::{
-        audit_record::{has_changed_access, has_changed_member},
+        audit_record::{has_changed_member, has_reduced_access, has_withdrawn_access},
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
         membership, organisation, person, queued_mail,
     },
@@ -49,7 +46,7 @@ pub(super) async fn keep_inviter(
         State::Expired => true,
         state => return Err(Error::NotPending(state)),
     };
-    if found.email.is_empty() || has_expired && is_superseded(connection, found).await? {
+    if found.email.is_empty() || is_superseded(connection, found, has_expired).await? {
         return Err(Error::InvitationSuperseded);
     }
     let rights =
@@ -63,13 +60,22 @@ pub(super) async fn keep_inviter(
 }
 
 /// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
-/// their membership or of their access to the offered application. An old email must not undo that.
-async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
+/// their membership, or by taking away access to the offered application. An old email must not undo that.
+///
+/// Only a withdrawal supersedes a pending invitation. Releases up to 0.4.0 left it pending.
+async fn is_superseded(
+    connection: &db::Connection,
+    found: &Model,
+    has_expired: bool,
+) -> Result<bool, DbErr> {
+    if !has_expired && found.application_id.is_none() {
+        return Ok(false);
+    }
     let later = invitation::Entity::find()
         .filter(Column::OrganisationId.eq(found.organisation_id))
         .filter(Column::Email.eq(&found.email))
         .filter(Column::Id.gt(found.id));
-    if later.one(connection).await?.is_some() {
+    if has_expired && later.one(connection).await?.is_some() {
         return Ok(true);
     }
     // The new link can go to the account that has the address now.
@@ -77,14 +83,14 @@ async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<boo
     let invitees =
         BTreeSet::from_iter(holders.values().map(|it| it.user_id).chain([found.invitee_id]));
     let place = found.organisation_id;
-    let actions = [ApplicationsGrantAccess, ApplicationsWithdrawAccess];
     for invitee in invitees {
-        if has_changed_member(connection, invitee, place, found.id).await? {
+        if has_expired && has_changed_member(connection, invitee, place, found.id).await? {
             return Ok(true);
         }
-        if let Some(application) = found.application_id
-            && has_changed_access(connection, invitee, place, application, &actions, found.id)
-                .await?
+        let Some(application) = found.application_id else { continue };
+        if has_withdrawn_access(connection, invitee, place, application, found.id).await?
+            || has_expired
+                && has_reduced_access(connection, invitee, place, application, found.id).await?
         {
             return Ok(true);
         }

@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     t12_a_withdrawal_by_a_review_ends_an_expired_invitation,
     t12_a_withdrawal_by_an_earlier_release_blocks_the_renewal,
     t12_an_old_link_undoes_no_change_of_application_roles,
+    a_gain_of_application_roles_blocks_no_renewal,
     t12_a_withdrawal_ends_requests_and_the_undo_of_their_rejection,
     t12_a_withdrawal_blocks_the_link_of_an_earlier_account_with_the_address,
     a_withdrawal_wins_against_a_simultaneous_renewal,
@@ -111,16 +112,20 @@ async fn t12_a_withdrawal_by_a_review_ends_an_expired_invitation(test_infra: Tes
 async fn t12_a_withdrawal_by_an_earlier_release_blocks_the_renewal(test_infra: TestInfra) {
     let mut scene = Scene::set(test_infra).await;
     let offer = scene.invite_as_chief(&scene.root).await;
-    scene.expire_links();
     scene.withdraw(&scene.payroll).await;
     // Releases up to 0.4.0 wrote the same audit record, but left the invitation.
     let left = invitation::ActiveModel {
         id: Set(id(&offer.id)),
-        state: Set(invitation::State::Expired),
+        state: Set(invitation::State::Pending),
         deleted_at: Set(None),
         ..Default::default()
     };
     left.update(scene.fixture.service.database.write()).await.unwrap();
+    let staff = scene.fixture.platform_owner().await;
+    let request = ResendInvitationRequest { id: offer.id.clone(), ..Default::default() };
+    let resent = staff.invitations().resend_invitation(request).await;
+    assert_eq!(reason(resent), "INVITATION_SUPERSEDED");
+    scene.expire_links();
     assert_eq!(reason(renew(&scene.fixture, &offer).await), "INVITATION_SUPERSEDED");
 }
 
@@ -131,6 +136,18 @@ async fn t12_an_old_link_undoes_no_change_of_application_roles(test_infra: TestI
     scene.expire_links();
     scene.grant(&scene.payroll, "viewer").await;
     assert_eq!(reason(renew(&scene.fixture, &offer).await), "INVITATION_SUPERSEDED");
+}
+
+async fn a_gain_of_application_roles_blocks_no_renewal(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    add_role(&scene.fixture, &scene.payroll, "viewer", false).await;
+    scene.withdraw(&scene.payroll).await;
+    let offer = scene.invite_as_chief(&scene.root).await;
+    scene.expire_links();
+    scene.grant(&scene.payroll, "viewer").await;
+    let more = grant(&scene.payroll, &scene.root, &scene.ada, &["user", "viewer"]);
+    scene.owner.applications().grant_application_access(more).await.unwrap();
+    renew(&scene.fixture, &offer).await.unwrap();
 }
 
 async fn t12_a_withdrawal_ends_requests_and_the_undo_of_their_rejection(test_infra: TestInfra) {
