@@ -787,7 +787,8 @@ orphans-privileged =
     }
 orphans-privileged-about = Diese werden nur übernommen, wenn Sie sie auswählen. Prüfen Sie jede Adresse: Sie könnte der einladenden Person gehören.
 orphans-privileged-more = Die nächsten erscheinen, wenn Sie diese übernommen oder widerrufen haben.
-orphans-upgrade = Usher wird gerade aktualisiert. Übernehmen Sie die Einladungen danach, oder senden Sie sie jetzt erneut.
+orphans-upgrade = Usher wird gerade aktualisiert. Übernehmen Sie die Einladungen danach.
+invitation-not-changeable = Der einladenden Person fehlen die Rechte für diese Einladung. Übernehmen Sie die Einladung zuerst in der Übersicht. Hat die Person sich selbst eingeladen, widerrufen Sie die Einladung, und laden Sie die Person neu ein.
 invitation-not-resendable = Diese Einladung lässt sich weder erneut senden noch übernehmen. Widerrufen Sie sie, und laden Sie die Person neu ein, wenn sie diese Rollen haben soll.
 orphans-take-over = Einladungen übernehmen
 orphans-taken =

@@ -787,7 +787,8 @@ orphans-privileged =
     }
 orphans-privileged-about = These are taken over only if you tick them. Check each address: it could be the inviter’s own.
 orphans-privileged-more = The next ones appear when you have taken over or revoked these.
-orphans-upgrade = Usher is being upgraded. Take them over afterwards, or resend them now.
+orphans-upgrade = Usher is being upgraded. Take them over afterwards.
+invitation-not-changeable = The inviter lacks the rights for this invitation. Take it over on the Overview first. If the inviter invited themselves, revoke it and invite them again.
 invitation-not-resendable = This invitation cannot be resent or taken over. Revoke it, and invite the person again if they should have these roles.
 orphans-take-over = Take over invitations
 orphans-taken =

@@ -91,6 +91,8 @@ pub(crate) enum Error {
     InvitationPending(PendingInvitation),
     NotPending(State),
     InviterLostRight,
+    SelfInvitation,
+    PrivilegedOrphan,
     InviteeRequired,
     LinkRequired,
     SecondFactorRequired {
@@ -313,6 +315,8 @@ impl Error {
             Self::InvitationNotFound => plain(NotFound, "INVITATION_NOT_FOUND", "there is no such invitation"),
             Self::InvitationPending(PendingInvitation { id, .. }) => with(AlreadyExists, "INVITATION_PENDING", "this address already has a pending invitation to this organisation; reissue that one", "invitation_id", id),
             Self::InviterLostRight => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; ask for a new invitation"),
+            Self::SelfInvitation => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter has invited themselves, and may not offer this; revoke the invitation, and invite them again"),
+            Self::PrivilegedOrphan => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
             Self::InviteeRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "only the invitee can do this"),
             Self::LinkRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "this invitation went to your former address; use the link in its email"),
             Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation requires MFA; verify a second factor, then try again", "factor", factor),

@@ -123,6 +123,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
         .refuses(409, &["MEMBER_REQUIRED", "APPROVAL_REQUIRED", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["INVITER_LOST_RIGHT"])
         .refuses(409, &["APPLICATION_WITHOUT_REDIRECT", "ROLE_FROM_GROUP"])
         .forward::<GrantApplicationAccessRequest>(),
         Operation::delete(

@@ -3,9 +3,10 @@
 //! The first row that fits counts. A rejection without a row becomes an error page.
 
 mod account;
+mod invitation;
 mod review;
 
-pub(super) use self::{account::*, review::*};
+pub(super) use self::{account::*, invitation::*, review::*};
 use crate::web::form_rejection::Row;
 
 /// Creating an organisation.
@@ -80,60 +81,6 @@ pub(super) const ROLE: &[Row] = &[
     ("ROLE_HELD", "replacement", "role-held"),
     ("ROLE_NOT_INVITABLE", "permissions", "role-above-ceiling"),
     ("GRANT_CEILING_EXCEEDED", "permissions", "role-above-ceiling"),
-];
-
-/// The address that is invited, or that gets its invitation again.
-pub(super) const INVITED_ADDRESS: &[Row] = &[
-    ("email", "email", "wrong-address"),
-    ("INVITATION_PENDING", "email", "invite-pending"),
-    ("ACCOUNT_EXISTS", "email", "invite-account-exists"),
-    ("ADDRESS_SUPPRESSED", "email", "problem-address-suppressed"),
-    ("DOMAIN_NOT_ALLOWED", "email", "invite-domain"),
-    ("PASSWORD_ACCOUNTS_REFUSED", "email", "directory-only"),
-    ("MEMBERSHIP_SUSPENDED", "email", "invite-suspended"),
-    ("TOO_MANY_INVITATIONS", "email", "invite-too-many"),
-];
-
-/// The contents of an invitation.
-pub(super) const OFFER: &[Row] = &[
-    ("first_name", "first_name", "name-wrong"),
-    ("display_name", "first_name", "name-wrong"),
-    ("last_name", "last_name", "name-wrong"),
-    ("institution", "institution", "name-wrong"),
-    ("phone", "phone", "phone-wrong"),
-    ("roles", "role", "invite-wrong-role"),
-    ("application_id", "application", "invite-wrong-application"),
-    ("application_roles", "application", "invite-wrong-role"),
-    ("personal_message", "message", "reason-long"),
-    ("membership_valid_from", "begins", "invitation-wrong-begin"),
-    ("membership_expires_at", "ends", "invitation-wrong-end"),
-    ("expires_at", "valid_until", "invitation-wrong-life"),
-    ("GRANT_CEILING_EXCEEDED", "role", "invite-above-ceiling"),
-    ("APPLICATION_WITHOUT_REDIRECT", "application", "invite-no-redirect"),
-];
-
-/// Changing, reissuing or revoking an invitation.
-pub(super) const EXISTING_INVITATION: &[Row] = &[
-    ("ETAG_MISMATCH", "changed", "invitation-changed"),
-    ("ALREADY_MEMBER", "role", "invite-member"),
-    ("INVITATION_ACCEPTED", "changed", "invitation-settled"),
-    ("INVITATION_DECLINED", "changed", "invitation-settled"),
-    ("INVITATION_REVOKED", "changed", "invitation-settled"),
-    ("INVITATION_EXPIRED", "changed", "invitation-settled"),
-    ("INVITER_LOST_RIGHT", "changed", "invitation-not-resendable"),
-    ("INVITATION_SUPERSEDED", "changed", "invitation-not-resendable"),
-    ("PERMISSION_MISSING", "changed", "problem-forbidden"),
-];
-
-/// Correcting the address of an invitation, before the rows of [`INVITED_ADDRESS`] and [`EXISTING_INVITATION`].
-pub(super) const CORRECTED_EMAIL: &[Row] = &[
-    ("email", "email", "invitation-correct-wrong"),
-    ("INVALID_ARGUMENT", "email", "invitation-correct-outdated"),
-    ("APPLICATION_NOT_FOUND", "email", "invitation-correct-outdated"),
-    ("APPLICATION_WITHOUT_REDIRECT", "email", "invitation-correct-outdated"),
-    ("CALLBACK_NOT_REGISTERED", "email", "invitation-correct-outdated"),
-    ("GRANT_CEILING_EXCEEDED", "email", "invite-above-ceiling"),
-    ("REQUEST_ID_REUSED", "email", "invitation-settled"),
 ];
 
 /// Proposing a name to a member.
@@ -291,6 +238,7 @@ pub(super) const APPLICATION_ACCESS: &[Row] = &[
     ("INVITATION_DECLINED", "access", "invitation-settled"),
     ("INVITATION_REVOKED", "access", "invitation-settled"),
     ("INVITATION_EXPIRED", "access", "access-offer-expired"),
+    ("INVITER_LOST_RIGHT", "access", "invitation-not-changeable"),
     ("INVITATION_PENDING", "access", "invite-pending"),
     ("ALREADY_MEMBER", "access", "invite-member"),
     ("DOMAIN_NOT_ALLOWED", "access", "invite-domain"),
@@ -381,8 +329,11 @@ mod tests {
     #[test]
     fn every_row_has_a_documented_reason_and_a_message() {
         let protos = String::from_utf8_lossy(api::DESCRIPTORS);
-        let text =
-            concat!(include_str!("form_messages/account.rs"), include_str!("form_messages.rs"));
+        let text = concat!(
+            include_str!("form_messages/account.rs"),
+            include_str!("form_messages/invitation.rs"),
+            include_str!("form_messages.rs")
+        );
         let lines = text.lines().take_while(|it| *it != "#[cfg(test)]");
         let rows = lines.flat_map(|line| line.split("(\"").skip(1));
         let rows: Vec<Vec<_>> = rows.map(|row| row.split('"').step_by(2).collect()).collect();

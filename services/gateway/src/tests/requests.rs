@@ -287,6 +287,7 @@ async fn access_is_given_with_the_ticked_roles_and_taken_away() {
     for (code, reason, told) in [
         (Code::PermissionDenied, "GRANT_CEILING_EXCEEDED", "You cannot give yourself access."),
         (Code::FailedPrecondition, "APPROVAL_REQUIRED", "a second person must approve"),
+        (Code::FailedPrecondition, "INVITER_LOST_RIGHT", "Take it over on the Overview first."),
     ] {
         double.refuse("grant_application_access", refusal(code, reason, &[]));
         submit_signed_in(&double.gateway, path, "give=u1").await.says(told);

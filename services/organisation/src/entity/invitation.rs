@@ -155,6 +155,11 @@ impl Model {
         self.inviter_id == self.invitee_id
     }
 
+    /// Returns true if this caller does not become the inviter by an edit or a reissue.
+    pub(crate) fn keeps_inviter(&self, caller: Uuid) -> bool {
+        self.is_to_inviter() && self.inviter_id != caller
+    }
+
     /// The state at a given time.
     pub(crate) fn state_at(&self, now: Time) -> State {
         self.state.at(now, self.expires_at)

@@ -94,6 +94,18 @@ pub(crate) async fn evaluate(
     Ok(offers.iter().map(decide).collect())
 }
 
+/// Returns true if the inviter may not offer this now, whatever other obstacle it has.
+pub(super) async fn is_orphan(
+    connection: &db::Connection,
+    offer: &Model,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let rights =
+        membership::rights(connection, offer.inviter_id, offer.organisation_id, now).await?;
+    let context = AcceptanceContext::read(connection, std::slice::from_ref(offer)).await?;
+    Ok(context.authorise(offer, &rights, now).is_none())
+}
+
 /// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
 pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
     if offer.inviter_id == kernel::PROVISIONING_ID {
@@ -151,9 +163,10 @@ pub(crate) async fn build_protos(
     for (id, invitation) in ids.iter().zip(&mut invitations) {
         let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
+        let inviter = rights_of(offer.inviter_id).unwrap_or_default();
         if invitation.acceptable {
             invitation.gives_no_access = context.gives_no_access(offer);
-            match context.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
+            match context.evaluate(offer, &inviter, now) {
                 Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner, .. }) => {
                     invitation.approval_required = policy.approval_required()
                         && !is_first_owner
@@ -166,7 +179,10 @@ pub(crate) async fn build_protos(
                 }
             }
         }
-        if let Some(call) = call {
+        let stays_orphan = |call: &Call| {
+            offer.keeps_inviter(call.subject) && context.authorise(offer, &inviter, now).is_none()
+        };
+        if let Some(call) = call.filter(|call| !stays_orphan(call)) {
             let rights = rights_of(call.subject).unwrap_or_default();
             context.add_allowed(
                 invitation,
@@ -262,14 +278,26 @@ impl AcceptanceContext {
         }
         let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
         require_domain(&policy, &offer.email)?;
-        let member = self.members.get(&(offer.invitee_id, offer.organisation_id));
-        let member = member.filter(|it| it.expires_at.is_none_or(|end| end > now));
-        if member.is_some_and(|it| it.state == membership::State::Suspended) {
+        if self.member(offer, now).is_some_and(|it| it.state == membership::State::Suspended) {
             return Err(Error::MembershipSuspended);
         }
+        let is_first_owner = self.first_owners.contains(&offer.id);
+        let offer = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        let is_privileged = offer.is_privileged(default_key(chain));
+        Ok(Acceptance { offer, policy, is_first_owner, is_privileged })
+    }
+
+    /// Returns the invitee's membership, unless it has ended.
+    fn member(&self, offer: &Model, now: Time) -> Option<&membership::Model> {
+        let member = self.members.get(&(offer.invitee_id, offer.organisation_id));
+        member.filter(|it| it.expires_at.is_none_or(|end| end > now))
+    }
+
+    /// Returns all that an offer gives. `None` if its inviter may not offer it now.
+    fn authorise(&self, offer: &Model, inviter: &Rights, now: Time) -> Option<Holding> {
         // An existing membership keeps its own end.
-        let until = member.map_or(offer.membership_expires_at, |it| it.expires_at);
-        let resolved = self.resolve(offer, chain).ok_or(Error::InviterLostRight)?;
+        let until = self.member(offer, now).map_or(offer.membership_expires_at, |it| it.expires_at);
+        let resolved = self.resolve(offer, self.chains.get(&offer.organisation_id)?)?;
         let is_first_owner = self.first_owners.contains(&offer.id);
         let grantor =
             if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
@@ -277,11 +305,9 @@ impl AcceptanceContext {
             || is_first_owner && resolved.access.iter().any(|role| !role.invitable)
             || !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission))
         {
-            return Err(Error::InviterLostRight);
+            return None;
         }
-        let offer = resolved.authorise(&grantor, until).map_err(|_| Error::InviterLostRight)?;
-        let is_privileged = offer.is_privileged(default_key(chain));
-        Ok(Acceptance { offer, policy, is_first_owner, is_privileged })
+        resolved.authorise(&grantor, until).ok()
     }
 
     fn gives_no_access(&self, offer: &Model) -> bool {
@@ -310,9 +336,7 @@ impl AcceptanceContext {
             && call.has_scope(onboarding::SCOPE);
         let may_offer = rights.allow(Permission::InvitationsReissue)
             && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();
-        let stays_blocked = offer.is_to_inviter() && !invitation.obstacle.is_empty();
-        invitation.may_reissue =
-            !offer.email.is_empty() && !stays_blocked && (is_onboarding || may_offer);
+        invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no

@@ -5,7 +5,7 @@ use kernel::{Fields, Time};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
-use super::{offer::Offer, platform_callback};
+use super::{acceptance::is_orphan, offer::Offer, platform_callback};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -18,7 +18,9 @@ use crate::{
         invitation_word, membership, organisation, person, role,
     },
     error::Error,
+    grants::Holding,
     invitations, mail_queue, people,
+    roles::default_key,
     writers::Update,
 };
 
@@ -57,7 +59,7 @@ pub(crate) async fn apply(
     let before = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
     let before = before.ok_or(Error::RoleNotFound)?;
     rights.require_to_give(&before, call.grantor_kind(), found.membership_expires_at)?;
-    resolved
+    let offered = resolved
         .clone()
         .authorise(&call.grantor(rights, found.invitee_id), offer.validity.expires_at)?;
     offer.require_registered_urls(&resolved)?;
@@ -82,17 +84,26 @@ pub(crate) async fn apply(
         return Err(Error::AlreadyMember { user });
     }
 
-    let changed = invitation::Model {
+    let mut changed = invitation::Model {
         roles: resolved.roles.to_string(),
         application_roles: application_roles.to_string(),
         expires_at: expires_at.unwrap_or(found.expires_at),
         remind_at: expires_at.map_or(found.remind_at, |at| service.remind_at(now, at)),
-        inviter_id: call.subject,
-        inviter_kind: call.grantor_kind().into(),
         version: found.version + 1,
         updated_at: now,
         ..offer.apply_to(found.clone())
     };
+    if found.keeps_inviter(call.subject) {
+        if is_orphan(change, found, now).await? || is_orphan(change, &changed, now).await? {
+            return Err(Error::SelfInvitation);
+        }
+    } else {
+        if found.inviter_id != call.subject && !mask.iter().any(|path| path == "roles") {
+            refuse_privileged_orphan(change, found, offered).await?;
+        }
+        changed.inviter_id = call.subject;
+        changed.inviter_kind = call.grantor_kind().into();
+    }
     save(change, found, &changed).await?;
     people::remember_caller(change, call).await?;
     let id = found.id;
@@ -105,6 +116,26 @@ pub(crate) async fn apply(
     let record = record.detail(format!("changed={}", mask.join(" ")));
     change.record(invitations::with_offer(record, &changed)).await?;
     Ok(changed)
+}
+
+/// Refuses to revive more than default roles as a side effect. `offered` is the offer after the edit.
+async fn refuse_privileged_orphan(
+    change: &Change<'_>,
+    found: &invitation::Model,
+    mut offered: Holding,
+) -> Result<(), Error> {
+    // The roles that the edit adds are the caller's own choice.
+    let was_offered = |key: &str| {
+        found.application_roles.split_whitespace().any(|it| it.eq_ignore_ascii_case(key))
+    };
+    for access in offered.access.values_mut() {
+        access.roles = access.roles.iter().filter(|it| was_offered(&it.key)).cloned().collect();
+    }
+    let chain = organisation::chain(change, found.organisation_id).await?;
+    if offered.is_privileged(default_key(&chain)) && is_orphan(change, found, change.now).await? {
+        return Err(Error::PrivilegedOrphan);
+    }
+    Ok(())
 }
 
 /// Returns the offer of an invitation with the fields that the mask names.

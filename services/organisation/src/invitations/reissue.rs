@@ -63,7 +63,7 @@ pub(crate) async fn reissue(
         resolved.authorise(&call.grantor(&rights, invitee.id), found.membership_expires_at)?;
     }
     people::remember_caller(&change, call).await?;
-    let inviter = if found.is_to_inviter() && found.inviter_id != call.subject {
+    let inviter = if found.keeps_inviter(call.subject) {
         // Otherwise, resending all invitations would give a demoted administrator their role back.
         rotate_link::keep_inviter(service, &change, &found).await?
     } else {

@@ -99,14 +99,16 @@ async fn save(change: &Change<'_>, call: &Call, taken: &[Model]) -> Result<(), D
 
 #[cfg(test)]
 mod tests {
-    use api::organisation::v1::{CountOrphanedInvitationsRequest, ListInvitationsRequest};
+    use api::organisation::v1::{
+        CountOrphanedInvitationsRequest, GetInvitationRequest, Invitation, ListInvitationsRequest,
+    };
     use testkit::TestInfra;
 
     use super::*;
     use crate::{
-        applications::tests::add_role,
+        applications::tests::{add_role, grant},
         invitations::tests::{
-            accept, application, demote, get, invite, invite_with, policy, reissue,
+            accept, application, demote, get, invite, invite_with, policy, reissue, update,
         },
         testing::{Account, TestService, reason, violations},
     };
@@ -114,6 +116,9 @@ mod tests {
     testkit::on_both_databases!(
         one_call_takes_over_the_invitations_of_former_members,
         an_invitation_to_the_inviter_is_neither_taken_over_nor_reissued,
+        an_invitation_to_the_inviter_keeps_its_inviter_in_an_edit,
+        an_expired_invitation_to_a_demoted_inviter_offers_no_reissue,
+        an_edit_revives_a_privileged_orphan_only_if_it_names_the_roles,
         privileged_invitations_are_listed_and_taken_over_only_if_chosen,
     );
 
@@ -198,6 +203,79 @@ mod tests {
         assert_eq!((taken.taken_over, taken.left), (0, 1));
         assert_eq!(reason(reissue(&owner, &own.id).await), "INVITER_LOST_RIGHT");
         assert_eq!(reason(accept(&mary, &own.id).await), "INVITER_LOST_RIGHT");
+    }
+
+    /// Returns `may_update` and `may_reissue`.
+    async fn allowed(by: &Account, id: &str) -> [bool; 2] {
+        let request = GetInvitationRequest { id: id.to_owned() };
+        let answer = by.invitations().get_invitation(request).await.unwrap().into_inner();
+        let found = answer.invitation.unwrap();
+        [found.may_update, found.may_reissue]
+    }
+
+    async fn an_invitation_to_the_inviter_keeps_its_inviter_in_an_edit(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let payroll = application(&fixture, &root, "Payroll", true).await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        let own = invite(&mary, &school, &mary.email, &["admin"]).await.unwrap();
+        assert_eq!(allowed(&owner, &own.id).await, [true, true]);
+        let own = update(&owner, own, &["roles"]).await.unwrap();
+        assert_eq!(own.inviter_id, mary.id.to_string());
+        let above_her = Invitation { roles: vec!["owner".to_owned()], ..own.clone() };
+        assert_eq!(reason(update(&owner, above_her, &["roles"]).await), "INVITER_LOST_RIGHT");
+
+        demote(&fixture, &mary, &root).await;
+        assert_eq!(allowed(&owner, &own.id).await, [false, false]);
+        for field in ["roles", "application_roles", "expires_at"] {
+            assert_eq!(reason(update(&owner, own.clone(), &[field]).await), "INVITER_LOST_RIGHT");
+        }
+        let request = grant(&payroll, &school, &mary, &["customer"]);
+        let granted = owner.applications().grant_application_access(request).await;
+        assert_eq!(reason(granted), "INVITER_LOST_RIGHT");
+        assert_eq!(reason(accept(&mary, &own.id).await), "INVITER_LOST_RIGHT");
+    }
+
+    async fn an_expired_invitation_to_a_demoted_inviter_offers_no_reissue(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        let own = invite(&mary, &school, &mary.email, &["admin"]).await.unwrap();
+        fixture.pass(fixture.service.link_lifetime);
+        let owner = fixture.renew(&owner);
+        assert_eq!(allowed(&owner, &own.id).await, [false, true]);
+        demote(&fixture, &mary, &root).await;
+        assert_eq!(allowed(&owner, &own.id).await, [false, false]);
+    }
+
+    async fn an_edit_revives_a_privileged_orphan_only_if_it_names_the_roles(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let payroll = application(&fixture, &root, "Payroll", true).await;
+        add_role(&fixture, &payroll, "chief", false).await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        let as_chief = |it: &mut Invitation| {
+            it.application_id.clone_from(&payroll);
+            it.application_roles = vec!["chief".to_owned()];
+        };
+        let admin = invite(&mary, &root, "private@example.com", &["admin"]).await.unwrap();
+        let chief = invite_with(&mary, &root, "bob@example.com", as_chief).await.unwrap();
+        let mut ordinary = invite(&mary, &root, "ada@example.com", &["user"]).await.unwrap();
+        demote(&fixture, &mary, &root).await;
+
+        for orphan in [admin, chief] {
+            for field in ["application_roles", "expires_at"] {
+                let refused = update(&owner, orphan.clone(), &[field]).await;
+                assert_eq!(reason(refused), "INVITER_LOST_RIGHT");
+            }
+            assert!(update(&owner, orphan, &["roles"]).await.unwrap().acceptable);
+        }
+        // This role is the owner's own choice.
+        as_chief(&mut ordinary);
+        let changed = update(&owner, ordinary, &["application_id", "application_roles"]).await;
+        assert!(changed.unwrap().acceptable);
     }
 
     async fn privileged_invitations_are_listed_and_taken_over_only_if_chosen(

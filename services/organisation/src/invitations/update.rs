@@ -23,6 +23,8 @@ use crate::{
 ///
 /// The caller becomes the inviter. Therefore they need `invitations.update` at the organisation, and every
 /// permission of the roles offered before and after. Event: `organisation.invitation.updated.v1`.
+///
+/// An invitation that the inviter has sent to themselves keeps its inviter.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,

@@ -34,6 +34,7 @@ impl World {
         } else if step.kind != Kind::PassTime {
             super::reviews::a_decision_did_what_it_says(step, before, after)?;
             self.no_link_undid_a_decision(step)?;
+            super::links::own_invitations_kept_their_inviter(before, after)?;
             self.no_group_was_overruled(step, before, after)?;
             self.nobody_gained_too_much(step, before, after)?;
             self.no_stranger_was_affected(step, before, after)?;

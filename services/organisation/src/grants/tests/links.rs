@@ -47,3 +47,15 @@ impl World {
         })
     }
 }
+
+/// An invitation that the inviter has sent to themselves passes to nobody else.
+pub(super) fn own_invitations_kept_their_inviter(before: &Snapshot, after: &Snapshot) -> Outcome {
+    let mut own = before.invitations.iter().filter(|it| it.is_to_inviter());
+    let has_passed = own.any(|earlier| {
+        after
+            .invitations
+            .iter()
+            .any(|it| it.id == earlier.id && it.inviter_id != earlier.inviter_id)
+    });
+    require(!has_passed, || "an invitation to its inviter has got another inviter".to_owned())
+}

@@ -237,8 +237,12 @@ pub(in super::super) async fn save(
         let next = format!("/organisations/{}/invitations/{}", ids.0, ids.1);
         return Ok(Redirect::to(&next).into_response());
     };
-    let errors =
-        rejection.explain(&[form_messages::OFFER, form_messages::EXISTING_INVITATION].concat())?;
+    let rows = [
+        form_messages::CHANGED_INVITATION,
+        form_messages::OFFER,
+        form_messages::EXISTING_INVITATION,
+    ];
+    let errors = rejection.explain(&rows.concat())?;
     let mut content = Edit::read(&gateway, &person, &ids).await?;
     content.keep(typed, &before);
     Ok(page(errors.status(), Edit { errors, ..content }))
