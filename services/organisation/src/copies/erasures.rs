@@ -30,6 +30,7 @@ use crate::{
         access_request, audit_fact, audit_record,
         invitation::{Column, Entity, State},
     },
+    invitations::invitee,
 };
 
 /// The most invitations that one call to the notification service names, as the person's or as those of others.
@@ -75,7 +76,7 @@ struct FoundInvitations {
     earlier_users: BTreeSet<String>,
 }
 
-/// Clears this service's rows. Returns `None` for an account that was only unused.
+/// Clears this service's rows, and the name at wrong addresses. Returns `None` for an account that was only unused.
 async fn clear(
     service: &Organisations,
     erasure: &Erasure,
@@ -108,6 +109,7 @@ async fn clear(
     exclude_earlier_holders(database.read(), user, &mut addresses).await?;
     let mut found = FoundInvitations { addresses, own, ..Default::default() };
     for wrong in &corrected {
+        invitee::reset_name(service, wrong.invitee_id).await?;
         // With another invitation, the account at the wrong address may have been a stranger's.
         let others = Entity::find()
             .filter(Column::InviteeId.eq(wrong.invitee_id))

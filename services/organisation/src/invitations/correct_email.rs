@@ -5,6 +5,7 @@ use kernel::{Fields, Malformed, Time, parse_id};
 
 use super::{
     draft::{Destinations, Draft},
+    invitee,
     offer::Offer,
     platform_callback,
     store::create_one,
@@ -81,7 +82,9 @@ pub(crate) async fn correct_email(
     set_correction(&change, id, created.id).await?;
     let created = platform_callback::for_reader(&change, call, created, change.now).await?;
     let invitation = Some(Invitation { gives_no_access, ..created.into_proto(change.now) });
-    change.commit(CorrectInvitationEmailResponse { invitation }).await
+    let answer = change.commit(CorrectInvitationEmailResponse { invitation }).await?;
+    invitee::reset_name_after_correction(service, &wrong).await;
+    Ok(answer)
 }
 
 fn require_revocable(visible: Option<(Model, Rights)>, now: Time) -> Result<Model, Error> {

@@ -5,7 +5,7 @@ use api::identity::v1::{
     user_service_client::UserServiceClient,
 };
 use kernel::{Uuid, parse_id};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _, QueryOrder as _};
 use service::Peer;
 use tonic::{Code, Status};
 
@@ -62,13 +62,7 @@ pub(crate) async fn rename_account(service: &Organisations, changed: &invitation
             .filter(invitation::Column::InviteeId.eq(changed.invitee_id))
             .filter(invitation::Column::OrganisationId.ne(changed.organisation_id));
         if elsewhere.one(service.database.read()).await?.is_none() {
-            let request = RenameInvitedUserRequest {
-                id: changed.invitee_id.to_string(),
-                display_name: changed.display_name.clone(),
-            };
-            identity_client(service)
-                .await?
-                .rename_invited_user(request)
+            set_name(service, changed.invitee_id, changed.display_name.clone())
                 .await
                 .map_err(peer_error)?;
         }
@@ -77,6 +71,42 @@ pub(crate) async fn rename_account(service: &Organisations, changed: &invitation
     if rename.await.is_err() {
         tracing::warn!(invitation = %changed.id, "the corrected name has not reached the account");
     }
+}
+
+/// Removes a revoked invitation's name from the account at its wrong address, if nobody has enrolled with it.
+///
+/// The address may be another invitee's, so the account gets the name of its first invitation that is not revoked.
+pub(crate) async fn reset_name(service: &Organisations, account: Uuid) -> Result<(), DbErr> {
+    let named = invitation::Entity::find()
+        .filter(invitation::Column::InviteeId.eq(account))
+        .filter(invitation::Column::State.ne(invitation::State::Revoked))
+        .filter(invitation::Column::DisplayName.ne(""))
+        .order_by_asc(invitation::Column::Id);
+    let name = named.one(service.database.read()).await?.map(|it| it.display_name);
+    let renamed = set_name(service, account, name.unwrap_or_default()).await;
+    renamed.map_err(|it| DbErr::Custom(format!("the identity service answered {:?}", it.code())))
+}
+
+/// Keeps the email about the unused account at a wrong address from greeting a stranger by the invitee's name.
+///
+/// A failure is only logged: the correction is stored already, and an erasure resets the name again.
+pub(crate) async fn reset_name_after_correction(
+    service: &Organisations,
+    wrong: &invitation::Model,
+) {
+    if let Err(error) = reset_name(service, wrong.invitee_id).await {
+        tracing::warn!(%error, invitation = %wrong.id, "the account at the wrong address keeps its name");
+    }
+}
+
+async fn set_name(
+    service: &Organisations,
+    account: Uuid,
+    display_name: String,
+) -> Result<(), Status> {
+    let mut users = UserServiceClient::new(service.peers.identity(service.peers.own().await?));
+    let request = RenameInvitedUserRequest { id: account.to_string(), display_name };
+    users.rename_invited_user(request).await.map(drop)
 }
 
 pub(super) fn peer_error(status: Status) -> Error {
@@ -89,4 +119,39 @@ pub(super) async fn identity_client(
 ) -> Result<UserServiceClient<Peer>, Error> {
     let auth = service.peers.own().await.map_err(peer_error)?;
     Ok(UserServiceClient::new(service.peers.identity(auth)))
+}
+
+#[cfg(test)]
+mod tests {
+    use api::organisation::v1::CorrectInvitationEmailRequest;
+    use testkit::TestInfra;
+
+    use crate::{invitations::tests::invite_with, testing::TestService};
+
+    testkit::on_both_databases!(a_correction_takes_the_name_from_the_wrong_address);
+
+    async fn a_correction_takes_the_name_from_the_wrong_address(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let (other, elsewhere) = fixture.root("XYZ").await;
+        let of_adam = invite_with(&other, &elsewhere, "adam@example.com", |it| {
+            it.display_name = "Adam Smith".to_owned()
+        });
+        of_adam.await.unwrap();
+        fixture.person("eve@example.com");
+        for (wrong, name) in [
+            ("typo@example.com", ""),
+            ("adam@example.com", "Adam Smith"),
+            ("eve@example.com", "eve"),
+        ] {
+            let of_ada = invite_with(&owner, &root, wrong, |it| it.display_name = "Ada".to_owned());
+            let request = CorrectInvitationEmailRequest {
+                id: of_ada.await.unwrap().id,
+                email: format!("not-{wrong}"),
+                ..Default::default()
+            };
+            owner.invitations().correct_invitation_email(request).await.unwrap();
+            assert_eq!(fixture.account_name(wrong), name);
+        }
+    }
 }

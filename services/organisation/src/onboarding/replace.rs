@@ -14,6 +14,7 @@ use crate::{
         organisation,
     },
     error::Error,
+    invitations::invitee,
     writers::invitations::set_correction,
 };
 
@@ -51,13 +52,18 @@ pub(crate) async fn replace(
     settlement::revoke_each(&change, earlier.clone(), "replaced").await?;
     let (invitation_id, invitation) =
         first_owner::invite(service, &change, call, draft, account).await?;
-    if earlier.iter().any(|it| it.has_name(&invitation.display_name)) {
-        set_correction(&change, open.invitation_id, invitation_id).await?;
+    let corrected = earlier.iter().find(|it| it.has_name(&invitation.display_name));
+    if let Some(wrong) = corrected {
+        set_correction(&change, wrong.id, invitation_id).await?;
     }
     Entity::update_many()
         .col_expr(Column::InvitationId, Expr::value(invitation_id))
         .filter(Column::OrganisationId.eq(id))
         .exec(change.connection())
         .await?;
-    change.commit(ReplaceFirstOwnerResponse { invitation: Some(invitation) }).await
+    let answer = change.commit(ReplaceFirstOwnerResponse { invitation: Some(invitation) }).await?;
+    if let Some(wrong) = corrected {
+        invitee::reset_name_after_correction(service, wrong).await;
+    }
+    Ok(answer)
 }

@@ -120,6 +120,19 @@ impl UserService for Accounts {
         Ok(Response::new(CreateInvitedUserResponse { user }))
     }
 
+    async fn rename_invited_user(
+        &self,
+        request: Request<RenameInvitedUserRequest>,
+    ) -> Result<Response<RenameInvitedUserResponse>, Status> {
+        let RenameInvitedUserRequest { id, display_name } = request.into_inner();
+        let mut users = self.users.lock().unwrap();
+        let user = users.values_mut().find(|it| it.id == id);
+        if let Some(user) = user.filter(|it| it.status() == UserStatus::Invited) {
+            user.display_name = display_name;
+        }
+        Ok(Response::new(RenameInvitedUserResponse {}))
+    }
+
     async fn batch_create_invited_users(
         &self,
         request: Request<BatchCreateInvitedUsersRequest>,
@@ -223,6 +236,10 @@ impl super::TestService {
     /// Counts the calls that have asked another service to purge this identifier.
     pub(crate) fn purges(&self, id: &str) -> usize {
         self.accounts.purged.lock().unwrap().iter().filter(|it| *it == id).count()
+    }
+
+    pub(crate) fn account_name(&self, email: &str) -> String {
+        self.accounts.account(email).display_name
     }
 
     /// Returns the usage of all accounts.

@@ -25,7 +25,10 @@ use crate::{
     entity::{
         access_request, audit_fact, audit_record, invitation, onboarding, organisation::PLATFORM,
     },
-    invitations::tests::{accept, get, invite_with, revoke},
+    invitations::{
+        invitee,
+        tests::{accept, get, invite_with, revoke},
+    },
     testing::{TestService, reason},
 };
 
@@ -37,6 +40,7 @@ testkit::on_both_databases!(
     an_erasure_is_known_after_its_audit_record_was_pruned,
     an_erasure_waits_until_its_deliveries_are_gone,
     an_erasure_reaches_the_invitations_before_a_correction,
+    an_erasure_clears_the_name_that_a_release_left_at_a_wrong_address,
     a_full_sync_clears_the_corrected_invitation_that_a_release_left,
     a_replaced_first_owner_is_not_erased_with_the_next,
     a_replacement_with_the_same_name_is_a_correction_in_each_pass,
@@ -289,6 +293,19 @@ async fn a_replacement_with_the_same_name_is_a_correction_in_each_pass(test_infr
         assert_cleared(&fixture, &wrong).await;
         assert!(found.own.contains(&wrong), "its deliveries go too");
     }
+}
+
+async fn an_erasure_clears_the_name_that_a_release_left_at_a_wrong_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (wrong, erasure) = replace_by_ada(&fixture, "Ada").await;
+    let wrong = invitation::Entity::find_by_id(kernel::parse_id(&wrong).unwrap());
+    let wrong = wrong.one(fixture.service.database.read()).await.unwrap().unwrap();
+    assert_eq!(fixture.account_name(&wrong.email), "", "this release clears it at once");
+    invitee::rename_account(&fixture.service, &wrong).await;
+    assert_eq!(fixture.account_name(&wrong.email), "Ada");
+
+    clear(&fixture.service, &erasure).await.unwrap();
+    assert_eq!(fixture.account_name(&wrong.email), "");
 }
 
 async fn a_full_sync_clears_the_corrected_invitation_that_a_release_left(test_infra: TestInfra) {
