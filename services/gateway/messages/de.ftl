@@ -3243,9 +3243,14 @@ review-omitted = Nicht erfasst
             [one] Ein Mitglied nicht erfasst
            *[other] { $count } Mitglieder nicht erfasst
         }
+    .late =
+        { $count ->
+            [one] Ein Mitglied
+           *[other] { $count } Mitglieder
+        } nicht erfasst (erst nach dem Start beigetreten oder in den Umfang der Prüfung gekommen)
     .archived =
         { $count ->
-            [0] Nicht erfasst (geschlossene Organisation)
+            [0] Vor oder während der Prüfung geschlossen. Danach konnte niemand ihre Mitglieder prüfen.
             [one] Ein Mitglied nicht erfasst (geschlossene Organisation)
            *[other] { $count } Mitglieder nicht erfasst (geschlossene Organisation)
         }

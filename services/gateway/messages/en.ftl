@@ -3243,9 +3243,14 @@ review-omitted = Left out
             [one] One member left out
            *[other] { $count } members left out
         }
+    .late =
+        { $count ->
+            [one] One member
+           *[other] { $count } members
+        } left out (joined or otherwise entered the review’s scope after the start)
     .archived =
         { $count ->
-            [0] Left out (closed organisation)
+            [0] Closed before or during the review. Nobody could review its members after that.
             [one] One member left out (closed organisation)
            *[other] { $count } members left out (closed organisation)
         }

@@ -170,13 +170,17 @@ async fn the_evidence_identifies_unnamed_people_and_shows_their_state() {
 async fn the_evidence_shows_moves_identifiers_omissions_and_the_rights_at_closing() {
     let double = Double::start().await;
     let closed = AccessReview { closed_at: Some(Default::default()), ..Default::default() };
-    let omissions = vec![AccessReviewOmission {
-        organisation_display_name: "Oakwood".to_owned(),
-        is_archived: true,
-        member_count: 2,
-        ..Default::default()
-    }];
-    double.review_is(AccessReview { omitted_count: Some(3), omissions, ..closed.clone() });
+    let omissions = vec![
+        AccessReviewOmission {
+            organisation_display_name: "Oakwood".to_owned(),
+            is_archived: true,
+            member_count: 2,
+            ..Default::default()
+        },
+        AccessReviewOmission { is_archived: true, ..Default::default() },
+        AccessReviewOmission { member_count: 4, ..Default::default() },
+    ];
+    double.review_is(AccessReview { omitted_count: Some(7), omissions, ..closed.clone() });
     let promoted =
         Membership { role_display_names: vec!["Bursar".to_owned()], ..Default::default() };
     let recorded = |name| AccessReviewItem { is_closing_recorded: true, ..item(name) };
@@ -191,7 +195,15 @@ async fn the_evidence_shows_moves_identifiers_omissions_and_the_rights_at_closin
     let file = browse_signed_in(&double.gateway, &format!("{PATH}/evidence.csv")).await;
     file.says("Bob,,,,Moved,");
     file.says("Oakwood,,,,,2 members left out (closed organisation),");
-    for words in ["Bursar", "No access", "Oakwood", "Other organisations", "One member left out"] {
+    for words in [
+        "Bursar",
+        "No access",
+        "Oakwood",
+        "Other organisations",
+        "One member left out",
+        "Closed before or during the review",
+        "4 members left out (joined or",
+    ] {
         page.says(words);
         file.says(words);
     }

@@ -1,4 +1,4 @@
-//! The memberships and archived organisations in a review's scope that it has no item for.
+//! The archived organisations in a review's scope, and the memberships that it has no item for.
 
 use api::organisation::v1::AccessReview;
 use sea_orm::{
@@ -53,10 +53,7 @@ async fn find(
     let members = omitted_members(review)
         .filter(Member::OrganisationId.into_expr().eq(Place::Id.into_expr()));
     let members = Expr::from(members.select_only().expr(Member::SubjectId.count()).into_query());
-    let items = item::of(review.id)
-        .filter(item::Column::OrganisationId.into_expr().eq(Place::Id.into_expr()));
     let is_archived = Place::ArchivedBy.is_not_null();
-    let is_skipped = is_archived.clone().and(first_id(items).is_null());
     let places = organisation::Entity::find()
         .select_only()
         .column_as(Expr::value(review.id), "review_id")
@@ -65,7 +62,7 @@ async fn find(
         .column_as(is_archived.clone(), "is_archived")
         .column_as(members.clone(), "member_count")
         .filter(is_in_scope(Place::Id, review))
-        .filter(is_skipped.or(members.gt(0)))
+        .filter(is_archived.clone().or(members.gt(0)))
         .order_by_desc(is_archived)
         .order_by_asc(Place::Id)
         .limit(MAX_OMISSIONS as u64);

@@ -1,7 +1,7 @@
 use api::organisation::v1::AccessReviewOmission;
 use sea_orm::entity::prelude::*;
 
-/// An organisation with members whom a closed review has left out, as it was at closing.
+/// An organisation that was archived, or had members without an item, when a review closed.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "access_review_omissions")]
 pub(crate) struct Model {

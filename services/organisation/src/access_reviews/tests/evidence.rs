@@ -15,6 +15,7 @@ use crate::{
 testkit::on_both_databases!(
     the_evidence_keeps_the_rights_at_closing,
     the_evidence_keeps_what_the_review_left_out,
+    the_evidence_names_an_organisation_that_was_archived_meanwhile,
     a_review_leaves_out_nothing_beyond_its_scope,
     a_review_that_the_last_release_closed_claims_nothing_about_its_closing,
 );
@@ -71,6 +72,15 @@ async fn the_evidence_keeps_what_the_review_left_out(test_infra: TestInfra) {
     assert_eq!(omissions(&scene, &id).await, expected);
     let part = get(head, &id, school).await.unwrap();
     assert!(part.omissions.is_empty() && part.omitted_count.is_none());
+}
+
+async fn the_evidence_names_an_organisation_that_was_archived_meanwhile(test_infra: TestInfra) {
+    let scene = Scene::without_timers(test_infra).await;
+    let id = scene.start_at(&scene.root, 0).await;
+    archive(&scene.owner, &scene.school).await.unwrap();
+    close(&scene.owner, &id).await.unwrap();
+    restore(&scene.owner, &scene.school).await.unwrap();
+    assert_eq!(omissions(&scene, &id).await, ["Hillside: 0, archived"]);
 }
 
 async fn a_review_leaves_out_nothing_beyond_its_scope(test_infra: TestInfra) {

@@ -154,7 +154,7 @@ fn omissions(review: &AccessReview) -> Vec<Omission> {
     let mut all = Vec::new();
     for it in &review.omissions {
         let message =
-            if it.is_archived { "review-omitted.archived" } else { "review-omitted.members" };
+            if it.is_archived { "review-omitted.archived" } else { "review-omitted.late" };
         let text = counted(message, &it.member_count);
         all.push(Omission { organisation: it.organisation_display_name.clone(), text });
         rest -= it.member_count;
