@@ -24,7 +24,7 @@ pub enum DeletionCommand {
         /// The root's exact name, as a confirmation.
         #[arg(long, value_name = "NAME")]
         confirm: Option<String>,
-        /// Also erase the accounts that are left without a membership, and those of invitees who never enrolled.
+        /// Also erase the accounts that belong only to this root, and those of invitees who never enrolled.
         #[arg(long, requires = "confirm")]
         erase_accounts: bool,
     },
@@ -114,7 +114,7 @@ fn print_preview(
     writeln!(out, "memberships: {}", preview.membership_count)?;
     writeln!(out, "invitations: {}", preview.invitation_count)?;
     writeln!(out, "applications: {}", preview.application_count)?;
-    writeln!(out, "accounts left without a membership: {}", preview.account_count)?;
+    writeln!(out, "accounts that belong only to this root: {}", preview.account_count)?;
     for account in &preview.accounts {
         writeln!(out, "  {}", plain(&account.email))?;
     }
