@@ -317,7 +317,7 @@ renew-sent = Ein neuer Link ist unterwegs
 renew-later = Bitte versuchen Sie es morgen erneut
     .about = Heute wurden zu viele Einladungen gesendet. Sie können diese Seite dann wieder benutzen.
 renew-superseded = Diese Einladung ist überholt
-    .about = Suchen Sie in Ihrem Postfach nach einer neueren Einladung, oder melden Sie sich an, falls Sie ein Konto haben. Fragen Sie sonst die Person, die Sie eingeladen hat.
+    .about = Sie wurde ersetzt, oder Ihr Zugang hat sich seitdem geändert. Falls Sie eine neuere Einladung haben, nutzen Sie diese. Falls Sie ein Konto haben, sehen Sie Ihren Zugang nach der Anmeldung. Fragen Sie sonst, oder wenn etwas fehlt, die Person, die Sie eingeladen hat.
     .next = Anmelden
 link-works = Der Link gilt
 end-revoked = Diese Einladung wurde widerrufen
@@ -785,7 +785,11 @@ orphans-privileged =
         [one] Eine Einladung bietet mehr als die Standardrollen an
        *[other] { $count } Einladungen bieten mehr als die Standardrollen an
     }
-orphans-privileged-about = Diese werden nur übernommen, wenn Sie sie auswählen. Prüfen Sie jede Adresse: Sie könnte der einladenden Person gehören.
+orphans-privileged-about =
+    { $count ->
+        [one] Sie wird nur übernommen, wenn Sie sie auswählen. Prüfen Sie die Adresse: Sie könnte der einladenden Person gehören.
+       *[other] Diese werden nur übernommen, wenn Sie sie auswählen. Prüfen Sie jede Adresse: Sie könnte der einladenden Person gehören.
+    }
 orphans-privileged-more = Die nächsten erscheinen, wenn Sie diese übernommen oder widerrufen haben.
 orphans-upgrade = Usher wird gerade aktualisiert. Übernehmen Sie die Einladungen danach.
 invitation-not-changeable = Der einladenden Person fehlen die Rechte für diese Einladung. Übernehmen Sie die Einladung zuerst in der Übersicht. Hat die Person sich selbst eingeladen, widerrufen Sie die Einladung, und laden Sie die Person neu ein.
@@ -843,6 +847,7 @@ answer-removed = entfernt. Das lässt sich einen Tag lang rückgängig machen.
 answer-roles = ist jetzt { $roles }.
 answer-taken-back = widerrufen. Der Link gilt nicht mehr.
 answer-sent-again = eine neue E-Mail ist unterwegs.
+answer-orphaned = nicht erneut gesendet, weil die einladende Person ihre Rechte verloren hat. Prüfen Sie Adresse und Rollen, und senden Sie die Einladung dann einzeln. Offene Einladungen können Sie auch in der Übersicht übernehmen.
 answer-restored = ist wieder Mitglied, als { $roles }.
 answer-gone = Diese Person ist nicht mehr Mitglied.
 answer-roles-saved = die Rollen sind gespeichert.
@@ -2240,7 +2245,7 @@ diagnosis-invitation-revoked = Die Einladung zu { $organisation } wurde am { $da
 diagnosis-invitation-declined = Die Einladung zu { $organisation } wurde am { $date } abgelehnt
     .about = War das ein Versehen, braucht die Person eine neue Einladung.
 diagnosis-inviter = Der Link zum Beitritt zu { $organisation } funktioniert nicht
-    .about = Die einladende Person hat ihre Rechte verloren. Jemand anderes muss die Einladung übernehmen oder im eigenen Namen erneut senden.
+    .about = Die einladende Person hat ihre Rechte verloren. Hat sie sich selbst eingeladen, muss die Einladung widerrufen werden. Sonst kann jemand anderes sie übernehmen oder im eigenen Namen erneut senden.
 diagnosis-invitation-domain = { $organisation } erlaubt die eingeladene Adresse nicht mehr
     .about = Der Link funktioniert erst, wenn die Domain wieder erlaubt oder die Adresse korrigiert ist.
 diagnosis-email-queued = Die Einladung zu { $organisation } ist noch nicht versandt

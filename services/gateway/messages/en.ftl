@@ -317,7 +317,7 @@ renew-sent = A new link is on its way
 renew-later = Please try again tomorrow
     .about = Too many invitations were sent today. You can use this page again.
 renew-superseded = This invitation is out of date
-    .about = Look for a newer invitation in your mailbox, or sign in if you have an account. Otherwise, ask the person who invited you.
+    .about = It was replaced, or your access has changed since. If you have a newer invitation, use that. If you have an account, sign in to see your access. Otherwise, or if something is missing, ask the person who invited you.
     .next = Sign in
 link-works = The link works
 end-revoked = This invitation was revoked
@@ -785,7 +785,11 @@ orphans-privileged =
         [one] One invitation offers more than the default roles
        *[other] { $count } invitations offer more than the default roles
     }
-orphans-privileged-about = These are taken over only if you tick them. Check each address: it could be the inviter’s own.
+orphans-privileged-about =
+    { $count ->
+        [one] It is taken over only if you tick it. Check the address: it could be the inviter’s own.
+       *[other] These are taken over only if you tick them. Check each address: it could be the inviter’s own.
+    }
 orphans-privileged-more = The next ones appear when you have taken over or revoked these.
 orphans-upgrade = Usher is being upgraded. Take them over afterwards.
 invitation-not-changeable = The inviter lacks the rights for this invitation. Take it over on the Overview first. If the inviter invited themselves, revoke it and invite them again.
@@ -843,6 +847,7 @@ answer-removed = removed. This can be undone for a day.
 answer-roles = is now { $roles }.
 answer-taken-back = revoked. The link no longer works.
 answer-sent-again = a new email is on its way.
+answer-orphaned = not resent, because the inviter has lost their rights. Check the address and roles, then resend it on its own. You can also take over waiting invitations on the overview.
 answer-restored = is a member again, as { $roles }.
 answer-gone = This person is no longer a member.
 answer-roles-saved = the roles are saved.
@@ -2240,7 +2245,7 @@ diagnosis-invitation-revoked = The invitation to join { $organisation } was revo
 diagnosis-invitation-declined = The invitation to join { $organisation } was declined on { $date }
     .about = If that was a mistake, the person needs a new invitation.
 diagnosis-inviter = The link to join { $organisation } does not work
-    .about = The inviter has lost their rights. Somebody else must take the invitation over, or resend it in their own name.
+    .about = The inviter has lost their rights. If they invited themselves, the invitation must be revoked. Otherwise, somebody else can take it over, or resend it in their own name.
 diagnosis-invitation-domain = { $organisation } no longer allows the invited address
     .about = The link does not work until the domain is allowed again, or the address is corrected.
 diagnosis-email-queued = The invitation to join { $organisation } has not left yet

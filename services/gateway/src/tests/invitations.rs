@@ -248,6 +248,40 @@ async fn invitations_are_listed_in_groups_and_sent_again_from_the_list() {
 }
 
 #[tokio::test]
+async fn a_bulk_resend_takes_no_invitation_over() {
+    let double = Double::start().await;
+    let path = "/organisations/o1/invitations";
+    let ticked = "ticked=4d0c6c24-7c3a-7d6e-9d5c-000000000001";
+    let bulk = format!("action=reissue&{ticked}");
+    let resend = async |form: &str| {
+        let page = submit_signed_in(&double.gateway, path, form).await;
+        (page, double.calls().iter().any(|it| it.starts_with("ReissueInvitation")))
+    };
+    assert!(resend(&bulk).await.1);
+    double.change(|it| it.obstacle = "INVITER_LOST_RIGHT".to_owned());
+    for state in [InvitationState::Pending, InvitationState::Expired] {
+        double.invitation_is(state);
+        let (page, is_resent) = resend(&bulk).await;
+        assert!(!is_resent);
+        page.says("not resent, because the inviter has lost their rights");
+        assert!(resend("reissue=i1").await.1);
+    }
+    let page = submit_signed_in(&double.gateway, path, &format!("action=revoke&{ticked}")).await;
+    page.says("revoked. The link no longer works.");
+}
+
+#[tokio::test]
+async fn a_superseded_link_promises_no_newer_invitation() {
+    let double = Double::start().await;
+    let superseded = refusal(Code::FailedPrecondition, "INVITATION_SUPERSEDED", &[]);
+    double.refuse("RenewInvitationLink", superseded);
+    let page = submit(&double.gateway, "/invitations/t1/renew", "").await;
+    page.is_page(StatusCode::GONE);
+    page.says("or your access has changed");
+    page.says("ask the person who invited you");
+}
+
+#[tokio::test]
 async fn taking_back_an_invitation_takes_a_second_click() {
     let double = Double::start().await;
     let list = "/organisations/o1/invitations";

@@ -18,7 +18,7 @@ use crate::{
     entity::{
         application,
         invitation::{self, BATCH, Column, Entity, Model, State},
-        organisation,
+        organisation, person,
     },
     error::Error,
 };
@@ -82,7 +82,7 @@ pub(crate) async fn count_orphaned(
     Ok(answer)
 }
 
-/// Converts invitations to their API form, with the names of their organisations and applications.
+/// Converts invitations to their API form, with the names of their organisations, applications and inviters.
 async fn build_protos(
     service: &Organisations,
     rows: Vec<Model>,
@@ -98,11 +98,15 @@ async fn build_protos(
     let usable = application::find_usable_at_each(database, &offered).await?;
     let mut names = organisation::names(database, &organisations).await?;
     names.extend(usable.into_values().map(|it| (it.application.id, it.application.display_name)));
+    let inviters =
+        person::of(database, &Vec::from_iter(rows.iter().map(|it| it.inviter_id))).await?;
+    names.extend(inviters.into_iter().map(|(id, it)| (id, it.display_name)));
     let mut invitations =
         acceptance::build_protos(service, database, rows.clone(), None, now).await?;
     let name = |id: Uuid| names.get(&id).cloned().unwrap_or_default();
     for (invitation, row) in invitations.iter_mut().zip(rows) {
         invitation.organisation_display_name = name(row.organisation_id);
+        invitation.inviter_display_name = name(row.inviter_id);
         invitation.application_display_name = row.application_id.map(name).unwrap_or_default();
     }
     Ok(invitations)
@@ -150,6 +154,20 @@ mod tests {
         invitations::tests::{demote, invite},
         testing::{TestService, reason},
     };
+
+    testkit::on_both_databases!(a_privileged_orphan_names_its_inviter);
+
+    async fn a_privileged_orphan_names_its_inviter(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        invite(&mary, &root, "private@example.com", &["admin"]).await.unwrap();
+        demote(&fixture, &mary, &root).await;
+        let request =
+            CountOrphanedInvitationsRequest { organisation_id: root, ..Default::default() };
+        let counted = owner.invitations().count_orphaned_invitations(request).await.unwrap();
+        assert_eq!(counted.into_inner().privileged[0].inviter_display_name, "mary");
+    }
 
     #[tokio::test]
     #[ignore = "needs PostgreSQL: cargo xtask test"]

@@ -2,7 +2,7 @@ use api::organisation::v1::{GetInvitationRequest, GetInvitationResponse, Invitat
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::acceptance;
+use super::{acceptance, orphans};
 use crate::{
     Organisations,
     call::Call,
@@ -23,7 +23,13 @@ pub(crate) async fn get(
     let now = service.clock.now();
     if let Some((found, _)) = invitations::find_visible_to(database, id, call, now).await? {
         let names = find_names(database, &found).await?;
-        let invitation = acceptance::build_proto(service, database, found, Some(call), now).await?;
+        let needs_check = orphans::is_expired_and_privileged(service, call, &found, now).await?;
+        let mut invitation =
+            acceptance::build_proto(service, database, found, Some(call), now).await?;
+        if let Some(invitation) = invitation.as_mut().filter(|_| needs_check) {
+            // A bulk resend must not take it over unseen.
+            invitation.obstacle = "INVITER_LOST_RIGHT".to_owned();
+        }
         return Ok(GetInvitationResponse { invitation: invitation.map(|it| names.add_to(it)) });
     }
     let own = invitation::Entity::find_by_id(id).one(database).await?;
@@ -73,14 +79,34 @@ mod tests {
 
     use super::*;
     use crate::{
-        invitations::tests::{application, invite, invite_with, reissue, revoke, update},
+        invitations::tests::{
+            application, demote, get, invite, invite_with, reissue, revoke, update,
+        },
         testing::{Account, TestService},
     };
 
     testkit::on_both_databases!(
         an_invitation_names_its_inviter_and_its_application,
         an_invitation_says_who_may_reissue_and_change_it,
+        an_expired_privileged_orphan_has_an_obstacle,
     );
+
+    async fn an_expired_privileged_orphan_has_an_obstacle(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
+        let admin = invite(&mary, &root, "private@example.com", &["admin"]).await.unwrap().id;
+        let ordinary = invite(&mary, &root, "ada@example.com", &["user"]).await.unwrap().id;
+        fixture.pass(fixture.service.link_lifetime);
+        let owner = fixture.renew(&owner);
+        assert_eq!(get(&owner, &admin).await.obstacle, "");
+
+        demote(&fixture, &mary, &root).await;
+        assert_eq!(get(&owner, &admin).await.obstacle, "INVITER_LOST_RIGHT");
+        assert_eq!(get(&owner, &ordinary).await.obstacle, "");
+        reissue(&owner, &admin).await.unwrap();
+        assert!(get(&owner, &admin).await.acceptable);
+    }
 
     async fn an_invitation_names_its_inviter_and_its_application(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;

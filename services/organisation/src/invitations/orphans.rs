@@ -7,6 +7,7 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::acceptance::{self, Acceptance};
 use crate::{
+    Organisations,
     call::Call,
     entity::{
         invitation::{BATCH, Column, Entity, Model, State},
@@ -53,6 +54,22 @@ impl Orphans {
         }
         Ok(orphans)
     }
+}
+
+/// Returns true if an invitation has expired, and would otherwise be a privileged orphan that the caller can take over.
+pub(super) async fn is_expired_and_privileged(
+    service: &Organisations,
+    call: &Call,
+    found: &Model,
+    now: Time,
+) -> Result<bool, DbErr> {
+    if found.state_at(now) != State::Expired {
+        return Ok(false);
+    }
+    let renewed =
+        Model { state: State::Pending, expires_at: now + service.link_lifetime, ..found.clone() };
+    let orphans = Orphans::among(service.database.read(), call, vec![renewed], now).await?;
+    Ok(!orphans.privileged.is_empty())
 }
 
 pub(super) fn parse_choices(ids: &[String]) -> Result<Vec<Uuid>, Malformed> {

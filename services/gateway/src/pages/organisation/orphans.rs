@@ -89,3 +89,27 @@ pub(super) async fn take_over(
     let rest = Orphans::read(&gateway, &person, &tabs, inviters).await;
     Ok(page(StatusCode::OK, TakenOver { tabs, taken_over, rest }))
 }
+
+#[cfg(test)]
+mod tests {
+    use api::organisation::v1::Invitation;
+
+    use super::*;
+
+    #[test]
+    fn the_banner_names_the_inviter_of_a_privileged_invitation() {
+        let invitation =
+            Invitation { inviter_display_name: "Mary".to_owned(), ..Default::default() };
+        let counted = CountOrphanedInvitationsResponse {
+            count: 1,
+            takeable: 1,
+            privileged_count: 1,
+            privileged: vec![invitation],
+            can_skip_privileged: true,
+            ..Default::default()
+        };
+        let banner = Orphans { counted, ..Default::default() }.render().unwrap();
+        assert!(banner.contains("Invited by <bdi>Mary</bdi>"), "{banner}");
+        assert!(banner.contains("It is taken over only if you tick it."), "{banner}");
+    }
+}

@@ -55,6 +55,14 @@ impl InvitationService for FakeServices {
         }))
     }
 
+    async fn renew_invitation_link(
+        &self,
+        request: Request<organisation::RenewInvitationLinkRequest>,
+    ) -> Answer<organisation::RenewInvitationLinkResponse> {
+        self.keep("RenewInvitationLink", request)?;
+        Ok(Response::new(Default::default()))
+    }
+
     async fn reissue_invitation(
         &self,
         request: Request<organisation::ReissueInvitationRequest>,

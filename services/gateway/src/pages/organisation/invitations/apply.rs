@@ -47,10 +47,13 @@ const ROWS: [&[Row]; 4] = [
 ];
 
 /// Does the `action` of a form with one of its ticked invitations, and says what became of it.
+///
+/// A resend makes the caller the inviter, so it skips orphaned invitations: one could restore a demoted inviter's role.
 pub(super) async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: String) -> Answer {
     let action = form.text("action");
     let mut name = String::new();
     let mut key = id.clone();
+    let mut is_skipped = false;
     let outcome = async {
         let request = GetInvitationRequest { id: id.clone() };
         let found = gateway.invitations(person.clone()).get_invitation(request).await?;
@@ -58,10 +61,17 @@ pub(super) async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: St
         name_or_address(&invitation.display_name, &invitation.email).clone_into(&mut name);
         // The summary counts people, and one person can have several invitations.
         key = format!("{} {id}", invitation.invitee_id);
+        is_skipped = action != "revoke"
+            && invitation.obstacle == "INVITER_LOST_RIGHT"
+            && invitation.may_reissue;
+        if is_skipped {
+            return Ok(translate("answer-orphaned"));
+        }
         let request_id = request_id_for(form.text("request_id"), &format!("{action} {id}"));
         apply(gateway, person, action, id.clone(), request_id).await?;
         Ok(translate(if action == "revoke" { "answer-taken-back" } else { "answer-sent-again" }))
     };
     let outcome = outcome.await;
-    Answer::of(key.trim_start(), &name, outcome, &ROWS.concat())
+    let answer = Answer::of(key.trim_start(), &name, outcome, &ROWS.concat());
+    Answer { is_done: answer.is_done && !is_skipped, ..answer }
 }

@@ -50,9 +50,10 @@ pub(in crate::pages) fn mail_in_words(invitation: &Invitation) -> String {
     if let Some(message) = obstacle(invitation.diagnosis()) {
         return translate(message);
     }
+    let is_pending = invitation.state() == InvitationState::Pending;
     let state = match invitation.delivery_state() {
         // An organisation service of 0.3.0 gives an obstacle, but no diagnosis.
-        _ if !invitation.obstacle.is_empty() => return translate("obstacle-other"),
+        _ if is_pending && !invitation.obstacle.is_empty() => return translate("obstacle-other"),
         _ if invitation.diagnosis() == Reason::EmailDelayed => "mail-delayed",
         InvitationDeliveryState::Unspecified | InvitationDeliveryState::Queued => "mail-queued",
         InvitationDeliveryState::Sent => return translate("mail-sent"),
@@ -90,7 +91,7 @@ pub(in crate::pages::organisation) fn tone(invitation: &Invitation) -> &'static 
     use InvitationDeliveryState::{Bounced, Failed, Queued, Suppressed};
     match (invitation.state(), invitation.delivery_state()) {
         (InvitationState::Accepted, _) => "done",
-        _ if !invitation.obstacle.is_empty() => "back",
+        (InvitationState::Pending, _) if !invitation.obstacle.is_empty() => "back",
         (InvitationState::Pending, Failed | Bounced | Suppressed) => "back",
         (InvitationState::Pending, Queued) => "wait",
         _ => "",
