@@ -93,8 +93,15 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let addresses = Addresses { http, grpc, management };
     let prepared = all_in_one::prepare(data_dir, addresses, raw).await?;
     warn_of_unused_data(data_dir, &prepared.settings.database_url).await;
-    let is_local =
-        http.ip().is_loopback() && prepared.settings.mailbox_access() == MailboxAccess::Local;
+    let access = prepared.settings.mailbox_access();
+    ensure!(
+        !prepared.is_example || access != MailboxAccess::Operators,
+        "this data folder has the accounts of --example, whose passwords are public: choose another \
+         --data-dir, or change the passwords and delete {}. For tests, USHER_OPEN_MAILBOX=true lets \
+         every visitor into every account",
+        data_dir.join(example::FILE_NAME).display()
+    );
+    let is_local = http.ip().is_loopback() && access == MailboxAccess::Local;
     if prepared.is_example && !is_local {
         eprintln!(
             "usher: the accounts of --example have public passwords: change them before other \

@@ -96,8 +96,12 @@ async fn the_example_is_public_only_with_an_open_mailbox() {
     fs::remove_file(folder.path().join("ready.json")).unwrap();
 
     // The accounts outlive the option.
-    let (usher, _) = up(folder.path(), &[], &[public_url]).await;
-    assert!(usher.stderr().contains("public passwords"), "{}", usher.stderr());
+    let arguments = [&["up"], &ports[..]].concat();
+    let mut usher = Process::start(folder.path(), "usher", &arguments, &[public_url]);
+    assert!(!usher.exit().await.success());
+    assert!(usher.stderr().contains("delete usher-data/example.toml"), "{}", usher.stderr());
+    fs::remove_file(folder.path().join("usher-data/example.toml")).unwrap();
+    up(folder.path(), &[], &[public_url]).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
