@@ -3,6 +3,7 @@
 mod encoding;
 mod from_data_dir;
 mod haproxy;
+mod heartbeat;
 mod pgbouncer;
 mod urls;
 
