@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 25] = [
+const OPAQUE: [&str; 26] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -35,6 +35,7 @@ const OPAQUE: [&str; 25] = [
     "identity.users.leaver_external_id_hash",
     "identity.users.locale",
     "identity.users.password_hash",
+    "organisation.access_review_items.closing_rights",
     "organisation.access_review_items.decider_id",
     "organisation.access_review_items.priority",
     "organisation.access_review_items.reviewer_id",
@@ -62,7 +63,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
 
     let provisioned = Box::pin(site.provisioned_person()).await;
     let enrolled = Box::pin(site.enrolled_person()).await;
-    let evidence = Box::pin(site.review()).await;
+    let reviews = [Box::pin(site.closed_review()).await, Box::pin(site.review()).await];
     let mut faults = lasting_faults(async || {
         let dump = Dump::read(&url).await;
         let by_rest = enrolled.get("/api/me/data").await.expect(200).to_string();
@@ -95,12 +96,14 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     site.erase(&provisioned.id).await;
     site.erase(&disputed).await;
     site.erase(&registered).await;
-    let items = eventually("the review no longer names the person", async || {
-        let items = site.scene.owner.get(&evidence).await.expect(200).to_string();
-        (!items.contains(ENROLLED) && !items.contains("Plántedown")).then_some(items)
-    })
-    .await;
-    assert!(items.contains(r#""decision":"keep""#), "{items}");
+    for evidence in reviews {
+        let items = eventually("the review no longer names the person", async || {
+            let items = site.scene.owner.get(&evidence).await.expect(200).to_string();
+            (!items.contains(ENROLLED) && !items.contains("Plántedown")).then_some(items)
+        })
+        .await;
+        assert!(items.contains(r#""decision":"keep""#), "{items}");
+    }
     site.scene
         .owner
         .post("/api/users/erase-invitee", &json!({ "email": BOUNCED }))

@@ -171,6 +171,17 @@ impl Site {
         path
     }
 
+    /// Keeps the enrolled person in an access review, and closes it. Returns the path of its items.
+    pub async fn closed_review(&self) -> String {
+        let owner = &self.scene.owner;
+        let items = self.review().await;
+        let review = items.trim_end_matches("/items");
+        owner.post(&format!("{review}/close"), &json!({})).await.expect(200);
+        let is_closed = async || (owner.get(review).await.body["status"] == "closed").then_some(());
+        eventually("the review is closed", is_closed).await;
+        items
+    }
+
     /// Enrols a person whose address is changed, replaced and disputed. Returns their identifier.
     pub async fn disputed_person(&self) -> String {
         let Scene { platform, owner, school, .. } = &self.scene;
