@@ -167,7 +167,7 @@ async fn the_evidence_identifies_unnamed_people_and_shows_their_state() {
 }
 
 #[tokio::test]
-async fn the_evidence_shows_moves_identifiers_omissions_and_the_rights_at_closing() {
+async fn the_evidence_shows_moves_identifiers_omissions_and_closing_rights() {
     let double = Double::start().await;
     let closed = AccessReview { closed_at: Some(Default::default()), ..Default::default() };
     let omissions = vec![

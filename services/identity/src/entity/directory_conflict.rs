@@ -209,7 +209,7 @@ impl Model {
         Ok(holder.is_some_and(|it| it != self.directory_id))
     }
 
-    /// Returns true if an inactive person has the address of somebody who has not left, and who therefore keeps it.
+    /// Returns true if the person is inactive and the account is no leaver's. The account then keeps the address.
     pub(crate) fn is_predecessor(&self, account: &user::Model) -> bool {
         self.kind() == Kind::Successor && !self.is_claimant_active && !account.is_leaver()
     }

@@ -77,7 +77,7 @@ pub(crate) struct Model {
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
     pub deleted_at: Option<DateTimeUtc>,
-    /// The same person's invitation that has replaced this one, because its address was wrong.
+    /// The invitation that has replaced this one, because the address was wrong.
     pub correction_id: Option<Uuid>,
     /// The state of the newest email for the current issue. A new issue begins with `Queued`.
     pub delivery_state: Option<DeliveryState>,

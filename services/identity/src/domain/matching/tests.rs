@@ -117,7 +117,7 @@ fn an_okta_identifier_has_exactly_20_characters() {
 }
 
 #[test]
-fn a_subject_and_an_external_id_name_two_people_only_if_they_are_of_one_kind() {
+fn only_identifiers_of_one_kind_can_name_two_people() {
     let pair = |[subject, external_id]: [&str; 2]| IdentifierPair {
         subject: subject.to_owned(),
         external_id: external_id.to_owned(),

@@ -16,7 +16,7 @@ use crate::testing::{STAFF, reason, staff};
 
 testkit::on_both_databases!(
     a_removed_domain_signs_nobody_in,
-    an_account_at_another_directorys_domain_does_not_follow_its_old_provider,
+    a_handed_over_account_does_not_follow_its_old_provider,
     an_address_stays_given_up_when_its_domain_is_removed,
     a_deactivation_reaches_the_accounts_that_a_rename_left_behind,
     conflicts_pass_to_the_new_directory_of_a_domain,
@@ -64,9 +64,7 @@ async fn a_removed_domain_signs_nobody_in(test_infra: TestInfra) {
     assert_eq!(account_of(&scene, staff()).await, Some(ada));
 }
 
-async fn an_account_at_another_directorys_domain_does_not_follow_its_old_provider(
-    test_infra: TestInfra,
-) {
+async fn a_handed_over_account_does_not_follow_its_old_provider(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ada = account_of(&scene, staff()).await.unwrap();
     let (issuer, token) = scene.hand_over().await;

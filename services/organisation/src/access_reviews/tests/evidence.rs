@@ -17,7 +17,7 @@ testkit::on_both_databases!(
     the_evidence_keeps_what_the_review_left_out,
     the_evidence_names_an_organisation_that_was_archived_meanwhile,
     a_review_leaves_out_nothing_beyond_its_scope,
-    a_review_that_the_last_release_closed_claims_nothing_about_its_closing,
+    a_review_that_a_release_closed_claims_no_closing_rights,
 );
 
 async fn omissions(scene: &Scene, id: &str) -> Vec<String> {
@@ -98,9 +98,7 @@ async fn a_review_leaves_out_nothing_beyond_its_scope(test_infra: TestInfra) {
     assert_eq!(omissions(&scene, &id).await, ["Hillside: 1"]);
 }
 
-async fn a_review_that_the_last_release_closed_claims_nothing_about_its_closing(
-    test_infra: TestInfra,
-) {
+async fn a_review_that_a_release_closed_claims_no_closing_rights(test_infra: TestInfra) {
     let scene = Scene::without_timers(test_infra).await;
     let id = scene.start_at(&scene.school, 0).await;
     let closing = Entity::update_many().col_expr(Column::State, Expr::value(State::Closed));

@@ -20,7 +20,7 @@ testkit::on_both_databases!(
     t12_an_old_link_undoes_no_change_of_application_roles,
     a_gain_of_application_roles_blocks_no_renewal,
     t12_a_withdrawal_ends_requests_and_the_undo_of_their_rejection,
-    t12_a_withdrawal_blocks_the_link_of_an_earlier_account_with_the_address,
+    t12_a_withdrawal_blocks_the_link_of_an_earlier_account,
     a_withdrawal_wins_against_a_simultaneous_renewal,
 );
 
@@ -198,9 +198,7 @@ async fn t12_a_withdrawal_ends_requests_and_the_undo_of_their_rejection(test_inf
     assert_eq!(state(unrelated).await, AccessRequestState::Pending);
 }
 
-async fn t12_a_withdrawal_blocks_the_link_of_an_earlier_account_with_the_address(
-    test_infra: TestInfra,
-) {
+async fn t12_a_withdrawal_blocks_the_link_of_an_earlier_account(test_infra: TestInfra) {
     let mut scene = Scene::set(test_infra).await;
     let offer = scene.invite_as_chief(&scene.root).await;
     scene.expire_links();
