@@ -1,5 +1,6 @@
 //! Writes the copies of accounts: name, email address, suspension and sign-in.
 
+pub(crate) mod invited;
 pub(crate) mod revision;
 pub(crate) mod sign_in;
 

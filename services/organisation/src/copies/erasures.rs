@@ -30,7 +30,7 @@ use crate::{
         access_request, audit_fact, audit_record,
         invitation::{Column, Entity, State},
     },
-    invitations::invitee,
+    people::invited,
 };
 
 /// The most invitations that one call to the notification service names, as the person's or as those of others.
@@ -109,7 +109,7 @@ async fn clear(
     exclude_earlier_holders(database.read(), user, &mut addresses).await?;
     let mut found = FoundInvitations { addresses, own, ..Default::default() };
     for wrong in &corrected {
-        invitee::reset_name(service, wrong.invitee_id).await?;
+        invited::reset_name(service, wrong.invitee_id).await?;
         // With another invitation, the account at the wrong address may have been a stranger's.
         let others = Entity::find()
             .filter(Column::InviteeId.eq(wrong.invitee_id))

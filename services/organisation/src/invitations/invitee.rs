@@ -1,15 +1,19 @@
 //! The invitee's account at the identity service.
 
 use api::identity::v1::{
-    CreateInvitedUserRequest, GetUserRequest, RenameInvitedUserRequest, UserStatus,
-    user_service_client::UserServiceClient,
+    CreateInvitedUserRequest, GetUserRequest, UserStatus, user_service_client::UserServiceClient,
 };
 use kernel::{Uuid, parse_id};
-use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _, QueryOrder as _};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Peer;
 use tonic::{Code, Status};
 
-use crate::{Organisations, entity::invitation, error::Error};
+use crate::{
+    Organisations,
+    entity::invitation,
+    error::Error,
+    people::invited::{reset_name, set_name},
+};
 
 /// The account that a new link is for.
 pub(crate) struct Invitee {
@@ -73,20 +77,6 @@ pub(crate) async fn rename_account(service: &Organisations, changed: &invitation
     }
 }
 
-/// Removes a revoked invitation's name from the account at its wrong address, if nobody has enrolled with it.
-///
-/// The address may be another invitee's, so the account gets the name of its first invitation that is not revoked.
-pub(crate) async fn reset_name(service: &Organisations, account: Uuid) -> Result<(), DbErr> {
-    let named = invitation::Entity::find()
-        .filter(invitation::Column::InviteeId.eq(account))
-        .filter(invitation::Column::State.ne(invitation::State::Revoked))
-        .filter(invitation::Column::DisplayName.ne(""))
-        .order_by_asc(invitation::Column::Id);
-    let name = named.one(service.database.read()).await?.map(|it| it.display_name);
-    let renamed = set_name(service, account, name.unwrap_or_default()).await;
-    renamed.map_err(|it| DbErr::Custom(format!("the identity service answered {:?}", it.code())))
-}
-
 /// Keeps the email about the unused account at a wrong address from greeting a stranger by the invitee's name.
 ///
 /// A failure is only logged: the correction is stored already, and an erasure resets the name again.
@@ -97,16 +87,6 @@ pub(crate) async fn reset_name_after_correction(
     if let Err(error) = reset_name(service, wrong.invitee_id).await {
         tracing::warn!(%error, invitation = %wrong.id, "the account at the wrong address keeps its name");
     }
-}
-
-async fn set_name(
-    service: &Organisations,
-    account: Uuid,
-    display_name: String,
-) -> Result<(), Status> {
-    let mut users = UserServiceClient::new(service.peers.identity(service.peers.own().await?));
-    let request = RenameInvitedUserRequest { id: account.to_string(), display_name };
-    users.rename_invited_user(request).await.map(drop)
 }
 
 pub(super) fn peer_error(status: Status) -> Error {
