@@ -2,7 +2,7 @@ use api::organisation::v1::{RootDeletion, RootDeletionState};
 use kernel::{Duration, Time};
 use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
-use super::organisation;
+use super::{organisation, orphaned_account};
 
 /// Time between scheduling the deletion of a root and its first batch.
 pub(crate) const DELETED_ROOT_RETENTION: Duration = Duration::days(7);
@@ -20,6 +20,8 @@ pub(crate) struct Model {
     pub due_at: DateTimeUtc,
     /// The latest attempt to check the accounts, which must succeed before the first batch.
     pub check_attempted_at: Option<DateTimeUtc>,
+    /// The cursor of that check, which takes the accounts in the order of their identifiers.
+    pub last_checked_id: Option<Uuid>,
     /// The start of the latest batch. `None` while the deletion can be cancelled.
     pub attempted_at: Option<DateTimeUtc>,
     pub finished_at: Option<DateTimeUtc>,
@@ -79,11 +81,38 @@ pub(crate) async fn find_erasing(
     erasing.into_tuple().all(connection).await
 }
 
-/// Gives each deletion that has not started its full waiting time again.
-pub(crate) async fn postpone_all(tx: &db::Connection, now: Time) -> Result<(), DbErr> {
+/// Moves the cursor of the accounts' check. Returns false if the deletion was cancelled, postponed or advanced since
+/// it was read.
+pub(crate) async fn advance_check(
+    tx: &db::Connection,
+    read: &Model,
+    last: Uuid,
+) -> Result<bool, DbErr> {
+    let cursor = Column::LastCheckedId;
     let update = Entity::update_many()
+        .col_expr(cursor, Expr::value(last))
+        .filter(Column::OrganisationId.eq(read.organisation_id))
+        .filter(Column::DueAt.eq(read.due_at))
+        .filter(Column::AttemptedAt.is_null())
+        .filter(read.last_checked_id.map_or(cursor.is_null(), |id| cursor.eq(id)));
+    Ok(update.exec(tx).await?.rows_affected > 0)
+}
+
+/// Gives each deletion that has not started its full waiting time again. Its accounts are checked anew after that.
+pub(crate) async fn postpone_all(tx: &db::Connection, now: Time) -> Result<(), DbErr> {
+    Entity::update_many()
         .col_expr(Column::DueAt, Expr::value(now + DELETED_ROOT_RETENTION))
+        .col_expr(Column::LastCheckedId, Expr::value(None::<Uuid>))
         .filter(Column::FinishedAt.is_null())
+        .filter(Column::AttemptedAt.is_null())
+        .exec(tx)
+        .await?;
+    let waiting = Entity::find()
+        .select_only()
+        .column(Column::OrganisationId)
         .filter(Column::AttemptedAt.is_null());
-    update.exec(tx).await.map(drop)
+    let invitees = orphaned_account::Entity::delete_many()
+        .filter(orphaned_account::Column::OrganisationId.in_subquery(waiting.into_query()))
+        .filter(orphaned_account::Column::IsInvitee.eq(true));
+    invitees.exec(tx).await.map(drop)
 }

@@ -22,4 +22,5 @@ CREATE INDEX invitations_deleted ON invitations (organisation_id, deleted_at) WH
 ALTER TABLE invitations ADD COLUMN correction_id uuid;
 -- A root's deletion checks its accounts before it starts.
 ALTER TABLE root_deletions ADD COLUMN check_attempted_at timestamptz;
+ALTER TABLE root_deletions ADD COLUMN last_checked_id uuid;
 ALTER TABLE orphaned_accounts ADD COLUMN has_mapped_directory boolean NOT NULL DEFAULT false;

@@ -52,6 +52,7 @@ pub(crate) async fn create(
         created_at: change.now,
         due_at: change.now + DELETED_ROOT_RETENTION,
         check_attempted_at: None,
+        last_checked_id: None,
         attempted_at: None,
         finished_at: None,
     };

@@ -1,6 +1,6 @@
 //! The accounts that go with a deleted root: those of its members, and of its invitees who never enrolled.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use api::{
     identity::v1::{ExportAccountUsageRequest, copy_service_client::CopyServiceClient},
@@ -28,8 +28,10 @@ use crate::{
     error::Error,
 };
 
-/// The most members, and the most invitees, whose usage one call checks. [`refresh`] checks everybody.
+/// The most members, and the most invitees, whose usage one call checks. [`check_batch`] reaches everybody.
 const CHECKED_ACCOUNTS: u64 = 10_000;
+/// The accounts that one turn of a deletion checks.
+pub(super) const ACCOUNTS_PER_TURN: usize = batch::MAX_REQUESTS;
 
 /// Selects the memberships of a tree.
 pub(super) fn members(root: Uuid) -> Select<membership::Entity> {
@@ -64,8 +66,11 @@ pub(super) async fn find_members(
 
 /// Counts the invitees who never enrolled and belong only to this tree. No transaction may be open.
 pub(super) async fn count_invitees(service: &Organisations, root: Uuid) -> Result<u64, Error> {
-    let ownership = Ownership::read(service.database.read(), root).await?;
-    Ok(find_invitees(service, &ownership, Some(CHECKED_ACCOUNTS)).await?.len() as u64)
+    let database = service.database.read();
+    let ownership = Ownership::read(database, root).await?;
+    let newest = invitee_ids(root).order_by_desc(Invitation::InviteeId);
+    let ids: Vec<Uuid> = newest.limit(CHECKED_ACCOUNTS).into_tuple().all(database).await?;
+    Ok(find_invitees(service, &ownership, &ids).await?.len() as u64)
 }
 
 /// Stores the members, so that nobody is erased who loses another membership after the confirmation.
@@ -89,43 +94,66 @@ pub(super) async fn store(
     tx.execute(&insert).await.map(drop)
 }
 
-/// Checks all stored accounts again, and adds the invitees. Only the whole tree tells its directories and invitees.
+/// Checks the next stored accounts again, and adds the next invitees. Returns true once everybody is checked.
 ///
-/// The confirmation may have had too many people to check, or release 0.4.0 may have handled it. Invitees are stored
-/// this late because 0.4.0 would erase them even after they have enrolled.
-pub(super) async fn refresh(service: &Organisations, root: Uuid) -> Result<(), Error> {
+/// This precedes the deletion, since only the whole tree tells its directories and invitees. The confirmation may have
+/// had too many people to check, or release 0.4.0 may have handled it. Invitees are stored this late because 0.4.0
+/// would erase them even after they have enrolled.
+pub(super) async fn check_batch(
+    service: &Organisations,
+    deletion: &root_deletion::Model,
+) -> Result<bool, Error> {
     let database = &service.database;
+    let root = deletion.organisation_id;
     let ownership = Ownership::read(database.read(), root).await?;
-    let stored = orphaned_account::Entity::find()
-        .select_only()
-        .column(Orphan::UserId)
-        .filter(Orphan::OrganisationId.eq(root));
-    let stored: Vec<Uuid> = stored.into_tuple().all(database.read()).await?;
+    let (stored, invited) = find_unchecked(database.read(), deletion).await?;
+    let Some(last) = stored.iter().chain(&invited).max().copied() else { return Ok(true) };
+    let is_complete = stored.len() + invited.len() < ACCOUNTS_PER_TURN;
     let spared = find_spared(service, &ownership, &stored).await?;
-    let invitees = find_invitees(service, &ownership, None).await?;
+    let invitees = find_invitees(service, &ownership, &invited).await?;
 
     let tx = database.begin().await?;
-    let deletion = root_deletion::Entity::find_by_id(root).lock_exclusive().one(&*tx).await?;
-    // It was cancelled meanwhile, or another instance has begun to delete what was read.
-    if deletion.is_none_or(|it| !it.erases_accounts || it.attempted_at.is_some()) {
-        return Ok(());
+    if !root_deletion::advance_check(&tx, deletion, last).await? {
+        return Ok(false);
     }
-    for ids in spared.chunks(batch::MAX_REQUESTS) {
-        orphaned_account::Entity::delete_many()
-            .filter(Orphan::OrganisationId.eq(root))
-            .filter(Orphan::UserId.is_in(ids.to_vec()))
-            .exec(&*tx)
-            .await?;
-    }
+    orphaned_account::Entity::delete_many()
+        .filter(Orphan::OrganisationId.eq(root))
+        .filter(Orphan::UserId.is_in(spared))
+        .exec(&*tx)
+        .await?;
     let invitees = Vec::from_iter(invitees.into_iter().map(orphaned_account::ActiveModel::from));
     db::insert_all(&tx, invitees).await?;
     orphaned_account::Entity::update_many()
         .col_expr(Orphan::HasMappedDirectory, Expr::value(true))
         .filter(Orphan::OrganisationId.eq(root))
+        .filter(Orphan::UserId.is_in(stored.into_iter().chain(invited)))
         .filter(Orphan::ProvisionedBy.is_in(ownership.directories))
         .exec(&*tx)
         .await?;
-    Ok(tx.commit().await?)
+    tx.commit().await?;
+    Ok(is_complete)
+}
+
+/// Returns the stored accounts and the invitees among the next identifiers after the deletion's cursor.
+async fn find_unchecked(
+    connection: &db::Connection,
+    deletion: &root_deletion::Model,
+) -> Result<(Vec<Uuid>, Vec<Uuid>), DbErr> {
+    let cursor = deletion.last_checked_id.unwrap_or_default();
+    let limit = ACCOUNTS_PER_TURN as u64;
+    let stored = orphaned_account::Entity::find()
+        .select_only()
+        .column(Orphan::UserId)
+        .filter(Orphan::OrganisationId.eq(deletion.organisation_id))
+        .filter(Orphan::UserId.gt(cursor))
+        .order_by_asc(Orphan::UserId);
+    let stored: Vec<Uuid> = stored.limit(limit).into_tuple().all(connection).await?;
+    let invited = invitee_ids(deletion.organisation_id)
+        .filter(Invitation::InviteeId.gt(cursor))
+        .order_by_asc(Invitation::InviteeId);
+    let invited: Vec<Uuid> = invited.limit(limit).into_tuple().all(connection).await?;
+    let ids = BTreeSet::from_iter(stored.iter().copied().chain(invited));
+    Ok(ids.into_iter().take(ACCOUNTS_PER_TURN).partition(|id| stored.contains(id)))
 }
 
 /// Blocks a person from joining and from being invited before `until`. Returns false if they belong elsewhere already.
@@ -181,22 +209,24 @@ async fn find_spared(
     Ok(spared)
 }
 
-async fn find_invitees(
-    service: &Organisations,
-    ownership: &Ownership,
-    limit: Option<u64>,
-) -> Result<Vec<orphaned_account::Model>, Error> {
+/// Selects the identifiers of a tree's invitees who are members nowhere.
+fn invitee_ids(root: Uuid) -> Select<invitation::Entity> {
     let memberships = membership::Entity::find()
         .filter(Member::SubjectId.into_expr().eq(Invitation::InviteeId.into_expr()));
-    let ids = invitation::Entity::find()
+    invitation::Entity::find()
         .select_only()
         .column(Invitation::InviteeId)
         .distinct()
-        .filter(ancestor::is_within(Invitation::OrganisationId, ownership.root))
+        .filter(ancestor::is_within(Invitation::OrganisationId, root))
         .filter(Invitation::State.ne(invitation::State::Accepted))
         .filter(Expr::exists(memberships.into_query()).not())
-        .order_by_desc(Invitation::InviteeId);
-    let ids: Vec<Uuid> = ids.limit(limit).into_tuple().all(service.database.read()).await?;
+}
+
+async fn find_invitees(
+    service: &Organisations,
+    ownership: &Ownership,
+    ids: &[Uuid],
+) -> Result<Vec<orphaned_account::Model>, Error> {
     let mut invitees = Vec::new();
     for ids in ids.chunks(batch::MAX_REQUESTS) {
         let mut accounts = fetch_exclusive(service, ownership, ids).await?;

@@ -51,7 +51,9 @@ pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
     if deletion.erases_accounts && deletion.attempted_at.is_none() {
         let turn = Entity::update_many().col_expr(Column::CheckAttemptedAt, Expr::value(now));
         turn.filter(Column::OrganisationId.eq(id)).exec(database.write()).await?;
-        orphans::refresh(service, id).await.map_err(usage_error)?;
+        if !orphans::check_batch(service, &deletion).await.map_err(usage_error)? {
+            return Ok(true);
+        }
     }
     // Of this update and a cancellation, only the first succeeds.
     let start = Entity::update_many()

@@ -103,6 +103,7 @@ async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: T
         created_at: fixture.now(),
         due_at: fixture.now(),
         check_attempted_at: None,
+        last_checked_id: None,
         attempted_at: Some(fixture.now()),
         finished_at: None,
     };

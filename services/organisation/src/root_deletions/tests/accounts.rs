@@ -12,8 +12,9 @@ use super::{
 };
 use crate::{
     Exporter,
-    entity::orphaned_account,
+    entity::{orphaned_account, root_deletion},
     invitations::tests::{invite, revoke},
+    root_deletions::orphans::{ACCOUNTS_PER_TURN, check_batch},
     testing::{TestService, reason},
 };
 
@@ -27,6 +28,8 @@ testkit::on_both_databases!(
     the_people_of_a_deleted_directory_go_with_the_root,
     only_a_deletion_that_erases_accounts_stops_the_expiry_email,
     a_deletion_that_cannot_check_its_accounts_holds_up_no_other,
+    many_accounts_are_checked_in_turns,
+    a_postponed_check_begins_again,
 );
 
 async fn create_application(fixture: &TestService, organisation: &str, open: bool) -> String {
@@ -205,6 +208,63 @@ async fn a_deletion_that_cannot_check_its_accounts_holds_up_no_other(test_infra:
     assert_eq!(state(&fixture, &other).await, RootDeletionState::Done);
     assert_eq!(failures, 3);
     assert_eq!(cancel(&fixture.operator(), &root).await, "OK");
+}
+
+/// Schedules a deletion whose check needs two turns, and runs the first. Returns an invitee of each turn.
+async fn check_first_turn(scene: &Scene) -> [String; 2] {
+    let Scene { fixture, owner, root, .. } = scene;
+    let first = invite(owner, root, "first@example.com", &["user"]).await.unwrap();
+    fixture.pass(Duration::seconds(1));
+    // The identity service knows none of these, so the check drops them.
+    let unknown = Vec::from_iter((0..ACCOUNTS_PER_TURN).map(|_| orphaned_account::ActiveModel {
+        organisation_id: Set(root.parse().unwrap()),
+        user_id: Set(fixture.service.clock.new_id()),
+        attempts: Set(0),
+        ..Default::default()
+    }));
+    fixture.pass(Duration::seconds(1));
+    let second = invite(owner, root, "second@example.com", &["user"]).await.unwrap();
+    schedule_with_erasure(fixture, root).await;
+    db::insert_all(fixture.service.database.write(), unknown).await.unwrap();
+    fixture.pass(Duration::days(7));
+    assert!(run(&fixture.service).await.unwrap());
+    [first.invitee_id, second.invitee_id]
+}
+
+/// Returns the numbers of stored members and invitees.
+async fn count_stored(fixture: &TestService) -> [usize; 2] {
+    let rows = orphaned_account::Entity::find().all(fixture.service.database.read()).await.unwrap();
+    [false, true].map(|is_invitee| rows.iter().filter(|it| it.is_invitee == is_invitee).count())
+}
+
+async fn many_accounts_are_checked_in_turns(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let [first, second] = check_first_turn(&scene).await;
+    let Scene { fixture, owner, root, .. } = scene;
+    assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
+    assert_eq!(count_stored(&fixture).await, [3, 1], "two unknown accounts are unchecked");
+
+    // The second turn would drop the owner if it began at the start.
+    let directory = fixture.directory().await.to_string();
+    fixture.change_account(&owner, |user| user.provisioned_by_id = directory);
+    assert!(run(&fixture.service).await.unwrap());
+    assert_eq!(state(&fixture, &root).await, RootDeletionState::Running);
+    assert_eq!(count_stored(&fixture).await, [1, 2]);
+    finish(&fixture).await;
+    assert_eq!([first, second, owner.id.to_string()].map(|id| fixture.purges(&id)), [1, 1, 0]);
+}
+
+async fn a_postponed_check_begins_again(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let invitees = check_first_turn(&scene).await;
+    let fixture = scene.fixture;
+    let database = fixture.service.database.write();
+    let outdated = root_deletion::Entity::find().one(database).await.unwrap().unwrap();
+    root_deletion::postpone_all(database, fixture.service.clock.now()).await.unwrap();
+    assert!(!check_batch(&fixture.service, &outdated).await.unwrap());
+    assert_eq!(count_stored(&fixture).await, [3, 0]);
+    finish(&fixture).await;
+    assert_eq!(invitees.map(|id| fixture.purges(&id)), [1, 1]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
