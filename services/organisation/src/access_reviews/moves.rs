@@ -39,16 +39,15 @@ pub(super) async fn follow(
         let places = &destinations[&row.id];
         let next =
             places.iter().find_map(|it| unreviewed.remove(&(it.subject_id, it.organisation_id)));
-        if let Some(next) = next {
-            // The old item stays: its decision is evidence, and an undo can bring its membership back.
-            db::insert_all(change, vec![next.clone().into_active_model()]).await?;
-            arrivals.push(next);
-        }
+        arrivals.extend(next);
         let has_moved = places.iter().any(|it| it.created_at >= review.created_at);
         if has_moved && !row.is_moved && row.decision != Decision::Remove {
             save_item(change, item::Model { is_moved: true, ..row }).await?;
         }
     }
+    // The old items stay: their decisions are evidence, and an undo can bring their memberships back.
+    db::insert_all(change, arrivals.iter().map(|it| it.clone().into_active_model()).collect())
+        .await?;
     arrivals.sort_by_key(|it| it.organisation_id);
     Ok(arrivals)
 }
