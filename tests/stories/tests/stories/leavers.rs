@@ -132,7 +132,7 @@ async fn the_list_and_the_overview_say_what_leavers_leave_behind() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn invitations_with_more_than_default_roles_are_taken_over_only_if_ticked() {
+async fn privileged_invitations_are_taken_over_only_if_ticked() {
     let scene = Scene::set().await;
     let Scene { platform, owner, trust, hill, .. } = &scene;
     let head = platform.member(owner, trust, "head@example.com", "admin").await;
