@@ -1,5 +1,5 @@
 //! Rule: each table that the change feed reports has one writer, and only the writers add to the feed.
-//! Likewise, only `consequences` reports a change of rights.
+//! Likewise, only `consequences` reports a change of rights, or ends an invitation.
 
 use crate::source::{PathUse, Source, Token, paths};
 
@@ -17,13 +17,15 @@ const WRITERS: [(&str, &[&str]); 8] = [
 ];
 
 /// Names, with the modules that may use them.
-const RESERVED: [(&str, &[&str]); 8] = [
+const RESERVED: [(&str, &[&str]); 10] = [
     ("feed_queue", &["grants", "writers", "feed/seal", "entity/feed_entry"]),
     ("withdrawal::delete", &["grants", "consequences"]),
     ("webhooks::access", &["consequences", "webhooks"]),
     ("AccessChanged", &["webhooks"]),
     ("MembershipChanged", &["consequences"]),
     ("ApplicationAccessChanged", &["consequences"]),
+    ("invitations::settle", &["consequences/settlement"]),
+    ("InvitationSettled", &["consequences/settlement", "webhooks"]),
     // No rule can read the SQL of these.
     ("execute_unprepared", &["grants"]),
     ("execute_raw", &["grants"]),
@@ -195,6 +197,17 @@ mod tests {
             assert!(!is_found("consequences/endings.rs", code), "{code}");
         }
         assert!(!is_found("organisations/move_to.rs", "fn f() { withdrawal::delete_access(); }"));
+    }
+
+    #[test]
+    fn only_the_settlement_ends_an_invitation() {
+        for code in [
+            "use crate::writers::invitations::settle;",
+            "use api::organisation::v1::InvitationSettled;",
+        ] {
+            assert!(is_found("invitations/revoke.rs", code), "{code}");
+            assert!(!is_found("consequences/settlement.rs", code), "{code}");
+        }
     }
 
     #[test]

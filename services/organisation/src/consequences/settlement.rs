@@ -1,4 +1,4 @@
-//! The end of pending invitations: the state changes and events that several use cases share.
+//! The end of invitations, and the locks that it needs.
 
 use api::organisation::v1::InvitationSettled;
 use kernel::{AuditAction, Time, Uuid};
@@ -19,23 +19,99 @@ use crate::{
         queued_mail::Kind,
     },
     mail_queue,
-    writers::{Update, invitations::settle},
+    writers::{self, Update},
 };
+
+/// A way in which an invitation ends.
+#[derive(Clone, Copy)]
+pub(crate) enum Settlement<'a> {
+    /// Accepted by this user, who must be the invitee.
+    AcceptedBy(Uuid),
+    /// Accepted because the invitee holds all that it offers.
+    Covered,
+    /// Declined by this user, who must be the invitee.
+    DeclinedBy(Uuid),
+    /// Declined with a link, which must be the latest.
+    DeclinedByLink {
+        issue: i32,
+    },
+    /// Revoked on request.
+    Revoked,
+    /// Revoked because another address gets its offer.
+    Corrected,
+    /// Revoked as a consequence of another change.
+    Obsolete {
+        reason: &'a str,
+    },
+    Expired,
+}
+
+/// Ends an invitation, with its events, emails and audit record. There is no other way to end one.
+///
+/// Returns the ended invitation, or `None` if it cannot end in this way. Only one of several simultaneous calls gets
+/// it: the update compares and sets.
+///
+/// Events: those of [`publish_settled`], and for an expiry `organisation.invitation.expired.v1` at its turn in the
+/// [`mail_queue`].
+pub(crate) async fn end(
+    change: &Change<'_>,
+    id: Uuid,
+    settlement: Settlement<'_>,
+) -> Result<Option<Model>, DbErr> {
+    let (state, condition) = settlement.transition(change.now);
+    let update = writers::invitations::settle(id, state, change.now).filter(condition);
+    let Some(ended) = update.exec_with_returning(change).await?.pop() else { return Ok(None) };
+    publish_settled(change, &ended).await?;
+
+    let record = Record::of("invitation", id, ended.organisation_id).invitation(id);
+    match settlement {
+        // The audit log gets the grant or the access request that follows.
+        Settlement::AcceptedBy(_) => {}
+        Settlement::Covered => change.record(record.detail("state=accepted")).await?,
+        Settlement::DeclinedBy(_) | Settlement::Revoked => change.record(record).await?,
+        Settlement::DeclinedByLink { .. } => change.record(record.detail("by=link")).await?,
+        Settlement::Corrected => change.record(record.detail("state=revoked")).await?,
+        Settlement::Obsolete { reason } => {
+            change.record(record.detail(format!("state=revoked\nreason={reason}"))).await?;
+        }
+        Settlement::Expired => {
+            mail_queue::add_notices(change, Kind::Expiry, &[&ended]).await?;
+            change.record_as_usher(AuditAction::InvitationsExpire, record).await?;
+        }
+    }
+    Ok(Some(ended))
+}
+
+impl Settlement<'_> {
+    /// Returns the new state, and the condition that the invitation must meet.
+    fn transition(self, now: Time) -> (State, Expr) {
+        let is_pending = Column::State.eq(State::Pending);
+        let is_valid = is_pending.clone().and(Column::ExpiresAt.gt(now));
+        match self {
+            Self::AcceptedBy(user) => (State::Accepted, is_valid.and(Column::InviteeId.eq(user))),
+            Self::Covered => (State::Accepted, is_pending),
+            Self::DeclinedBy(user) => (State::Declined, is_valid.and(Column::InviteeId.eq(user))),
+            Self::DeclinedByLink { issue } => {
+                (State::Declined, is_valid.and(Column::Issue.eq(issue)))
+            }
+            Self::Revoked | Self::Corrected | Self::Obsolete { .. } => {
+                (State::Revoked, Column::State.is_in([State::Pending, State::Expired]))
+            }
+            Self::Expired => (State::Expired, invitation::is_due(Column::ExpiresAt, now)),
+        }
+    }
+}
 
 /// Publishes that an invitation is no longer pending.
 ///
 /// Events: `organisation.invitation.settled.v1`, and `organisation.invitation.callback.v1` if the invitation
 /// has a callback URL. The first is dropped if no service consumes it; the second must arrive.
-pub(crate) async fn publish_settled(
-    change: &Change<'_>,
-    invitation: &Model,
-    state: State,
-) -> Result<(), DbErr> {
+async fn publish_settled(change: &Change<'_>, invitation: &Model) -> Result<(), DbErr> {
     mail_queue::supersede(change, invitation.id).await?;
     let event = InvitationSettled {
         invitation_id: invitation.id.to_string(),
         organisation_id: invitation.organisation_id.to_string(),
-        state: state.as_str().to_owned(),
+        state: invitation.state.as_str().to_owned(),
     };
     change
         .publish([Event::optional(api::events::INVITATION_SETTLED, invitation.id, &event)])
@@ -44,26 +120,6 @@ pub(crate) async fn publish_settled(
         return Ok(());
     }
     change.publish([Event::required(api::events::INVITATION_CALLBACK, invitation.id, &event)]).await
-}
-
-/// Declines a pending invitation if `is_meant` is true for its row. Returns false if nothing changed.
-pub(crate) async fn decline(change: &Change<'_>, id: Uuid, is_meant: Expr) -> Result<bool, DbErr> {
-    settle(id, State::Declined, change.now)
-        .set(Column::DeletedAt, change.now)
-        .filter(is_meant)
-        .filter(Column::State.eq(State::Pending))
-        .filter(Column::ExpiresAt.gt(change.now))
-        .exec(change)
-        .await
-}
-
-/// Revokes a pending or expired invitation. Returns false if it is neither.
-pub(crate) async fn revoke(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    settle(id, State::Revoked, change.now)
-        .set(Column::DeletedAt, change.now)
-        .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .exec(change)
-        .await
 }
 
 /// Revokes the invitations of a user in an organisation and below it, because their membership there ended or
@@ -103,32 +159,9 @@ pub(crate) async fn revoke_each(
     reason: &str,
 ) -> Result<(), DbErr> {
     for offered in offers {
-        if revoke(change, offered.id).await? {
-            publish_settled(change, &offered, State::Revoked).await?;
-            let record = Record::of("invitation", offered.id, offered.organisation_id);
-            let why = format!("state=revoked\nreason={reason}");
-            change.record(record.invitation(offered.id).detail(why)).await?;
-        }
+        end(change, offered.id, Settlement::Obsolete { reason }).await?;
     }
     Ok(())
-}
-
-/// Marks a pending invitation as expired. Returns false if it is no longer pending, or its time is not over.
-///
-/// The audit record names Usher as the actor. Events: those of [`publish_settled`], and
-/// `organisation.invitation.expired.v1` at its turn in the [`mail_queue`].
-pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bool, DbErr> {
-    let expired = settle(invitation.id, State::Expired, change.now);
-    if !expired.filter(invitation::is_due(Column::ExpiresAt, change.now)).exec(change).await? {
-        return Ok(false);
-    }
-    publish_settled(change, invitation, State::Expired).await?;
-    mail_queue::add_notices(change, Kind::Expiry, &[invitation]).await?;
-    let record = Record::of("invitation", invitation.id, invitation.organisation_id);
-    change
-        .record_as_usher(AuditAction::InvitationsExpire, record.invitation(invitation.id))
-        .await?;
-    Ok(true)
 }
 
 /// Expires overdue invitations for pairs of organisation and address, so that new ones can be created.
@@ -145,7 +178,7 @@ pub(crate) async fn expire_due(
         .all(change.connection())
         .await?;
     for invitation in &due {
-        expire(change, invitation).await?;
+        end(change, invitation.id, Settlement::Expired).await?;
     }
     Ok(())
 }
@@ -253,22 +286,12 @@ impl Offered {
                 if is_covered
                     || has_joined && !person::is_unverified(change, offered.invitee_id).await?
                 {
-                    revoke_each(change, vec![offered.clone()], "joined").await?;
+                    end(change, offered.id, Settlement::Obsolete { reason: "joined" }).await?;
                 }
-            } else if is_covered && accept(change, offered.id).await? {
-                publish_settled(change, offered, State::Accepted).await?;
-                let record = Record::of("invitation", offered.id, offered.organisation_id);
-                change.record(record.invitation(offered.id).detail("state=accepted")).await?;
+            } else if is_covered {
+                end(change, offered.id, Settlement::Covered).await?;
             }
         }
         Ok(())
     }
-}
-
-/// Marks a pending invitation as accepted. Returns false if it is no longer pending.
-async fn accept(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
-    settle(id, State::Accepted, change.now)
-        .filter(Column::State.eq(State::Pending))
-        .exec(change)
-        .await
 }

@@ -11,18 +11,18 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
-    consequences::settlement::{lock_offered, publish_settled},
+    consequences::settlement::{self, Settlement, lock_offered},
     domain::rights::Rights,
     entity::{
         application, directory,
-        invitation::{self, Column, State},
+        invitation::{self, State},
         membership, organisation, sign_in_policy,
     },
     error::Error,
     grants::Grantor,
     memberships::accounts::account_of,
     offers::{self, recipient::fulfil_invitation},
-    people, writers,
+    people,
 };
 
 /// Accepts an invitation. The invitee is a member when this call returns.
@@ -57,7 +57,9 @@ pub(crate) async fn accept(
 
     let change = service.begin(call).await?;
     let locked = lock_offered(&change, call.subject, offered.organisation_id).await?;
-    let Some(mut found) = set_accepted(&change, call.subject, id).await? else {
+    // A refusal below rolls this back.
+    let accepted = settlement::end(&change, id, Settlement::AcceptedBy(call.subject)).await?;
+    let Some(mut found) = accepted else {
         let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let found = found.ok_or(Error::InvitationNotFound)?;
         joining::require_invitee(service, &change, call, &found).await?;
@@ -85,7 +87,6 @@ pub(crate) async fn accept(
     }
     call.require_strength(sign_in.strength())?;
     people::remember_caller(&change, call).await?;
-    publish_settled(&change, &found, State::Accepted).await?;
     if policy.approval_required() && !is_first_owner {
         found.access_request_id =
             joining::request_approval(service, &change, &found, &offer.roles).await?;
@@ -122,23 +123,6 @@ async fn finish(
         organisation_display_name: organisation.map(|it| it.display_name).unwrap_or_default(),
     };
     change.commit(answer).await
-}
-
-/// Accepts the invitation and returns it, if it is pending and belongs to the caller.
-///
-/// Only one of several simultaneous calls gets it: the update compares and sets.
-async fn set_accepted(
-    change: &Change<'_>,
-    invitee: Uuid,
-    id: Uuid,
-) -> Result<Option<invitation::Model>, DbErr> {
-    let mut accepted = writers::invitations::settle(id, State::Accepted, change.now)
-        .filter(Column::InviteeId.eq(invitee))
-        .filter(Column::State.eq(State::Pending))
-        .filter(Column::ExpiresAt.gt(change.now))
-        .exec_with_returning(change)
-        .await?;
-    Ok(accepted.pop())
 }
 
 /// Returns true if the invitee must first sign in at their directory, where password accounts are refused.

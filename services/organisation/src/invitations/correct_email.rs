@@ -12,9 +12,8 @@ use super::{
 };
 use crate::{
     Organisations,
-    audit::write::Record,
     call::Call,
-    consequences::settlement::{self, publish_settled},
+    consequences::settlement::{self, Settlement},
     domain::{permission::Permission, rights::Rights},
     entity::{
         invitation::{Model, State},
@@ -73,10 +72,7 @@ pub(crate) async fn correct_email(
     if require_revocable(locked, change.now)?.version != wrong.version {
         return Err(Error::EtagMismatch);
     }
-    settlement::revoke(&change, id).await?;
-    publish_settled(&change, &wrong, State::Revoked).await?;
-    let record = Record::of("invitation", id, wrong.organisation_id).invitation(id);
-    change.record(record.detail("state=revoked")).await?;
+    settlement::end(&change, id, Settlement::Corrected).await?;
     let gives_no_access = draft.gives_no_access;
     let created = create_one(service, &change, call, draft, account).await?;
     set_correction(&change, id, created.id).await?;

@@ -5,10 +5,9 @@ use sea_orm::entity::prelude::*;
 use super::{acceptance::for_invitee, joining};
 use crate::{
     Organisations,
-    audit::write::Record,
     call::Call,
-    consequences::settlement::{self, publish_settled},
-    entity::invitation::{self, Column, State},
+    consequences::settlement::{self, Settlement},
+    entity::invitation::{self, State},
     error::Error,
 };
 
@@ -28,10 +27,10 @@ pub(crate) async fn decline(
 
     let change = service.begin(call).await?;
     let now = change.now;
-    let declined = settlement::decline(&change, id, Column::InviteeId.eq(call.subject)).await?;
+    let declined = settlement::end(&change, id, Settlement::DeclinedBy(call.subject)).await?;
     let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
-    if !declined {
+    if declined.is_none() {
         joining::require_invitee(service, &change, call, &found).await?;
         let state = found.state_at(now);
         if state != State::Declined {
@@ -41,9 +40,6 @@ pub(crate) async fn decline(
         return Err(Error::LinkRequired);
     } else {
         call.set_organisation(found.organisation_id);
-        publish_settled(&change, &found, State::Declined).await?;
-        let record = Record::of("invitation", id, found.organisation_id).invitation(id);
-        change.record(record).await?;
     }
     change
         .commit(DeclineInvitationResponse { invitation: Some(for_invitee(found.into_proto(now))) })

@@ -5,8 +5,7 @@ use sea_orm::entity::prelude::*;
 
 use crate::{
     Organisations,
-    audit::write::Record,
-    consequences::settlement::{self, publish_settled},
+    consequences::settlement::{self, Settlement},
     entity::invitation::{self, State},
     error::Error,
 };
@@ -23,16 +22,12 @@ pub(crate) async fn decline_link(
     let DeclineInvitationLinkRequest { link_token } = request;
     let sealed = service.link_key.open(&link_token).ok_or(Error::LinkInvalid)?;
     let change = service.begin_as_usher(AuditAction::InvitationsDecline).await?;
-    let latest = invitation::Column::Issue.eq(sealed.generation);
-    let declined = settlement::decline(&change, sealed.id, latest).await?;
+    let declined = Settlement::DeclinedByLink { issue: sealed.generation };
+    settlement::end(&change, sealed.id, declined).await?;
     let found = invitation::Entity::find_by_id(sealed.id).one(change.connection()).await?;
     let found = found.filter(|found| found.issue == sealed.generation).ok_or(Error::LinkInvalid)?;
     let state = found.state_at(change.now);
-    if declined {
-        publish_settled(&change, &found, State::Declined).await?;
-        let record = Record::of("invitation", found.id, found.organisation_id);
-        change.record(record.invitation(found.id).detail("by=link")).await?;
-    } else if state != State::Declined {
+    if state != State::Declined {
         return Err(Error::NotPending(state));
     }
     change.commit_as_usher().await?;

@@ -4,13 +4,13 @@ use service::Timer;
 
 use crate::{
     Organisations,
-    consequences::settlement,
+    consequences::settlement::{self, Settlement},
     entity::invitation::{self, BATCH, Column},
 };
 
 /// Returns the timer that marks invitations as expired when their time is over.
 ///
-/// Callers see them as expired even before that. Events: those of [`settlement::expire`].
+/// Callers see them as expired even before that. Events: those of [`settlement::end`].
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::polling("organisation.invitations-expire", service, |it| Box::pin(expire(it)))
 }
@@ -25,7 +25,7 @@ pub(crate) async fn expire(service: &Organisations) -> Result<bool, DbErr> {
     let change = service.begin_as_usher(AuditAction::InvitationsExpire).await?;
     let over = invitation::lock_due(&change, Column::ExpiresAt, change.now).await?;
     for invitation in &over {
-        settlement::expire(&change, invitation).await?;
+        settlement::end(&change, invitation.id, Settlement::Expired).await?;
     }
     change.commit_as_usher().await?;
     Ok(over.len() == BATCH)

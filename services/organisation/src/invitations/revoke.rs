@@ -5,9 +5,8 @@ use sea_orm::EntityTrait as _;
 use super::platform_callback;
 use crate::{
     Organisations,
-    audit::write::Record,
     call::Call,
-    consequences::settlement::{self, publish_settled},
+    consequences::settlement::{self, Settlement},
     domain::permission::Permission,
     entity::{
         invitation::{self, State},
@@ -35,17 +34,12 @@ pub(crate) async fn revoke(
     let (offer, rights) = visible.ok_or(Error::InvitationNotFound)?;
     rights.require(Permission::InvitationsRevoke)?;
     onboarding::note_revocation(&change, &offer, call.subject).await?;
-    let revoked = settlement::revoke(&change, id).await?;
+    settlement::end(&change, id, Settlement::Revoked).await?;
     let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
     let state = found.state_at(now);
-    if !revoked && state != State::Revoked {
+    if state != State::Revoked {
         return Err(Error::NotPending(state));
-    }
-    if revoked {
-        publish_settled(&change, &found, State::Revoked).await?;
-        let record = Record::of("invitation", id, found.organisation_id).invitation(id);
-        change.record(record).await?;
     }
     let found = platform_callback::for_reader(&change, call, found, now).await?;
     change.commit(RevokeInvitationResponse { invitation: Some(found.into_proto(now)) }).await

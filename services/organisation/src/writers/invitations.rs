@@ -117,7 +117,7 @@ impl Update<Entity> {
     }
 }
 
-/// Returns the update that puts an invitation into a state other than pending.
+/// Returns the update that puts an invitation into a state other than pending. Only `settlement::end` calls it.
 ///
 /// A queued email becomes suppressed, because it may have no delivery yet to report that. If it leaves after all, its
 /// delivery's report replaces this.
@@ -128,10 +128,14 @@ pub(crate) fn settle(id: Uuid, state: State, now: Time) -> Update<Entity> {
     };
     let delivery_state = if_queued(Column::DeliveryState, Expr::value(DeliveryState::Suppressed));
     let delivery_reason = if_queued(Column::DeliveryReason, Expr::value("superseded"));
-    Update::new(Entity, Column::Id.eq(id), now)
+    let update = Update::new(Entity, Column::Id.eq(id), now)
         .set(Column::State, state)
         .set(Column::DeliveryState, delivery_state)
-        .set(Column::DeliveryReason, delivery_reason)
+        .set(Column::DeliveryReason, delivery_reason);
+    match state {
+        State::Declined | State::Revoked => update.set(Column::DeletedAt, now),
+        State::Pending | State::Accepted | State::Expired => update,
+    }
 }
 
 /// Stores delivery updates, each in its invitation, with one statement.
