@@ -135,7 +135,6 @@ pub(crate) async fn repeat_suspension(
 
 #[cfg(test)]
 mod tests {
-    use service::CallerKind;
     use testkit::TestInfra;
 
     use super::*;
@@ -178,16 +177,5 @@ mod tests {
         for mut other in ["gateway", "mailer", "notification"].map(client_of) {
             assert_eq!(reason(other.export_user_ids(after(&all.ids[0])).await), "SCOPE_MISSING");
         }
-    }
-
-    #[test]
-    fn a_customers_service_account_cannot_list_users() {
-        let kind = CallerKind::Service {
-            scopes: vec!["users.read".to_owned(), "users.invite".to_owned()],
-        };
-        let mut caller = Caller::background(Uuid::max(), kind, kernel::Time::UNIX_EPOCH);
-        assert!(require_organisation_service(&caller).is_ok());
-        caller.session = Some(Uuid::max());
-        assert!(require_organisation_service(&caller).is_err());
     }
 }

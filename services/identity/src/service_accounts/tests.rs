@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     the_account_of_an_organisation_has_no_rights_on_the_platform,
     the_accounts_of_the_services_come_from_the_settings,
     an_account_belongs_to_an_organisation_that_exists,
+    a_customers_service_account_cannot_list_users,
     every_change_is_announced,
     removing_a_scope_ends_the_tokens_and_adding_one_does_not,
     an_outdated_etag_changes_no_account,
@@ -97,6 +98,19 @@ async fn a_taken_name_is_refused_with_its_account(test_infra: TestInfra) {
     let request = CreateServiceAccountRequest { name: "portal".to_owned(), ..Default::default() };
     let refused = owner.service_accounts().create_service_account(request).await;
     assert_eq!(metadata(refused, "service_account_id"), Some(id));
+}
+
+async fn a_customers_service_account_cannot_list_users(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
+    let (id, secret) = create(&owner, "portal").await;
+    let scopes = ["users.invite", "users.read"];
+    set_scopes(&owner, &id, &scopes, "").await.unwrap();
+    let customer = issue(&fixture, "portal", &secret).await.unwrap();
+    let request = ExportUserIdsRequest { after_id: Uuid::nil().to_string() };
+    assert_eq!(reason(customer.copies().export_user_ids(request.clone()).await), "SCOPE_MISSING");
+    // The same scopes are enough for one of Usher's own services.
+    fixture.account(&scopes.join(" ")).copies().export_user_ids(request).await.unwrap();
 }
 
 async fn removing_a_scope_ends_the_tokens_and_adding_one_does_not(test_infra: TestInfra) {

@@ -1,4 +1,7 @@
-use api::organisation::v1::*;
+use api::{
+    events::{APPLICATION_ACCESS_WITHDRAWN, APPLICATION_CALLBACK},
+    organisation::v1::*,
+};
 use prost_types::FieldMask;
 use sea_orm::{ActiveModelTrait as _, ActiveValue::Set, EntityTrait as _};
 use testkit::TestInfra;
@@ -46,6 +49,26 @@ fn access_to(application: &str, organisation: &str) -> ListApplicationAccessRequ
         organisation_id: organisation.to_owned(),
         ..Default::default()
     }
+}
+
+/// Gives a member access to a new application that has an access webhook. Returns the application's id.
+async fn grant_with_webhook(owner: &Account, organisation: &str, member: &Account) -> String {
+    let request = CreateApplicationRequest {
+        callback_hosts: vec!["payroll.example.com".to_owned()],
+        access_url: "https://payroll.example.com/access".to_owned(),
+        ..new(organisation)
+    };
+    let created = owner.applications().create_application(request).await.unwrap();
+    let application = created.into_inner().application.unwrap().id;
+    let request = grant(&application, organisation, member, &[]);
+    owner.applications().grant_application_access(request).await.unwrap();
+    application
+}
+
+/// Counts the events with a routing key. The service must run without its relay.
+async fn published(fixture: &TestService, key: &str) -> usize {
+    let events = db::outbox::Entity::find().all(fixture.service.database.read()).await.unwrap();
+    events.iter().filter(|it| it.routing_key == key).count()
 }
 
 async fn t10_an_application_is_usable_only_at_its_organisation_and_below(test_infra: TestInfra) {
@@ -171,20 +194,24 @@ async fn a_service_account_can_grant_only_invitable_roles(test_infra: TestInfra)
 }
 
 async fn withdrawing_access_twice_has_the_effect_of_once(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
     let (owner, root) = fixture.root("ABC Holdings").await;
-    let created = create(&owner, &root).await;
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let application = grant_with_webhook(&owner, &root, &ada).await;
+    let webhooks = published(&fixture, APPLICATION_CALLBACK).await;
+    let request = withdrawal(&application, &root, &ada);
     let mut client = owner.applications();
-    client.grant_application_access(grant(&created.id, &root, &ada, &[])).await.unwrap();
-    let refused =
-        ada.applications().withdraw_application_access(withdrawal(&created.id, &root, &ada)).await;
-    assert_eq!(reason(refused), "PERMISSION_MISSING");
     for _ in 0..2 {
-        client.withdraw_application_access(withdrawal(&created.id, &root, &ada)).await.unwrap();
+        client.withdraw_application_access(request.clone()).await.unwrap();
+        let listed = client.list_application_access(access_to(&application, &root)).await.unwrap();
+        assert!(listed.into_inner().access.is_empty());
+        assert_eq!(fixture.history("applications.withdraw_access", &request.user_id).await, 1);
+        assert_eq!(published(&fixture, APPLICATION_ACCESS_WITHDRAWN).await, 1);
+        assert_eq!(published(&fixture, APPLICATION_CALLBACK).await, webhooks + 1);
     }
-    let listed = client.list_application_access(access_to(&created.id, &root)).await.unwrap();
-    assert!(listed.into_inner().access.is_empty());
+    let refused = ada.applications().withdraw_application_access(request).await;
+    assert_eq!(reason(refused), "PERMISSION_MISSING");
 }
 
 async fn access_is_listed_in_the_order_of_joining(test_infra: TestInfra) {
@@ -266,17 +293,30 @@ async fn members_see_their_own_access_to_all_applications(test_infra: TestInfra)
 }
 
 async fn a_member_who_leaves_loses_access_to_applications(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
     let (owner, root) = fixture.root("ABC Holdings").await;
-    let created = create(&owner, &root).await;
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
-    let request = grant(&created.id, &root, &ada, &[]);
-    owner.applications().grant_application_access(request).await.unwrap();
-    let database = fixture.service.database.write();
-    let gone = crate::entity::membership::Entity::delete_by_id((ada.id, id(&root)));
-    gone.exec(database).await.unwrap();
-    let left = application_access::of(ada.id, id(&root), id(&created.id)).all(database).await;
-    assert!(left.unwrap().is_empty());
+    let request = GetPersonAccessRequest {
+        application_id: grant_with_webhook(&owner, &root, &ada).await,
+        user_id: ada.id.to_string(),
+        ..Default::default()
+    };
+    let access = async || owner.applications().get_person_access(request.clone()).await;
+    access().await.unwrap();
+    let webhooks = published(&fixture, APPLICATION_CALLBACK).await;
+
+    let leave = RemoveMembershipRequest {
+        organisation_id: root.clone(),
+        user_id: ada.id.to_string(),
+        ..Default::default()
+    };
+    ada.memberships().remove_membership(leave).await.unwrap();
+    assert_eq!(reason(access().await), "ACCESS_NOT_FOUND");
+    assert_eq!(published(&fixture, APPLICATION_CALLBACK).await, webhooks + 1);
+
+    fixture.grant(&ada, id(&root), &["user"]).await;
+    assert_eq!(reason(access().await), "ACCESS_NOT_FOUND", "a new membership has no old access");
 }
 
 async fn a_removed_application_disappears_from_requests_and_invitations(test_infra: TestInfra) {
