@@ -1,6 +1,7 @@
 //! Plain types that every crate shares: no I/O, no framework.
 
 mod audit_action;
+mod audit_detail;
 mod client_id;
 mod clock;
 mod colour;
@@ -26,6 +27,7 @@ mod time_zone;
 mod wording;
 
 pub use audit_action::AuditAction;
+pub use audit_detail::{AuditDetail, AuditReason, DetailKind};
 pub use client_id::{OWN_AUDIENCE, parse_client_id};
 pub use clock::{Clock, ManualClock, Time};
 pub use colour::Colour;

@@ -3,6 +3,7 @@
 use crate::Fields;
 
 /// The fields that a request changes (AIP-134).
+#[derive(Clone, Debug)]
 pub struct Mask(Vec<String>);
 
 impl Mask {

@@ -22,7 +22,7 @@ pub(crate) mod tests;
 pub(crate) mod update;
 mod view;
 
-use kernel::{Duration, Fields, Malformed, Time};
+use kernel::{AuditDetail, Duration, Fields, Malformed, Time};
 use prost_types::Timestamp;
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _,
@@ -115,7 +115,7 @@ async fn save_item(tx: &db::Transaction, row: item::Model) -> Result<(), DbErr> 
 
 fn record(review: &Model) -> Record {
     let place = review.organisation_id;
-    Record::of("organisation", place, place).detail(format!("review={}", review.id))
+    Record::of("organisation", place, place).detail(AuditDetail::Review(review.id))
 }
 
 /// A review also names former members, so `members.read` is not enough.

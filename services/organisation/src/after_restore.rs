@@ -1,13 +1,13 @@
 //! The service's part of `usher after-restore`.
 
-use kernel::AuditAction;
+use kernel::{AuditAction, AuditDetail};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 use service::Infra;
 
 use crate::{
     Organisations, TABLES,
     access_requests::remind_and_expire::remind_and_expire,
-    audit::write::Record,
+    audit::{chain::Head, write::Record},
     consequences,
     entity::{application, invitation, organisation::PLATFORM, root_deletion},
     invitations::{expire::expire, remind::remind},
@@ -57,13 +57,16 @@ impl AfterRestore {
     }
 
     /// Makes the service compare its copies at its next start, and records the restore in the audit log.
-    pub async fn finish(&self, detail: Option<String>) -> Result<(), DbErr> {
+    ///
+    /// `export` is the end of the audit export that was replayed.
+    pub async fn finish(&self, export: Option<Head>) -> Result<(), DbErr> {
         let change = self.0.begin_as_usher(AuditAction::PlatformRestore).await?;
         db::full_sync::request_after_restore(&change).await?;
         // A deletion may have been cancelled after the backup.
         root_deletion::postpone_all(&change, change.now).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);
-        change.record(detail.into_iter().fold(record, Record::detail)).await?;
+        let export = export.map(|head| AuditDetail::Export(head.to_string()));
+        change.record(record.details(export)).await?;
         change.commit_as_usher().await
     }
 }

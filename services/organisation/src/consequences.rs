@@ -47,7 +47,7 @@ pub(crate) mod settlement;
 use std::{collections::BTreeSet, pin::Pin};
 
 use api::organisation::v1::MembershipMailDue;
-use kernel::{Mask, Uuid};
+use kernel::{AuditDetail, AuditReason, Mask, Uuid};
 use sea_orm::{
     ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _,
     sea_query::{Expr, SelectStatement},
@@ -195,7 +195,7 @@ async fn derive(
             deferred::queue_invitees(change, gains.map(|(user, _)| *user).collect()).await?;
         }
         Cause::Replacement { old, duplicates } => {
-            requests::withdraw_each(change, duplicates, "role_deleted").await?;
+            requests::withdraw_each(change, duplicates, AuditReason::RoleDeleted).await?;
             let may_offer_it = match old.is_application_role {
                 true => Invitation::ApplicationId.eq(old.owner_id),
                 false => Invitation::OrganisationId.in_subquery(ancestor::subtree(old.owner_id)),
@@ -246,17 +246,18 @@ async fn derive(
         // The one record about the organisation or the application stands for all members.
         Cause::Move(is_lost) => {
             announce(change, difference, cause).await?;
-            requests::withdraw(change, is_lost.clone(), "organisation_moved").await?;
+            requests::withdraw(change, is_lost.clone(), AuditReason::OrganisationMoved).await?;
         }
         // The call may end before its last batch, so each one is reported.
         Cause::Batch(id) => {
-            let record = Record::of("application", *id, PLATFORM).detail("settings=access");
+            let record = Record::of("application", *id, PLATFORM)
+                .detail(AuditDetail::Settings(vec!["access"]));
             change.record(record.action(kernel::AuditAction::ApplicationsUpdate)).await?;
             webhooks::access::about_application(change, *id).await?;
         }
         Cause::ApplicationRemoval(application) => {
             let is_for_it = access_request::Column::ApplicationId.eq(application.id);
-            requests::withdraw(change, is_for_it, "application_removed").await?;
+            requests::withdraw(change, is_for_it, AuditReason::ApplicationRemoved).await?;
             webhooks::access::about_removal(change, application).await?;
         }
     }

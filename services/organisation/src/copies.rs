@@ -18,6 +18,7 @@ pub(crate) mod sign_ins;
 pub(crate) mod users;
 
 use api::identity::v1::{GetUserRequest, User, user_service_client::UserServiceClient};
+use kernel::{AuditDetail, AuditReason};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 use service::Peer;
 use tonic::{Code, Response, Status};
@@ -80,7 +81,7 @@ fn repair_record(kind: &'static str, id: Uuid) -> Record {
 }
 
 /// The first detail of a repair's audit record.
-const REPAIR_DETAIL: &str = "reason=full_sync";
+const REPAIR_DETAIL: AuditDetail = AuditDetail::Reason(AuditReason::FullSync);
 
 /// Returns true if a full sync has repaired a copy after this time.
 async fn is_repaired_since(
@@ -91,7 +92,7 @@ async fn is_repaired_since(
     let records = audit_record::Entity::find()
         .filter(audit_record::Column::TargetId.eq(id))
         .filter(audit_record::Column::At.gt(since))
-        .filter(audit_record::Column::Details.starts_with(REPAIR_DETAIL));
+        .filter(audit_record::Column::Details.starts_with(REPAIR_DETAIL.to_string()));
     Ok(records.one(connection).await?.is_some())
 }
 

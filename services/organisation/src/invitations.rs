@@ -40,7 +40,7 @@ pub(crate) mod unsent;
 pub(crate) mod update;
 
 use db::DbErr;
-use kernel::{Time, Uuid};
+use kernel::{AuditDetail, Time, Uuid};
 use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
 
 use crate::{
@@ -116,9 +116,9 @@ async fn of_onboarding(
 
 /// Adds the roles that an invitation offers to its record in the audit log.
 fn with_offer(record: Record, offer: &invitation::Model) -> Record {
-    let record = record.detail(format!("roles={}", offer.roles));
+    let record = record.detail(AuditDetail::Roles(offer.roles.clone()));
     match offer.application_roles.as_str() {
         "" => record,
-        keys => record.detail(format!("application_roles={keys}")),
+        keys => record.detail(AuditDetail::ApplicationRoles(keys.to_owned())),
     }
 }

@@ -15,7 +15,7 @@ use db::{
     migration::{Feature, is_blocked},
     resource_keys::{Claim, Column, Entity},
 };
-use kernel::{AuditAction, Fields, Time, Uuid, parse_id, parse_key};
+use kernel::{AuditAction, AuditDetail, Fields, Time, Uuid, parse_id, parse_key};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _, sea_query::Expr,
 };
@@ -156,8 +156,10 @@ pub(crate) async fn protect(
             APPLICATION => AuditAction::ApplicationsUpdate,
             _ => AuditAction::OrganisationsUpdate,
         };
-        let record = Record::of(kind, id, place).action(action).detail("settings=protected");
-        change.record(record.detail(format!("protected={protected}"))).await?;
+        let record = Record::of(kind, id, place)
+            .action(action)
+            .detail(AuditDetail::Settings(vec!["protected"]));
+        change.record(record.detail(AuditDetail::Protected(protected))).await?;
     }
     change.commit(ProtectResourceResponse {}).await
 }

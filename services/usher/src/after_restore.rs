@@ -98,7 +98,7 @@ async fn secure(infra: &Infra, options: &AfterRestoreOptions) -> anyhow::Result<
     let applications = organisations.notify_applications(is_dry_run).await?;
     println!("\nApplications asked to reconcile: {applications}");
     if !is_dry_run {
-        organisations.finish(replay.as_ref().map(Replay::detail)).await?;
+        organisations.finish(replay.as_ref().map(Replay::head)).await?;
         println!("\nStart the services, which reconcile their copies and send the webhooks.");
         println!("Then run this command with `--emails release` or `--emails drop`.");
     }

@@ -1,6 +1,6 @@
 use api::organisation::v1::AccessRequestMail;
 use db::DbErr;
-use kernel::{AuditAction, Time};
+use kernel::{AuditAction, AuditDetail, Time};
 use sea_orm::{
     QueryOrder as _, QuerySelect as _, UpdateMany,
     entity::prelude::*,
@@ -89,7 +89,7 @@ async fn mark_overdue(
         .col_expr(Column::NoApprovers, Expr::value(approvers.none_near));
     marked.exec(change.connection()).await?;
     announce(change, api::events::ACCESS_REQUEST_OVERDUE, request).await?;
-    change.record(record_of(request).detail("overdue")).await
+    change.record(record_of(request).detail(AuditDetail::Overdue)).await
 }
 
 async fn expire(change: &Change<'_>, request: &Model) -> Result<(), DbErr> {

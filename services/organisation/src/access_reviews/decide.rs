@@ -4,7 +4,7 @@ use api::organisation::v1::{
     AccessReviewChoice, AccessReviewDecision, AccessReviewRefusal, DecideAccessReviewItemsRequest,
     DecideAccessReviewItemsResponse,
 };
-use kernel::{AuditAction, Fields, Malformed, parse_id};
+use kernel::{AuditAction, AuditDetail, Fields, Malformed, parse_id};
 use sea_orm::entity::prelude::*;
 
 use super::{hide, lock, present, require_open, reviewers, save_item};
@@ -159,7 +159,8 @@ async fn execute(
     row.is_outdated = false;
     row.is_moved = false;
     save_item(change, row).await?;
-    let details = format!("review={}\ndecision={}", review.id, choice.decision.to_value());
+    let details =
+        [AuditDetail::Review(review.id), AuditDetail::Decision(choice.decision.to_value())];
     let record = Record::of("membership", subject, place).action(call.action);
-    Ok(change.record(record.detail(details)).await?)
+    Ok(change.record(record.details(details)).await?)
 }

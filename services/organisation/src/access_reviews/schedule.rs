@@ -4,7 +4,7 @@
 
 use api::organisation::v1::{AccessReviewMail as Mail, AccessReviewMailDue};
 use db::migration::{Feature, is_blocked};
-use kernel::{AuditAction, Duration, Months, Time};
+use kernel::{AuditAction, AuditDetail, Duration, Months, Time};
 use sea_orm::{
     ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -233,7 +233,7 @@ async fn repeat(change: &Change<'_>, review: &mut Model) -> Result<(), DbErr> {
         ..Default::default()
     };
     if scan::start(change, draft).await?.is_none() {
-        change.record(record(review).detail("repeat_months=0")).await?;
+        change.record(record(review).detail(AuditDetail::RepeatMonths(0))).await?;
     }
     Ok(())
 }

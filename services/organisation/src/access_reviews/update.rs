@@ -1,5 +1,5 @@
 use api::organisation::v1::{UpdateAccessReviewRequest, UpdateAccessReviewResponse};
-use kernel::{Fields, parse_id};
+use kernel::{AuditDetail, Fields, parse_id};
 
 use super::{lock_to_manage, read_due_date, read_repetition, record, require_open, save, view};
 use crate::{Organisations, call::Call, error::Error};
@@ -33,8 +33,8 @@ pub(crate) async fn update(
     review.repeat_months = months;
     review.version += 1;
     save(&change, &review).await?;
-    let details = format!("due_at={}\nrepeat_months={months}", due_at.to_rfc3339());
-    change.record(record(&review).detail(details)).await?;
+    let details = [AuditDetail::DueAt(due_at), AuditDetail::RepeatMonths(months)];
+    change.record(record(&review).details(details)).await?;
     let access_review = view::build_protos(&change, call, &[review], change.now).await?.pop();
     change.commit(UpdateAccessReviewResponse { access_review }).await
 }

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     ApplicationChanged, UpdateApplicationRequest, UpdateApplicationResponse,
 };
-use kernel::{Fields, Malformed, Mask, parse_id};
+use kernel::{AuditDetail, Fields, Malformed, Mask, parse_id};
 use sea_orm::{ActiveValue::Set, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
@@ -95,7 +95,8 @@ pub(crate) async fn update(
     change.publish([Event::optional(api::events::APPLICATION_UPDATED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;
     let record = Record::of("application", id, changed.organisation_id);
-    change.record(record.detail(mask.to_string()).settings(&found, &changed)).await?;
+    let record = record.detail(AuditDetail::UpdateMask(mask));
+    change.record(record.settings(&found, &changed)).await?;
     let default = role::by_id(&change, [changed.default_role_id]).await?.to_string();
     let application = Some(changed.into_proto(default, change.now));
     change.commit_unless(validate_only, UpdateApplicationResponse { application }).await

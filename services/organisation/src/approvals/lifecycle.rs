@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api::organisation::v1::{self as proto, AccessRequestChanged, AccessRequestMailDue};
-use kernel::{Duration, Time, Uuid};
+use kernel::{AuditDetail, AuditReason, Duration, Time, Uuid};
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _,
     entity::prelude::*,
@@ -113,7 +113,7 @@ pub(crate) async fn open(
     announce(change, api::events::ACCESS_REQUEST_CREATED, &opened).await?;
     let mut record = record_of(&opened);
     if opened.proposed_by.is_some() {
-        record = record.detail(format!("member={requester_id}"));
+        record = record.detail(AuditDetail::Member(requester_id));
     }
     change.record(record).await?;
     publish_mails(change, &opened, &[requester_id], proto::AccessRequestMail::Received).await?;
@@ -150,12 +150,8 @@ pub(crate) async fn conclude(
         State::Expired => api::events::ACCESS_REQUEST_EXPIRED,
     };
     announce(change, key, found).await?;
-    let record = record_of(found).detail(format!("state={}", state.as_str()));
-    let record = match decision.cause {
-        "" => record,
-        cause => record.detail(format!("reason={cause}")),
-    };
-    change.record(record).await?;
+    let record = record_of(found).detail(AuditDetail::State(state.as_str()));
+    change.record(record.details(decision.cause.map(AuditDetail::Reason))).await?;
     if decision.by != Some(found.requester_id) {
         let decided = proto::AccessRequestMail::Decided;
         publish_mails(change, found, &[found.requester_id], decided).await?;
@@ -173,14 +169,14 @@ pub(crate) async fn conclude(
 pub(crate) struct Decision<'a> {
     pub by: Option<Uuid>,
     pub reason: &'a str,
-    /// The cause for the audit log, if Usher settles the request, such as `membership_ended`.
-    pub cause: &'static str,
+    /// The cause for the audit log, if Usher settles the request.
+    pub cause: Option<AuditReason>,
 }
 
 impl Decision<'_> {
     /// The decision of Usher itself, with its cause.
-    pub(crate) fn because(cause: &'static str) -> Self {
-        Self { cause, ..Self::default() }
+    pub(crate) fn because(cause: AuditReason) -> Self {
+        Self { cause: Some(cause), ..Self::default() }
     }
 }
 
@@ -290,8 +286,13 @@ async fn save_decision(
 
 /// The record about a request for the audit log, with what it asks for.
 pub(crate) fn record_of(request: &Model) -> Record {
+    let target = match (request.application_id, request.invitation_id) {
+        (Some(id), _) => AuditDetail::RequestedApplication(id),
+        (None, Some(id)) => AuditDetail::RequestedInvitation(id),
+        (None, None) => AuditDetail::RequestedRole(request.target.replacen("role:", "", 1)),
+    };
     let record = Record::of("access_request", request.id, request.organisation_id);
-    let record = record.access_request(request.id).detail(&request.target);
-    let record = record.detail(format!("roles={}", request.roles));
+    let record = record.access_request(request.id).detail(target);
+    let record = record.detail(AuditDetail::Roles(request.roles.clone()));
     request.invitation_id.into_iter().fold(record, Record::invitation)
 }

@@ -13,11 +13,8 @@
 use std::fmt;
 
 use api::organisation::v1::{ActorKind, AuditRecord};
-use kernel::AuditAction;
+use kernel::{AuditAction, DetailKind};
 use prost::Message as _;
-
-/// The start of the detail in which a pruning record has the [`Head`] of the last removed record.
-pub(crate) const PRUNED_DETAIL: &str = "last_removed=";
 
 /// A SHA-256 hash.
 pub type Hash = [u8; 32];
@@ -170,7 +167,7 @@ fn last_removed(record: &AuditRecord) -> Option<Head> {
     {
         return None;
     }
-    record.details.first()?.strip_prefix(PRUNED_DETAIL)?.parse().ok()
+    DetailKind::LastRemoved.read(record.details.first()?)?.parse().ok()
 }
 
 impl fmt::Display for Head {

@@ -6,7 +6,7 @@ use api::{
     organisation::v1::{ListOwnAuditRecordsRequest, ListOwnAuditRecordsResponse, OwnAuditRecord},
 };
 use db::PageRequest;
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{AuditDetail, Fields, Uuid};
 use sea_orm::{EntityTrait as _, QueryFilter as _};
 use tonic::Code;
 
@@ -59,8 +59,8 @@ fn build_own(row: audit_record::Model, person: Uuid) -> OwnAuditRecord {
     let is_own_action = row.actor_id == Some(person);
     // The details of what the person has done to others, such as their roles, are the data of those people.
     let is_about_person = !is_own_action || row.target_id == Some(person);
-    let has_identifier = |line: &str| line.split(['=', ' ']).any(|word| parse_id(word).is_ok());
-    let details = row.details.lines().filter(|line| is_about_person && !has_identifier(line));
+    let details =
+        row.details.lines().filter(|line| is_about_person && !AuditDetail::has_id_value(line));
     // The place of a refusal would reveal a resource that the person may not see.
     let organisation = row.organisation_id.filter(|_| row.refusal.is_empty());
     OwnAuditRecord {

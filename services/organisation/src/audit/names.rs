@@ -3,10 +3,9 @@
 use std::collections::{BTreeSet, HashMap};
 
 use db::DbErr;
-use kernel::{AuditAction, Time, Uuid};
+use kernel::{AuditAction, AuditDetail, DetailKind, Time, Uuid};
 use sea_orm::{ColumnTrait, Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _};
 
-use super::write::GROUP_DETAIL;
 use crate::{
     domain::{permission::Permission, rights::Rights},
     entity::{
@@ -95,15 +94,13 @@ impl Reader<'_> {
     ) -> Result<ById, DbErr> {
         let mut wanted = Vec::new();
         for row in rows {
-            let after = |start: &'static str| {
-                row.details.lines().find_map(move |line| line.strip_prefix(start))
-            };
-            let (id, source) = match after("application=").or(after("application:")) {
+            let (id, source) = match AuditDetail::find_application(row.details.lines()) {
                 Some(id) => (id.parse().ok(), RoleSource::Application as fn(Uuid) -> RoleSource),
                 None => (row.organisation_id, RoleSource::Organisation as fn(Uuid) -> RoleSource),
             };
             let Some(id) = id.filter(|id| visible.contains_key(id)) else { continue };
-            let keys = ["roles=", "before="].into_iter().filter_map(after);
+            let kinds = [DetailKind::Roles, DetailKind::Before];
+            let keys = kinds.into_iter().filter_map(|kind| kind.find(row.details.lines()));
             wanted.extend(keys.flat_map(str::split_whitespace).map(|key| (id, source(id), key)));
         }
         let places: Vec<_> = wanted.iter().map(|(_, source, _)| *source).collect();
@@ -198,12 +195,7 @@ impl Mentioned {
             let Model { organisation_id, target_id, invitation_id, access_request_id, .. } = row;
             let things = [organisation_id, target_id, invitation_id, access_request_id];
             certain.extend(things.into_iter().flatten().copied());
-            // Details such as `application=0197…` or `invitation:0197…` name things, too.
-            // The name of a group does not: it could be the identifier of another tenant's person.
-            let lines = row.details.lines().filter(|line| !line.starts_with(GROUP_DETAIL));
-            let words = lines.flat_map(|line| line.split([' ', '=', ':']));
-            let words = words.filter(|word| word.len() == 36);
-            certain.extend(words.filter_map(|word| word.parse::<Uuid>().ok()));
+            certain.extend(row.details.lines().flat_map(AuditDetail::mentioned_ids));
         }
         claimed.retain(|id| !certain.contains(id));
         Self { certain, claimed }

@@ -1,8 +1,8 @@
-use kernel::{AuditAction, Time, first_id};
+use kernel::{AuditAction, AuditDetail, Time, first_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{
-    chain::{PRUNED_DETAIL, Verifier},
+    chain::Verifier,
     chain_end,
     write::{Record, usher_row},
 };
@@ -43,7 +43,7 @@ pub(crate) async fn prune(service: &Organisations, until: Time) -> Result<(), Db
         audit_fact::keep(&tx, &old).await?;
         Entity::delete_many().filter(Column::Sequence.lte(last.sequence)).exec(&*tx).await?;
         let record = Record::of("organisation", PLATFORM, PLATFORM);
-        let record = record.detail(format!("{PRUNED_DETAIL}{last}"));
+        let record = record.detail(AuditDetail::LastRemoved(last.to_string()));
         let row = usher_row(service, AuditAction::AuditPrune, record, service.clock.now());
         chain_end::append(&tx, chain, vec![row]).await?;
         tx.commit().await?;
@@ -52,10 +52,11 @@ pub(crate) async fn prune(service: &Organisations, until: Time) -> Result<(), Db
 
 /// Returns true if the chain may lack this many records at its beginning.
 async fn is_justified(tx: &db::Connection, skipped: i64) -> Result<bool, DbErr> {
+    let without_hash = AuditDetail::LastRemoved(format!("{skipped}:"));
     let pruning = Entity::find()
         .filter(Column::TargetId.eq(PLATFORM))
         .filter(Column::Action.eq(AuditAction::AuditPrune.as_str()))
-        .filter(Column::Details.starts_with(format!("{PRUNED_DETAIL}{skipped}:")))
+        .filter(Column::Details.starts_with(without_hash.to_string()))
         .order_by_desc(Column::Id);
     Ok(skipped == 0 || pruning.one(tx).await?.is_some())
 }

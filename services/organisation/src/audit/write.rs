@@ -1,7 +1,7 @@
 //! Writes records into the audit log.
 
 use db::Transaction;
-use kernel::{AuditAction, Time, Uuid};
+use kernel::{AuditAction, AuditDetail, Time, Uuid};
 use sea_orm::{
     DbErr, EntityName as _, EntityTrait, IdenStatic as _, Iterable as _, ModelTrait,
     QueryTrait as _, sea_query::OnConflict,
@@ -14,9 +14,6 @@ use crate::{
     entity::audit_record::{self, ActorKind},
 };
 
-/// The start of the only detail that has free text: the name of a directory's group.
-pub(super) const GROUP_DETAIL: &str = "group=";
-
 /// The content of a record about a change, without its author and time. It names people only by identifier.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {
@@ -25,7 +22,7 @@ pub(crate) struct Record {
     target: (&'static str, Option<Uuid>),
     invitation: Option<Uuid>,
     access_request: Option<Uuid>,
-    details: Vec<String>,
+    details: Vec<AuditDetail>,
 }
 
 impl Record {
@@ -49,15 +46,15 @@ impl Record {
         Self { access_request: Some(id), ..self }
     }
 
-    /// Adds a detail of the change, such as `roles=admin user`. It must not contain personal data.
-    pub(crate) fn detail(mut self, detail: impl Into<String>) -> Self {
-        self.details.push(detail.into());
-        self
+    /// Adds a detail of the change.
+    pub(crate) fn detail(self, detail: AuditDetail) -> Self {
+        self.details([detail])
     }
 
-    /// Adds the name of a group. Characters that could break the line or reverse the text after it are replaced.
-    pub(crate) fn group(self, name: &str) -> Self {
-        self.detail(format!("{GROUP_DETAIL}{}", name.replace(kernel::misleads, "\u{fffd}")))
+    /// Adds several details of the change, or an optional one.
+    pub(crate) fn details(mut self, details: impl IntoIterator<Item = AuditDetail>) -> Self {
+        self.details.extend(details);
+        self
     }
 
     /// Adds the names of the settings that differ between two versions of a row, without their values.
@@ -67,10 +64,7 @@ impl Record {
         let columns = <M::Entity as EntityTrait>::Column::iter();
         let changed = columns.filter(|it| before.get(*it) != after.get(*it)).map(|it| it.as_str());
         let is_setting = |name: &&str| !["version", "updated_at", "search_name"].contains(name);
-        self.detail(format!(
-            "settings={}",
-            changed.filter(is_setting).collect::<Vec<_>>().join(" ")
-        ))
+        self.detail(AuditDetail::Settings(changed.filter(is_setting).collect()))
     }
 }
 
@@ -96,8 +90,7 @@ pub(crate) struct RemoteAction {
     pub organisation: Uuid,
     /// The kind of the target, and its id if it has one.
     pub target: (&'static str, Option<Uuid>),
-    /// The details of the change. They must not contain personal data.
-    pub details: Vec<String>,
+    pub details: Vec<AuditDetail>,
 }
 
 /// Writes an action at another service into the audit log.
@@ -130,10 +123,7 @@ pub(crate) fn caller_row(
         CallerKind::Person { .. } => ActorKind::Person,
         CallerKind::Service { .. } => ActorKind::ServiceAccount,
     };
-    let record = match call.application {
-        Some(application) => record.detail(format!("by_application={application}")),
-        None => record,
-    };
+    let record = record.details(call.application.map(AuditDetail::ByApplication));
     audit_record::Model {
         actor_id: Some(call.subject),
         actor_kind,
@@ -163,7 +153,7 @@ pub(crate) fn usher_row(
         target_id: record.target.1,
         invitation_id: record.invitation,
         access_request_id: record.access_request,
-        details: record.details.join("\n"),
+        details: Vec::from_iter(record.details.iter().map(AuditDetail::to_string)).join("\n"),
         previous_hash: None,
         hash: None,
     }

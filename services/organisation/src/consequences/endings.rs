@@ -1,6 +1,6 @@
 //! The end of a membership, and of all that an account has.
 
-use kernel::{AuditAction, Time};
+use kernel::{AuditAction, AuditReason, Time};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::LockType,
@@ -42,7 +42,7 @@ pub(crate) async fn end(
 /// Ends a person's pending invitations and access requests at an organisation and below it.
 pub(crate) async fn end_pending_below(change: &Change<'_>, member: MemberKey) -> Result<(), DbErr> {
     settlement::revoke_offered(change, member.0, member.1).await?;
-    requests::withdraw(change, requests::is_below(member), "membership_ended").await
+    requests::withdraw(change, requests::is_below(member), AuditReason::MembershipEnded).await
 }
 
 /// Ends a member's open invitations and requests for an application, which would bring withdrawn access back.
@@ -60,7 +60,7 @@ pub(super) async fn end_offers_of_access(
         .filter(Invitation::OrganisationId.eq(organisation));
     let open = theirs.clone().filter(invitation::offers_application(application));
     let open = open.order_by_asc(Invitation::Id).all(change.connection()).await?;
-    settlement::revoke_each(change, open, "access_withdrawn").await?;
+    settlement::revoke_each(change, open, AuditReason::AccessWithdrawn).await?;
 
     // The request of an accepted invitation does not name the application itself.
     let offers = theirs
@@ -71,7 +71,7 @@ pub(super) async fn end_offers_of_access(
         .eq(application)
         .or(Request::InvitationId.in_subquery(offers.into_query()));
     let is_theirs = Request::RequesterId.eq(subject).and(Request::OrganisationId.eq(organisation));
-    requests::withdraw(change, is_theirs.and(is_for_it), "access_withdrawn").await
+    requests::withdraw(change, is_theirs.and(is_for_it), AuditReason::AccessWithdrawn).await
 }
 
 /// Ends all memberships and pending invitations of an account. Returns the organisations that lose their last owner.
@@ -106,5 +106,5 @@ pub(crate) async fn end_pending(
     if let Some(until) = until {
         which = which.and(access_request::Column::CreatedAt.lte(until));
     }
-    requests::withdraw(change, which, "membership_ended").await
+    requests::withdraw(change, which, AuditReason::MembershipEnded).await
 }

@@ -2,7 +2,7 @@
 
 use api::organisation::v1::{ApplicationAccessChanged, MembershipChanged};
 use db::DbErr;
-use kernel::AuditAction;
+use kernel::{AuditAction, AuditDetail, AuditReason, Mask};
 use sea_orm::EntityTrait as _;
 use service::Event;
 
@@ -10,6 +10,7 @@ use super::Cause;
 use crate::{
     audit::write::Record,
     change::Change,
+    domain::role::Roles,
     entity::application,
     grants::{Difference, Effect, MemberKey},
     webhooks,
@@ -91,40 +92,49 @@ pub(crate) fn action_of(effect: &Effect) -> AuditAction {
 fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>) -> Record {
     let member = Record::of("membership", subject, organisation);
     let access = |id| {
-        Record::of("application_access", subject, organisation).detail(format!("application={id}"))
+        Record::of("application_access", subject, organisation).detail(AuditDetail::Application(id))
+    };
+    let ending = |roles: &Roles, reason| {
+        [AuditDetail::Roles(roles.to_string()), AuditDetail::Reason(reason)]
+    };
+    let update = |mask, before: &Roles, roles: &Roles| {
+        [
+            AuditDetail::Changed(mask),
+            AuditDetail::Before(before.to_string()),
+            AuditDetail::Roles(roles.to_string()),
+        ]
     };
     let record = match (effect, cause) {
         (Effect::Created(roles), _)
         | (Effect::Updated { roles, .. }, Cause::Invitation(..) | Cause::Approval(..))
         | (Effect::Ended, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
-            member.detail(format!("roles={roles}"))
+            member.detail(AuditDetail::Roles(roles.to_string()))
         }
         (Effect::Ended, Cause::MemberMove(roles)) => {
-            member.detail(format!("roles={roles}\nreason=member_moved"))
+            member.details(ending(roles, AuditReason::MemberMoved))
         }
         (Effect::Ended, Cause::Erasure(roles)) => {
-            member.detail(format!("roles={roles}\nreason=account_deleted"))
+            member.details(ending(roles, AuditReason::AccountDeleted))
         }
         (Effect::Ended, Cause::BindingLeft(roles)) => {
-            member.detail(format!("roles={roles}\nreason=organisation_moved"))
+            member.details(ending(roles, AuditReason::OrganisationMoved))
         }
         (Effect::Updated { before, roles }, Cause::Update(mask, validity, _)) => {
-            let record = member.detail(format!("changed={mask}\nbefore={before}\nroles={roles}"));
-            let times = [("valid_from", validity.valid_from), ("expires_at", validity.expires_at)];
-            times.into_iter().filter(|(name, _)| mask.has(name)).fold(
-                record,
-                |record, (name, at)| {
-                    let at = at.map(|at| at.to_rfc3339()).unwrap_or_default();
-                    record.detail(format!("{name}={at}"))
-                },
-            )
+            let valid_from = AuditDetail::ValidFrom(validity.valid_from);
+            let expires_at = AuditDetail::ExpiresAt(validity.expires_at);
+            member
+                .details(update(Mask::clone(mask), before, roles))
+                .details(mask.has("valid_from").then_some(valid_from))
+                .details(mask.has("expires_at").then_some(expires_at))
         }
         (Effect::Updated { before, roles }, _) => {
-            member.detail(format!("changed=roles\nbefore={before}\nroles={roles}"))
+            member.details(update(Mask::of(&["roles"]), before, roles))
         }
         (Effect::Begun | Effect::Suspended | Effect::Resumed | Effect::Ended, _) => member,
-        (Effect::AccessGranted(id, roles), _) => access(id).detail(format!("roles={roles}")),
-        (Effect::AccessWithdrawn(id), _) => access(id),
+        (Effect::AccessGranted(id, roles), _) => {
+            access(*id).detail(AuditDetail::Roles(roles.to_string()))
+        }
+        (Effect::AccessWithdrawn(id), _) => access(*id),
     };
     match cause {
         Cause::Invitation(id, _) => record.invitation(*id),

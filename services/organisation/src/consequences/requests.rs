@@ -1,5 +1,6 @@
 //! Settles the access requests that a change of rights has answered, or made impossible.
 
+use kernel::AuditReason;
 use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
@@ -25,7 +26,7 @@ pub(crate) async fn withdraw_batch(change: &Change<'_>, application: Uuid) -> Re
     let batch = batch.limit(WITHDRAWAL_BATCH as u64).all(change.connection()).await?;
     let is_full = batch.len() == WITHDRAWAL_BATCH;
     if is_full {
-        withdraw_each(change, &batch, "application_removed").await?;
+        withdraw_each(change, &batch, AuditReason::ApplicationRemoved).await?;
     }
     Ok(is_full)
 }
@@ -34,7 +35,7 @@ pub(crate) async fn withdraw_batch(change: &Change<'_>, application: Uuid) -> Re
 pub(super) async fn withdraw(
     change: &Change<'_>,
     which: Expr,
-    cause: &'static str,
+    cause: AuditReason,
 ) -> Result<(), DbErr> {
     withdraw_each(change, &pending(change, which).await?, cause).await
 }
@@ -42,7 +43,7 @@ pub(super) async fn withdraw(
 pub(super) async fn withdraw_each(
     change: &Change<'_>,
     requests: &[Model],
-    cause: &'static str,
+    cause: AuditReason,
 ) -> Result<(), DbErr> {
     for request in requests {
         conclude(change, request, State::Withdrawn, Decision::because(cause)).await?;
@@ -58,8 +59,8 @@ pub(super) async fn withdraw_of_former_member(
     // Invitees are not members yet, so their requests stay.
     for request in pending(change, is_below(member).and(Column::InvitationId.is_null())).await? {
         if !lock_requester(change, &request).await? {
-            conclude(change, &request, State::Withdrawn, Decision::because("membership_ended"))
-                .await?;
+            let decision = Decision::because(AuditReason::MembershipEnded);
+            conclude(change, &request, State::Withdrawn, decision).await?;
         }
     }
     Ok(())
@@ -87,7 +88,8 @@ pub(super) async fn close_granted(change: &Change<'_>, member: MemberKey) -> Res
 /// Marks a request as approved, by nobody, if it asks for nothing new. Returns false if nothing changed.
 pub(crate) async fn close(change: &Change<'_>, request: &Model) -> Result<bool, DbErr> {
     Ok(is_granted(change, request).await?
-        && conclude(change, request, State::Approved, Decision::because("granted")).await?)
+        && conclude(change, request, State::Approved, Decision::because(AuditReason::Granted))
+            .await?)
 }
 
 /// Returns the condition that a request is a member's, at the organisation or below it.

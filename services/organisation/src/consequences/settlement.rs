@@ -1,7 +1,7 @@
 //! The end of invitations, and the locks that it needs.
 
 use api::organisation::v1::InvitationSettled;
-use kernel::{AuditAction, Time, Uuid};
+use kernel::{AuditAction, AuditDetail, AuditReason, Time, Uuid};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -24,7 +24,7 @@ use crate::{
 
 /// A way in which an invitation ends.
 #[derive(Clone, Copy)]
-pub(crate) enum Settlement<'a> {
+pub(crate) enum Settlement {
     /// Accepted by this user, who must be the invitee.
     AcceptedBy(Uuid),
     /// Accepted because the invitee holds all that it offers.
@@ -41,7 +41,7 @@ pub(crate) enum Settlement<'a> {
     Corrected,
     /// Revoked as a consequence of another change.
     Obsolete {
-        reason: &'a str,
+        reason: AuditReason,
     },
     Expired,
 }
@@ -56,7 +56,7 @@ pub(crate) enum Settlement<'a> {
 pub(crate) async fn end(
     change: &Change<'_>,
     id: Uuid,
-    settlement: Settlement<'_>,
+    settlement: Settlement,
 ) -> Result<Option<Model>, DbErr> {
     let (state, condition) = settlement.transition(change.now);
     let update = writers::invitations::settle(id, state, change.now).filter(condition);
@@ -67,12 +67,17 @@ pub(crate) async fn end(
     match settlement {
         // The audit log gets the grant or the access request that follows.
         Settlement::AcceptedBy(_) => {}
-        Settlement::Covered => change.record(record.detail("state=accepted")).await?,
+        Settlement::Covered => change.record(record.detail(AuditDetail::State("accepted"))).await?,
         Settlement::DeclinedBy(_) | Settlement::Revoked => change.record(record).await?,
-        Settlement::DeclinedByLink { .. } => change.record(record.detail("by=link")).await?,
-        Settlement::Corrected => change.record(record.detail("state=revoked")).await?,
+        Settlement::DeclinedByLink { .. } => {
+            change.record(record.detail(AuditDetail::ByLink)).await?
+        }
+        Settlement::Corrected => {
+            change.record(record.detail(AuditDetail::State("revoked"))).await?
+        }
         Settlement::Obsolete { reason } => {
-            change.record(record.detail(format!("state=revoked\nreason={reason}"))).await?;
+            let details = [AuditDetail::State("revoked"), AuditDetail::Reason(reason)];
+            change.record(record.details(details)).await?;
         }
         Settlement::Expired => {
             mail_queue::add_notices(change, Kind::Expiry, &[&ended]).await?;
@@ -82,7 +87,7 @@ pub(crate) async fn end(
     Ok(Some(ended))
 }
 
-impl Settlement<'_> {
+impl Settlement {
     /// Returns the new state, and the condition that the invitation must meet.
     fn transition(self, now: Time) -> (State, Expr) {
         let is_pending = Column::State.eq(State::Pending);
@@ -132,7 +137,7 @@ pub(super) async fn revoke_offered(
     revoke_each(
         change,
         offered_below(invitee, organisation).all(change.connection()).await?,
-        "membership_ended",
+        AuditReason::MembershipEnded,
     )
     .await
 }
@@ -149,14 +154,14 @@ pub(super) async fn revoke_all_offered(
         .filter(Column::State.eq(State::Pending))
         .order_by_asc(Column::Id)
         .lock(LockType::NoKeyUpdate);
-    revoke_each(change, offered.all(change.connection()).await?, "membership_ended").await
+    revoke_each(change, offered.all(change.connection()).await?, AuditReason::MembershipEnded).await
 }
 
 /// Revokes each of these invitations that is pending or expired.
 pub(crate) async fn revoke_each(
     change: &Change<'_>,
     offers: Vec<Model>,
-    reason: &str,
+    reason: AuditReason,
 ) -> Result<(), DbErr> {
     for offered in offers {
         end(change, offered.id, Settlement::Obsolete { reason }).await?;
@@ -286,7 +291,8 @@ impl Offered {
                 if is_covered
                     || has_joined && !person::is_unverified(change, offered.invitee_id).await?
                 {
-                    end(change, offered.id, Settlement::Obsolete { reason: "joined" }).await?;
+                    end(change, offered.id, Settlement::Obsolete { reason: AuditReason::Joined })
+                        .await?;
                 }
             } else if is_covered {
                 end(change, offered.id, Settlement::Covered).await?;

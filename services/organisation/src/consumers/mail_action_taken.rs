@@ -1,6 +1,6 @@
 use api::notification::v1::MailActionTaken;
 use bus::Queue;
-use kernel::{AuditAction, Uuid, parse_id};
+use kernel::{AuditAction, AuditDetail, Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::DbErr;
 use service::{Consumer, HandlerError, Message};
@@ -37,17 +37,17 @@ fn decode(message: &Message) -> Option<RemoteAction> {
     let mut details = Vec::new();
     let target = match event.action.split_once('.')?.0 {
         "deliveries" => {
-            details.push(format!("count={}", event.count));
+            details.push(AuditDetail::Count(event.count));
             ("delivery", None)
         }
         "suppressions" if is_word(&event.suppression_reason) => {
-            details.push(format!("suppression_reason={}", event.suppression_reason));
+            details.push(AuditDetail::SuppressionReason(event.suppression_reason));
             ("suppression", Some(parse_id(&event.suppression_id).ok()?))
         }
         _ => return None,
     };
     if !event.delivery_id.is_empty() {
-        details.push(format!("delivery={}", parse_id(&event.delivery_id).ok()?));
+        details.push(AuditDetail::Delivery(parse_id(&event.delivery_id).ok()?));
     }
     Some(RemoteAction {
         actor: (parse_id(&event.actor_id).ok()?, actor_kind(event.by_service_account)),

@@ -3,7 +3,7 @@ use api::{
     notification::v1::{SenderChanged, TemplateChanged},
 };
 use bus::Queue;
-use kernel::{AuditAction, Malformed, Uuid, parse_id};
+use kernel::{AuditAction, AuditDetail, Malformed, Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::DbErr;
 use service::{Consumer, HandlerError, Message, batch::Batched};
@@ -149,7 +149,7 @@ fn directory_event(message: &Message) -> Option<RemoteEvent> {
         at: message.time,
         organisation: PLATFORM,
         target: ("directory", Some(id)),
-        details: fields.iter().take(20).map(|field| format!("field={field}")).collect(),
+        details: fields.into_iter().take(20).map(AuditDetail::Field).collect(),
     };
     Some(RemoteEvent {
         id: message.id,
@@ -178,12 +178,12 @@ fn template_action(action: AuditAction, message: &Message) -> Option<RemoteActio
         return None;
     }
     let mut details = vec![
-        format!("template={template}"),
-        format!("language={language}"),
-        format!("version={version}"),
+        AuditDetail::Template(template),
+        AuditDetail::Language(language),
+        AuditDetail::Version(version),
     ];
     if !application_id.is_empty() {
-        details.push(format!("application={}", parse_id(&application_id).ok()?));
+        details.push(AuditDetail::Application(parse_id(&application_id).ok()?));
     }
     let (organisation, actor) = parse_ids(&organisation_id, &actor_id).ok()?;
     let (actor, at) = ((actor, actor_kind(by_service_account)), message.time);
@@ -193,7 +193,7 @@ fn template_action(action: AuditAction, message: &Message) -> Option<RemoteActio
 fn sender_action(action: AuditAction, message: &Message) -> Option<RemoteAction> {
     let SenderChanged { organisation_id, version, actor_id, by_service_account } =
         SenderChanged::decode(message.payload.as_slice()).ok()?;
-    let details = vec![format!("version={version}")];
+    let details = vec![AuditDetail::Version(version)];
     let (organisation, actor) = parse_ids(&organisation_id, &actor_id).ok()?;
     let (actor, at) = ((actor, actor_kind(by_service_account)), message.time);
     Some(RemoteAction { actor, action, at, organisation, target: ("sender", None), details })
@@ -214,12 +214,11 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
         ServiceAccountChange::Deleted => AuditAction::ServiceAccountsDelete,
     };
     let details = [
-        ("added_scopes", event.added_scopes.join(" ")),
-        ("removed_scopes", event.removed_scopes.join(" ")),
-        ("workload_issuer", event.workload_issuer),
-        ("workload_subject", event.workload_subject),
+        Some(event.added_scopes).filter(|it| !it.is_empty()).map(AuditDetail::AddedScopes),
+        Some(event.removed_scopes).filter(|it| !it.is_empty()).map(AuditDetail::RemovedScopes),
+        Some(event.workload_issuer).filter(|it| !it.is_empty()).map(AuditDetail::WorkloadIssuer),
+        Some(event.workload_subject).filter(|it| !it.is_empty()).map(AuditDetail::WorkloadSubject),
     ];
-    let details = details.into_iter().filter(|(_, value)| !value.is_empty());
     let organisation = match event.organisation_id.as_str() {
         "" => PLATFORM,
         id => parse_id(id).ok()?,
@@ -231,7 +230,7 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
         at: message.time,
         organisation,
         target: ("service_account", Some(account)),
-        details: details.map(|(name, value)| format!("{name}={value}")).collect(),
+        details: details.into_iter().flatten().collect(),
     })
 }
 

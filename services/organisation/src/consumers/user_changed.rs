@@ -1,6 +1,6 @@
 use api::identity::v1::{UserChange, UserChanged};
 use bus::Queue;
-use kernel::{AuditAction, Uuid, parse_id};
+use kernel::{AuditAction, AuditDetail, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
@@ -88,9 +88,9 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
         "" => (user, kind),
         actor => (parse_id(actor).ok()?, kind),
     };
-    let fields = event.fields.iter().take(10).map(|field| format!("field={field}"));
-    let successor = parse_id(&event.replaced_by_id).ok().map(|id| format!("replaced_by={id}"));
-    let code = parse_id(&event.recovery_code_id).ok().map(|id| format!("recovery_code={id}"));
+    let fields = event.fields.iter().take(10).cloned().map(AuditDetail::Field);
+    let successor = parse_id(&event.replaced_by_id).ok().map(AuditDetail::ReplacedBy);
+    let code = parse_id(&event.recovery_code_id).ok().map(AuditDetail::RecoveryCode);
     let record = RemoteAction {
         actor: (actor, kind),
         action,

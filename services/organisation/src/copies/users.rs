@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use api::identity::v1::{
     BatchGetUsersRequest, GetUserRequest, User, UserStatus, user_service_client::UserServiceClient,
 };
-use kernel::AuditAction;
+use kernel::{AuditAction, AuditDetail, AuditReason};
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     Organisations,
-    audit::write::{Record, RemoteAction, record_remote_action},
+    audit::write::{RemoteAction, record_remote_action},
     change::Change,
     consequences::{AccountEffect, settlement},
     entity::{
@@ -334,9 +334,9 @@ impl<'a> AccountRead<'a> {
         } else if before.is_suspended != after.is_suspended && !self.is_removed() {
             change.act_as_usher(action(after.is_suspended));
         }
-        let fields = revision.fields().into_iter().map(|field| format!("field={field}"));
-        let record = fields.fold(repair_record("user", self.id), Record::detail);
-        change.record(record).await
+        let fields =
+            revision.fields().into_iter().map(|field| AuditDetail::Field(field.to_owned()));
+        change.record(repair_record("user", self.id).details(fields)).await
     }
 
     fn is_removed(&self) -> bool {
@@ -356,6 +356,6 @@ async fn revoke_sent_elsewhere(change: &Change<'_>, user: Uuid, email: &str) -> 
         .filter(Column::Email.ne(email))
         .filter(Column::State.is_in([State::Pending, State::Expired]))
         .order_by_asc(Column::Id);
-    settlement::revoke_each(change, offered.all(change.connection()).await?, "address_replaced")
-        .await
+    let offered = offered.all(change.connection()).await?;
+    settlement::revoke_each(change, offered, AuditReason::AddressReplaced).await
 }

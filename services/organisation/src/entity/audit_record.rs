@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api::organisation::v1 as proto;
-use kernel::AuditAction;
+use kernel::{AuditAction, AuditDetail, DetailKind};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait, entity::prelude::*,
     sea_query::UnionType,
@@ -146,7 +146,7 @@ fn of_access(person: Uuid, organisation: Uuid, application: Uuid) -> Select<Enti
         .filter(Column::TargetId.eq(person))
         .filter(Column::TargetKind.eq("application_access"))
         .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::Details.starts_with(format!("application={application}")))
+        .filter(Column::Details.starts_with(AuditDetail::Application(application).to_string()))
         .filter(Column::Refusal.eq(""))
 }
 
@@ -181,7 +181,7 @@ pub(crate) async fn has_reduced_access(
     let latest = latest.limit(RECORDS).all(connection).await?;
     let mut held = BTreeSet::new();
     for record in latest.iter().rev() {
-        let roles = record.details.lines().find_map(|line| line.strip_prefix("roles="));
+        let roles = DetailKind::Roles.find(record.details.lines());
         let roles = BTreeSet::from_iter(roles.unwrap_or_default().split_whitespace());
         // An acceptance or an approval only adds roles.
         if replacing.iter().any(|it| it.as_str() == record.action) {

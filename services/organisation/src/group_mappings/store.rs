@@ -1,6 +1,7 @@
 //! Writes the change of a mapping, and queues the people whom it affects. The directory must be locked.
 
 use api::organisation::v1::{GroupMapping, MappingImpact};
+use kernel::AuditDetail;
 use prost::Message as _;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
@@ -91,10 +92,10 @@ pub(super) async fn save(
     let shown = view::one(change, row.clone()).await?;
     let mut record = record_of(&row, &shown);
     for (application, access) in &holding.access {
-        record = record.detail(format!("access={application}:{}", access.roles));
+        record = record.detail(AuditDetail::Access(*application, access.roles.to_string()));
     }
     if before.as_ref().is_some_and(Model::is_disabled) && !is_disabled {
-        record = record.detail("state=confirmed");
+        record = record.detail(AuditDetail::State("confirmed"));
     }
     let impact = finish(change, before.as_ref(), &row, record).await?;
     Ok((shown, impact))
@@ -112,7 +113,7 @@ pub(super) async fn remove(
 /// Begins the record of a change. It holds the name of the group, which may not exist when somebody reads it.
 pub(super) fn record_of(row: &Model, shown: &GroupMapping) -> Record {
     let name = if shown.group_id.is_empty() { &row.group_name } else { &shown.group_display_name };
-    Record::of(GROUP_MAPPING, row.id, row.organisation_id).group(name)
+    Record::of(GROUP_MAPPING, row.id, row.organisation_id).detail(AuditDetail::Group(name.clone()))
 }
 
 /// Refuses a second mapping of a group to an organisation, and one too many.
@@ -150,8 +151,8 @@ async fn finish(
     group_queue::add(change, last.directory_id, &affected.all(), change.now).await?;
 
     let impact = affected.count();
-    let counts = format!("gaining={}\nlosing={}", impact.gaining, impact.losing);
-    change.record(record.detail(format!("roles={}", last.roles)).detail(counts)).await?;
+    let counts = [AuditDetail::Gaining(impact.gaining), AuditDetail::Losing(impact.losing)];
+    change.record(record.detail(AuditDetail::Roles(last.roles.clone())).details(counts)).await?;
     Ok(impact)
 }
 

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use api::organisation::v1::GroupMapping;
-use kernel::{AuditAction, parse_id};
+use kernel::{AuditAction, AuditDetail, AuditReason, parse_id};
 use prost::Message as _;
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*,
@@ -68,7 +68,9 @@ pub(crate) async fn disable(change: &Change<'_>, top: Uuid) -> Result<(), DbErr>
     for row in rows {
         let record = record_of(&row, &view::one(connection, row.clone()).await?)
             .action(AuditAction::GroupMappingsUpdate)
-            .detail(format!("roles={}\nstate=disabled\nreason=organisation_moved", row.roles));
+            .detail(AuditDetail::Roles(row.roles.clone()))
+            .detail(AuditDetail::State("disabled"))
+            .detail(AuditDetail::Reason(AuditReason::OrganisationMoved));
         let row = Model { version: row.version + 1, ..row.into_disabled() };
         Entity::update(row.into_active_model().reset_all()).exec(connection).await?;
         change.record(record).await?;

@@ -1,5 +1,5 @@
 use api::organisation::v1::{TakeOverDirectRolesRequest, TakeOverDirectRolesResponse};
-use kernel::{Fields, parse_id};
+use kernel::{AuditDetail, Fields, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::store;
@@ -63,7 +63,7 @@ pub(crate) async fn take_over(
     let subjects = active.select_only().column(Column::UserId).into_query();
     let difference = origin::attach(connection, subjects, place, &roles).await?;
     consequences::apply(&change, difference, Cause::TakeOver).await?;
-    let details = format!("roles={}\ntaken_over={total_size}", found.row.roles);
-    change.record(store::record_of(&found.row, &found.shown).detail(details)).await?;
+    let details = [AuditDetail::Roles(found.row.roles.clone()), AuditDetail::TakenOver(total_size)];
+    change.record(store::record_of(&found.row, &found.shown).details(details)).await?;
     change.commit(answer).await
 }

@@ -1,5 +1,5 @@
 use api::organisation::v1::{DeleteGroupRequest, DeleteGroupResponse, GroupMapping};
-use kernel::{Fields, parse_id};
+use kernel::{AuditDetail, Fields, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*};
 
 use super::{begin, members};
@@ -53,6 +53,6 @@ pub(crate) async fn delete(
     }
     group::Entity::delete_by_id(id).exec(change.connection()).await?;
     let record = Record::of("group", id, PLATFORM);
-    change.record(record.detail(format!("removed={}", found.member_count))).await?;
+    change.record(record.detail(AuditDetail::Removed(found.member_count as usize))).await?;
     change.commit(DeleteGroupResponse {}).await
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kernel::{AuditAction, Uuid};
+use kernel::{AuditAction, AuditDetail, Uuid};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*};
 
 use super::MAX_GROUP_MEMBERS;
@@ -107,13 +107,13 @@ impl Difference {
         for _ in 0..joiners.len().max(leavers.len()).max(1) {
             let added = joiners.next().unwrap_or_default();
             let removed = leavers.next().unwrap_or_default();
-            let details = format!("added={}\nremoved={}", added.len(), removed.len());
-            let mut record = Record::of("group", group, PLATFORM).detail(details);
-            for (name, users) in [("added_ids", added), ("removed_ids", removed)] {
-                if !users.is_empty() {
-                    let ids = Vec::from_iter(users.iter().map(Uuid::to_string));
-                    record = record.detail(format!("{name}={}", ids.join(" ")));
-                }
+            let details = [AuditDetail::Added(added.len()), AuditDetail::Removed(removed.len())];
+            let mut record = Record::of("group", group, PLATFORM).details(details);
+            if !added.is_empty() {
+                record = record.detail(AuditDetail::AddedIds(added.to_vec()));
+            }
+            if !removed.is_empty() {
+                record = record.detail(AuditDetail::RemovedIds(removed.to_vec()));
             }
             // A new group is created only once.
             records.push(if records.is_empty() {

@@ -2,7 +2,7 @@ use api::{
     identity::v1::User,
     organisation::v1::{ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome},
 };
-use kernel::{AuditAction, Duration, EmailAddress};
+use kernel::{AuditAction, AuditDetail, Duration, EmailAddress};
 use sea_orm::{
     IntoActiveModel as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
@@ -259,7 +259,7 @@ async fn stop(change: Change<'_>, mut import: Model, why: &Error) -> Result<(), 
     import.stop_reason = reason.to_owned();
     let record = Record::of("invitation_import", import.id, import.organisation_id);
     Entity::update(import.into_active_model().reset_all()).exec(change.connection()).await?;
-    let record = record.detail(format!("reason={reason}"));
+    let record = record.detail(AuditDetail::StopReason(reason));
     change.record_as_usher(AuditAction::InvitationImportsStop, record).await?;
     change.commit(()).await
 }

@@ -1,7 +1,7 @@
 //! The change of a pending invitation. `UpdateInvitation` and `GrantApplicationAccess` make it.
 
 use api::organisation::v1::{Invitation, InvitationUpdated};
-use kernel::{Fields, Time};
+use kernel::{AuditDetail, Fields, Mask, Time};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
@@ -113,7 +113,8 @@ pub(crate) async fn apply(
     };
     change.publish([Event::optional(api::events::INVITATION_UPDATED, id, &event)]).await?;
     let record = Record::of("invitation", id, organisation).invitation(id);
-    let record = record.detail(format!("changed={}", mask.join(" ")));
+    let paths = Vec::from_iter(mask.iter().map(String::as_str));
+    let record = record.detail(AuditDetail::Changed(Mask::of(&paths)));
     change.record(invitations::with_offer(record, &changed)).await?;
     Ok(changed)
 }

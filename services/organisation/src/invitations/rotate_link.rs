@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kernel::Time;
+use kernel::{AuditDetail, Time};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use super::{
@@ -167,6 +167,6 @@ pub(super) async fn begin<'a>(
     mail_queue::supersede(&change, id).await?;
     mail_queue::add(&change, vec![queued_mail::Model::link(&found, policy.root(), now)]).await?;
     let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);
-    change.record(record.detail(format!("issue={}", found.issue))).await?;
+    change.record(record.detail(AuditDetail::Issue(found.issue))).await?;
     Ok((change, found))
 }

@@ -13,7 +13,7 @@ use api::{
         ReservedRole,
     },
 };
-use kernel::{Fields, Uuid};
+use kernel::{AuditDetail, Fields, Uuid};
 
 use super::{
     draft::{Destinations, Draft},
@@ -121,7 +121,7 @@ async fn record_accounts_told(
 ) -> Result<(), Error> {
     let record = |(organisation, count)| {
         let record = Record::of("organisation", organisation, organisation);
-        record.detail(format!("accounts_told={count}"))
+        record.detail(AuditDetail::AccountsTold(count))
     };
     let change = service.begin(call).await?;
     change.record_each(accounts_told.into_iter().map(record).collect()).await?;

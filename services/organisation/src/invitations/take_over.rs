@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     InvitationUpdated, TakeOverInvitationsRequest, TakeOverInvitationsResponse,
 };
-use kernel::{Fields, Malformed, Uuid};
+use kernel::{AuditDetail, Fields, Malformed, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
@@ -92,7 +92,7 @@ async fn save(change: &Change<'_>, call: &Call, taken: &[Model]) -> Result<(), D
     change.publish(events).await?;
     let record = |it: &Model| {
         let record = Record::of("invitation", it.id, it.organisation_id).invitation(it.id);
-        record.detail(format!("inviter_before={}", it.inviter_id))
+        record.detail(AuditDetail::InviterBefore(it.inviter_id))
     };
     change.record_each(taken.iter().map(record).collect()).await
 }

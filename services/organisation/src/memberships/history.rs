@@ -1,7 +1,10 @@
 //! The memberships that have ended.
 
 use api::organisation::v1::{Membership, MembershipState};
-use kernel::AuditAction::{MembersEnd, MembersRemove};
+use kernel::{
+    AuditAction::{MembersEnd, MembersRemove},
+    AuditReason,
+};
 use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::entity::{
@@ -56,7 +59,7 @@ pub(crate) async fn ended(
             expires_at: Some(api::timestamp(record.at)),
             ..Default::default()
         };
-        let is_move = record.details.lines().any(|it| it == "reason=member_moved");
+        let is_move = AuditReason::find(record.details.lines()) == Some(AuditReason::MemberMoved);
         Some(Ending { membership, is_move })
     };
     Ok(records.into_iter().filter_map(to_ending).collect())

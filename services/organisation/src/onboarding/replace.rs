@@ -1,5 +1,5 @@
 use api::organisation::v1::{ReplaceFirstOwnerRequest, ReplaceFirstOwnerResponse};
-use kernel::{Fields, parse_id};
+use kernel::{AuditReason, Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::first_owner;
@@ -49,7 +49,7 @@ pub(crate) async fn replace(
     }
     let earlier =
         invitation::Entity::find_by_id(open.invitation_id).all(change.connection()).await?;
-    settlement::revoke_each(&change, earlier.clone(), "replaced").await?;
+    settlement::revoke_each(&change, earlier.clone(), AuditReason::Replaced).await?;
     let (invitation_id, invitation) =
         first_owner::invite(service, &change, call, draft, account).await?;
     let corrected = earlier.iter().find(|it| it.has_name(&invitation.display_name));

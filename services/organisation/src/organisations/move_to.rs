@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     MoveOrganisationRequest, MoveOrganisationResponse, OrganisationChanged, RoleChanged,
 };
-use kernel::{Fields, parse_id};
+use kernel::{AuditDetail, Fields, parse_id};
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
 };
@@ -102,10 +102,10 @@ pub(crate) async fn move_to(
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_MOVED, id, &event)]).await?;
     let record = Record::of("organisation", id, id)
-        .detail(format!("from={}", plan.moved.parent_id.unwrap_or(PLATFORM)))
-        .detail(format!("to={}", plan.to()))
-        .detail(format!("organisations={}", plan.nodes.len()))
-        .detail(format!("application_access_withdrawn={withdrawn}"));
+        .detail(AuditDetail::From(plan.moved.parent_id.unwrap_or(PLATFORM)))
+        .detail(AuditDetail::To(plan.to()))
+        .detail(AuditDetail::Organisations(plan.nodes.len()))
+        .detail(AuditDetail::ApplicationAccessWithdrawn(withdrawn));
     change.record(record).await?;
     let rights = service.rights(call, &change, id).await?;
     let answer = find_proto(&change, id, &rights).await?;

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     self as proto, PasswordAccountPolicy, PhoneNumberPolicy, SignInFactor,
 };
-use kernel::{Fields, Malformed, Mask};
+use kernel::{AuditDetail, Fields, Malformed, Mask};
 use sea_orm::Value;
 
 use crate::{
@@ -100,7 +100,7 @@ impl SignInChange {
 pub(super) struct SignInPlan {
     pub columns: Vec<(Column, Value)>,
     /// The details for the audit log, such as `sign_in_factor_before=strong` and `sign_in_factor=none`.
-    pub details: Vec<String>,
+    pub details: Vec<AuditDetail>,
 }
 
 impl SignInPlan {
@@ -115,9 +115,9 @@ impl SignInPlan {
             (minimum, new.minimum.into()),
         ]);
         let value = |level| usize::try_from(level).ok().and_then(|it| rule.values.get(it));
-        for (suffix, setting) in [("_before", old), ("", new)] {
+        for (detail, setting) in rule.details.into_iter().zip([old, new]) {
             let value = value(setting.level).unwrap_or(&"unknown");
-            self.details.push(format!("{}{suffix}={value}", rule.field));
+            self.details.push(detail(value));
         }
     }
 }
@@ -127,22 +127,27 @@ struct Rule {
     field: &'static str,
     values: &'static [&'static str],
     columns: [Column; 3],
+    /// The audit details of the old and the new level.
+    details: [fn(&'static str) -> AuditDetail; 2],
 }
 
 const FACTOR: Rule = Rule {
     field: "sign_in_factor",
     values: &["inherit", "none", "code", "strong"],
     columns: [Column::SignInFactor, Column::IsFactorException, Column::MinimumFactor],
+    details: [AuditDetail::SignInFactorBefore, AuditDetail::SignInFactor],
 };
 
 const PHONE: Rule = Rule {
     field: "phone_number",
     values: &["inherit", "optional", "required"],
     columns: [Column::PhoneNumber, Column::IsPhoneException, Column::MinimumPhone],
+    details: [AuditDetail::PhoneNumberBefore, AuditDetail::PhoneNumber],
 };
 
 const PASSWORDS: Rule = Rule {
     field: "password_accounts",
     values: &["inherit", "allowed", "refused"],
     columns: [Column::PasswordAccounts, Column::IsPasswordException, Column::MinimumPasswords],
+    details: [AuditDetail::PasswordAccountsBefore, AuditDetail::PasswordAccounts],
 };

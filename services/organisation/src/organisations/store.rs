@@ -102,7 +102,7 @@ impl NewOrganisation {
             update.exec_without_feed(change).await?;
         }
         let record = Record::of("organisation", id, id);
-        Ok(change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?)
+        Ok(change.record(record.details(sign_in.details)).await?)
     }
 }
 

@@ -2,7 +2,7 @@ use api::organisation::v1::{
     Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
     UpdateOrganisationResponse,
 };
-use kernel::{Colour, DisplayName, Fields, Mask, TimeZone, fold, parse_id};
+use kernel::{AuditDetail, Colour, DisplayName, Fields, Mask, TimeZone, fold, parse_id};
 use sea_orm::{Value, entity::prelude::*};
 use service::Event;
 
@@ -145,9 +145,9 @@ pub(crate) async fn update(
     let changed = write(&change, &found, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
-    let record = Record::of("organisation", id, id).detail(mask.to_string());
+    let record = Record::of("organisation", id, id).detail(AuditDetail::UpdateMask(mask));
     let record = record.settings(&found, &changed);
-    change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?;
+    change.record(record.details(sign_in.details)).await?;
     let answer = match id {
         PLATFORM => organisation::platform(&change).await?,
         _ => find_proto(&change, id, &rights).await?,

@@ -1,5 +1,5 @@
 use api::organisation::v1::{OrganisationChanged, UpdateLogoRequest, UpdateLogoResponse};
-use kernel::{Fields, parse_id};
+use kernel::{AuditDetail, Fields, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
@@ -56,7 +56,7 @@ pub(crate) async fn update_logo(
 
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
-    change.record(Record::of("organisation", id, id).detail("logo")).await?;
+    change.record(Record::of("organisation", id, id).detail(AuditDetail::Logo)).await?;
     let organisation = Some(match id {
         PLATFORM => organisation::platform(&change).await?,
         _ => find_proto(&change, id, &rights).await?,

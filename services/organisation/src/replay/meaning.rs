@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use api::organisation::v1::AuditRecord;
-use kernel::{AuditAction, Uuid, parse_id};
+use kernel::{AuditAction, AuditReason, DetailKind, Uuid, parse_id};
 
 use super::loss::{Loss, Task};
 use crate::domain::role::BuiltIn;
@@ -33,9 +33,12 @@ pub(super) fn effects(
     let action = AuditAction::parse(&record.action)?;
     let id = parse_id(&record.target_id).unwrap_or_default();
     let organisation = parse_id(&record.organisation_id).unwrap_or_default();
-    let application = words(record, "application").find_map(|it| parse_id(it).ok());
-    let keys = |name| BTreeSet::from_iter(words(record, name).map(str::to_owned));
-    let has = |name, any: &[&str]| words(record, name).any(|it| any.contains(&it));
+    let details = &record.details;
+    let application = DetailKind::Application.words(details).find_map(|it| parse_id(it).ok());
+    let keys = |kind: DetailKind| BTreeSet::from_iter(kind.words(details).map(str::to_owned));
+    let set = |kind: DetailKind| kind.find(details).map(|_| Set(None, keys(kind)));
+    let has = |kind: DetailKind, any: &[&str]| kind.words(details).any(|it| any.contains(&it));
+    let has_field = |any: &[&str]| has(DetailKind::Field, any);
     let rights = Loss::Rights { member: id, organisation };
     let task = |task| Loss::Task(task, id);
     let make = |loss| vec![(loss, Make)];
@@ -46,13 +49,14 @@ pub(super) fn effects(
         Some(directory) => Loss::Deactivation { user: id, directory },
         None => Loss::Suspension(id),
     };
+    let is_repair = AuditReason::find(details) == Some(AuditReason::FullSync);
     let is_invitation = record.target_kind == "invitation";
 
     Some(match action {
         // The consequences of a change are recorded under its action.
         _ if record.target_kind == "access_request" => Vec::new(),
-        _ if is_invitation && has("state", &["revoked"]) => make(Loss::Revocation(id)),
-        _ if is_invitation && has("state", &["accepted"]) => make(Loss::Acceptance(id)),
+        _ if is_invitation && has(DetailKind::State, &["revoked"]) => make(Loss::Revocation(id)),
+        _ if is_invitation && has(DetailKind::State, &["accepted"]) => make(Loss::Acceptance(id)),
         UsersDispose | UsersErase | ServiceAccountsDelete if record.target_kind == "membership" => {
             vec![(rights, End)]
         }
@@ -62,27 +66,26 @@ pub(super) fn effects(
         UsersSuspend => make(suspension),
         UsersResume => vec![(suspension, Undo)],
         UsersChangePassword => make(Loss::Password(id)),
-        UsersUpdate if detail(record, "recovery_code").is_some() => {
-            let code = parse_id(detail(record, "recovery_code")?).ok()?;
+        UsersUpdate if DetailKind::RecoveryCode.find(details).is_some() => {
+            let code = parse_id(DetailKind::RecoveryCode.find(details)?).ok()?;
             make(Loss::RecoveryCode { user: id, id: code })
         }
         UsersUpdate | UsersChangeEmail | UsersCorrectEmail | UsersReleaseEmail => {
-            let is_address =
-                has("field", &["recovery_email", "email_dispute", "email_replacement"]);
+            let is_address = has_field(&["recovery_email", "email_dispute", "email_replacement"]);
             // An address that staff replace takes its password with it.
-            let is_replaced = action != UsersUpdate && has("field", &["email_replacement"]);
-            let is_password = has("field", &["must_change_password", "has_password"]);
+            let is_replaced = action != UsersUpdate && has_field(&["email_replacement"]);
+            let is_password = has_field(&["must_change_password", "has_password"]);
             make_if(&[
                 (is_password || is_replaced, Loss::Password(id)),
                 (is_address || action != UsersUpdate, task(Task::Address)),
-                (has("field", &FACTOR_FIELDS), task(Task::Factors)),
-                (has("field", &["directory_id", "provisioned_by_id"]), task(Task::DirectoryLink)),
+                (has_field(&FACTOR_FIELDS), task(Task::Factors)),
+                (has_field(&["directory_id", "provisioned_by_id"]), task(Task::DirectoryLink)),
             ])
         }
 
         ServiceAccountsDelete => make(Loss::ServiceAccountDeletion(id)),
         // A full sync has missed the account, or found it again. That does not tell whether it was disabled.
-        ServiceAccountsDisable | ServiceAccountsEnable if has("reason", &["full_sync"]) => {
+        ServiceAccountsDisable | ServiceAccountsEnable if is_repair => {
             let effect = if action == ServiceAccountsDisable { Make } else { Undo };
             vec![(task(Task::Settings("service account")), effect)]
         }
@@ -91,23 +94,23 @@ pub(super) fn effects(
         ServiceAccountsRotateSecret => make(task(Task::Secret("secret of service account"))),
         ServiceAccountsSetWorkload => make(task(Task::Settings("the workload of service account"))),
         ServiceAccountsSetScopes => {
-            let scopes = |name| keys(name).into_iter().map(|scope| Loss::Scope(id, scope));
-            let added = scopes("added_scopes").map(|it| (it, Undo));
-            scopes("removed_scopes").map(|it| (it, Make)).chain(added).collect()
+            let scopes = |kind| keys(kind).into_iter().map(|scope| Loss::Scope(id, scope));
+            let added = scopes(DetailKind::AddedScopes).map(|it| (it, Undo));
+            scopes(DetailKind::RemovedScopes).map(|it| (it, Make)).chain(added).collect()
         }
 
         DirectoriesDelete => make(Loss::DirectoryDeletion(id)),
-        DirectoriesUpdate if has("field", &["scim_tokens_revoked"]) => make(Loss::ScimTokens(id)),
-        DirectoriesUpdate if has("field", &["scim_token"]) => {
+        DirectoriesUpdate if has_field(&["scim_tokens_revoked"]) => make(Loss::ScimTokens(id)),
+        DirectoriesUpdate if has_field(&["scim_token"]) => {
             make(task(Task::Secret("SCIM token of directory")))
         }
         DirectoriesUpdate => make(task(Task::Settings("directory"))),
         GroupsDelete => make(Loss::GroupDeletion(id)),
         GroupsUpdate | GroupsRemoveMember => {
-            let users = |name| words(record, name).filter_map(|it| parse_id(it).ok());
-            let members = |name| users(name).map(|user| Loss::GroupMember { group: id, user });
-            let added = members("added_ids").map(|it| (it, Undo));
-            members("removed_ids").map(|it| (it, Make)).chain(added).collect()
+            let users = |kind: DetailKind| kind.words(details).filter_map(|it| parse_id(it).ok());
+            let members = |kind| users(kind).map(|user| Loss::GroupMember { group: id, user });
+            let added = members(DetailKind::AddedIds).map(|it| (it, Undo));
+            members(DetailKind::RemovedIds).map(|it| (it, Make)).chain(added).collect()
         }
         GroupMappingsDelete => make(Loss::MappingDeletion(id)),
         GroupMappingsUpdate | GroupMappingsUndo => {
@@ -126,19 +129,20 @@ pub(super) fn effects(
 
         MembersCreate | MembersRestore | InvitationsAccept | AccessRequestsApprove => {
             let accepted = parse_id(&record.invitation_id).map(|it| (Loss::Acceptance(it), Make));
-            accepted.into_iter().chain([(rights, Add(application, keys("roles")))]).collect()
+            let added = (rights, Add(application, keys(DetailKind::Roles)));
+            accepted.into_iter().chain([added]).collect()
         }
         MembersUpdate => {
-            let is_timed = has("changed", &["valid_from", "expires_at"]);
+            let is_timed = has(DetailKind::Changed, &["valid_from", "expires_at"]);
             let mut effects = make_if(&[(is_timed, Loss::Validity { member: id, organisation })]);
-            effects.extend(detail(record, "roles").map(|_| (rights, Set(None, keys("roles")))));
+            effects.extend(set(DetailKind::Roles).map(|set| (rights, set)));
             effects
         }
         MembersRemove | MembersEnd => vec![(rights, End)],
         MembersSuspend => make(Loss::MemberSuspension { member: id, organisation }),
         MembersResume => vec![(Loss::MemberSuspension { member: id, organisation }, Undo)],
         ApplicationsGrantAccess | ApplicationsWithdrawAccess => {
-            vec![(rights, Set(Some(application?), keys("roles")))]
+            vec![(rights, Set(Some(application?), keys(DetailKind::Roles)))]
         }
 
         ApplicationsRemove => make(Loss::ApplicationRemoval(id)),
@@ -159,14 +163,13 @@ pub(super) fn effects(
         RolesCreate => {
             let replaces = |key: &str| BuiltIn::replaced_by(&key.to_lowercase()).is_some();
             let roles = Loss::Task(Task::Settings("the roles of organisation"), organisation);
-            make_if(&[(words(record, "key").any(replaces), roles)])
+            make_if(&[(DetailKind::Key.words(details).any(replaces), roles)])
         }
         RolesUpdate => {
-            let is_reserved =
-                has("invitable", &["false"]) || has("given_below", &["false", "default"]);
+            let is_reserved = has(DetailKind::Invitable, &["false"])
+                || has(DetailKind::GivenBelow, &["false", "default"]);
             let mut effects = make_if(&[(is_reserved, task(Task::Settings("role")))]);
-            let set = detail(record, "permissions").map(|_| Set(None, keys("permissions")));
-            effects.extend(set.map(|set| (Loss::Permissions(id), set)));
+            effects.extend(set(DetailKind::Permissions).map(|set| (Loss::Permissions(id), set)));
             effects
         }
         RolesDelete => make(Loss::RoleDeletion(id)),
@@ -278,18 +281,3 @@ pub(super) fn effects(
 
 /// The fields of a user's record that concern MFA.
 const FACTOR_FIELDS: [&str; 4] = ["factors", "all_factors", "factor_reset", "phone"];
-
-/// Returns the value of the detail `name=value`.
-pub(super) fn detail<'a>(record: &'a AuditRecord, name: &str) -> Option<&'a str> {
-    record.details.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='))
-}
-
-/// Returns the words of all details with this name.
-pub(super) fn words<'a>(
-    record: &'a AuditRecord,
-    name: &'static str,
-) -> impl Iterator<Item = &'a str> {
-    let values =
-        record.details.iter().filter_map(move |it| it.strip_prefix(name)?.strip_prefix('='));
-    values.flat_map(str::split_whitespace)
-}

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api::organisation::v1::AuditRecord;
-use kernel::{AuditAction, Time, Uuid, parse_id};
+use kernel::{AuditAction, AuditReason, DetailKind, Time, Uuid, parse_id};
 
 use super::{
     loss::{Loss, Task},
-    meaning::{Effect, detail, effects, words},
+    meaning::{Effect, effects},
 };
 use crate::entity::invitation;
 
@@ -95,8 +95,8 @@ impl Plan {
             if !is_from_identity(record) || at >= entry.at {
                 entry.sequence = record.sequence;
                 entry.at = at;
-                entry.issue =
-                    detail(record, "issue").and_then(|it| it.parse().ok()).or(entry.issue);
+                let issue = DetailKind::Issue.find(&record.details);
+                entry.issue = issue.and_then(|it| it.parse().ok()).or(entry.issue);
                 entry.apply(effect);
             }
         }
@@ -107,11 +107,14 @@ impl Plan {
         let directory = self.acting_directory(record);
         let is_new = parse_id(&record.id).is_ok_and(|id| id > self.last_id);
         // A repair of a copy only follows the restored account.
-        let is_change = record.refusal.is_empty() && detail(record, "reason") != Some("full_sync");
+        let is_change = record.refusal.is_empty()
+            && AuditReason::find(&record.details) != Some(AuditReason::FullSync);
         if !is_change || !is_new && !is_from_identity(record) {
             return;
         }
-        if let Some((old, new)) = detail(record, "key").zip(detail(record, "replacement")) {
+        if let Some(old) = DetailKind::Key.find(&record.details)
+            && let Some(new) = DetailKind::Replacement.find(&record.details)
+        {
             // The holders of a deleted role have got another one.
             let kept = self.entries.values_mut().flat_map(|it| it.kept.values_mut());
             kept.filter(|keys| keys.contains(old)).for_each(|keys| keys.extend([new.to_owned()]));
@@ -129,8 +132,8 @@ impl Plan {
             // This also answers the suspension of a member whose roles were all replaced.
             effects.push((Loss::Rights { member, organisation }, Effect::Undo));
         }
-        if detail(record, "added").is_some_and(|it| it != "0")
-            && detail(record, "added_ids").is_none()
+        if DetailKind::Added.find(&record.details).is_some_and(|it| it != "0")
+            && DetailKind::AddedIds.find(&record.details).is_none()
         {
             // Release 0.3.0 only counts the joiners of a large change, so anybody may be among them.
             let group = parse_id(&record.target_id).unwrap_or_default();
@@ -146,7 +149,9 @@ impl Plan {
             match effect {
                 Effect::Undo | Effect::Add(..) => entry.apply(effect),
                 Effect::Set(application, mut keys) => {
-                    keys.retain(|key| words(record, "before").all(|held| held != key));
+                    keys.retain(|key| {
+                        DetailKind::Before.words(&record.details).all(|held| held != key)
+                    });
                     entry.apply(Effect::Add(application, keys));
                 }
                 Effect::Make if is_repeated_once(&loss) => entry.apply(Effect::Undo),

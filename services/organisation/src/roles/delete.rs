@@ -1,5 +1,5 @@
 use api::organisation::v1::{DeleteRoleRequest, DeleteRoleResponse, RoleChanged};
-use kernel::{Fields, parse_id};
+use kernel::{AuditDetail, Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
@@ -66,7 +66,7 @@ async fn delete_step(
     role::Entity::find_by_id(id).lock(LockType::Update).one(change.connection()).await?;
     let found = authorise(call, &change, id).await?;
     let mut record =
-        Record::of("role", id, found.organisation).detail(format!("key={}", found.role.key));
+        Record::of("role", id, found.organisation).detail(AuditDetail::Key(found.role.key.clone()));
     let grantor = Grantor { kind: call.grantor_kind(), rights: &found.rights, to_self: false };
     match (replacement, found.role.replaces()) {
         (None, Some(built_in)) => {
@@ -85,7 +85,7 @@ async fn delete_step(
                 consequences::apply(&change, difference, Cause::Batch(found.role.owner_id)).await?;
                 return change.commit_batch(call).await.map(|()| None);
             }
-            record = record.detail(format!("replacement={}", replacement.role().key));
+            record = record.detail(AuditDetail::Replacement(replacement.role().key.to_string()));
             replace(&change, &found, &replacement).await?;
         }
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),

@@ -1,7 +1,7 @@
 //! Stores a new role.
 
 use api::organisation::v1::RoleChanged;
-use kernel::{DisplayName, Time, Uuid};
+use kernel::{AuditDetail, DisplayName, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Event;
 
@@ -54,11 +54,11 @@ pub(crate) async fn write(
     let event = RoleChanged { role_id: created.id.to_string() };
     change.publish([Event::optional(api::events::ROLE_CREATED, created.id, &event)]).await?;
     let record = Record::of("role", created.id, organisation)
-        .detail(format!("key={}", created.key))
-        .detail(format!("permissions={}", created.permission_keys()))
-        .detail(format!("invitable={}", created.invitable));
+        .detail(AuditDetail::Key(created.key.clone()))
+        .detail(AuditDetail::Permissions(created.permission_keys()))
+        .detail(AuditDetail::Invitable(created.invitable));
     let record = match created.given_below {
-        Some(given_below) => record.detail(format!("given_below={given_below}")),
+        Some(_) => record.detail(AuditDetail::GivenBelow(created.given_below)),
         None => record,
     };
     Ok(change.record(record).await?)

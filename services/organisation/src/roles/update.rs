@@ -1,5 +1,5 @@
 use api::organisation::v1::{RoleChanged, UpdateRoleRequest, UpdateRoleResponse};
-use kernel::{DisplayName, Fields, Mask, parse_id};
+use kernel::{AuditDetail, DisplayName, Fields, Mask, parse_id};
 use sea_orm::entity::prelude::*;
 use service::Event;
 
@@ -118,18 +118,17 @@ fn gains(before: &role::Model, after: &role::Model) -> bool {
 fn record(found: &VisibleRole, changed: &role::Model) -> Record {
     let mut record = Record::of("role", changed.id, found.organisation);
     if found.role.display_name != changed.display_name {
-        record = record.detail("display_name");
+        record = record.detail(AuditDetail::DisplayName);
     }
     let permissions = changed.permission_keys();
     if found.role.permission_keys() != permissions {
-        record = record.detail(format!("permissions={permissions}"));
+        record = record.detail(AuditDetail::Permissions(permissions));
     }
     if found.role.invitable != changed.invitable {
-        record = record.detail(format!("invitable={}", changed.invitable));
+        record = record.detail(AuditDetail::Invitable(changed.invitable));
     }
     if found.role.given_below != changed.given_below {
-        let given_below = changed.given_below.map_or("default".to_owned(), |it| it.to_string());
-        record = record.detail(format!("given_below={given_below}"));
+        record = record.detail(AuditDetail::GivenBelow(changed.given_below));
     }
     record
 }

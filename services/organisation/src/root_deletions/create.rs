@@ -1,6 +1,6 @@
 use api::organisation::v1::{CreateRootDeletionRequest, CreateRootDeletionResponse};
 use db::migration::{Feature, is_blocked};
-use kernel::{DisplayName, Fields, parse_id};
+use kernel::{AuditDetail, DisplayName, Fields, parse_id};
 use sea_orm::IntoActiveModel as _;
 
 use super::{find_archived_root, orphans};
@@ -64,6 +64,6 @@ pub(crate) async fn create(
         orphans::store(&change, id, accounts).await?;
     }
     let record = Record::of("organisation", id, id);
-    change.record(record.detail(format!("erase_accounts={erase_accounts}"))).await?;
+    change.record(record.detail(AuditDetail::EraseAccounts(erase_accounts))).await?;
     change.commit(answer).await
 }

@@ -3,7 +3,7 @@ mod root;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use db::{DbErr, by_keys, resource_keys};
-use kernel::{AuditAction, Uuid};
+use kernel::{AuditAction, AuditDetail, Uuid};
 use sea_orm::{
     ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _, QueryOrder as _,
     QuerySelect as _,
@@ -56,10 +56,12 @@ impl Exporter {
         };
         let change = service.begin_as_usher(AuditAction::UsersExport).await?;
         let record = match root {
-            Some(id) => audit::write::Record::of("organisation", id, id).detail("scope=root"),
+            Some(id) => {
+                audit::write::Record::of("organisation", id, id).detail(AuditDetail::Scope("root"))
+            }
             None => audit::write::Record::of("organisation", PLATFORM, PLATFORM),
         };
-        change.record(record.detail(format!("credentials={has_credentials}"))).await?;
+        change.record(record.detail(AuditDetail::Credentials(has_credentials))).await?;
         change.commit_as_usher().await?;
         let platform = root.is_none().then(|| (PLATFORM, transfer::PLATFORM.to_owned()));
         let ownership = match root {

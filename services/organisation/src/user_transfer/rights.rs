@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use db::{DbErr, by_keys};
-use kernel::{AuditAction, Time, Uuid};
+use kernel::{AuditAction, AuditDetail, Time, Uuid};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QueryOrder as _,
     QuerySelect as _,
@@ -138,7 +138,7 @@ impl Rights {
         entries: &[(Uuid, &mut Entry)],
     ) -> Result<(), DbErr> {
         use audit_record::Column as Audit;
-        let detail = format!("source={source}");
+        let detail = AuditDetail::Source(source.to_owned());
         let unchanged = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Unchanged);
         let unchanged = Vec::from_iter(unchanged.map(|(user, _)| *user));
         let pruned =
@@ -146,7 +146,7 @@ impl Rights {
                 .filter(Fact::Kind.eq(Kind::UserImported));
         let times = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], unchanged)
             .filter(Audit::Action.eq(AuditAction::UsersImport.as_str()))
-            .filter(Audit::Details.eq(detail.as_str()))
+            .filter(Audit::Details.eq(detail.to_string()))
             .select_only()
             .columns([Audit::TargetId, Audit::At])
             .order_by_asc(Audit::At);
@@ -156,7 +156,7 @@ impl Rights {
         for (user, entry) in entries {
             if latest.get(user).is_none_or(|at| Some(*at) < entry.written_at) {
                 let record = Record::of("user", *user, PLATFORM);
-                self.account_records.push(record.detail(detail.as_str()));
+                self.account_records.push(record.detail(detail.clone()));
             }
         }
         Ok(())

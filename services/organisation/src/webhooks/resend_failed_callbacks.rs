@@ -1,6 +1,6 @@
 use api::organisation::v1::{ResendFailedCallbacksRequest, ResendFailedCallbacksResponse};
 use db::outbox;
-use kernel::{Fields, Malformed, Uuid, parse_id};
+use kernel::{AuditDetail, Fields, Malformed, Uuid, parse_id};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
     sea_query::LockType,
@@ -63,7 +63,7 @@ pub(crate) async fn resend_failed_callbacks(
     }
     if !resent_ids.is_empty() {
         let record = Record::of("application", id, application.organisation_id);
-        change.record(record.detail(format!("webhooks={}", resent_ids.len()))).await?;
+        change.record(record.detail(AuditDetail::Webhooks(resent_ids.len()))).await?;
     }
     let response = change.commit(ResendFailedCallbacksResponse { resent_ids }).await?;
     for event_id in in_backoff {

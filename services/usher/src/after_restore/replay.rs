@@ -3,7 +3,10 @@
 use std::{collections::BTreeSet, path::Path};
 
 use anyhow::{Context as _, bail};
-use organisation::replay::{Entry, Loss};
+use organisation::{
+    audit::chain::Head,
+    replay::{Entry, Loss},
+};
 use service::Infra;
 use tonic::{Code, Status};
 
@@ -39,9 +42,9 @@ impl Replay {
         })
     }
 
-    /// Returns the detail that names the export in the audit log.
-    pub(super) fn detail(&self) -> String {
-        format!("export={}", self.organisations.export.head)
+    /// Returns the end of the export, which names it in the audit log.
+    pub(super) fn head(&self) -> Head {
+        self.organisations.export.head
     }
 
     /// Repeats the changes, and prints them. Returns the number of those that are left to the operator.

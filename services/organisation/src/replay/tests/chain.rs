@@ -1,5 +1,5 @@
 use api::organisation::v1::AuditRecord;
-use kernel::{AuditAction, Duration, Uuid};
+use kernel::{AuditAction, AuditDetail, Duration, Uuid};
 use testkit::TestInfra;
 
 use super::{export, read};
@@ -80,8 +80,9 @@ async fn an_export_is_read_if_either_side_has_pruned(test_infra: TestInfra) {
     export(&fixture).await;
     let whole = chain(&[first, second, lost]);
     let without = |count: usize| {
-        let detail = format!("last_removed={count}:{}", hexadecimal(&whole[count - 1].hash));
-        let pruning = row(AuditAction::AuditPrune, Record::default().detail(detail));
+        let head = format!("{count}:{}", hexadecimal(&whole[count - 1].hash));
+        let pruning =
+            row(AuditAction::AuditPrune, Record::default().detail(AuditDetail::LastRemoved(head)));
         chain(&[first, second, lost, &pruning]).split_off(count)
     };
     for count in [1, 2] {

@@ -3,7 +3,7 @@
 use api::organisation::v1::{ActorKind, AuditRecord};
 use kernel::{
     AuditAction::{self, *},
-    Uuid,
+    AuditReason, DetailKind, Uuid,
 };
 
 use super::names::{application, detail};
@@ -81,15 +81,20 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
 ///
 /// One call can have several effects, each with its own record. For example, a removal also revokes invitations.
 fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
-    let state = detail(record, "state");
+    use AuditReason::*;
+
+    let state = detail(record, DetailKind::State);
+    let has_reason = !detail(record, DetailKind::Reason).is_empty();
     let is_own = record.target_id == record.actor_id;
-    Some(match (record.target_kind.as_str(), action, detail(record, "reason")) {
+    Some(match (record.target_kind.as_str(), action, AuditReason::find(&record.details)) {
         ("membership", MembersCreate, _) if is_own => "history-joined",
         ("membership", MembersUpdate, _) => return membership_update(record),
-        ("membership", MembersRemove, "account_deleted") if is_own => "history-erased",
-        ("membership", MembersRemove, "organisation_moved") => "history-binding-left",
+        ("membership", MembersRemove, Some(AccountDeleted)) if is_own => "history-erased",
+        ("membership", MembersRemove, Some(OrganisationMoved)) => "history-binding-left",
         ("membership", MembersRemove, _) if is_own => "history-left",
-        ("membership", AccessReviewsDecide, _) if detail(record, "decision") == "keep" => {
+        ("membership", AccessReviewsDecide, _)
+            if detail(record, DetailKind::Decision) == "keep" =>
+        {
             "history-access-reviews-keep"
         }
         ("membership", AccessRequestsApprove, _) => "history-gave",
@@ -104,37 +109,41 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("invitation", InvitationsRevoke, _) | ("access_request", AccessRequestsWithdraw, _) => {
             return None;
         }
-        ("invitation", MembersSuspend, "membership_ended") => "history-invitation-suspended",
-        ("invitation", _, "membership_ended") => "history-invitation-ended",
-        ("invitation", _, "access_withdrawn") => "history-invitation-access-withdrawn",
-        ("invitation", _, "joined") => "history-invitation-joined",
-        ("invitation", _, "address_replaced") => "history-invitation-misdirected",
-        ("invitation", _, "") if state == "accepted" => "history-needless",
+        ("invitation", MembersSuspend, Some(MembershipEnded)) => "history-invitation-suspended",
+        ("invitation", _, Some(MembershipEnded)) => "history-invitation-ended",
+        ("invitation", _, Some(AccessWithdrawn)) => "history-invitation-access-withdrawn",
+        ("invitation", _, Some(Joined)) => "history-invitation-joined",
+        ("invitation", _, Some(AddressReplaced)) => "history-invitation-misdirected",
+        ("invitation", _, _) if !has_reason && state == "accepted" => "history-needless",
         ("invitation", InvitationsCorrectEmail, _) if state == "revoked" => {
             "history-invitations-revoke"
         }
 
-        ("access_request", MembersSuspend, "membership_ended") => "history-request-suspended",
-        ("access_request", _, "membership_ended") => "history-request-ended",
-        ("access_request", _, "access_withdrawn") => "history-request-access-withdrawn",
-        ("access_request", _, "granted") => "history-request-granted",
-        ("access_request", _, "role_deleted" | "application_removed" | "organisation_moved") => {
+        ("access_request", MembersSuspend, Some(MembershipEnded)) => "history-request-suspended",
+        ("access_request", _, Some(MembershipEnded)) => "history-request-ended",
+        ("access_request", _, Some(AccessWithdrawn)) => "history-request-access-withdrawn",
+        ("access_request", _, Some(Granted)) => "history-request-granted",
+        ("access_request", _, Some(RoleDeleted | ApplicationRemoved | OrganisationMoved)) => {
             "history-request-gone"
         }
         // Early releases recorded no reason.
-        ("access_request", MembersRemove | MembersEnd, "") => "history-request-ended",
-        ("access_request", RolesDelete | ApplicationsRemove | OrganisationsMove, "") => {
+        ("access_request", MembersRemove | MembersEnd, _) if !has_reason => "history-request-ended",
+        ("access_request", RolesDelete | ApplicationsRemove | OrganisationsMove, _)
+            if !has_reason =>
+        {
             "history-request-gone"
         }
         ("access_request", InvitationsAccept, _) if state.is_empty() => "history-waits",
         // Only a request that proposes a role for another member names that member.
-        ("access_request", AccessRequestsCreate, _) if !detail(record, "member").is_empty() => {
+        ("access_request", AccessRequestsCreate, _)
+            if !detail(record, DetailKind::Member).is_empty() =>
+        {
             "history-proposed"
         }
         ("access_request", AccessRequestsCreate, _) if application(record).is_some() => {
             "history-asked-application"
         }
-        ("access_request", ..) if record.details.iter().any(|it| it == "overdue") => {
+        ("access_request", ..) if DetailKind::Overdue.find(&record.details).is_some() => {
             "history-overdue"
         }
 
@@ -142,18 +151,18 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
         ("group_mapping", GroupMappingsUpdate, _) => match state {
             "disabled" => "history-mapping-disabled",
             "confirmed" => "history-mapping-confirmed",
-            _ if !detail(record, "taken_over").is_empty() => "history-mapping-took-over",
+            _ if !detail(record, DetailKind::TakenOver).is_empty() => "history-mapping-took-over",
             _ => return None,
         },
         ("group", GroupsUpdate, _) if record.actor_kind() == ActorKind::Usher => {
             "history-group-erased"
         }
-        ("organisation", UsersExport, _) if detail(record, "scope") == "root" => {
+        ("organisation", UsersExport, _) if detail(record, DetailKind::Scope) == "root" => {
             "history-root-exported"
         }
         ("organisation", InvitationsImport, _) => "history-accounts-told",
         ("organisation", OrganisationsMove, _)
-            if detail(record, "to") == Uuid::nil().to_string() =>
+            if detail(record, DetailKind::To) == Uuid::nil().to_string() =>
         {
             "history-became-root"
         }
@@ -163,9 +172,10 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
 
 /// Returns the message for an update of an account that is more than a changed field.
 pub(super) fn account_update(record: &AuditRecord) -> Option<&'static str> {
-    match detail(record, "field") {
+    match detail(record, DetailKind::Field) {
         "directory_conflict" => Some("history-conflict-resolved"),
-        _ => (!detail(record, "recovery_code").is_empty()).then_some("history-recovery-code"),
+        _ => (!detail(record, DetailKind::RecoveryCode).is_empty())
+            .then_some("history-recovery-code"),
     }
 }
 
@@ -176,19 +186,19 @@ fn membership_update(record: &AuditRecord) -> Option<&'static str> {
         (false, true) => Some("history-gave"),
         (true, false) => Some("history-took"),
         (true, true) => {
-            detail(record, "changed").split(' ').any(is_date).then_some("history-dates")
+            detail(record, DetailKind::Changed).split(' ').any(is_date).then_some("history-dates")
         }
     }
 }
 
 /// Returns the keys of the roles that a member has gained.
 pub(super) fn given(record: &AuditRecord) -> Vec<&str> {
-    missing(detail(record, "roles"), detail(record, "before"))
+    missing(detail(record, DetailKind::Roles), detail(record, DetailKind::Before))
 }
 
 /// Returns the keys of the roles that a member has lost.
 pub(super) fn taken(record: &AuditRecord) -> Vec<&str> {
-    missing(detail(record, "before"), detail(record, "roles"))
+    missing(detail(record, DetailKind::Before), detail(record, DetailKind::Roles))
 }
 
 /// Returns the words of `all` that `some` does not have.

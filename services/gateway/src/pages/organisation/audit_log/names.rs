@@ -1,6 +1,7 @@
 use std::collections::HashMap;
 
 use api::organisation::v1::{ActorKind, AuditRecord};
+use kernel::{AuditDetail, DetailKind};
 
 use super::part::{Part, fill, plain};
 use crate::{
@@ -27,7 +28,7 @@ impl Names {
             ActorKind::Person | ActorKind::Unspecified => "history-somebody",
         };
         let actor = self.named(&record.actor_id).unwrap_or_else(|| plain(translate(unnamed)));
-        let application = self.names.get(detail(record, "by_application"));
+        let application = self.names.get(detail(record, DetailKind::ByApplication));
         let acting = match (application, self.names.get(&record.on_behalf_of_id)) {
             (Some(application), _) => Some((plain(application.clone()), actor.clone())),
             (None, person) => person.map(|person| (actor.clone(), plain(person.clone()))),
@@ -76,7 +77,7 @@ impl Names {
     pub fn thing(&self, record: &AuditRecord) -> Part {
         let id = application(record).unwrap_or(&record.target_id);
         let Some(name) = self.names.get(id) else {
-            let key = detail(record, "key");
+            let key = detail(record, DetailKind::Key);
             return plain(if key.is_empty() {
                 translate("history-deleted")
             } else {
@@ -106,13 +107,10 @@ impl Names {
 
 /// Returns the identifier of the application that a record's details name.
 pub(super) fn application(record: &AuditRecord) -> Option<&str> {
-    let mut details = record.details.iter();
-    details.find_map(|it| it.strip_prefix("application")?.strip_prefix([':', '=']))
+    AuditDetail::find_application(&record.details)
 }
 
 /// Returns the value of a detail such as `roles=admin user`; empty if the record does not have it.
-pub(super) fn detail<'a>(record: &'a AuditRecord, name: &str) -> &'a str {
-    let mut details = record.details.iter();
-    let found = details.find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
-    found.unwrap_or_default()
+pub(super) fn detail(record: &AuditRecord, kind: DetailKind) -> &str {
+    kind.find(&record.details).unwrap_or_default()
 }

@@ -1,7 +1,10 @@
 //! The second sentence of a record: which request, template or settings were meant.
 
 use api::organisation::v1::AuditRecord;
-use kernel::AuditAction::{self, *};
+use kernel::{
+    AuditAction::{self, *},
+    AuditDetail, DetailKind,
+};
 
 use super::{
     message::account_update,
@@ -18,12 +21,12 @@ impl Names {
     pub fn note(&self, action: AuditAction, record: &AuditRecord) -> Vec<Part> {
         let (message, mut what) = match (record.target_kind.as_str(), action) {
             ("access_request", _) => {
-                let keys: Vec<_> = detail(record, "roles").split_whitespace().collect();
+                let keys: Vec<_> = detail(record, DetailKind::Roles).split_whitespace().collect();
                 ("history-note-request", self.role_list(record, &keys).text)
             }
             ("template", _) => {
-                let name = mail_in_words(detail(record, "template"));
-                let language = language_name(detail(record, "language"));
+                let name = mail_in_words(detail(record, DetailKind::Template));
+                let language = language_name(detail(record, DetailKind::Language));
                 ("history-note-template", format!("{name}, {language}"))
             }
             (_, UsersUpdate) if account_update(record).is_some() => return Vec::new(),
@@ -48,10 +51,13 @@ impl Names {
 fn settings(record: &AuditRecord) -> String {
     let mut words = Vec::new();
     let keys = record.details.iter().filter_map(|it| {
-        match (record.target_kind.as_str(), it.split_once('=').unwrap_or((it, ""))) {
-            (_, ("settings" | "field", keys)) => Some(keys),
-            ("organisation", ("logo", _)) => Some("logo"),
-            ("role", (key, _)) => Some(key),
+        let (name, value) = AuditDetail::split(it);
+        match record.target_kind.as_str() {
+            _ if name == DetailKind::Settings.name() || name == DetailKind::Field.name() => {
+                Some(value)
+            }
+            "organisation" if name == DetailKind::Logo.name() => Some(name),
+            "role" => Some(name),
             _ => None,
         }
     });

@@ -1,7 +1,7 @@
 //! Records in words. Each action has a message for what was done, and one for an attempt that was refused.
 
 use api::organisation::v1::AuditRecord;
-use kernel::AuditAction;
+use kernel::{AuditAction, AuditReason, DetailKind};
 
 use super::{
     message::{done, given, taken, tried},
@@ -27,19 +27,19 @@ impl Names {
         let Some((action, message)) = action.and_then(|it| Some((it, done(it, record)?))) else {
             return fill("history-other", 1, &[("who", who)]);
         };
-        let before = detail(record, "before");
+        let before = detail(record, DetailKind::Before);
         let shown = match message.as_str() {
             "history-gave" => given(record),
             "history-took" => taken(record),
-            _ => detail(record, "roles").split_whitespace().collect(),
+            _ => detail(record, DetailKind::Roles).split_whitespace().collect(),
         };
         let count = shown.len();
-        let place = self.names.get(detail(record, "to"));
+        let place = self.names.get(detail(record, DetailKind::To));
         let values = [
             ("who", who),
             ("whom", self.person(record)),
             ("thing", self.thing(record)),
-            ("group", plain(kernel::isolate(detail(record, "group")).into_owned())),
+            ("group", plain(kernel::isolate(detail(record, DetailKind::Group)).into_owned())),
             ("place", plain(place.cloned().unwrap_or_else(|| translate("history-elsewhere")))),
             ("roles", self.role_list(record, &shown)),
             ("before", self.role_list(record, &before.split_whitespace().collect::<Vec<_>>())),
@@ -51,7 +51,7 @@ impl Names {
             parts.push(plain(" ".to_owned()));
             parts.extend(note);
         }
-        if detail(record, "reason") == "full_sync" {
+        if AuditReason::find(&record.details) == Some(AuditReason::FullSync) {
             parts.push(plain(format!(" {}", translate("history-note-full-sync"))));
         }
         parts
