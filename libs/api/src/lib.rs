@@ -118,6 +118,12 @@ pub fn stamp(time: &chrono::DateTime<chrono::Utc>) -> String {
     time.format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()
 }
 
+impl identity::v1::User {
+    /// The fields that `UpdateUser` can change. Their order is part of the etag, so add new ones at the end.
+    pub const CHANGEABLE: [&str; 6] =
+        ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
+}
+
 impl organisation::v1::Application {
     /// Returns the client ID, also in an answer of Usher 0.3.0, which lacks that field.
     pub fn effective_client_id(&self) -> &str {

@@ -165,7 +165,8 @@ impl Kind {
             }
             Self::FactorReset => {
                 for user in user::Entity::find().filter(is_listed).all(&**tx).await? {
-                    resets::save(identity, tx, &resets::end(tx, user, now).await?, None).await?;
+                    let after = resets::end(tx, &user, now).await?;
+                    resets::save(identity, tx, &user, &after, None).await?;
                 }
             }
             Self::Dispute => {

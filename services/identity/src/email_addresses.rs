@@ -3,10 +3,7 @@
 use api::identity::v1::UserChange;
 use db::Transaction;
 use kernel::{EmailAddress, Time, Uuid, parse_id};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _,
-    sea_query::{Expr, LockType},
-};
+use sea_orm::{ColumnTrait as _, QuerySelect as _, sea_query::LockType};
 
 use crate::{
     Identity,
@@ -36,8 +33,7 @@ pub(crate) fn is_placeholder(email: &str) -> bool {
     })
 }
 
-/// Stores the addresses of a user, the dispute about them, and whether the person must choose a new password. The
-/// row must be locked.
+/// Stores a change of a user's addresses, or of the dispute about them. The row must be locked.
 ///
 /// A person who must choose a new password is getting their account back. So it is separated from its directory: the
 /// thief may have linked it.
@@ -45,26 +41,23 @@ pub(crate) fn is_placeholder(email: &str) -> bool {
 /// Errors: another account has one of the addresses.
 pub(crate) async fn set_addresses(
     tx: &Transaction,
-    user: &user::Model,
+    before: &user::Model,
+    after: &user::Model,
     now: Time,
 ) -> Result<(), Error> {
-    former_address::record_lost(tx, user, now).await?;
-    let changed = user::Entity::update_many()
-        .col_expr(user::Column::Email, Expr::value(user.email.as_str()))
-        .col_expr(user::Column::RecoveryEmail, Expr::value(user.recovery_email.as_str()))
-        .col_expr(user::Column::MustChangePassword, Expr::value(user.must_change_password))
-        .col_expr(user::Column::FormerEmail, Expr::value(user.former_email.as_str()))
-        .col_expr(user::Column::DisputeEndsAt, Expr::value(user.dispute_ends_at))
+    former_address::record_lost(tx, after, now).await?;
+    // The statement sets the time, because the transaction may have advanced it since `before` was read.
+    let after = user::Model { updated_at: before.updated_at, ..after.clone() };
+    let changed = user::update(before, &after)
         .col_expr(user::Column::UpdatedAt, user::updated_at(now))
-        .filter(user::Column::Id.eq(user.id))
         .exec(&**tx)
         .await;
     if changed.as_ref().is_err_and(db::is_unique_violation) {
         return Err(Error::EmailTaken);
     }
     changed?;
-    if user.must_change_password {
-        user::separate(tx, user::Column::Id.eq(user.id), now).await?;
+    if after.must_change_password {
+        user::separate(tx, user::Column::Id.eq(after.id), now).await?;
     }
     Ok(())
 }

@@ -63,19 +63,7 @@ pub(crate) async fn publish_fields(
     after: &user::Model,
     by: Option<&Caller>,
 ) -> Result<(), DbErr> {
-    let fields = [
-        ("email", before.email != after.email),
-        ("display_name", before.display_name != after.display_name),
-        ("locale", before.locale != after.locale),
-        ("time_zone", before.time_zone != after.time_zone),
-        ("phone", before.phone != after.phone),
-        ("recovery_email", before.recovery_email != after.recovery_email),
-        ("must_change_password", before.must_change_password != after.must_change_password),
-        ("email_dispute", before.dispute() != after.dispute()),
-    ];
-    let fields = fields.into_iter().filter(|(_, is_changed)| *is_changed);
-    let fields = fields.map(|(name, _)| name.to_owned()).collect();
-    publish_names(identity, tx, change, after.id, fields, by).await
+    publish_names(identity, tx, change, after.id, user::changed_fields(before, after), by).await
 }
 
 /// Publishes a change of a user with the names of the changed fields.

@@ -128,8 +128,6 @@ async fn update(mut call: Call) -> Reply {
 
 /// Returns the fields of a body that changes an account.
 pub(super) fn changeable() -> Vec<Field> {
-    let names =
-        ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
     let others = Field::all::<UpdateUserRequest>(&["user", "etag"]);
-    [Field::some::<User>(&names), others, vec![Field::etag()]].concat()
+    [Field::some::<User>(&User::CHANGEABLE), others, vec![Field::etag()]].concat()
 }

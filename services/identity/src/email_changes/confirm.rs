@@ -55,7 +55,7 @@ pub(crate) async fn confirm(
     } else {
         after.recovery_email = email.into();
     }
-    set_addresses(&tx, &after, now).await?;
+    set_addresses(&tx, &user, &after, now).await?;
     ticket::end_elsewhere(&tx, &after, now).await?;
     publish_fields(identity, &tx, UserChange::Email, &user, &after, Some(caller)).await?;
     if is_back {

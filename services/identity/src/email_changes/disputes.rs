@@ -55,7 +55,7 @@ pub(crate) async fn begin(
         must_change_password: true,
         ..user.clone()
     };
-    set_addresses(tx, &after, now).await?;
+    set_addresses(tx, user, &after, now).await?;
     let ended = identity.end_sessions(tx, user.id, None).await?;
     let id = identity.clock.new_id();
     let objection = ticket::Model {
@@ -79,7 +79,7 @@ pub(crate) async fn object(
     user: &user::Model,
 ) -> Result<(), Error> {
     let after = user::Model { dispute_ends_at: None, ..user.clone() };
-    set_addresses(tx, &after, identity.clock.now()).await?;
+    set_addresses(tx, user, &after, identity.clock.now()).await?;
     tell(identity, tx, user, &user.former_email).await?;
     publish_fields(identity, tx, UserChange::Updated, user, &after, None).await?;
     Ok(())
@@ -114,7 +114,7 @@ pub(crate) async fn end(
         after.recovery_email.clear();
         loser = &user.email;
     }
-    set_addresses(tx, &after, now).await?;
+    set_addresses(tx, user, &after, now).await?;
     let is_settled = Column::Purpose
         .ne(Purpose::UndoEmail)
         .or(Column::Address.is_in([&user.email, &user.former_email]));

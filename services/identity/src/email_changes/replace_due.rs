@@ -71,7 +71,7 @@ async fn change(
         must_change_password: true,
         ..user.clone()
     };
-    set_addresses(tx, &after, now).await?;
+    set_addresses(tx, &user, &after, now).await?;
     ticket::end_all(tx, user.id, now).await?;
     send_password_link(identity, tx, &after).await?;
     let mut fields = vec!["email".to_owned(), "email_replacement".to_owned()];

@@ -74,7 +74,7 @@ pub(crate) async fn undo(
             must_change_password: true,
             ..user.clone()
         };
-        set_addresses(&tx, &after, now).await?;
+        set_addresses(&tx, &user, &after, now).await?;
         send_password_link(identity, &tx, &after).await?;
         publish_fields(identity, &tx, UserChange::Email, &user, &after, None).await?;
         identity.end_sessions(&tx, user.id, None).await?

@@ -1,8 +1,9 @@
 use kernel::Time;
-use sea_orm::FromQueryResult;
+use sea_orm::DerivePartialModel;
 
 /// The columns of a user from which applications get their claims.
-#[derive(Clone, FromQueryResult)]
+#[derive(Clone, DerivePartialModel)]
+#[sea_orm(entity = "super::user::Entity")]
 pub(crate) struct Profile {
     pub email: String,
     pub display_name: String,

@@ -1,3 +1,5 @@
+mod changes;
+
 use api::identity::v1 as proto;
 use db::{Transaction, Words};
 use kernel::{Duration, EmailAddress, Time};
@@ -7,7 +9,7 @@ use sea_orm::{
     sea_query::{Expr, LockType},
 };
 
-use crate::domain::etag;
+pub(crate) use self::changes::{changed_fields, save, update};
 
 /// One account for one person.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -205,21 +207,6 @@ impl Model {
         (self.has_password && self.status != Status::Invited).then_some(since)
     }
 
-    /// Returns the version of the account. A sign-in does not change it, so it gets in no administrator's way.
-    pub(crate) fn etag(&self) -> String {
-        etag::of(&[
-            &self.updated_at.timestamp_micros().to_string(),
-            &self.status.to_value(),
-            &self.email,
-            &self.display_name,
-            &self.locale,
-            &self.time_zone,
-            &self.phone,
-            &self.recovery_email,
-            &self.must_change_password.to_string(),
-        ])
-    }
-
     /// Returns the dispute about the account for the API.
     pub(crate) fn dispute(&self) -> Option<proto::EmailDispute> {
         self.is_disputed().then(|| proto::EmailDispute {
@@ -265,24 +252,6 @@ pub(crate) async fn set_password(
     Ok(())
 }
 
-/// Stores the columns about second factors. The user's row must be locked ([`lock`]).
-pub(crate) async fn save_factors(tx: &Transaction, user: &Model) -> Result<(), DbErr> {
-    Entity::update_many()
-        .col_expr(Column::Phone, Expr::value(user.phone.as_str()))
-        .col_expr(Column::ConfirmedPhone, Expr::value(user.confirmed_phone.as_str()))
-        .col_expr(Column::FirstFactorAt, Expr::value(user.first_factor_at))
-        .col_expr(Column::WrongCodes, Expr::value(user.wrong_codes))
-        .col_expr(Column::CodesPausedUntil, Expr::value(user.codes_paused_until))
-        .col_expr(Column::ResetRequesterId, Expr::value(user.reset_requester_id))
-        .col_expr(Column::ResetRequestedAt, Expr::value(user.reset_requested_at))
-        .col_expr(Column::ResetDueAt, Expr::value(user.reset_due_at))
-        .col_expr(Column::UpdatedAt, Expr::value(user.updated_at))
-        .filter(Column::Id.eq(user.id))
-        .exec(&**tx)
-        .await
-        .map(drop)
-}
-
 /// Sets the causes of a suspension, and the status that follows from them. The user's row must be locked ([`lock`]).
 ///
 /// An administrator or a directory does this. So a dispute about the account does not end by itself any more.
@@ -292,6 +261,7 @@ pub(crate) async fn set_causes(
     causes: i32,
     now: Time,
 ) -> Result<(), DbErr> {
+    let before = user.clone();
     user.updated_at = user.next_update(now);
     if causes & Cause::Directory as i32 != 0 && !user.has_cause(Cause::Directory) {
         user.deactivated_at = Some(user.updated_at);
@@ -302,17 +272,7 @@ pub(crate) async fn set_causes(
     user.status = if causes == 0 { Status::Active } else { Status::Suspended };
     user.suspension_causes = causes;
     user.dispute_ends_at = None;
-    Entity::update_many()
-        .col_expr(Column::Status, Expr::value(user.status))
-        .col_expr(Column::SuspensionCauses, Expr::value(causes))
-        .col_expr(Column::DeactivatedAt, Expr::value(user.deactivated_at))
-        .col_expr(Column::SuspendedAt, Expr::value(user.suspended_at))
-        .col_expr(Column::DisputeEndsAt, Expr::value(None::<Time>))
-        .col_expr(Column::UpdatedAt, Expr::value(user.updated_at))
-        .filter(Column::Id.eq(user.id))
-        .exec(&**tx)
-        .await
-        .map(drop)
+    save(tx, &before, user).await
 }
 
 /// Selects the account that has this identity in a directory.

@@ -43,8 +43,8 @@ pub(crate) async fn cancel_reset(
         require_pending(&link.ok_or(Error::LinkInvalid)?, now)?;
     }
     if resets::of(&user, now).is_some() {
-        let user = resets::end(&tx, user, now).await?;
-        resets::save(identity, &tx, &user, caller.as_ref()).await?;
+        let after = resets::end(&tx, &user, now).await?;
+        resets::save(identity, &tx, &user, &after, caller.as_ref()).await?;
     }
     tx.commit().await?;
     Ok(CancelFactorResetResponse {})

@@ -41,8 +41,9 @@ pub(crate) async fn remove(
         return Err(Error::LastFactor);
     } else {
         factor::Entity::delete_many().filter(Column::UserId.eq(user.id)).exec(&*tx).await?;
+        let before = user.clone();
         user.first_factor_at = None;
-        user::save_factors(&tx, &user).await?;
+        user::save(&tx, &before, &user).await?;
         step_up::clear_factors(&tx, current).await?;
     }
     changes::announce(identity, &tx, &user, Change::Removed(&removed.display_name), Some(caller))

@@ -45,6 +45,7 @@ pub(crate) async fn request_reset(
     }
     let requester = resets::requester(&user, now);
     if user.reset_due_at.is_none() && requester != Some(caller.subject) {
+        let before = user.clone();
         user.reset_requester_id = requester.is_none().then_some(caller.subject);
         user.reset_requested_at = Some(now);
         if requester.is_some() {
@@ -53,7 +54,7 @@ pub(crate) async fn request_reset(
                 links::send(identity, &tx, link, AccountMail::FactorReset).await?;
             }
         }
-        resets::save(identity, &tx, &user, Some(caller)).await?;
+        resets::save(identity, &tx, &before, &user, Some(caller)).await?;
     }
     tx.commit().await?;
     Ok(RequestFactorResetResponse { reset: resets::of(&user, now) })

@@ -27,7 +27,7 @@ async fn finish_one(identity: &Identity) -> Result<bool, Error> {
         ended = resets::remove_all(identity, &tx, user).await?;
     } else {
         // A suspended person may have got no email, so their silence means nothing.
-        user::save_factors(&tx, &resets::end(&tx, user, now).await?).await?;
+        user::save(&tx, &user, &resets::end(&tx, &user, now).await?).await?;
     }
     tx.commit().await?;
     identity.mark_ended(&ended).await;

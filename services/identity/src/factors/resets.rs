@@ -72,18 +72,19 @@ pub(super) async fn needs_operator(identity: &Identity, user: Uuid) -> Result<bo
 pub(crate) async fn save(
     identity: &Identity,
     tx: &Transaction,
-    user: &user::Model,
+    before: &user::Model,
+    after: &user::Model,
     by: Option<&Caller>,
 ) -> Result<(), DbErr> {
-    user::save_factors(tx, user).await?;
-    publish_names(identity, tx, UserChange::Updated, user.id, vec!["factor_reset".to_owned()], by)
+    user::save(tx, before, after).await?;
+    publish_names(identity, tx, UserChange::Updated, after.id, vec!["factor_reset".to_owned()], by)
         .await
 }
 
 /// Returns the user without a reset, and ends the links that could stop it.
 pub(crate) async fn end(
     tx: &Transaction,
-    user: user::Model,
+    user: &user::Model,
     now: Time,
 ) -> Result<user::Model, DbErr> {
     ticket::end_purpose(tx, user.id, Purpose::KeepFactors, now).await?;
@@ -91,7 +92,7 @@ pub(crate) async fn end(
         reset_requester_id: None,
         reset_requested_at: None,
         reset_due_at: None,
-        ..user
+        ..user.clone()
     })
 }
 
@@ -104,17 +105,17 @@ pub(crate) async fn remove_all(
     user: user::Model,
 ) -> Result<Vec<Uuid>, DbErr> {
     let now = identity.clock.now();
-    let user = user::Model {
+    let after = user::Model {
         confirmed_phone: String::new(),
         first_factor_at: None,
         wrong_codes: 0,
         codes_paused_until: None,
         updated_at: user.next_update(now),
-        ..end(tx, user, now).await?
+        ..end(tx, &user, now).await?
     };
-    user::save_factors(tx, &user).await?;
+    user::save(tx, &user, &after).await?;
     factor::Entity::delete_many().filter(factor::Column::UserId.eq(user.id)).exec(&**tx).await?;
-    changes::announce(identity, tx, &user, Change::AllRemoved, None).await?;
+    changes::announce(identity, tx, &after, Change::AllRemoved, None).await?;
     identity.end_sessions(tx, user.id, None).await
 }
 

@@ -2,7 +2,7 @@ use db::{CachedQuery, Database, DbErr};
 use kernel::{Duration, Sealed, Time, Uuid};
 use sea_orm::{
     ColumnTrait as _, Condition, EntityTrait as _, ExprTrait as _, FromQueryResult,
-    QueryFilter as _, QuerySelect as _, QueryTrait,
+    PartialModelTrait as _, QueryFilter as _, QuerySelect as _, QueryTrait,
     sea_query::{Expr, SelectStatement, TableRef},
 };
 use service::batch::{Batched, with_half_deadline};
@@ -101,13 +101,12 @@ async fn find_rows(database: &Database, queries: &[GrantQuery]) -> Result<Vec<Gr
 
 fn select(connection: &db::Connection, keys: TableRef, now: Time) -> SelectStatement {
     use client_session::Column::{Id, SessionId, UserId};
-    use user::Column::{ConfirmedPhone, DisplayName, Email, Locale, Phone, Status, UpdatedAt};
     let last_use = session::open(now)
         .select_only()
         .column(session::Column::LastUsedAt)
         .filter(session::Column::Id.into_expr().eq(SessionId.into_expr()));
-    let mut rows = client_session::Entity::find()
-        .columns([Email, DisplayName, Locale, Phone, ConfirmedPhone, UpdatedAt, Status])
+    let mut rows = Profile::select_cols(client_session::Entity::find())
+        .column(user::Column::Status)
         .column_as(Expr::from(last_use.into_query()), "last_used_at");
     QueryTrait::query(&mut rows).from_clear().from(keys);
     let is_asked_for = Condition::all().add(Id.into_expr().equals(("keys", "column1")));

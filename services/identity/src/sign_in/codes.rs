@@ -104,9 +104,10 @@ pub(super) async fn use_code(
         return Ok(method);
     }
     if method.is_none() || user.wrong_codes > 0 {
+        let before = user.clone();
         user.wrong_codes = if method.is_some() { 0 } else { user.wrong_codes.saturating_add(1) };
         user.codes_paused_until = lockout_after(user.wrong_codes).map(|lockout| now + lockout);
-        user::save_factors(tx, user).await?;
+        user::save(tx, &before, user).await?;
     }
     if user.wrong_codes == MAX_WRONG_CODES && user.status == user::Status::Active {
         // Nobody is asked for a code without a first factor. So if this is not the owner, they must act.

@@ -188,7 +188,7 @@ impl FederatedLogin {
         let before = user.clone();
         user.email = email.into();
         user.updated_at = user.updated_at.max(identity.clock.now());
-        set_addresses(tx, user, user.updated_at).await?;
+        set_addresses(tx, &before, user, user.updated_at).await?;
         Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
     }
 }

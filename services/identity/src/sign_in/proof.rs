@@ -151,7 +151,7 @@ async fn store_factors(
         user.first_factor_at.or(progress.new_factors.first().map(|it| it.created_at));
     if *user != before {
         user.updated_at = user.updated_at.max(identity.clock.now());
-        user::save_factors(tx, user).await?;
+        user::save(tx, &before, user).await?;
     }
 
     if user.confirmed_phone != before.confirmed_phone {

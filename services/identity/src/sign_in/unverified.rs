@@ -72,7 +72,7 @@ pub(super) async fn continue_with_new_account(
     let new =
         random_id().ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
     let imported = user::Model { email: placeholder(old), ..challenge.user.clone() };
-    set_addresses(tx, &imported, now).await?;
+    set_addresses(tx, &challenge.user, &imported, now).await?;
     challenge.user = create(identity, tx, new, challenge).await?;
     challenge.row.user_id = Some(new);
     challenge.progress.policy = Policy::default();

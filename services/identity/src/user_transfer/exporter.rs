@@ -83,7 +83,11 @@ impl Exporter {
             locale: user.locale,
             time_zone: user.time_zone,
             phone: user.phone,
-            ..Person::default()
+            totp: Vec::new(),
+            lost_factors: Vec::new(),
+            // The organisation service has these.
+            former_subjects: [].into(),
+            memberships: Vec::new(),
         };
         for row in factors {
             let key = || encryption::decrypt(&self.identity.totp_key, row.id, &row.data);

@@ -1,8 +1,7 @@
-use api::identity::v1::{UpdateUserRequest, UpdateUserResponse, UserChange};
+use api::identity::v1::{UpdateUserRequest, UpdateUserResponse, User, UserChange};
 use kernel::{
     DisplayName, Fields, Locale, Malformed, TimeZone, parse_id, parse_phone, parse_stored_phone,
 };
-use sea_orm::{entity::prelude::*, sea_query::Expr};
 use service::Caller;
 
 use crate::{
@@ -10,20 +9,13 @@ use crate::{
     authenticators::changes::{self, Change},
     device::network::ClientNetwork,
     domain::etag,
-    entity::{
-        former_address, ticket,
-        user::{self, Column},
-    },
+    entity::{former_address, ticket, user},
     error::Error,
     events::publish_fields,
     passwords::current::lock_own,
     permissions::require_manager,
     sign_in::{PHONE_REQUIRED, step_up::require_recent_factor},
 };
-
-/// The paths that the mask can contain.
-const PATHS: [&str; 6] =
-    ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
 
 /// Changes the fields of an account that the mask names.
 ///
@@ -46,26 +38,32 @@ pub(crate) async fn update(
     let mut fields = Fields::default();
     let id = fields.read_optional("user.id", &wanted.id, parse_id);
     for (index, path) in mask.iter().enumerate().take(20) {
-        if !PATHS.contains(&path.as_str()) {
-            fields.reject(
-                format!("update_mask[{index}]"),
-                Malformed("display_name, locale, time_zone, phone, recovery_email or must_change_password"),
-            );
+        if !User::CHANGEABLE.contains(&path.as_str()) {
+            let [others @ .., last] = User::CHANGEABLE;
+            let why = format!("expected {} or {last}", others.join(", "));
+            fields.reject(format!("update_mask[{index}]"), why);
         }
     }
     if mask.is_empty() {
         fields.reject("update_mask", Malformed("the fields to change"));
     }
-    let has = |path: &str| mask.iter().any(|it| it == path);
-    let name = has("display_name")
+    let [
+        has_display_name,
+        has_locale,
+        has_time_zone,
+        has_phone,
+        has_recovery_email,
+        has_must_change_password,
+    ] = User::CHANGEABLE.map(|path| mask.iter().any(|it| it == path));
+    let name = has_display_name
         .then(|| fields.read("user.display_name", DisplayName::parse(&wanted.display_name)));
-    let locale = has("locale").then(|| fields.read("user.locale", Locale::parse(&wanted.locale)));
+    let locale = has_locale.then(|| fields.read("user.locale", Locale::parse(&wanted.locale)));
     let phone =
-        has("phone").then(|| fields.read_optional("user.phone", &wanted.phone, parse_stored_phone));
-    if has("time_zone") {
+        has_phone.then(|| fields.read_optional("user.phone", &wanted.phone, parse_stored_phone));
+    if has_time_zone {
         fields.read_optional("user.time_zone", &wanted.time_zone, TimeZone::parse);
     }
-    if has("recovery_email") && !wanted.recovery_email.is_empty() {
+    if has_recovery_email && !wanted.recovery_email.is_empty() {
         let why = Malformed("an empty text; a new address must be confirmed");
         fields.reject("user.recovery_email", why);
     }
@@ -74,11 +72,11 @@ pub(crate) async fn update(
     };
     let id = id.unwrap_or(caller.subject);
     let is_own = id == caller.subject && caller.is_person();
-    if !is_own || has("must_change_password") {
+    if !is_own || has_must_change_password {
         require_manager(identity, caller).await?;
     }
     let mut verified = None;
-    if is_own && (phone.is_some() || has("recovery_email")) {
+    if is_own && (phone.is_some() || has_recovery_email) {
         verified = Some(identity.require_presence(caller, from, &password).await?);
     }
     if is_own && let Some(Some(number)) = &phone {
@@ -106,7 +104,7 @@ pub(crate) async fn update(
     if let Some(locale) = locale.flatten() {
         after.locale = locale.into();
     }
-    if has("time_zone") {
+    if has_time_zone {
         after.time_zone = wanted.time_zone;
     }
     // A client may send the stored number back. Only a new one must be possible.
@@ -122,11 +120,11 @@ pub(crate) async fn update(
             changes::announce(identity, &tx, &after, Change::Phone, Some(caller)).await?;
         }
     }
-    if has("recovery_email") {
+    if has_recovery_email {
         after.recovery_email.clear();
         ticket::end_elsewhere(&tx, &after, now).await?;
     }
-    if has("must_change_password") {
+    if has_must_change_password {
         if wanted.must_change_password && before.needs_directory() {
             return Err(Error::DirectoryRequired);
         }
@@ -141,18 +139,7 @@ pub(crate) async fn update(
     if after != before {
         after.updated_at = std::cmp::max(now, before.updated_at);
         former_address::record_lost(&tx, &after, now).await?;
-        user::Entity::update_many()
-            .col_expr(Column::DisplayName, Expr::value(after.display_name.as_str()))
-            .col_expr(Column::Locale, Expr::value(after.locale.as_str()))
-            .col_expr(Column::TimeZone, Expr::value(after.time_zone.as_str()))
-            .col_expr(Column::Phone, Expr::value(after.phone.as_str()))
-            .col_expr(Column::ConfirmedPhone, Expr::value(after.confirmed_phone.as_str()))
-            .col_expr(Column::RecoveryEmail, Expr::value(after.recovery_email.as_str()))
-            .col_expr(Column::MustChangePassword, Expr::value(after.must_change_password))
-            .col_expr(Column::UpdatedAt, Expr::value(after.updated_at))
-            .filter(Column::Id.eq(id))
-            .exec(&*tx)
-            .await?;
+        user::save(&tx, &before, &after).await?;
         publish_fields(identity, &tx, UserChange::Updated, &before, &after, Some(caller)).await?;
     }
     tx.commit().await?;

@@ -64,8 +64,8 @@ async fn an_erasure_has_each_address_for_the_time_that_it_was_held(test_infra: T
         let id = invite(&fixture, ADA).await;
         let tx = fixture.database.begin().await.unwrap();
         let before = user::lock(&tx, id.parse().unwrap()).await.unwrap().unwrap();
-        let after = user::Model { email: next.to_owned(), ..before };
-        set_addresses(&tx, &after, after.created_at).await.unwrap();
+        let after = user::Model { email: next.to_owned(), ..before.clone() };
+        set_addresses(&tx, &before, &after, after.created_at).await.unwrap();
         tx.commit().await.unwrap();
         moves.push((id, after.created_at));
         fixture.pass(Duration::minutes(1));
