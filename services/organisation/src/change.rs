@@ -11,12 +11,9 @@ use service::Event;
 
 use crate::{
     Organisations,
-    audit::write::{Record, caller_row, insert, usher_row},
+    audit::write::{Record, caller_row, directory_row, insert, usher_row},
     call::Call,
-    entity::{
-        audit_record,
-        organisation::{self, PLATFORM},
-    },
+    entity::organisation::{self, PLATFORM},
     error::Error,
     grants::{Difference, Grant, NewMember},
 };
@@ -155,6 +152,14 @@ impl<'a> Change<'a> {
         self.directory.map(|(id, _)| id)
     }
 
+    /// Returns the caller who makes the change. `None` for a directory, a timer or an event.
+    pub(crate) fn caller(&self) -> Option<Uuid> {
+        match (self.directory, self.actor) {
+            (None, Actor::Caller(call)) => Some(call.subject),
+            _ => None,
+        }
+    }
+
     /// Describes a person who joins now, and has agreed to it.
     pub(crate) fn new_member(&self, subject: Uuid, organisation: Uuid) -> NewMember {
         NewMember {
@@ -185,12 +190,7 @@ impl<'a> Change<'a> {
     /// Writes many records of the change into the audit log.
     pub(crate) async fn record_each(&self, records: Vec<Record>) -> Result<(), DbErr> {
         let row = |record| match (self.directory, self.actor) {
-            // Earlier releases could not read another kind of actor.
-            (Some((id, action)), _) => audit_record::Model {
-                actor_id: Some(id),
-                actor_kind: audit_record::ActorKind::ServiceAccount,
-                ..usher_row(self.service, action, record, self.now)
-            },
+            (Some((id, action)), _) => directory_row(self.service, id, action, record, self.now),
             (None, Actor::Caller(call)) => caller_row(self.service, call, record, self.now),
             (None, Actor::Usher(action)) => usher_row(self.service, action, record, self.now),
         };

@@ -1,5 +1,5 @@
-//! All that follows from a change of rights: events, audit records, access webhooks, and the end of invitations and
-//! access requests.
+//! All that follows from a change of rights: events, facts, audit records, access webhooks, and the end of invitations
+//! and access requests.
 //!
 //! Each write of `grants` returns a [`Difference`]. The use case passes it to [`apply`], with its [`Cause`].
 //! A write of `people` returns an [`AccountEffect`], and one of `writers` the applications to [`notify`].
@@ -18,6 +18,7 @@
 //! 7. Memberships, also the grantor's (`lock_rights`), then their undoable removals.
 //! 8. Applications, and the organisation that must keep an owner.
 //! 9. Access requests, then the inbox rows of the emails that they share.
+//! 10. Facts about service accounts. Locks 6 to 8 already guard all other facts.
 //!
 //! The head of the audit log's chain is locked in transactions that take none of the locks above.
 //!
@@ -40,6 +41,7 @@ mod accounts;
 pub(crate) mod deferred;
 pub(crate) mod endings;
 pub(crate) mod erasure;
+mod facts;
 mod reports;
 pub(crate) mod requests;
 pub(crate) mod settlement;
@@ -188,6 +190,7 @@ async fn derive(
         // The outbox sends the events of one organisation one after another, so an event for each person would hold
         // up invitations. The timer of access requests closes those that are granted.
         Cause::Import(accounts, effects) => {
+            facts::write(change, difference, cause).await?;
             change.record_each([&records(difference, cause), *accounts].concat()).await?;
             let key = [Invitation::InviteeId, Invitation::OrganisationId];
             deferred::queue(change, db::by_keys(change, &key, members)).await?;
@@ -239,6 +242,7 @@ async fn derive(
         // The person is a member again at once, so their requests stay.
         Cause::Renewal => {
             announce(change, difference, cause).await?;
+            facts::write(change, difference, cause).await?;
             for record in records(difference, cause) {
                 change.record_as_usher(kernel::AuditAction::MembersEnd, record).await?;
             }

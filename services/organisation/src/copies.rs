@@ -26,7 +26,7 @@ use tonic::{Code, Response, Status};
 use crate::{
     Organisations,
     audit::write::Record,
-    entity::{audit_record, membership, organisation::PLATFORM},
+    entity::{membership, organisation::PLATFORM},
 };
 
 async fn identity(service: &Organisations) -> Result<Peer, DbErr> {
@@ -77,23 +77,7 @@ fn conflict_error() -> DbErr {
 
 /// Returns the audit record that stands in for that of a lost event.
 fn repair_record(kind: &'static str, id: Uuid) -> Record {
-    Record::of(kind, id, PLATFORM).detail(REPAIR_DETAIL)
-}
-
-/// The first detail of a repair's audit record.
-const REPAIR_DETAIL: AuditDetail = AuditDetail::Reason(AuditReason::FullSync);
-
-/// Returns true if a full sync has repaired a copy after this time.
-async fn is_repaired_since(
-    connection: &db::Connection,
-    id: Uuid,
-    since: kernel::Time,
-) -> Result<bool, DbErr> {
-    let records = audit_record::Entity::find()
-        .filter(audit_record::Column::TargetId.eq(id))
-        .filter(audit_record::Column::At.gt(since))
-        .filter(audit_record::Column::Details.starts_with(REPAIR_DETAIL.to_string()));
-    Ok(records.one(connection).await?.is_some())
+    Record::of(kind, id, PLATFORM).detail(AuditDetail::Reason(AuditReason::FullSync))
 }
 
 #[cfg(test)]

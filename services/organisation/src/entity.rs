@@ -13,6 +13,7 @@ pub(crate) mod audit_record;
 pub(crate) mod callback_rotation;
 pub(crate) mod directory;
 pub(crate) mod directory_loss;
+pub(crate) mod fact;
 pub(crate) mod feed_entry;
 pub(crate) mod feed_queue;
 pub(crate) mod former_subject;

@@ -9,6 +9,7 @@
 //! - `state`: what every use case works with.
 //! - `reindex`: search words and sort keys for the rows of earlier releases.
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
+//! - `facts`: the past that rules depend on, such as a withdrawn right.
 //! - `resource_keys`: the keys of `usher apply`.
 //! - `feed`: the change feed, for services that keep a copy.
 //! - `application_lookup`, `webhooks`: who may see an application, and the requests that it gets.
@@ -67,6 +68,7 @@ mod diagnoses;
 mod domain;
 mod entity;
 mod error;
+mod facts;
 mod feed;
 mod grants;
 mod group_mappings;

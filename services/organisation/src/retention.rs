@@ -24,6 +24,7 @@ use crate::{
         invitation::{self, Column, State},
         pruned_locale, queued_mail,
     },
+    facts,
     webhooks::failed_callback,
     writers,
 };
@@ -46,6 +47,7 @@ pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
     }
     if let Some(retention) = service.audit_retention {
         prune_reviews(database, now - retention).await?;
+        facts::keep_access_losses(database, now - retention).await?;
         audit::prune::prune(service, now - retention).await?;
     }
     Ok(())

@@ -16,7 +16,8 @@ const LAYERS: [(&str, &[&str]); 3] = [
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "reindex", "call",
-        "audit", "change", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue", "retention", "approvals",
+        "audit", "change", "facts", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue",
+        "retention", "approvals",
         "consequences", "people", "offers", "permissions", "access_requests", "applications", "roles", "groups", "copies",
         "group_mappings", "memberships", "access_reviews",
         "invitations", "invitation_imports", "own_data", "member_list", "application_access",

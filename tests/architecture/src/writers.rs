@@ -1,5 +1,6 @@
 //! Rule: each table that the change feed reports has one writer, and only the writers add to the feed.
 //! Likewise, only `consequences` reports a change of rights, or ends an invitation.
+//! No rule reads the audit log.
 
 use crate::source::{PathUse, Source, Token, paths};
 
@@ -17,7 +18,7 @@ const WRITERS: [(&str, &[&str]); 8] = [
 ];
 
 /// Names, with the modules that may use them.
-const RESERVED: [(&str, &[&str]); 10] = [
+const RESERVED: [(&str, &[&str]); 13] = [
     ("feed_queue", &["grants", "writers", "feed/seal", "entity/feed_entry"]),
     ("withdrawal::delete", &["grants", "consequences"]),
     ("webhooks::access", &["consequences", "webhooks"]),
@@ -26,6 +27,13 @@ const RESERVED: [(&str, &[&str]); 10] = [
     ("ApplicationAccessChanged", &["consequences"]),
     ("invitations::settle", &["consequences/settlement"]),
     ("InvitationSettled", &["consequences/settlement", "webhooks"]),
+    // The audit log, its views and the replay. Rules ask `facts`.
+    (
+        "audit_record",
+        &["audit", "entity/audit_fact", "memberships/history", "replay", "facts/released"],
+    ),
+    ("audit_fact", &["audit/prune", "facts/released"]),
+    ("entity::fact", &["facts"]),
     // No rule can read the SQL of these.
     ("execute_unprepared", &["grants"]),
     ("execute_raw", &["grants"]),
@@ -208,6 +216,16 @@ mod tests {
             assert!(is_found("invitations/revoke.rs", code), "{code}");
             assert!(!is_found("consequences/settlement.rs", code), "{code}");
         }
+    }
+
+    #[test]
+    fn no_rule_reads_the_audit_log() {
+        for table in ["audit_record", "audit_fact", "fact"] {
+            let code = format!("use crate::entity::{{{table}, role}};");
+            assert!(is_found("consequences/erasure.rs", &code), "{code}");
+            assert!(!is_found("facts/released.rs", &code), "{code}");
+        }
+        assert!(is_found("facts/questions.rs", "fn f() { audit_record::Entity::find(); }"));
     }
 
     #[test]

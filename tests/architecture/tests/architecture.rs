@@ -125,7 +125,7 @@ fn slices_never_call_slices() {
 
 fn each_table_of_the_feed_has_one_writer() {
     assert_rule(
-        "In the organisation service, only `grants` and `writers` write these tables and add to the change feed. Get a `Grant` from a `Grantor`, or use `writers::Update`. Only `consequences` reports a change of rights, or ends an invitation.",
+        "In the organisation service, only `grants` and `writers` write these tables and add to the change feed. Get a `Grant` from a `Grantor`, or use `writers::Update`. Only `consequences` reports a change of rights, or ends an invitation. Rules ask `facts`, not the audit log.",
         &writers::written_elsewhere(&WORKSPACE.sources),
     );
 }

@@ -13,9 +13,10 @@ use crate::{
     domain::MAX_UNDO_TIME,
     entity::{
         access_request::{self, Column, Entity, Model, State},
-        audit_record, invitation, membership,
+        invitation, membership,
     },
     error::Error,
+    facts,
 };
 
 /// Undoes a rejection within a day. The request waits for a decision again, for at least another day.
@@ -44,13 +45,8 @@ pub(crate) async fn reopen(
         if !requests::lock_requester(&change, &found).await? {
             return Err(Error::MemberRequired);
         }
-    } else if audit_record::has_changed_member(
-        &change,
-        found.requester_id,
-        found.organisation_id,
-        id,
-    )
-    .await?
+    } else if facts::has_changed_member(&change, found.requester_id, found.organisation_id, id)
+        .await?
     {
         // Its approval makes a member, so it would undo a later removal or suspension.
         return Err(Error::NothingToUndo);
@@ -108,7 +104,7 @@ async fn was_access_withdrawn(connection: &db::Connection, found: &Model) -> Res
         None => found.application_id,
     };
     let Some(application) = application else { return Ok(false) };
-    audit_record::has_withdrawn_access(
+    facts::has_withdrawn_access(
         connection,
         found.requester_id,
         found.organisation_id,

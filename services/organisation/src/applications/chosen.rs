@@ -14,8 +14,12 @@ use tonic::Code;
 use crate::{
     Organisations,
     call::Call,
-    entity::{application, audit_fact, audit_record, organisation, person},
+    entity::{
+        access_request, application, directory, group, group_mapping, invitation,
+        invitation_import, organisation, person, role,
+    },
     error::Error,
+    facts,
     resource_keys::require_operator,
 };
 
@@ -92,15 +96,24 @@ impl Chosen {
             require_operator(connection, call, now).await?;
         }
         let Some(id) = self.id else { return Ok(true) };
-        // The audit log also knows what earlier releases have removed.
-        let records = audit_record::Entity::find().filter(audit_record::Column::TargetId.eq(id));
         Ok(!kernel::is_reserved_id(id)
-            && records.one(connection).await?.is_none()
-            && audit_fact::about([id]).one(connection).await?.is_none()
-            && application::Entity::find_by_id(id).one(connection).await?.is_none()
-            && organisation::Entity::find_by_id(id).one(connection).await?.is_none()
-            && person::Entity::find_by_id(id).one(connection).await?.is_none())
+            && !facts::is_used(connection, id).await?
+            && !has_row(connection, id).await?)
     }
+}
+
+/// Returns true if a resource has this identifier. The copies of people and directories outlive their originals.
+async fn has_row(connection: &db::Connection, id: Uuid) -> Result<bool, DbErr> {
+    Ok(application::Entity::find_by_id(id).one(connection).await?.is_some()
+        || organisation::Entity::find_by_id(id).one(connection).await?.is_some()
+        || person::Entity::find_by_id(id).one(connection).await?.is_some()
+        || directory::Entity::find_by_id(id).one(connection).await?.is_some()
+        || role::Entity::find_by_id(id).one(connection).await?.is_some()
+        || group::Entity::find_by_id(id).one(connection).await?.is_some()
+        || group_mapping::Entity::find_by_id(id).one(connection).await?.is_some()
+        || invitation::Entity::find_by_id(id).one(connection).await?.is_some()
+        || invitation_import::Entity::find_by_id(id).one(connection).await?.is_some()
+        || access_request::Entity::find_by_id(id).one(connection).await?.is_some())
 }
 
 pub(super) fn parse_callback_secret(text: &str) -> Result<[u8; 32], Malformed> {

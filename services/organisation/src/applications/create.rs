@@ -26,6 +26,7 @@ use crate::{
     },
     entity::{application, callback_rotation::xor, role},
     error::Error,
+    facts::{self, Kind},
     resource_keys, writers,
 };
 
@@ -112,6 +113,7 @@ pub(crate) async fn create(
         organisation_id: organisation.to_string(),
     };
     change.publish([Event::optional(api::events::APPLICATION_CREATED, id, &event)]).await?;
+    facts::write(&change, &[Kind::IdUsed.about(id, change.now)]).await?;
     change.record(Record::of("application", id, organisation)).await?;
     let callback_secret = created.callback_secret(&service.callback_key);
     // The answer is stored for repeated requests. The secrets must not be stored.

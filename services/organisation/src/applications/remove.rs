@@ -19,6 +19,7 @@ use crate::{
         invitation::{self, Column as Invitation, offers_application},
     },
     error::Error,
+    facts::{self, Fact, Kind},
     grants::{Difference, withdrawal},
     resource_keys::protection,
     writers::{self, Update},
@@ -76,6 +77,13 @@ async fn remove_step(
         organisation_id: found.organisation_id.to_string(),
     };
     change.publish([Event::optional(api::events::APPLICATION_REMOVED, id, &event)]).await?;
+    let removal = Fact {
+        kind: Kind::ApplicationRemoved,
+        subject: id,
+        organisation: found.organisation_id,
+        at: change.now,
+    };
+    facts::write(&change, &[removal]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     change.commit(RemoveApplicationResponse {}).await.map(Some)
 }

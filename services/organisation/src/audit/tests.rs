@@ -40,6 +40,7 @@ fn record(fixture: &TestService, organisation: Option<Uuid>) -> Model {
         details: "roles=admin user".to_owned(),
         previous_hash: None,
         hash: None,
+        has_facts: false,
     }
 }
 

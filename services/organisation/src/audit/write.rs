@@ -8,11 +8,8 @@ use sea_orm::{
 };
 use service::CallerKind;
 
-use crate::{
-    Organisations,
-    call::Call,
-    entity::audit_record::{self, ActorKind},
-};
+pub(crate) use crate::entity::audit_record::ActorKind;
+use crate::{Organisations, call::Call, entity::audit_record};
 
 /// The content of a record about a change, without its author and time. It names people only by identifier.
 #[derive(Clone, Debug, Default)]
@@ -132,6 +129,22 @@ pub(crate) fn caller_row(
     }
 }
 
+/// Returns the row for an action of a directory.
+pub(crate) fn directory_row(
+    service: &Organisations,
+    directory: Uuid,
+    action: AuditAction,
+    record: Record,
+    now: Time,
+) -> audit_record::Model {
+    audit_record::Model {
+        actor_id: Some(directory),
+        // Earlier releases could not read another kind of actor.
+        actor_kind: ActorKind::ServiceAccount,
+        ..usher_row(service, action, record, now)
+    }
+}
+
 /// Returns the row for an action of Usher itself.
 pub(crate) fn usher_row(
     service: &Organisations,
@@ -156,6 +169,7 @@ pub(crate) fn usher_row(
         details: Vec::from_iter(record.details.iter().map(AuditDetail::to_string)).join("\n"),
         previous_hash: None,
         hash: None,
+        has_facts: true,
     }
 }
 

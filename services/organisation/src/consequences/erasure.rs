@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use api::operations::v1::HeldAddress;
 use db::Transaction;
-use kernel::{AuditAction, Duration, EmailAddress, Time};
+use kernel::{Duration, EmailAddress, Time};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -13,10 +13,11 @@ use sea_orm::{
 
 use crate::{
     entity::{
-        access_request, audit_fact, audit_record,
+        access_request,
         invitation::{Column, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, person,
     },
+    facts,
     writers::{Update, invitations::set_correction},
 };
 
@@ -130,16 +131,8 @@ async fn is_correction(
     if wrong.has_name(&next.display_name) {
         return Ok(true);
     }
-    for id in [wrong.id, next.id] {
-        let records = audit_record::Entity::find()
-            .filter(audit_record::Column::TargetId.eq(id))
-            .filter(audit_record::Column::Action.eq(AuditAction::InvitationsCorrectEmail.as_str()))
-            .filter(audit_record::Column::At.eq(next.created_at));
-        if records.one(connection).await?.is_none() {
-            return Ok(false);
-        }
-    }
-    Ok(true)
+    Ok(facts::was_corrected(connection, wrong.id, next.created_at).await?
+        && facts::was_corrected(connection, next.id, next.created_at).await?)
 }
 
 /// Moves the start of each period in which a user held an address past the last evidence that another person held it.
@@ -167,21 +160,8 @@ pub(crate) async fn exclude_earlier_holders(
             .filter(Column::State.eq(State::Accepted).or(has_moved))
             .order_by_desc(Column::CreatedAt);
         let Some(proof) = proofs.one(connection).await? else { continue };
-        let changes = audit_record::Entity::find()
-            .filter(audit_record::Column::TargetId.eq(proof.invitee_id))
-            .filter(audit_record::Column::Action.eq(AuditAction::UsersChangeEmail.as_str()))
-            .filter(audit_record::Column::Refusal.eq(""))
-            .filter(audit_record::Column::At.between(proof.created_at, until))
-            .order_by_asc(audit_record::Column::Id);
-        let mut changed_at = changes.one(connection).await?.map(|it| it.at);
-        if changed_at.is_none() {
-            // Pruning keeps only the time of the account's newest record. The change was not later than that.
-            let pruned = audit_fact::about([proof.invitee_id])
-                .filter(audit_fact::Column::Kind.eq(audit_fact::Kind::Used))
-                .filter(audit_fact::Column::At.gte(proof.created_at))
-                .order_by_desc(audit_fact::Column::At);
-            changed_at = pruned.one(connection).await?.map(|it| Ord::min(it.at, until));
-        }
+        let changed_at =
+            facts::email_changed_at(connection, proof.invitee_id, proof.created_at..=until).await?;
         held.since = Some(api::timestamp(changed_at.unwrap_or(proof.created_at)));
     }
     Ok(())

@@ -6,7 +6,7 @@ use kernel::{AuditAction, AuditDetail, AuditReason, Mask};
 use sea_orm::EntityTrait as _;
 use service::Event;
 
-use super::Cause;
+use super::{Cause, facts};
 use crate::{
     audit::write::Record,
     change::Change,
@@ -16,13 +16,14 @@ use crate::{
     webhooks,
 };
 
-/// Announces a difference, and writes it into the audit log.
+/// Announces a difference, and writes its facts and audit records.
 pub(super) async fn report(
     change: &Change<'_>,
     difference: &Difference,
     cause: &Cause<'_>,
 ) -> Result<(), DbErr> {
     announce(change, difference, cause).await?;
+    facts::write(change, difference, cause).await?;
     change.record_each(records(difference, cause)).await
 }
 
@@ -43,12 +44,13 @@ pub(super) async fn announce(
                 api::events::MEMBERSHIP_ENDED
             }
             Effect::Ended => api::events::MEMBERSHIP_REMOVED,
-            Effect::AccessGranted(..) => api::events::APPLICATION_ACCESS_GRANTED,
+            Effect::AccessGranted { .. } => api::events::APPLICATION_ACCESS_GRANTED,
             Effect::AccessWithdrawn(_) => api::events::APPLICATION_ACCESS_WITHDRAWN,
         };
         let organisation_id = organisation.to_string();
         let subject_id = subject.to_string();
-        if let Effect::AccessGranted(id, _) | Effect::AccessWithdrawn(id) = *effect {
+        if let Effect::AccessGranted { application: id, .. } | Effect::AccessWithdrawn(id) = *effect
+        {
             let application_id = id.to_string();
             let event = ApplicationAccessChanged { application_id, organisation_id, subject_id };
             let found = application::Entity::find_by_id(id).one(change.connection()).await?;
@@ -84,7 +86,7 @@ pub(crate) fn action_of(effect: &Effect) -> AuditAction {
         Effect::Suspended => AuditAction::MembersSuspend,
         Effect::Resumed => AuditAction::MembersResume,
         Effect::Ended => AuditAction::MembersRemove,
-        Effect::AccessGranted(..) => AuditAction::ApplicationsGrantAccess,
+        Effect::AccessGranted { .. } => AuditAction::ApplicationsGrantAccess,
         Effect::AccessWithdrawn(_) => AuditAction::ApplicationsWithdrawAccess,
     }
 }
@@ -131,7 +133,7 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
             member.details(update(Mask::of(&["roles"]), before, roles))
         }
         (Effect::Begun | Effect::Suspended | Effect::Resumed | Effect::Ended, _) => member,
-        (Effect::AccessGranted(id, roles), _) => {
+        (Effect::AccessGranted { application: id, roles, .. }, _) => {
             access(*id).detail(AuditDetail::Roles(roles.to_string()))
         }
         (Effect::AccessWithdrawn(id), _) => access(*id),

@@ -10,10 +10,11 @@ use service::{Consumer, HandlerError, Message, batch::Batched};
 
 use crate::{
     Organisations,
-    audit::write::{RemoteAction, record_remote_action},
+    audit::write::{ActorKind, RemoteAction, record_remote_action},
     consequences::endings,
     copies::directories,
-    entity::{audit_record::ActorKind, directory, organisation::PLATFORM},
+    entity::{directory, organisation::PLATFORM},
+    facts::{self, Fact, Kind},
     groups::cleanup,
 };
 
@@ -96,6 +97,7 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
     let ids = events.iter().map(|event| event.id).collect();
     let mut new = db::inbox::claim_all(&change, QUEUE.name, ids, change.now).await?;
     let mut is_overtaken = false;
+    let mut account_facts = Vec::new();
     for RemoteEvent { action, directory, .. } in
         events.into_iter().filter(|event| new.remove(&event.id))
     {
@@ -111,13 +113,27 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
                 cleanup::after_directory(&change, id).await?;
             }
         }
+        account_facts.extend(account_fact(&action));
         record_remote_action(service, &change, action).await?;
     }
     // Either events have changed places, or a restored identity service uses versions again. Only it can tell.
     if is_overtaken {
         db::full_sync::request(&change).await?;
     }
+    facts::write_unlocked(&change, &account_facts).await?;
     change.commit_as_usher().await
+}
+
+fn account_fact(action: &RemoteAction) -> Option<Fact<'static>> {
+    let ("service_account", Some(account)) = action.target else { return None };
+    let kind = match action.action {
+        AuditAction::ServiceAccountsDelete | AuditAction::ServiceAccountsDisable => {
+            Kind::AccountStopped
+        }
+        AuditAction::ServiceAccountsEnable => Kind::AccountEnabled,
+        _ => Kind::IdUsed,
+    };
+    Some(kind.about(account, action.at))
 }
 
 fn decode(message: &Message) -> Option<RemoteEvent> {

@@ -6,9 +6,9 @@ use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
-    audit::write::RemoteAction,
+    audit::write::{ActorKind, RemoteAction},
     copies::users::{self, Trigger, UserEvent},
-    entity::{audit_record::ActorKind, organisation::PLATFORM},
+    entity::organisation::PLATFORM,
 };
 
 const QUEUE: Queue =

@@ -17,7 +17,7 @@ use api::{
         OnboardOrganisationResponse,
     },
 };
-use kernel::{AuditAction, Duration, Time};
+use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*};
 use service::Timer;
 use tonic::Code;
@@ -27,9 +27,10 @@ use crate::{
     Organisations,
     consequences::erasure::{erase_address, erase_user, exclude_earlier_holders, find_corrected},
     entity::{
-        access_request, audit_fact, audit_record,
+        access_request,
         invitation::{Column, Entity, State},
     },
+    facts,
     people::invited,
 };
 
@@ -151,20 +152,13 @@ fn redact(action: &str, answer: &[u8], user_id: &str) -> Option<Vec<u8>> {
 
 /// Returns true if an earlier release has erased an account. One that was used cannot have been removed otherwise.
 async fn was_erased(connection: &db::Connection, user: Uuid) -> Result<bool, DbErr> {
-    let records = audit_record::Entity::find()
-        .filter(audit_record::Column::TargetId.eq(user))
-        .filter(audit_record::Column::Action.eq(AuditAction::UsersErase.as_str()))
-        .filter(audit_record::Column::Refusal.eq(""));
-    let pruned =
-        audit_fact::about([user]).filter(audit_fact::Column::Kind.eq(audit_fact::Kind::UserErased));
     let invitations = Entity::find()
         .filter(Column::InviteeId.eq(user))
         .filter(Column::State.eq(State::Accepted).or(Column::Email.eq("")));
     let requests = access_request::Entity::find()
         .filter(access_request::Column::RequesterId.eq(user))
         .filter(access_request::Column::ProposedBy.is_null());
-    Ok(records.one(connection).await?.is_some()
-        || pruned.one(connection).await?.is_some()
+    Ok(facts::was_erased(connection, user).await?
         || invitations.one(connection).await?.is_some()
         || requests.one(connection).await?.is_some())
 }

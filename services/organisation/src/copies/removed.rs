@@ -13,10 +13,14 @@ use crate::{
     change::Change,
     consequences::{AccountEffect, endings, erasure},
     entity::{
-        audit_record, former_subject, group_member,
+        former_subject, group_member,
         invitation::{self, Column, State},
         membership, pruned_locale,
         repair::{self, Kind},
+    },
+    facts::{
+        self,
+        Kind::{AccountEnabled, AccountStopped, UserErased},
     },
     grants::bookkeeping,
 };
@@ -62,6 +66,7 @@ pub(super) async fn end_user(
     former_subject::mark_erased(change, id, change.now).await?;
     if is_erased {
         erasure::erase_user(change, id, change.now).await?;
+        facts::write(change, &[UserErased.about(id, change.now)]).await?;
     }
     pruned_locale::Entity::delete_by_id(id).exec(change.connection()).await.map(drop)
 }
@@ -77,7 +82,7 @@ pub(super) async fn follow_service_account(
         return Ok(false);
     }
     let database = service.database.read();
-    let was_stopped = audit_record::stopped_accounts(database, [id].into()).await?.contains(&id);
+    let was_stopped = facts::stopped_accounts(database, &[id]).await?.contains(&id);
     let mut client = ServiceAccountServiceClient::new(identity(service).await?);
     let request = GetServiceAccountRequest { id: id.to_string() };
     if let Some(answer) = found(client.get_service_account(request).await)? {
@@ -96,6 +101,7 @@ pub(super) async fn follow_service_account(
         return Ok(false);
     }
     endings::end_all(&change, id).await?;
+    facts::write_unlocked(&change, &[AccountStopped.about(id, change.now)]).await?;
     change.record(repair_record("service_account", id)).await?;
     change.commit_as_usher().await.map(|()| true)
 }
@@ -116,6 +122,8 @@ async fn copy_state(
     } else if is_stopped == was_stopped {
         return Ok(false);
     }
+    let kind = if is_stopped { AccountStopped } else { AccountEnabled };
+    facts::write_unlocked(&change, &[kind.about(id, change.now)]).await?;
     change.record(repair_record("service_account", id)).await?;
     change.commit_as_usher().await.map(|()| true)
 }

@@ -9,8 +9,8 @@ use kernel::{AuditAction, AuditDetail, AuditReason};
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*};
 
 use super::{
-    conflict_error, directories, find_user, identity, is_repaired_since, lost_suspensions,
-    peer_error, removed, repair_record, require_same_platform,
+    conflict_error, directories, find_user, identity, lost_suspensions, peer_error, removed,
+    repair_record, require_same_platform,
 };
 use crate::{
     Organisations,
@@ -21,6 +21,7 @@ use crate::{
         invitation, person,
         repair::{self, Kind},
     },
+    facts,
     groups::{cleanup, reconciler},
     people::{revision::Revision, sign_in},
 };
@@ -267,6 +268,10 @@ impl<'a> AccountRead<'a> {
                 if record.action == AuditAction::UsersProvision && is_released {
                     record.action = AuditAction::UsersUpdate;
                 }
+                if record.action == AuditAction::UsersChangeEmail {
+                    facts::write(&change, &[facts::Kind::EmailChanged.about(id, record.at)])
+                        .await?;
+                }
                 record_remote_action(service, &change, record).await?;
             }
             Trigger::FullSync if has_differed => self.record_repair(&mut change, &revision).await?,
@@ -310,7 +315,7 @@ impl<'a> AccountRead<'a> {
                 // A full sync that has read the account after this event has already sent the webhook.
                 let is_current =
                     revision.before.suspension_as_of == revision.after.suspension_as_of;
-                Ok(!(is_current && is_repaired_since(change, self.id, record.at).await?))
+                Ok(!(is_current && facts::is_repaired_since(change, self.id, record.at).await?))
             }
             // A repair sends the webhook of the event that it replaces or overtakes.
             Trigger::FullSync => Ok(!revision.fields().is_empty()),
@@ -334,6 +339,7 @@ impl<'a> AccountRead<'a> {
         } else if before.is_suspended != after.is_suspended && !self.is_removed() {
             change.act_as_usher(action(after.is_suspended));
         }
+        facts::write(change, &[facts::Kind::UserRepaired.about(self.id, change.now)]).await?;
         let fields =
             revision.fields().into_iter().map(|field| AuditDetail::Field(field.to_owned()));
         change.record(repair_record("user", self.id).details(fields)).await

@@ -17,8 +17,8 @@ use crate::{
     applications::effective_access,
     domain::{permission::Permission, validity::Validity},
     entity::{
-        access_request, ancestor, application, application_access, audit_record, invitation,
-        membership, organisation,
+        access_request, ancestor, application, application_access, invitation, membership,
+        organisation,
     },
     invitations::acceptance,
     memberships::history,
@@ -118,7 +118,7 @@ impl Places<'_> {
             findings.open.push(at(organisation_id, reason, time));
         }
         if self.view.may(Permission::AuditRead) {
-            let scope = self.counts(audit_record::Column::OrganisationId);
+            let scope = self.counts(history::ORGANISATION);
             for ended in history::ended(self.database, self.account.id, scope).await? {
                 // A move explains something only if it has left no membership that counts.
                 if ended.is_move && is_member {

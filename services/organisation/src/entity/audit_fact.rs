@@ -7,7 +7,7 @@ use super::{audit_record, organisation::PLATFORM};
 
 /// A fact from pruned audit records that a rule still needs, with the newest record that showed it.
 ///
-/// Read the records first and the facts second. Then a record that is pruned in between is not missed.
+/// Release 0.4.0 reads it, and fails on an unknown kind. New kinds belong in [`crate::facts`].
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "audit_facts")]
 pub(crate) struct Model {
@@ -91,9 +91,4 @@ pub(crate) async fn keep(
         .to_owned();
     let insert = Entity::insert_many(newest.into_values()).on_conflict(if_newer);
     insert.exec_without_returning(tx).await.map(drop)
-}
-
-/// Selects the facts about some targets.
-pub(crate) fn about(targets: impl IntoIterator<Item = Uuid>) -> Select<Entity> {
-    Entity::find().filter(Column::TargetId.is_in(targets))
 }

@@ -16,12 +16,20 @@ pub(crate) type MemberKey = (Uuid, Uuid);
 #[derive(Debug)]
 pub(crate) enum Effect {
     Created(Roles),
-    Updated { before: Roles, roles: Roles },
+    Updated {
+        before: Roles,
+        roles: Roles,
+    },
     Begun,
     Suspended,
     Resumed,
     Ended,
-    AccessGranted(Uuid, Roles),
+    /// `is_reduced` is true if the member has lost another role in the application.
+    AccessGranted {
+        application: Uuid,
+        roles: Roles,
+        is_reduced: bool,
+    },
     AccessWithdrawn(Uuid),
 }
 

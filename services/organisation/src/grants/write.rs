@@ -108,12 +108,16 @@ impl Grant {
             Some(it) if it.roles != after.roles => updated(it, &after.roles),
             Some(it) => (it.is_suspended && !after.is_suspended).then_some(Effect::Resumed),
         });
+        let lost = before.map(|it| it.without(after)).unwrap_or_default();
         let holdings = before.into_iter().chain([after]);
         for id in BTreeSet::from_iter(holdings.flat_map(|it| it.access.keys().copied())) {
             let roles_in = |holding: &Holding| holding.access.get(&id).map(|it| it.roles.clone());
             effects.push(match (roles_in(&self.named), roles_in(after)) {
                 (None, roles) if roles == before.and_then(roles_in) => continue,
-                (Some(roles), _) | (None, Some(roles)) => Effect::AccessGranted(id, roles),
+                (Some(roles), _) | (None, Some(roles)) => {
+                    let is_reduced = lost.access.contains_key(&id);
+                    Effect::AccessGranted { application: id, roles, is_reduced }
+                }
                 (None, None) => Effect::AccessWithdrawn(id),
             });
         }

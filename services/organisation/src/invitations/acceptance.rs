@@ -19,13 +19,13 @@ use crate::{
     },
     entity::{
         application::{self, UsableApplication},
-        audit_record,
         invitation::{self, InviterKind, Model, State, find_roles},
         membership, onboarding,
         organisation::{self, PLATFORM},
         role,
     },
     error::Error,
+    facts,
     grants::{Grantor, Holding, ResolvedOffer},
     offers::require_domain,
     roles::default_key,
@@ -233,9 +233,9 @@ impl AcceptanceContext {
             .await?;
         let members = members.into_iter().map(|it| ((it.subject_id, it.organisation_id), it));
         let by_accounts = offers.iter().filter(|it| it.inviter_kind == InviterKind::ServiceAccount);
-        let accounts = by_accounts.map(|it| it.inviter_id).collect();
+        let accounts = Vec::from_iter(by_accounts.map(|it| it.inviter_id));
         let mut context = Self {
-            stopped_inviters: audit_record::stopped_accounts(connection, accounts).await?,
+            stopped_inviters: facts::stopped_accounts(connection, &accounts).await?,
             chains,
             members: members.collect(),
             roles,

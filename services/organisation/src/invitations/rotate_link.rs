@@ -16,11 +16,11 @@ use crate::{
     consequences::settlement,
     domain::rights::Rights,
     entity::{
-        audit_record::{has_changed_member, has_reduced_access, has_withdrawn_access},
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
         membership, organisation, person, queued_mail,
     },
     error::Error,
+    facts::{has_changed_member, has_reduced_access, has_withdrawn_access},
     mail_queue, offers,
     writers::Update,
 };

@@ -1,6 +1,6 @@
 //! Decides if a person can become a member without being asked.
 
-use kernel::{AuditAction, Duration, Time, Uuid, parse_id};
+use kernel::{Duration, Time, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::accounts::Account;
@@ -8,11 +8,12 @@ use crate::{
     call::Call,
     domain::{invitation_policy::InvitationPolicy, permission::Permission, rights::Rights},
     entity::{
-        ancestor, application, audit_record, membership,
+        application, membership,
         organisation::{self, PLATFORM},
         reach, sign_in_policy,
     },
     error::Error,
+    facts,
 };
 
 /// Time for which self-registration counts as consent to a membership.
@@ -116,18 +117,7 @@ impl Addition<'_> {
         };
         Ok(self.rights.allow_from(usable.distance, Permission::MembersCreate)
             && usable.application.has_registration_since(at)
-            && !self.has_left(connection, usable.application.organisation_id).await?)
-    }
-
-    /// Returns true if the person has left an organisation, or one below it. Audit records outlast a sign-up.
-    async fn has_left(&self, connection: &db::Connection, top: Uuid) -> Result<bool, DbErr> {
-        use audit_record::Column;
-        let departures = audit_record::Entity::find()
-            .filter(Column::TargetId.eq(self.subject))
-            .filter(Column::ActorId.eq(self.subject))
-            .filter(Column::TargetKind.eq("membership"))
-            .filter(Column::Action.eq(AuditAction::MembersRemove.as_str()))
-            .filter(ancestor::is_within(Column::OrganisationId, top));
-        Ok(departures.one(connection).await?.is_some())
+            && !facts::has_left(connection, self.subject, usable.application.organisation_id)
+                .await?)
     }
 }

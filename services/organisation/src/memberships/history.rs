@@ -1,20 +1,23 @@
-//! The memberships that have ended.
+//! A view of the audit log: when memberships were suspended or ended. It decides nothing, and retention empties it.
 
 use api::organisation::v1::{Membership, MembershipState};
 use kernel::{
-    AuditAction::{MembersEnd, MembersRemove},
+    AuditAction::{MembersEnd, MembersRemove, MembersSuspend},
     AuditReason,
 };
 use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::entity::{
-    audit_record,
+    audit_record::{self, Column as Record},
     membership::{self, Column},
     organisation,
 };
 
 /// Ended memberships that are listed for one person.
 const MAX_ENDED_MEMBERSHIPS: u64 = 20;
+
+/// The column with the organisation of an ended membership.
+pub(crate) const ORGANISATION: Record = Record::OrganisationId;
 
 /// The end of a membership.
 pub(crate) struct Ending {
@@ -25,13 +28,12 @@ pub(crate) struct Ending {
 
 /// Returns the last end at each organisation that a subject no longer belongs to. Only the audit log remembers it.
 ///
-/// `scope` is a condition on the audit records, and applies before the limit.
+/// `scope` is a condition on [`ORGANISATION`], and applies before the limit.
 pub(crate) async fn ended(
     connection: &db::Connection,
     subject: Uuid,
     scope: Condition,
 ) -> Result<Vec<Ending>, DbErr> {
-    use audit_record::Column as Record;
     let current = membership::Entity::find()
         .select_only()
         .column(Column::OrganisationId)
@@ -63,4 +65,18 @@ pub(crate) async fn ended(
         Some(Ending { membership, is_move })
     };
     Ok(records.into_iter().filter_map(to_ending).collect())
+}
+
+/// Returns the time at which a member was last suspended.
+pub(super) async fn suspended_at(
+    connection: &db::Connection,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<Option<DateTimeUtc>, DbErr> {
+    let records = audit_record::Entity::find()
+        .filter(Record::TargetId.eq(subject))
+        .filter(Record::OrganisationId.eq(organisation))
+        .filter(Record::Action.eq(MembersSuspend.as_str()))
+        .filter(Record::Refusal.eq(""));
+    Ok(records.order_by_desc(Record::Id).one(connection).await?.map(|record| record.at))
 }

@@ -2,16 +2,19 @@ use api::organisation::v1::{
     FormerSubject, ListSubjectMembershipsRequest, ListSubjectMembershipsResponse, MembershipState,
 };
 use db::PageRequest;
-use kernel::{AuditAction::*, Fields, Uuid, parse_id};
+use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{Condition, QueryOrder as _, entity::prelude::*};
 
-use super::{history::ended, view};
+use super::{
+    history::{ended, suspended_at},
+    view,
+};
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
     entity::{
-        application, audit_record, former_subject,
+        application, former_subject,
         membership::{self, Column},
         organisation::{self, PLATFORM},
     },
@@ -79,8 +82,7 @@ pub(crate) async fn list_own(
             (membership.last_sign_in_date, membership.has_mfa) = (String::new(), None);
         }
         if membership.state() == MembershipState::Suspended {
-            let at =
-                audit_record::last_time(database, MembersSuspend, subject, organisation).await?;
+            let at = suspended_at(database, subject, organisation).await?;
             membership.suspended_at = at.map(api::timestamp);
         }
     }

@@ -24,3 +24,15 @@ ALTER TABLE invitations ADD COLUMN correction_id uuid;
 ALTER TABLE root_deletions ADD COLUMN check_attempted_at timestamptz;
 ALTER TABLE root_deletions ADD COLUMN last_checked_id uuid;
 ALTER TABLE orphaned_accounts ADD COLUMN has_mapped_directory boolean NOT NULL DEFAULT false;
+
+-- The past that rules depend on. Only the audit records of earlier releases stand in for it. No table is rewritten.
+CREATE TABLE facts (
+    subject_id uuid NOT NULL,
+    organisation_id uuid NOT NULL,
+    kind text NOT NULL,
+    id uuid NOT NULL,
+    at timestamptz NOT NULL,
+    PRIMARY KEY (subject_id, organisation_id, kind)
+);
+CREATE INDEX facts_organisation ON facts (organisation_id, kind);
+ALTER TABLE audit_records ADD COLUMN has_facts boolean NOT NULL DEFAULT false;

@@ -18,6 +18,7 @@ use crate::{
     domain::rights::Rights,
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
+    facts::{self, Kind},
     writers::{self, Update},
 };
 
@@ -134,6 +135,7 @@ pub(crate) async fn write(change: &Change<'_>, created: &organisation::Model) ->
     let id = created.id;
     let inserted = writers::organisations::insert(change, created).await;
     inserted.map_err(|error| external_id::write_error(error, &created.external_id))?;
+    facts::write(change, &[Kind::IdUsed.about(id, change.now)]).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     let event = Event::optional(api::events::ORGANISATION_CREATED, id, &event);
     Ok(change.publish([event]).await?)

@@ -24,10 +24,11 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::{
-        application, audit_fact, audit_record, organisation, orphaned_account,
+        application, organisation, orphaned_account,
         root_deletion::{Column, Entity, Model},
     },
     error::Error,
+    facts,
 };
 
 const POLL: Duration = Duration::from_secs(5);
@@ -122,7 +123,7 @@ async fn shrink(service: &Organisations, root: organisation::Model) -> Result<()
         return Ok(());
     }
     if application.is_none() {
-        let removed = find_removed_applications(database, leaf.id).await?;
+        let removed = facts::removed_applications(database, leaf.id).await?;
         for ids in removed.chunks(APPLICATIONS_PER_CALL) {
             if purge_peers(service, leaf.id, ids).await?
                 || tables::delete_remains(service.database.write(), ids).await?
@@ -158,24 +159,6 @@ async fn purge_peers(
         }
     }
     Ok(false)
-}
-
-/// Returns the applications that an organisation removed earlier. Only the audit log still knows them.
-async fn find_removed_applications(
-    connection: &db::Connection,
-    organisation: Uuid,
-) -> Result<Vec<Uuid>, DbErr> {
-    let records = audit_record::Entity::find()
-        .filter(audit_record::Column::OrganisationId.eq(organisation))
-        .filter(audit_record::Column::Action.eq(AuditAction::ApplicationsRemove.as_str()))
-        .filter(audit_record::Column::TargetKind.eq("application"));
-    let records = records.all(connection).await?;
-    let pruned = audit_fact::Entity::find()
-        .filter(audit_fact::Column::OrganisationId.eq(organisation))
-        .filter(audit_fact::Column::Kind.eq(audit_fact::Kind::ClientRemoved));
-    let pruned = pruned.all(connection).await?;
-    let recorded = records.iter().filter_map(|it| it.target_id);
-    Ok(recorded.chain(pruned.iter().map(|it| it.target_id)).collect())
 }
 
 /// Begins a batch that locks only this organisation. `None` if another instance has deleted it, or 0.3.0 restored it.

@@ -147,11 +147,11 @@ impl Importer {
                 rights.add(&change, *user, entry, offer).await?;
             }
         }
-        rights.record_accounts(&change, &self.source, &entries).await?;
         if !self.is_dry_run {
             if !db::insert_all(&change, former_subjects).await? {
                 return Err(Error::EtagMismatch);
             }
+            rights.record_accounts(&change, &self.source, &entries).await?;
             rights.write(&change, &copies).await?;
             change.commit_as_usher().await?;
         }

@@ -3,11 +3,8 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use db::{DbErr, by_keys};
-use kernel::{AuditAction, AuditDetail, Time, Uuid};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QueryOrder as _,
-    QuerySelect as _,
-};
+use kernel::{AuditDetail, Uuid};
+use sea_orm::{EntityTrait as _, IntoActiveModel as _, QuerySelect as _};
 use transfer::{Entry, Outcome};
 
 use super::{copies::Copies, offers::Offer};
@@ -16,12 +13,9 @@ use crate::{
     change::Change,
     consequences::{self, Cause},
     domain::role::{Role, Roles},
-    entity::{
-        audit_fact::{self, Column as Fact, Kind},
-        audit_record, imported_membership, membership,
-        organisation::PLATFORM,
-    },
+    entity::{imported_membership, membership, organisation::PLATFORM},
     error::Error,
+    facts::{self, Kind},
     grants::{Grant, Grantor, Holding, Member, MemberKey, NewMember},
 };
 
@@ -29,7 +23,7 @@ use crate::{
 #[derive(Default)]
 pub(super) struct Rights {
     members: HashSet<MemberKey>,
-    /// The memberships that the audit log knows, and that do not exist any more.
+    /// The memberships that have ended.
     ended: HashSet<MemberKey>,
     imported: HashMap<MemberKey, BTreeSet<String>>,
     /// The keys whose entry in `imported` has grown, and whether it was stored before.
@@ -44,7 +38,6 @@ impl Rights {
         connection: &db::Connection,
         keys: Vec<MemberKey>,
     ) -> Result<Self, DbErr> {
-        use audit_record::Column as Audit;
         let key = [membership::Column::SubjectId, membership::Column::OrganisationId];
         let members = by_keys::<membership::Entity, _>(connection, &key, keys.clone());
         let members = members.select_only().columns(key).into_tuple::<MemberKey>().all(connection);
@@ -62,19 +55,7 @@ impl Rights {
         let unknown =
             keys.into_iter().filter(|it| !members.contains(it) && !imported.contains_key(it));
         let subjects = Vec::from_iter(unknown.map(|(subject, _)| subject));
-        let pruned =
-            by_keys::<audit_fact::Entity, _>(connection, &[Fact::TargetId], subjects.clone())
-                .filter(Fact::Kind.is_in([Kind::Member, Kind::MemberSet, Kind::MemberEnded]));
-        let ended = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], subjects)
-            .filter(Audit::TargetKind.eq("membership"))
-            .filter(Audit::OrganisationId.is_not_null())
-            .select_only()
-            .columns([Audit::TargetId, Audit::OrganisationId]);
-        let mut ended =
-            HashSet::<_>::from_iter(ended.into_tuple::<MemberKey>().all(connection).await?);
-        ended.extend(
-            pruned.all(connection).await?.iter().map(|it| (it.target_id, it.organisation_id)),
-        );
+        let ended = facts::ended_memberships(connection, &subjects).await?;
         Ok(Self { members, ended, imported, ..Self::default() })
     }
 
@@ -133,33 +114,23 @@ impl Rights {
     /// An unchanged account gets a record if its last write has none: that run has stopped between its two commits.
     pub(super) async fn record_accounts(
         &mut self,
-        connection: &db::Connection,
+        change: &Change<'_>,
         source: &str,
         entries: &[(Uuid, &mut Entry)],
     ) -> Result<(), DbErr> {
-        use audit_record::Column as Audit;
         let detail = AuditDetail::Source(source.to_owned());
         let unchanged = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Unchanged);
         let unchanged = Vec::from_iter(unchanged.map(|(user, _)| *user));
-        let pruned =
-            by_keys::<audit_fact::Entity, _>(connection, &[Fact::TargetId], unchanged.clone())
-                .filter(Fact::Kind.eq(Kind::UserImported));
-        let times = by_keys::<audit_record::Entity, _>(connection, &[Audit::TargetId], unchanged)
-            .filter(Audit::Action.eq(AuditAction::UsersImport.as_str()))
-            .filter(Audit::Details.eq(detail.to_string()))
-            .select_only()
-            .columns([Audit::TargetId, Audit::At])
-            .order_by_asc(Audit::At);
-        let times = times.into_tuple::<(Uuid, Time)>().all(connection).await?;
-        let pruned = pruned.all(connection).await?.into_iter().map(|it| (it.target_id, it.at));
-        let latest: HashMap<_, _> = pruned.chain(times).collect();
+        let latest = facts::import_times(change, &unchanged, source).await?;
+        let mut imports = Vec::new();
         for (user, entry) in entries {
             if latest.get(user).is_none_or(|at| Some(*at) < entry.written_at) {
                 let record = Record::of("user", *user, PLATFORM);
                 self.account_records.push(record.detail(detail.clone()));
+                imports.push(Kind::UserImported(source).about(*user, change.now));
             }
         }
-        Ok(())
+        facts::write(change, &imports).await
     }
 
     /// Writes the planned changes.
@@ -208,6 +179,7 @@ fn not_among(
 
 #[cfg(test)]
 mod tests {
+    use kernel::AuditAction;
     use testkit::TestInfra;
 
     use super::*;

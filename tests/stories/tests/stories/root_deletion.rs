@@ -18,9 +18,10 @@ const LEAVER: &str = "quillfeather";
 const SAM: &str = "sam@example.com";
 const REDIRECT_URL: &str = "https://shop.example/back";
 
-/// The tables that keep identifiers of a deleted tree: the audit log, tombstones, recent events and a cursor.
-const LOGS: [&str; 8] = [
+/// The tables that keep identifiers of a deleted tree: the audit log, facts, tombstones, recent events and a cursor.
+const LOGS: [&str; 9] = [
     "audit_records",
+    "facts",
     "feed_entries",
     "feed_queue",
     "root_deletions",

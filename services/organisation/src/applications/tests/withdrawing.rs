@@ -9,6 +9,7 @@ use super::{access::withdrawal, add_role, create, grant, id};
 use crate::{
     access_reviews::tests as reviews,
     entity::invitation,
+    facts::tests::as_if_released,
     invitations::tests::{accept, get, invite_with, policy, renew},
     testing::{Account, TestService, reason},
 };
@@ -114,6 +115,7 @@ async fn t12_a_withdrawal_by_an_earlier_release_blocks_the_renewal(test_infra: T
     let offer = scene.invite_as_chief(&scene.root).await;
     scene.withdraw(&scene.payroll).await;
     // Releases up to 0.4.0 wrote the same audit record, but left the invitation.
+    as_if_released(&scene.fixture).await;
     let left = invitation::ActiveModel {
         id: Set(id(&offer.id)),
         state: Set(invitation::State::Pending),

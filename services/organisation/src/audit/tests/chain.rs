@@ -70,6 +70,7 @@ fn forged(column: Column) -> Expr {
         Column::TargetKind => Expr::value("invitation"),
         Column::Details => Expr::value("roles=admin user\n"),
         Column::PreviousHash | Column::Hash => Expr::value(vec![1_u8; 32]),
+        Column::HasFacts => unreachable!("it is no part of the record"),
     }
 }
 
@@ -81,7 +82,7 @@ async fn a_change_to_any_column_of_a_record_is_noticed(test_infra: TestInfra) {
     let database = fixture.service.database.write();
     let fifth = || Entity::find().filter(Column::Sequence.eq(5)).one(database);
     let genuine = fifth().await.unwrap().unwrap();
-    for column in Column::iter() {
+    for column in Column::iter().filter(|it| !matches!(it, Column::HasFacts)) {
         let forge = Entity::update_many().col_expr(column, forged(column));
         forge.filter(Column::Sequence.eq(5)).exec(database).await.unwrap();
         let broken = verified(&fixture, &owner).await.unwrap_err();

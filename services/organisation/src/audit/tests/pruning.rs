@@ -14,7 +14,8 @@ use crate::{
         write::insert,
     },
     call::Call,
-    entity::audit_record::{self, Column, Entity, Model},
+    entity::audit_record::{Column, Entity, Model},
+    facts,
     testing::{TestService, reason},
 };
 
@@ -72,8 +73,7 @@ async fn rules_still_know_what_pruned_records_said(test_infra: TestInfra) {
         };
         insert(database, vec![row]).await.unwrap();
     };
-    let stopped =
-        async || audit_record::stopped_accounts(database, [account].into()).await.unwrap();
+    let stopped = async || facts::stopped_accounts(database, &[account]).await.unwrap();
     add("service_accounts.disable", "service_account", account, 0).await;
     add("members.remove", "membership", member, 0).await;
     add("applications.remove", "application", application, 0).await;
@@ -86,7 +86,7 @@ async fn rules_still_know_what_pruned_records_said(test_infra: TestInfra) {
     add("service_accounts.enable", "service_account", account, 0).await;
     assert!(stopped().await.is_empty());
 
-    let has_changed = |since| audit_record::has_changed_member(database, member, place, since);
+    let has_changed = |since| facts::has_changed_member(database, member, place, since);
     assert!(has_changed(before).await.unwrap());
     assert!(!has_changed(fixture.service.clock.new_id()).await.unwrap());
 

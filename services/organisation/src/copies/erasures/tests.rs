@@ -25,6 +25,7 @@ use crate::{
     entity::{
         access_request, audit_fact, audit_record, invitation, onboarding, organisation::PLATFORM,
     },
+    facts::tests::as_if_released,
     invitations::{
         invitee,
         tests::{accept, get, invite_with, revoke},
@@ -171,6 +172,7 @@ async fn an_address_counts_from_the_last_proof_of_another_holder(test_infra: Tes
     let tx = service.database.begin().await.unwrap();
     insert(&tx, vec![record]).await.unwrap();
     tx.commit().await.unwrap();
+    as_if_released(&fixture).await;
     let found = clear(service, &erasure).await.unwrap().unwrap();
     assert_eq!(*found.addresses[0].period().start(), moved_at);
 
@@ -243,6 +245,7 @@ async fn an_erasure_reaches_the_invitations_before_a_correction(test_infra: Test
 
 /// Releases up to 0.4.0 do not store corrections.
 async fn forget_corrections(fixture: &TestService) {
+    as_if_released(fixture).await;
     let forget = "UPDATE invitations SET correction_id = NULL";
     fixture.service.database.write().execute_unprepared(forget).await.unwrap();
 }

@@ -7,6 +7,7 @@
 //!
 //! `UPDATE_TABLE=1` writes the outcomes into the table. Run it on one database, and read the diff.
 
+mod facts;
 mod outcome;
 mod races;
 mod steps;

@@ -17,9 +17,9 @@ const DELETED: &str = "access_requests access_review_items access_review_omissio
     group_mapping_changes group_mappings imported_memberships imported_roles invitation_import_rows invitation_imports
     invitation_words invitations lapsed_memberships logos mail_queue mapped_applications membership_roles memberships
     onboardings organisation_ancestors organisation_words organisations ownerless_roots removals roles";
-/// The audit log and the tombstones.
+/// The audit log, the facts and the tombstones.
 const KEPT: &str =
-    "audit_chain audit_facts audit_records feed_entries resource_keys root_deletions";
+    "audit_chain audit_facts audit_records facts feed_entries resource_keys root_deletions";
 /// Queues, and the rows of an application's last webhook. Timers delete them.
 const DRAINED: &str =
     "callback_rotations feed_queue orphaned_accounts removed_applications settlement_queue

@@ -1,0 +1,215 @@
+//! Reads facts from the audit records of releases up to 0.4.0, which store none.
+//!
+//! Those releases also run during an upgrade and after a rollback, so no date separates their records from ours. The
+//! column `has_facts` does. `audit_facts` has the remains of all pruned records, because 0.4.0 needs ours too.
+
+use std::collections::{BTreeSet, HashMap};
+
+use kernel::{
+    AuditAction, AuditAction::*, AuditDetail, AuditReason, DetailKind, Time, first_id, parse_id,
+};
+use sea_orm::{
+    ExprTrait as _, Iterable as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::SelectStatement,
+};
+
+use super::{Kind, Scope};
+use crate::entity::{
+    audit_fact::{self, Column as Pruned, Kind as PrunedKind},
+    audit_record::{Column, Entity, Model},
+    fact,
+};
+
+/// The newest records about one access in which a question looks for a lost role.
+const ACCESS_RECORDS: u64 = 1_000;
+/// The old records whose people [`keep_access_losses`] reads at once.
+const BATCH: u64 = 200;
+
+/// Selects the records and the pruned records that show a kind of fact, in the columns of [`fact::Model`].
+pub(super) fn select(
+    connection: &db::Connection,
+    scope: Scope<'_>,
+    kind: Kind<'_>,
+) -> Vec<SelectStatement> {
+    let Some((shows_it, pruned_kinds)) = evidence(kind) else { return Vec::new() };
+    let records = scope
+        .rows::<Entity>(connection, Column::TargetId, Column::OrganisationId)
+        .filter(Column::HasFacts.eq(false))
+        .filter(Column::Refusal.eq(""))
+        .filter(shows_it)
+        .select_only()
+        .columns([Column::TargetId, Column::OrganisationId])
+        .expr(Expr::value(kind.key()))
+        .columns([Column::Id, Column::At]);
+    let pruned = scope
+        .rows::<audit_fact::Entity>(connection, Pruned::TargetId, Pruned::OrganisationId)
+        .filter(Pruned::Kind.is_in(pruned_kinds))
+        .select_only()
+        .columns([Pruned::TargetId, Pruned::OrganisationId])
+        .expr(Expr::value(kind.key()))
+        .columns([Pruned::RecordId, Pruned::At]);
+    vec![records.into_query(), pruned.into_query()]
+}
+
+/// Returns the condition that a record shows a kind of fact, and the kinds as which pruning keeps it.
+fn evidence(kind: Kind<'_>) -> Option<(Expr, Vec<PrunedKind>)> {
+    let did = |actions: &[AuditAction]| Column::Action.is_in(actions.iter().map(|it| it.as_str()));
+    let is_about = |target: &str| Column::TargetKind.eq(target);
+    Some(match kind {
+        Kind::MemberSet => (did(&[MembersCreate, MembersUpdate]), vec![PrunedKind::MemberSet]),
+        Kind::MemberExcluded => {
+            (did(&[MembersRemove, MembersSuspend]), vec![PrunedKind::MemberEnded])
+        }
+        // It matters for 30 days after a sign-up, and records outlast that.
+        Kind::MemberLeft => {
+            let is_own = Column::ActorId.into_expr().eq(Column::TargetId.into_expr());
+            (did(&[MembersRemove]).and(is_about("membership")).and(is_own), vec![])
+        }
+        // Many actions end a membership, so any record about one counts.
+        Kind::MembershipEnded => (
+            is_about("membership"),
+            vec![PrunedKind::Member, PrunedKind::MemberSet, PrunedKind::MemberEnded],
+        ),
+        Kind::AccessWithdrawn(application) => {
+            (did(&[ApplicationsWithdrawAccess]).and(is_about_access(application)), vec![])
+        }
+        // No single record shows it: see `last_reduction`.
+        Kind::AccessReduced(_) => return None,
+        Kind::AccountStopped => (
+            did(&[ServiceAccountsDelete, ServiceAccountsDisable]).and(is_about("service_account")),
+            vec![PrunedKind::AccountStopped],
+        ),
+        Kind::AccountEnabled => (
+            did(&[ServiceAccountsEnable]).and(is_about("service_account")),
+            vec![PrunedKind::AccountEnabled],
+        ),
+        Kind::EmailChanged => (did(&[UsersChangeEmail]), vec![]),
+        Kind::UserImported(source) => (
+            did(&[UsersImport])
+                .and(Column::Details.eq(AuditDetail::Source(source.to_owned()).to_string())),
+            vec![PrunedKind::UserImported],
+        ),
+        // It matters only while an event is on its way.
+        Kind::UserRepaired => (begins_with(&AuditDetail::Reason(AuditReason::FullSync)), vec![]),
+        Kind::UserErased => (did(&[UsersErase]), vec![PrunedKind::UserErased]),
+        Kind::ApplicationRemoved => (
+            did(&[ApplicationsRemove]).and(is_about("application")),
+            vec![PrunedKind::ClientRemoved],
+        ),
+        Kind::IdUsed => (Expr::value(true), PrunedKind::iter().collect()),
+    })
+}
+
+/// Returns the time of a user's newest pruned record. A pruned change of their address was not later than that.
+pub(super) async fn last_pruned_at(
+    connection: &db::Connection,
+    user: Uuid,
+) -> Result<Option<Time>, DbErr> {
+    let pruned = audit_fact::Entity::find()
+        .filter(Pruned::TargetId.eq(user))
+        .filter(Pruned::Kind.eq(PrunedKind::Used))
+        .order_by_desc(Pruned::At);
+    Ok(pruned.one(connection).await?.map(|it| it.at))
+}
+
+/// Returns true if a correction of an address has revoked or created an invitation at this time.
+///
+/// It finds only the corrections of earlier releases. Later ones are in the invitation's `correction_id`.
+pub(crate) async fn was_corrected(
+    connection: &db::Connection,
+    invitation: Uuid,
+    at: Time,
+) -> Result<bool, DbErr> {
+    let records = Entity::find()
+        .filter(Column::TargetId.eq(invitation))
+        .filter(Column::HasFacts.eq(false))
+        .filter(Column::Action.eq(InvitationsCorrectEmail.as_str()))
+        .filter(Column::At.eq(at));
+    Ok(records.one(connection).await?.is_some())
+}
+
+/// Returns the identifier of the last record in which a grant has taken a role in an application from a member.
+pub(super) async fn last_reduction(
+    connection: &db::Connection,
+    person: Uuid,
+    organisation: Uuid,
+    application: Uuid,
+) -> Result<Option<Uuid>, DbErr> {
+    let latest = Entity::find()
+        .filter(Column::TargetId.eq(person))
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(is_about_access(application))
+        .order_by_desc(Column::Id)
+        .limit(ACCESS_RECORDS);
+    let losses = access_losses(latest.all(connection).await?);
+    let kind = Kind::AccessReduced(application).key();
+    Ok(losses.iter().rfind(|it| it.kind == kind).map(|it| it.id))
+}
+
+/// Stores the losses of access that pruning up to this time would hide, because `audit_facts` has no kind for them.
+pub(crate) async fn keep_access_losses(database: &db::Database, until: Time) -> Result<(), DbErr> {
+    let is_access = || Column::TargetKind.eq("application_access");
+    let old = Entity::find()
+        .filter(is_access())
+        .filter(Column::Id.lt(first_id(until)))
+        .order_by_asc(Column::Id)
+        .limit(BATCH);
+    let mut after = Uuid::nil();
+    loop {
+        let page = old.clone().filter(Column::Id.gt(after)).all(database.read()).await?;
+        let Some(last) = page.last() else { return Ok(()) };
+        after = last.id;
+        let people = BTreeSet::from_iter(page.iter().filter_map(|it| it.target_id));
+        let theirs = db::by_keys::<Entity, _>(database.read(), &[Column::TargetId], people);
+        let theirs = theirs.filter(is_access()).all(database.read()).await?;
+        for upsert in fact::upserts(access_losses(theirs)) {
+            database.write().execute(&upsert).await?;
+        }
+    }
+}
+
+fn begins_with(detail: &AuditDetail) -> Expr {
+    Column::Details.starts_with(detail.to_string())
+}
+
+fn is_about_access(application: Uuid) -> Expr {
+    let names_it = begins_with(&AuditDetail::Application(application));
+    Column::TargetKind.eq("application_access").and(names_it)
+}
+
+/// Returns the withdrawals and reductions among records about access, the oldest first.
+///
+/// A record names only the new roles, so it is compared with the earlier ones, whichever release wrote those.
+fn access_losses(mut records: Vec<Model>) -> Vec<fact::Model> {
+    records.sort_by_key(|it| it.id);
+    let mut holdings = HashMap::<_, BTreeSet<_>>::new();
+    let mut losses = Vec::new();
+    for record in &records {
+        let detail = |kind: DetailKind| kind.find(record.details.lines()).unwrap_or_default();
+        let application = parse_id(detail(DetailKind::Application)).ok();
+        let roles = BTreeSet::from_iter(detail(DetailKind::Roles).split_whitespace());
+        let (Some(subject_id), Some(organisation_id), Some(application)) =
+            (record.target_id, record.organisation_id, application)
+        else {
+            continue;
+        };
+        let held = holdings.entry((subject_id, organisation_id, application)).or_default();
+        let loss = match AuditAction::parse(&record.action) {
+            Some(ApplicationsWithdrawAccess) => Kind::AccessWithdrawn(application),
+            Some(ApplicationsGrantAccess) if !held.is_subset(&roles) => {
+                Kind::AccessReduced(application)
+            }
+            // An acceptance or an approval only adds roles.
+            _ => {
+                held.extend(roles);
+                continue;
+            }
+        };
+        *held = roles;
+        if !record.has_facts {
+            let Model { id, at, .. } = *record;
+            losses.push(fact::Model { subject_id, organisation_id, kind: loss.key(), id, at });
+        }
+    }
+    losses
+}
