@@ -13,6 +13,38 @@ use protox::prost_reflect::{DescriptorPool, MethodDescriptor, ServiceDescriptor}
 
 const PACKAGES: [&str; 4] = ["identity", "organisation", "notification", "operations"];
 
+/// The reasons that are in no `errors.proto`.
+const OTHER_REASONS: &[&str] = &[
+    // The gRPC code, if there is no more specific reason.
+    "ABORTED",
+    "ALREADY_EXISTS",
+    "DEADLINE_EXCEEDED",
+    "FAILED_PRECONDITION",
+    "INTERNAL",
+    "INVALID_ARGUMENT",
+    "NOT_FOUND",
+    "PERMISSION_DENIED",
+    "RESOURCE_EXHAUSTED",
+    "UNAVAILABLE",
+    // The gateway's own.
+    "BODY_MALFORMED",
+    "BODY_TOO_LARGE",
+    "CONTENT_TYPE_UNSUPPORTED",
+    "FORM_FOREIGN",
+    "HOST_UNKNOWN",
+    "JOIN_UNFINISHED",
+    "METHOD_NOT_ALLOWED",
+    "OVERLOADED",
+    "PATH_UNKNOWN",
+    // A refused row of an import.
+    "HIDDEN",
+    "INACTIVE",
+    "INVALID",
+    "REPEATED",
+    "ROLE_NOT_CONFIRMED",
+    "UNCONFIRMED",
+];
+
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let root = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?).join("../../proto");
     println!("cargo:rerun-if-changed={}", root.display());
@@ -38,6 +70,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     fs::write(out.join("paths.rs"), format!("&{paths:?}"))?;
     let pool = DescriptorPool::from_file_descriptor_set(descriptors.clone())?;
     fs::write(out.join("rpcs.rs"), pool.services().map(service_module).collect::<String>())?;
+    fs::write(out.join("reason.rs"), reason_enum(&pool))?;
     // By its name, the gateway finds the descriptor of a message.
     let mut config = tonic_prost_build::Config::new();
     config.enable_type_names();
@@ -94,6 +127,51 @@ fn method_module(method: MethodDescriptor) -> String {
             #[inline] pub fn replay(stored: &[u8]) -> Option<Response> {{ {replay} }}
         }}"
     )
+}
+
+/// Returns the code of `api::Reason`.
+fn reason_enum(pool: &DescriptorPool) -> String {
+    let mut names = BTreeSet::from_iter(OTHER_REASONS.iter().map(ToString::to_string));
+    for reasons in pool.all_enums().filter(|it| it.name() == "ErrorReason") {
+        let values = reasons.values().filter(|it| it.number() != 0);
+        names.extend(values.map(|it| it.name().replace("ERROR_REASON_", "")));
+    }
+    let mut variants = String::new();
+    let mut from_name = String::new();
+    let mut to_name = String::new();
+    for name in names {
+        let variant = pascal_case(&name);
+        variants += &format!("/// `{name}`\n{variant},\n");
+        from_name += &format!("{name:?} => Self::{variant},\n");
+        to_name += &format!("Self::{variant} => {name:?},\n");
+    }
+    format!(
+        "/// The reason of an error, whichever part of Usher gave it. Reasons with the same name are one variant.
+        ///
+        /// A service refuses with its own `ErrorReason`, which documents the meaning.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Reason {{
+            {variants}
+            /// No reason, or one of another release. To pass it on, keep its text.
+            Unknown,
+        }}
+
+        impl Reason {{
+            /// Returns the reason with this public spelling.
+            pub fn named(name: &str) -> Self {{
+                match name {{ {from_name} _ => Self::Unknown }}
+            }}
+
+            /// Returns the public spelling, such as `ETAG_MISMATCH`.
+            pub fn as_str(self) -> &'static str {{
+                match self {{ {to_name} Self::Unknown => \"UNKNOWN\" }}
+            }}
+        }}"
+    )
+}
+
+fn pascal_case(upper_snake: &str) -> String {
+    upper_snake.split('_').map(|word| word[..1].to_owned() + &word[1..].to_lowercase()).collect()
 }
 
 fn rust_path(proto_name: &str) -> String {

@@ -1,8 +1,10 @@
 //! The code generated from `proto/`, its descriptors, and conversions between protobuf timestamps and `chrono`.
 
 pub mod descriptors;
+mod reason;
 mod unary;
 
+pub use reason::Reason;
 pub use unary::MAX_RPC_RESPONSE_BYTES;
 
 /// The descriptor set of all packages, for reflection and for tests that call every RPC.

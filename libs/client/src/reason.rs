@@ -34,7 +34,9 @@ impl Reason {
             "notification.usher" => {
                 notification::v1::ErrorReason::from_str_name(&name).map(Self::Notification)
             }
-            "usher" if info.reason == "INVALID_ARGUMENT" => Some(Self::InvalidArgument),
+            "usher" if info.reason == api::Reason::InvalidArgument.as_str() => {
+                Some(Self::InvalidArgument)
+            }
             _ => None,
         }
     }

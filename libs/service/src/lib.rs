@@ -40,7 +40,7 @@ pub use server::http_middleware::HttpMiddleware;
 pub use server::management::Management;
 pub use server::module::{Check, Consumer, Drain, Module, SessionCheck};
 pub use server::run::{Listeners, run, stop_on_signal};
-pub use server::status::{INVALID_ARGUMENT, internal, invalid, refusal, unavailable};
+pub use server::status::{internal, invalid, refusal, unavailable};
 pub use settings::{
     Environment, LogFormat, MailboxAccess, ProcessKind, RawSettings, SETTINGS, Setting, Settings,
     StatusTarget,

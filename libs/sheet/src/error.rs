@@ -2,6 +2,8 @@
 
 use std::io;
 
+use api::Reason;
+
 use crate::{Exclusion, Heading, column_names};
 
 /// A problem of the whole file.
@@ -115,8 +117,8 @@ pub struct RowError {
 
 impl InvalidRow {
     /// Returns the reason for clients: `REPEATED` or `INVALID`.
-    pub fn reason(&self) -> &'static str {
-        if self.repeats.is_some() { "REPEATED" } else { "INVALID" }
+    pub fn reason(&self) -> Reason {
+        if self.repeats.is_some() { Reason::Repeated } else { Reason::Invalid }
     }
 
     /// Returns all errors as one text.

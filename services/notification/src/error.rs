@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use api::notification::v1::ErrorReason;
 use kernel::Fields;
 use service::{Caller, RequestKeyError};
 use tonic::{Code, Status};
@@ -146,34 +147,34 @@ impl From<Error> for Status {
             Error::NoRandomness | Error::WithoutScope(..) => return service::internal(&error),
             Error::PeerUnavailable(code) => {
                 tracing::warn!(?code, "another service is unavailable");
-                (Code::Unavailable, "PEER_UNAVAILABLE", vec![], Some(Duration::from_secs(1)))
+                (Code::Unavailable, ErrorReason::PeerUnavailable, vec![], Some(Duration::from_secs(1)))
             }
-            Error::ScopeMissing(scope) => (Code::PermissionDenied, "SCOPE_MISSING", vec![("required", (*scope).to_owned())], None),
-            Error::PermissionMissing(permission) | Error::SenderAddressNotAllowed(permission) => (Code::PermissionDenied, "PERMISSION_MISSING", vec![("permission", (*permission).to_owned())], None),
-            Error::RequestIdReused => (Code::AlreadyExists, "REQUEST_ID_REUSED", vec![], None),
-            Error::RecentSignInRequired => (Code::FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", vec![], None),
-            Error::DeliveryNotFound => (Code::NotFound, "DELIVERY_NOT_FOUND", vec![], None),
-            Error::DeliveryClaimed(left) => (Code::Aborted, "DELIVERY_CLAIMED", vec![], Some(*left)),
-            Error::ClaimLost => (Code::Aborted, "CLAIM_LOST", vec![], None),
-            Error::DeliveryNotResendable(state) => (Code::FailedPrecondition, "DELIVERY_NOT_RESENDABLE", vec![("state", (*state).to_owned())], None),
-            Error::DeliverySuperseded => (Code::FailedPrecondition, "DELIVERY_SUPERSEDED", vec![], None),
-            Error::DeliveryResentTooOften(limit) => (Code::FailedPrecondition, "DELIVERY_RESENT_TOO_OFTEN", vec![("limit", limit.to_string())], None),
-            Error::TooManyMails(left) => (Code::ResourceExhausted, "TOO_MANY_MAILS", vec![], Some(*left)),
-            Error::AddressSuppressed => (Code::FailedPrecondition, "ADDRESS_SUPPRESSED", vec![], None),
-            Error::SuppressionNotFound => (Code::NotFound, "SUPPRESSION_NOT_FOUND", vec![], None),
-            Error::SuppressionKept => (Code::FailedPrecondition, "SUPPRESSION_KEPT", vec![], None),
-            Error::AllowedTooOften(left) => (Code::ResourceExhausted, "ALLOWED_TOO_OFTEN", vec![], Some(*left)),
-            Error::LinkInvalid => (Code::NotFound, "LINK_INVALID", vec![], None),
-            Error::WebhookUnauthenticated => (Code::Unauthenticated, "WEBHOOK_UNAUTHENTICATED", vec![], None),
-            Error::DeadLetterNotFound => (Code::NotFound, "DEAD_LETTER_NOT_FOUND", vec![], None),
-            Error::DeadLetterDecided => (Code::FailedPrecondition, "DEAD_LETTER_DECIDED", vec![], None),
-            Error::DeadLetterUnreadable => (Code::FailedPrecondition, "DEAD_LETTER_UNREADABLE", vec![], None),
-            Error::DeadLetterOnItsWay => (Code::Aborted, "DEAD_LETTER_ON_ITS_WAY", vec![], Some(Duration::from_secs(1))),
-            Error::TemplateNotFound => (Code::NotFound, "TEMPLATE_NOT_FOUND", vec![], None),
-            Error::OrganisationNotFound => (Code::NotFound, "ORGANISATION_NOT_FOUND", vec![], None),
-            Error::EtagMismatch => (Code::Aborted, "ETAG_MISMATCH", vec![], None),
-            Error::SenderNotFound => (Code::NotFound, "SENDER_NOT_FOUND", vec![], None),
-            Error::TemplateLimitReached(limit) => (Code::ResourceExhausted, "TEMPLATE_LIMIT_REACHED", vec![("limit", limit.to_string())], None),
+            Error::ScopeMissing(scope) => (Code::PermissionDenied, ErrorReason::ScopeMissing, vec![("required", (*scope).to_owned())], None),
+            Error::PermissionMissing(permission) | Error::SenderAddressNotAllowed(permission) => (Code::PermissionDenied, ErrorReason::PermissionMissing, vec![("permission", (*permission).to_owned())], None),
+            Error::RequestIdReused => (Code::AlreadyExists, ErrorReason::RequestIdReused, vec![], None),
+            Error::RecentSignInRequired => (Code::FailedPrecondition, ErrorReason::RecentSignInRequired, vec![], None),
+            Error::DeliveryNotFound => (Code::NotFound, ErrorReason::DeliveryNotFound, vec![], None),
+            Error::DeliveryClaimed(left) => (Code::Aborted, ErrorReason::DeliveryClaimed, vec![], Some(*left)),
+            Error::ClaimLost => (Code::Aborted, ErrorReason::ClaimLost, vec![], None),
+            Error::DeliveryNotResendable(state) => (Code::FailedPrecondition, ErrorReason::DeliveryNotResendable, vec![("state", (*state).to_owned())], None),
+            Error::DeliverySuperseded => (Code::FailedPrecondition, ErrorReason::DeliverySuperseded, vec![], None),
+            Error::DeliveryResentTooOften(limit) => (Code::FailedPrecondition, ErrorReason::DeliveryResentTooOften, vec![("limit", limit.to_string())], None),
+            Error::TooManyMails(left) => (Code::ResourceExhausted, ErrorReason::TooManyMails, vec![], Some(*left)),
+            Error::AddressSuppressed => (Code::FailedPrecondition, ErrorReason::AddressSuppressed, vec![], None),
+            Error::SuppressionNotFound => (Code::NotFound, ErrorReason::SuppressionNotFound, vec![], None),
+            Error::SuppressionKept => (Code::FailedPrecondition, ErrorReason::SuppressionKept, vec![], None),
+            Error::AllowedTooOften(left) => (Code::ResourceExhausted, ErrorReason::AllowedTooOften, vec![], Some(*left)),
+            Error::LinkInvalid => (Code::NotFound, ErrorReason::LinkInvalid, vec![], None),
+            Error::WebhookUnauthenticated => (Code::Unauthenticated, ErrorReason::WebhookUnauthenticated, vec![], None),
+            Error::DeadLetterNotFound => (Code::NotFound, ErrorReason::DeadLetterNotFound, vec![], None),
+            Error::DeadLetterDecided => (Code::FailedPrecondition, ErrorReason::DeadLetterDecided, vec![], None),
+            Error::DeadLetterUnreadable => (Code::FailedPrecondition, ErrorReason::DeadLetterUnreadable, vec![], None),
+            Error::DeadLetterOnItsWay => (Code::Aborted, ErrorReason::DeadLetterOnItsWay, vec![], Some(Duration::from_secs(1))),
+            Error::TemplateNotFound => (Code::NotFound, ErrorReason::TemplateNotFound, vec![], None),
+            Error::OrganisationNotFound => (Code::NotFound, ErrorReason::OrganisationNotFound, vec![], None),
+            Error::EtagMismatch => (Code::Aborted, ErrorReason::EtagMismatch, vec![], None),
+            Error::SenderNotFound => (Code::NotFound, ErrorReason::SenderNotFound, vec![], None),
+            Error::TemplateLimitReached(limit) => (Code::ResourceExhausted, ErrorReason::TemplateLimitReached, vec![("limit", limit.to_string())], None),
         };
         metadata.extend(scope.map(|scope| ("scope", scope.to_owned())));
         service::refusal(DOMAIN, code, reason, message, &metadata, retry_after)

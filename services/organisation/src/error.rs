@@ -4,7 +4,7 @@ mod status;
 
 use std::time::Duration;
 
-use api::organisation::v1::ReservedRole;
+use api::organisation::v1::{ErrorReason, ReservedRole};
 use db::DbErr;
 use kernel::{Fields, Uuid};
 use tonic::{
@@ -180,19 +180,19 @@ const DOMAIN: &str = "organisation.usher";
 /// A refusal as callers get it.
 struct Refusal {
     code: Code,
-    reason: &'static str,
+    reason: ErrorReason,
     message: &'static str,
     metadata: Vec<(&'static str, String)>,
     retry_after: Option<Duration>,
 }
 
-fn plain(code: Code, reason: &'static str, message: &'static str) -> Option<Refusal> {
+fn plain(code: Code, reason: ErrorReason, message: &'static str) -> Option<Refusal> {
     Some(Refusal { code, reason, message, metadata: Vec::new(), retry_after: None })
 }
 
 fn with(
     code: Code,
-    reason: &'static str,
+    reason: ErrorReason,
     message: &'static str,
     key: &'static str,
     value: impl ToString,
@@ -211,7 +211,7 @@ impl Refusal {
 
 impl Error {
     /// The reason of a refusal. `None` for malformed input and for internal failures.
-    pub(crate) fn reason(&self) -> Option<&'static str> {
+    pub(crate) fn reason(&self) -> Option<ErrorReason> {
         self.refusal().map(|refusal| refusal.reason)
     }
 
@@ -219,7 +219,7 @@ impl Error {
     ///
     /// What callers may not see answers as if it did not exist, so "not found" counts too. A membership, an
     /// access and a user are missing only for callers who may see them, and a link only if it was copied wrongly.
-    pub(crate) fn missing_right(&self) -> Option<&'static str> {
+    pub(crate) fn missing_right(&self) -> Option<ErrorReason> {
         if matches!(
             self,
             Self::MembershipNotFound
@@ -242,7 +242,7 @@ impl Error {
     ///
     /// An import uses it, where each row has its own result. `None` for malformed input and for internal
     /// failures.
-    pub(crate) fn reason_and_message(&self) -> Option<(&'static str, String)> {
+    pub(crate) fn reason_and_message(&self) -> Option<(ErrorReason, String)> {
         let Refusal { code: _, reason, message, metadata, retry_after } = self.refusal()?;
         let about = metadata.iter().map(|(name, value)| format!("{name}={value}"));
         let wait = retry_after.map(|wait| format!("in {} s", wait.as_secs().max(1)));
@@ -269,119 +269,119 @@ impl Error {
             Self::Invalid(_) | Self::Repeated(_) | Self::OlderProcessStarted | Self::Database(_) | Self::Peer(_) | Self::Unaudited(_) | Self::Internal(_) => None,
             Self::Denied(denied) => of_denied(denied),
             Self::NotPending(state) => of_state(*state),
-            Self::RequestIdReused => plain(AlreadyExists, "REQUEST_ID_REUSED", "this request_id was already used for a different request; choose a new one"),
-            Self::ScopeMissing(scope) => with(PermissionDenied, "SCOPE_MISSING", "the access token lacks a required scope", "required", scope),
-            Self::ScopeOrPermissionMissing(scope, permission) => with(PermissionDenied, "SCOPE_MISSING", "you may not ask about others at this organisation", "required", scope)?.and("permission", Some(permission.as_str())),
+            Self::RequestIdReused => plain(AlreadyExists, ErrorReason::RequestIdReused, "this request_id was already used for a different request; choose a new one"),
+            Self::ScopeMissing(scope) => with(PermissionDenied, ErrorReason::ScopeMissing, "the access token lacks a required scope", "required", scope),
+            Self::ScopeOrPermissionMissing(scope, permission) => with(PermissionDenied, ErrorReason::ScopeMissing, "you may not ask about others at this organisation", "required", scope)?.and("permission", Some(permission.as_str())),
             Self::DeniedWithoutScope(denied, scope) => of_denied(denied)?.and("scope", Some(scope)),
-            Self::CursorExpired => plain(FailedPrecondition, "CURSOR_EXPIRED", "the changes after this cursor are no longer kept; get a new cursor, and list everything again"),
+            Self::CursorExpired => plain(FailedPrecondition, ErrorReason::CursorExpired, "the changes after this cursor are no longer kept; get a new cursor, and list everything again"),
             Self::TooManyStreams { retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
-                ..plain(ResourceExhausted, "TOO_MANY_STREAMS", "too many streams were opened; try again later")?
+                ..plain(ResourceExhausted, ErrorReason::TooManyStreams, "too many streams were opened; try again later")?
             }),
-            Self::ResourceKeyTaken => plain(AlreadyExists, "RESOURCE_KEY_TAKEN", "another resource has this key, or this resource has another one"),
-            Self::ResourceProtected => plain(PermissionDenied, "RESOURCE_PROTECTED", "this, or something below it, is protected; ask an administrator of the platform"),
-            Self::ArchivedRootRequired => plain(FailedPrecondition, "ARCHIVED_ROOT_REQUIRED", "only an archived root can be deleted"),
-            Self::DeletionScheduled => plain(FailedPrecondition, "DELETION_SCHEDULED", "the root is being deleted; the platform owner can cancel that until it starts"),
-            Self::DeletionStarted => plain(FailedPrecondition, "DELETION_STARTED", "the deletion has started, and can no longer be cancelled"),
-            Self::DeletionNotFound => plain(NotFound, "DELETION_NOT_FOUND", "no deletion is scheduled for this organisation"),
-            Self::DirectoryNotFound => plain(NotFound, "DIRECTORY_NOT_FOUND", "there is no such directory"),
-            Self::GroupNotFound => plain(NotFound, "GROUP_NOT_FOUND", "the directory has no such group"),
-            Self::GroupNameTaken => plain(AlreadyExists, "GROUP_NAME_TAKEN", "another group of the directory has this name"),
-            Self::GroupLimitReached(limit) => plain(FailedPrecondition, "GROUP_LIMIT_REACHED", limit),
-            Self::GroupMappingNotFound => plain(NotFound, "GROUP_MAPPING_NOT_FOUND", "there is no such group mapping, or its change can no longer be undone"),
-            Self::GroupMappingExists => plain(AlreadyExists, "GROUP_MAPPING_EXISTS", "this group already has a mapping to this organisation"),
-            Self::RootHasOwner => plain(FailedPrecondition, "ROOT_HAS_OWNER", "the onboarding is over: this root has had an owner, or staff have revoked its invitation"),
-            Self::RecentSignInRequired => plain(FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", "sign in again, and repeat this within five minutes"),
-            Self::OrganisationNotFound => plain(NotFound, "ORGANISATION_NOT_FOUND", "there is no such organisation"),
-            Self::DepthExceeded { max_depth } => with(FailedPrecondition, "DEPTH_EXCEEDED", "the tree of organisations would become deeper than the limit", "max_depth", max_depth),
-            Self::MovePointless => plain(FailedPrecondition, "MOVE_POINTLESS", "an organisation cannot be moved below itself or to the parent that it already has"),
-            Self::UpgradeInProgress => plain(FailedPrecondition, "UPGRADE_IN_PROGRESS", "a running process of an older release would mishandle this; finish the upgrade first"),
-            Self::RoleLeftBehind { role } => with(FailedPrecondition, "ROLE_LEFT_BEHIND", "the organisation uses a role that the new root does not have; replace the role first", "role", role),
-            Self::ExternalIdExists { external_id, organisation } => with(AlreadyExists, "EXTERNAL_ID_EXISTS", "another organisation of the same root has this external identifier", "external_id", external_id)?.and("organisation_id", *organisation),
-            Self::EtagMismatch => plain(Aborted, "ETAG_MISMATCH", "this has changed since you read it; read it again"),
-            Self::MembershipNotFound => plain(NotFound, "MEMBERSHIP_NOT_FOUND", "there is no such membership"),
-            Self::UserNotFound => plain(NotFound, "USER_NOT_FOUND", "there is no such user or service account"),
-            Self::AlreadyMember { user } => plain(AlreadyExists, "ALREADY_MEMBER", "this person is already a member")?.and("user_id", *user),
-            Self::MembershipSuspended => plain(FailedPrecondition, "MEMBERSHIP_SUSPENDED", "this person's membership is suspended"),
-            Self::ApprovalRequired => plain(FailedPrecondition, "APPROVAL_REQUIRED", "this organisation requires an approval for new members and additional rights; invite the person, or let them request access"),
-            Self::InvitationRequired => plain(FailedPrecondition, "INVITATION_REQUIRED", "this person must agree to the membership; invite them instead"),
-            Self::LastOwner => plain(FailedPrecondition, "LAST_OWNER", "a root organisation needs an active owner whose membership does not end; make another person owner first"),
-            Self::LastOwnerOf { organisation } => with(FailedPrecondition, "LAST_OWNER", "this person is the last owner of an organisation; make another person owner first", "organisation", organisation),
-            Self::ServiceAccountBound => plain(FailedPrecondition, "SERVICE_ACCOUNT_BOUND", "this service account was made for another organisation"),
-            Self::RoleNotFound => plain(NotFound, "ROLE_NOT_FOUND", "there is no such role"),
-            Self::RoleExists { id } => plain(AlreadyExists, "ROLE_EXISTS", "a role with this key already exists")?.and("role_id", *id),
-            Self::RoleHeld => plain(FailedPrecondition, "ROLE_HELD", "the role is in use; name a role that replaces it"),
-            Self::RoleBuiltIn => plain(FailedPrecondition, "ROLE_BUILT_IN", "built-in roles cannot be changed or deleted"),
-            Self::InvitationNotFound => plain(NotFound, "INVITATION_NOT_FOUND", "there is no such invitation"),
-            Self::InvitationPending(PendingInvitation { id, .. }) => with(AlreadyExists, "INVITATION_PENDING", "this address already has a pending invitation to this organisation; reissue that one", "invitation_id", id),
-            Self::InviterLostRight => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; ask for a new invitation"),
-            Self::SelfInvitation => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter has invited themselves, and may not offer this; revoke the invitation, and invite them again"),
-            Self::PrivilegedOrphan => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
-            Self::InviteeRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "only the invitee can do this"),
-            Self::LinkRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "this invitation went to your former address; use the link in its email"),
-            Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation requires MFA; verify a second factor, then try again", "factor", factor),
-            Self::SignInPolicyLooser { field } => with(PermissionDenied, "SIGN_IN_POLICY_LOOSER", "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),
-            Self::LinkInvalid => plain(NotFound, "LINK_INVALID", "this link is not valid"),
-            Self::LinkReplaced { help_text } => with(NotFound, "LINK_INVALID", "this link is not valid", "help_text", help_text),
-            Self::AccountUnusable => plain(FailedPrecondition, "ACCOUNT_UNUSABLE", "this account cannot sign in"),
-            Self::AccountExists => plain(AlreadyExists, "ACCOUNT_EXISTS", "this address already has an account"),
-            Self::DomainNotAllowed { domain } => with(FailedPrecondition, "DOMAIN_NOT_ALLOWED", "this organisation does not allow addresses of this email domain", "domain", domain),
-            Self::PasswordAccountsRefused { domain } => with(FailedPrecondition, "PASSWORD_ACCOUNTS_REFUSED", "this organisation takes only SSO users, and no identity provider has this email domain", "domain", domain),
-            Self::DirectoryRequired => plain(FailedPrecondition, "DIRECTORY_REQUIRED", "this organisation refuses password accounts; link your account to your identity provider, then accept again"),
+            Self::ResourceKeyTaken => plain(AlreadyExists, ErrorReason::ResourceKeyTaken, "another resource has this key, or this resource has another one"),
+            Self::ResourceProtected => plain(PermissionDenied, ErrorReason::ResourceProtected, "this, or something below it, is protected; ask an administrator of the platform"),
+            Self::ArchivedRootRequired => plain(FailedPrecondition, ErrorReason::ArchivedRootRequired, "only an archived root can be deleted"),
+            Self::DeletionScheduled => plain(FailedPrecondition, ErrorReason::DeletionScheduled, "the root is being deleted; the platform owner can cancel that until it starts"),
+            Self::DeletionStarted => plain(FailedPrecondition, ErrorReason::DeletionStarted, "the deletion has started, and can no longer be cancelled"),
+            Self::DeletionNotFound => plain(NotFound, ErrorReason::DeletionNotFound, "no deletion is scheduled for this organisation"),
+            Self::DirectoryNotFound => plain(NotFound, ErrorReason::DirectoryNotFound, "there is no such directory"),
+            Self::GroupNotFound => plain(NotFound, ErrorReason::GroupNotFound, "the directory has no such group"),
+            Self::GroupNameTaken => plain(AlreadyExists, ErrorReason::GroupNameTaken, "another group of the directory has this name"),
+            Self::GroupLimitReached(limit) => plain(FailedPrecondition, ErrorReason::GroupLimitReached, limit),
+            Self::GroupMappingNotFound => plain(NotFound, ErrorReason::GroupMappingNotFound, "there is no such group mapping, or its change can no longer be undone"),
+            Self::GroupMappingExists => plain(AlreadyExists, ErrorReason::GroupMappingExists, "this group already has a mapping to this organisation"),
+            Self::RootHasOwner => plain(FailedPrecondition, ErrorReason::RootHasOwner, "the onboarding is over: this root has had an owner, or staff have revoked its invitation"),
+            Self::RecentSignInRequired => plain(FailedPrecondition, ErrorReason::RecentSignInRequired, "sign in again, and repeat this within five minutes"),
+            Self::OrganisationNotFound => plain(NotFound, ErrorReason::OrganisationNotFound, "there is no such organisation"),
+            Self::DepthExceeded { max_depth } => with(FailedPrecondition, ErrorReason::DepthExceeded, "the tree of organisations would become deeper than the limit", "max_depth", max_depth),
+            Self::MovePointless => plain(FailedPrecondition, ErrorReason::MovePointless, "an organisation cannot be moved below itself or to the parent that it already has"),
+            Self::UpgradeInProgress => plain(FailedPrecondition, ErrorReason::UpgradeInProgress, "a running process of an older release would mishandle this; finish the upgrade first"),
+            Self::RoleLeftBehind { role } => with(FailedPrecondition, ErrorReason::RoleLeftBehind, "the organisation uses a role that the new root does not have; replace the role first", "role", role),
+            Self::ExternalIdExists { external_id, organisation } => with(AlreadyExists, ErrorReason::ExternalIdExists, "another organisation of the same root has this external identifier", "external_id", external_id)?.and("organisation_id", *organisation),
+            Self::EtagMismatch => plain(Aborted, ErrorReason::EtagMismatch, "this has changed since you read it; read it again"),
+            Self::MembershipNotFound => plain(NotFound, ErrorReason::MembershipNotFound, "there is no such membership"),
+            Self::UserNotFound => plain(NotFound, ErrorReason::UserNotFound, "there is no such user or service account"),
+            Self::AlreadyMember { user } => plain(AlreadyExists, ErrorReason::AlreadyMember, "this person is already a member")?.and("user_id", *user),
+            Self::MembershipSuspended => plain(FailedPrecondition, ErrorReason::MembershipSuspended, "this person's membership is suspended"),
+            Self::ApprovalRequired => plain(FailedPrecondition, ErrorReason::ApprovalRequired, "this organisation requires an approval for new members and additional rights; invite the person, or let them request access"),
+            Self::InvitationRequired => plain(FailedPrecondition, ErrorReason::InvitationRequired, "this person must agree to the membership; invite them instead"),
+            Self::LastOwner => plain(FailedPrecondition, ErrorReason::LastOwner, "a root organisation needs an active owner whose membership does not end; make another person owner first"),
+            Self::LastOwnerOf { organisation } => with(FailedPrecondition, ErrorReason::LastOwner, "this person is the last owner of an organisation; make another person owner first", "organisation", organisation),
+            Self::ServiceAccountBound => plain(FailedPrecondition, ErrorReason::ServiceAccountBound, "this service account was made for another organisation"),
+            Self::RoleNotFound => plain(NotFound, ErrorReason::RoleNotFound, "there is no such role"),
+            Self::RoleExists { id } => plain(AlreadyExists, ErrorReason::RoleExists, "a role with this key already exists")?.and("role_id", *id),
+            Self::RoleHeld => plain(FailedPrecondition, ErrorReason::RoleHeld, "the role is in use; name a role that replaces it"),
+            Self::RoleBuiltIn => plain(FailedPrecondition, ErrorReason::RoleBuiltIn, "built-in roles cannot be changed or deleted"),
+            Self::InvitationNotFound => plain(NotFound, ErrorReason::InvitationNotFound, "there is no such invitation"),
+            Self::InvitationPending(PendingInvitation { id, .. }) => with(AlreadyExists, ErrorReason::InvitationPending, "this address already has a pending invitation to this organisation; reissue that one", "invitation_id", id),
+            Self::InviterLostRight => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; ask for a new invitation"),
+            Self::SelfInvitation => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter has invited themselves, and may not offer this; revoke the invitation, and invite them again"),
+            Self::PrivilegedOrphan => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
+            Self::InviteeRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "only the invitee can do this"),
+            Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to your former address; use the link in its email"),
+            Self::SecondFactorRequired { factor } => with(FailedPrecondition, ErrorReason::SecondFactorRequired, "this organisation requires MFA; verify a second factor, then try again", "factor", factor),
+            Self::SignInPolicyLooser { field } => with(PermissionDenied, ErrorReason::SignInPolicyLooser, "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),
+            Self::LinkInvalid => plain(NotFound, ErrorReason::LinkInvalid, "this link is not valid"),
+            Self::LinkReplaced { help_text } => with(NotFound, ErrorReason::LinkInvalid, "this link is not valid", "help_text", help_text),
+            Self::AccountUnusable => plain(FailedPrecondition, ErrorReason::AccountUnusable, "this account cannot sign in"),
+            Self::AccountExists => plain(AlreadyExists, ErrorReason::AccountExists, "this address already has an account"),
+            Self::DomainNotAllowed { domain } => with(FailedPrecondition, ErrorReason::DomainNotAllowed, "this organisation does not allow addresses of this email domain", "domain", domain),
+            Self::PasswordAccountsRefused { domain } => with(FailedPrecondition, ErrorReason::PasswordAccountsRefused, "this organisation takes only SSO users, and no identity provider has this email domain", "domain", domain),
+            Self::DirectoryRequired => plain(FailedPrecondition, ErrorReason::DirectoryRequired, "this organisation refuses password accounts; link your account to your identity provider, then accept again"),
             Self::TooManyInvitations { limit, retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
-                ..with(ResourceExhausted, "TOO_MANY_INVITATIONS", "too many invitations; try again later", "limit", limit)?
+                ..with(ResourceExhausted, ErrorReason::TooManyInvitations, "too many invitations; try again later", "limit", limit)?
             }),
             Self::TooManyPhoneRequests { retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
-                ..plain(ResourceExhausted, "TOO_MANY_PHONE_REQUESTS", "too many phone numbers were requested; try again later")?
+                ..plain(ResourceExhausted, ErrorReason::TooManyPhoneRequests, "too many phone numbers were requested; try again later")?
             }),
             Self::TooManyNameProposals { retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
-                ..plain(ResourceExhausted, "TOO_MANY_NAME_PROPOSALS", "too many names were proposed; try again later")?
+                ..plain(ResourceExhausted, ErrorReason::TooManyNameProposals, "too many names were proposed; try again later")?
             }),
-            Self::ImportNotFound => plain(NotFound, "INVITATION_IMPORT_NOT_FOUND", "there is no such import"),
-            Self::ImportNotReady { state } => with(FailedPrecondition, "INVITATION_IMPORT_NOT_READY", "the import cannot be started or stopped now", "state", state),
-            Self::ImportFileUnusable { problem } => with(FailedPrecondition, "IMPORT_FILE_UNUSABLE", "the file cannot be imported", "problem", problem),
-            Self::TooManyImports => plain(ResourceExhausted, "TOO_MANY_IMPORTS", "the organisation has 50 imports; delete one first"),
-            Self::ApplicationNotFound => plain(NotFound, "APPLICATION_NOT_FOUND", "there is no such application"),
-            Self::AccessNotFound => plain(NotFound, "ACCESS_NOT_FOUND", "this person has no access to the application"),
-            Self::ApplicationWithoutRedirect => plain(FailedPrecondition, "APPLICATION_WITHOUT_REDIRECT", "the application has no redirect URL"),
-            Self::ApplicationPublic => plain(FailedPrecondition, "APPLICATION_PUBLIC", "a public application has no client secret"),
-            Self::ApiReserved => plain(PermissionDenied, "API_RESERVED", "only somebody who manages the applications of the whole platform can allow the scope api"),
-            Self::RegistrationReserved => plain(PermissionDenied, "REGISTRATION_RESERVED", "letting everybody create an account needs the permission applications.manage at the platform"),
-            Self::SubjectSourceReserved => plain(PermissionDenied, "SUBJECT_SOURCE_RESERVED", "changing subject_source needs the permission applications.manage at the platform"),
-            Self::CallbackNotRegistered => plain(PermissionDenied, "CALLBACK_NOT_REGISTERED", "the application has not registered the callback's host"),
-            Self::AddressForbidden { host, why } => with(FailedPrecondition, "ADDRESS_FORBIDDEN", why, "host", host),
-            Self::AccessRequestNotFound => plain(NotFound, "ACCESS_REQUEST_NOT_FOUND", "there is no such access request"),
-            Self::AccessRequestPending { id } => with(AlreadyExists, "ACCESS_REQUEST_PENDING", "there is already a pending request for this", "access_request_id", id),
-            Self::AccessRequestSettled { state } => with(FailedPrecondition, "ACCESS_REQUEST_SETTLED", "the request is no longer pending", "state", state),
-            Self::OwnRequest => plain(PermissionDenied, "OWN_REQUEST", "you cannot decide a request that you made or proposed, or the request of a person whom you invited"),
-            Self::AccessReviewNotFound => plain(NotFound, "ACCESS_REVIEW_NOT_FOUND", "there is no such access review"),
-            Self::AccessReviewNotOpen => plain(FailedPrecondition, "ACCESS_REVIEW_NOT_OPEN", "the review is closed, or is still being filled"),
-            Self::TooManyAccessReviews => plain(ResourceExhausted, "TOO_MANY_ACCESS_REVIEWS", "the organisation has 10 reviews that are open, repeat, or began within a day"),
-            Self::SelfReview => plain(PermissionDenied, "SELF_REVIEW", "you cannot review your own access"),
+            Self::ImportNotFound => plain(NotFound, ErrorReason::InvitationImportNotFound, "there is no such import"),
+            Self::ImportNotReady { state } => with(FailedPrecondition, ErrorReason::InvitationImportNotReady, "the import cannot be started or stopped now", "state", state),
+            Self::ImportFileUnusable { problem } => with(FailedPrecondition, ErrorReason::ImportFileUnusable, "the file cannot be imported", "problem", problem),
+            Self::TooManyImports => plain(ResourceExhausted, ErrorReason::TooManyImports, "the organisation has 50 imports; delete one first"),
+            Self::ApplicationNotFound => plain(NotFound, ErrorReason::ApplicationNotFound, "there is no such application"),
+            Self::AccessNotFound => plain(NotFound, ErrorReason::AccessNotFound, "this person has no access to the application"),
+            Self::ApplicationWithoutRedirect => plain(FailedPrecondition, ErrorReason::ApplicationWithoutRedirect, "the application has no redirect URL"),
+            Self::ApplicationPublic => plain(FailedPrecondition, ErrorReason::ApplicationPublic, "a public application has no client secret"),
+            Self::ApiReserved => plain(PermissionDenied, ErrorReason::ApiReserved, "only somebody who manages the applications of the whole platform can allow the scope api"),
+            Self::RegistrationReserved => plain(PermissionDenied, ErrorReason::RegistrationReserved, "letting everybody create an account needs the permission applications.manage at the platform"),
+            Self::SubjectSourceReserved => plain(PermissionDenied, ErrorReason::SubjectSourceReserved, "changing subject_source needs the permission applications.manage at the platform"),
+            Self::CallbackNotRegistered => plain(PermissionDenied, ErrorReason::CallbackNotRegistered, "the application has not registered the callback's host"),
+            Self::AddressForbidden { host, why } => with(FailedPrecondition, ErrorReason::AddressForbidden, why, "host", host),
+            Self::AccessRequestNotFound => plain(NotFound, ErrorReason::AccessRequestNotFound, "there is no such access request"),
+            Self::AccessRequestPending { id } => with(AlreadyExists, ErrorReason::AccessRequestPending, "there is already a pending request for this", "access_request_id", id),
+            Self::AccessRequestSettled { state } => with(FailedPrecondition, ErrorReason::AccessRequestSettled, "the request is no longer pending", "state", state),
+            Self::OwnRequest => plain(PermissionDenied, ErrorReason::OwnRequest, "you cannot decide a request that you made or proposed, or the request of a person whom you invited"),
+            Self::AccessReviewNotFound => plain(NotFound, ErrorReason::AccessReviewNotFound, "there is no such access review"),
+            Self::AccessReviewNotOpen => plain(FailedPrecondition, ErrorReason::AccessReviewNotOpen, "the review is closed, or is still being filled"),
+            Self::TooManyAccessReviews => plain(ResourceExhausted, ErrorReason::TooManyAccessReviews, "the organisation has 10 reviews that are open, repeat, or began within a day"),
+            Self::SelfReview => plain(PermissionDenied, ErrorReason::SelfReview, "you cannot review your own access"),
             Self::TooManyReminders { retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
-                ..plain(ResourceExhausted, "TOO_MANY_REMINDERS", "the reviewers were reminded less than a day ago")?
+                ..plain(ResourceExhausted, ErrorReason::TooManyReminders, "the reviewers were reminded less than a day ago")?
             }),
-            Self::AlreadyGranted => plain(AlreadyExists, "ALREADY_GRANTED", "the requester already has this"),
-            Self::MemberRequired => plain(FailedPrecondition, "MEMBER_REQUIRED", "only an active member of the organisation can request or get this"),
-            Self::NothingToUndo => plain(FailedPrecondition, "NOTHING_TO_UNDO", "there was no such removal or rejection within the last day, or the person has left or lost their access since; invite them instead"),
-            Self::InvitationSuperseded => plain(FailedPrecondition, "INVITATION_SUPERSEDED", "this invitation no longer applies; ask for a new one"),
-            Self::AddressSuppressed => plain(FailedPrecondition, "ADDRESS_SUPPRESSED", "the address is on the suppression list, so nothing was sent; lift the suppression, or correct the address"),
-            Self::LogoNotFound => plain(NotFound, "LOGO_NOT_FOUND", "there is no such logo"),
-            Self::RequesterRequired => plain(PermissionDenied, "REQUESTER_REQUIRED", "only the requester, or the person who proposed it, can withdraw the request"),
+            Self::AlreadyGranted => plain(AlreadyExists, ErrorReason::AlreadyGranted, "the requester already has this"),
+            Self::MemberRequired => plain(FailedPrecondition, ErrorReason::MemberRequired, "only an active member of the organisation can request or get this"),
+            Self::NothingToUndo => plain(FailedPrecondition, ErrorReason::NothingToUndo, "there was no such removal or rejection within the last day, or the person has left or lost their access since; invite them instead"),
+            Self::InvitationSuperseded => plain(FailedPrecondition, ErrorReason::InvitationSuperseded, "this invitation no longer applies; ask for a new one"),
+            Self::AddressSuppressed => plain(FailedPrecondition, ErrorReason::AddressSuppressed, "the address is on the suppression list, so nothing was sent; lift the suppression, or correct the address"),
+            Self::LogoNotFound => plain(NotFound, ErrorReason::LogoNotFound, "there is no such logo"),
+            Self::RequesterRequired => plain(PermissionDenied, ErrorReason::RequesterRequired, "only the requester, or the person who proposed it, can withdraw the request"),
         }
     }
 }
 
 fn of_state(state: State) -> Option<Refusal> {
     let (reason, message) = match state {
-        State::Accepted => ("INVITATION_ACCEPTED", "the invitation was already accepted"),
-        State::Revoked => ("INVITATION_REVOKED", "the invitation was revoked"),
-        State::Declined => ("INVITATION_DECLINED", "the invitation was declined"),
-        State::Expired => ("INVITATION_EXPIRED", "the invitation has expired"),
+        State::Accepted => (ErrorReason::InvitationAccepted, "the invitation was already accepted"),
+        State::Revoked => (ErrorReason::InvitationRevoked, "the invitation was revoked"),
+        State::Declined => (ErrorReason::InvitationDeclined, "the invitation was declined"),
+        State::Expired => (ErrorReason::InvitationExpired, "the invitation has expired"),
         // A pending invitation gets here only if another call changed it in the meantime.
         State::Pending => return None,
     };

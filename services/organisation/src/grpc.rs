@@ -2,6 +2,7 @@
 //!
 //! A public RPC takes a link's token, or returns what the sign-in page shows to everybody.
 
+use api::organisation::v1::ErrorReason;
 use kernel::AuditAction::*;
 use tonic::{Response, Status};
 
@@ -241,7 +242,9 @@ impl Organisations {
             return Error::Invalid(fields).into();
         }
         // The provisioning account sees everything. What it does not find is not hidden from it.
-        let is_absent = |reason: &&str| call.is_provisioning() && reason.ends_with("_NOT_FOUND");
+        let is_absent = |reason: &ErrorReason| {
+            call.is_provisioning() && reason.as_str().ends_with("_NOT_FOUND")
+        };
         if let Some(reason) = error.missing_right().filter(|reason| !is_absent(reason)) {
             self.note_refusal(call, reason).await;
         }
@@ -251,12 +254,12 @@ impl Organisations {
     /// Writes a refusal to the audit log.
     ///
     /// A rate limit keeps a caller from flooding it.
-    pub(crate) async fn note_refusal(&self, call: &Call, reason: &str) {
+    pub(crate) async fn note_refusal(&self, call: &Call, reason: ErrorReason) {
         if AUDITED_REFUSALS.check(&self.cache, call.subject).await.is_err() {
             return;
         }
         if let Err(error) = record_refusal(self, call, reason).await {
-            tracing::warn!(%error, action = call.action.as_str(), reason, "could not write a refusal to the audit log");
+            tracing::warn!(%error, action = call.action.as_str(), reason = reason.as_str(), "could not write a refusal to the audit log");
         }
     }
 }

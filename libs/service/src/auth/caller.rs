@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use api::Reason;
 use kernel::{EmailAddress, Strength, Time, Uuid};
 use tonic::{Code, Request, Status};
 
@@ -126,7 +127,7 @@ impl Caller {
         Err(crate::refusal(
             "identity.usher",
             Code::PermissionDenied,
-            "APPLICATION_REFUSED",
+            Reason::ApplicationRefused,
             "an application cannot do this on behalf of a user; the user can do it in Usher",
             &[],
             None,

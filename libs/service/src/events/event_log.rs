@@ -1,8 +1,11 @@
 //! The RPC with which Usher's services read each other's event logs.
 
-use api::operations::v1::{
-    EventLogCursor, LoggedEvent, ReadEventLogRequest, ReadEventLogResponse,
-    event_log_service_server::EventLogService,
+use api::{
+    Reason,
+    operations::v1::{
+        EventLogCursor, LoggedEvent, ReadEventLogRequest, ReadEventLogResponse,
+        event_log_service_server::EventLogService,
+    },
 };
 use db::{
     Database,
@@ -32,7 +35,7 @@ impl EventLogService for EventLog {
             return Err(status::refusal(
                 "operations.usher",
                 code,
-                "PERMISSION_MISSING",
+                Reason::PermissionMissing,
                 text,
                 &[],
                 None,

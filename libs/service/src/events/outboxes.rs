@@ -1,9 +1,12 @@
 //! The RPCs with which operators inspect and retry a service's outbox. They are the same in every service.
 
-use api::operations::v1::{
-    GetOutboxStatusRequest, GetOutboxStatusResponse, RetryOutboxRequest, RetryOutboxResponse,
-    StuckEvent,
-    outbox_service_server::{OutboxService, OutboxServiceServer},
+use api::{
+    Reason,
+    operations::v1::{
+        GetOutboxStatusRequest, GetOutboxStatusResponse, RetryOutboxRequest, RetryOutboxResponse,
+        StuckEvent,
+        outbox_service_server::{OutboxService, OutboxServiceServer},
+    },
 };
 use db::{CREATED_AT, Database, DbErr, PageRequest, outbox};
 use kernel::{Clock, Fields, Uuid, parse_id};
@@ -42,7 +45,7 @@ impl Outbox {
             Ok(false) => Err(status::refusal(
                 "operations.usher",
                 Code::PermissionDenied,
-                "PERMISSION_MISSING",
+                Reason::PermissionMissing,
                 format!("the permission {MANAGE} is needed"),
                 &metadata,
                 None,

@@ -7,7 +7,10 @@ use std::{
     time::Duration,
 };
 
-use api::identity::v1::{CheckSessionRequest, session_service_client::SessionServiceClient};
+use api::{
+    Reason,
+    identity::v1::{CheckSessionRequest, session_service_client::SessionServiceClient},
+};
 use axum::{
     body::Body,
     extract::{Request, State},
@@ -135,7 +138,10 @@ impl GrpcMiddleware {
         }
         let response = next.run(request).await;
         // A public RPC ignores a bad token. If it needs a scope after all, the caller must learn the real cause.
-        if has_bad_token && reason_of(response.headers()).is_some_and(|it| it == "SCOPE_MISSING") {
+        if has_bad_token
+            && reason_of(response.headers())
+                .is_some_and(|it| Reason::named(&it) == Reason::ScopeMissing)
+        {
             return refuse_token();
         }
         response
@@ -223,7 +229,7 @@ pub(crate) fn unauthenticated() -> Status {
     crate::refusal(
         "identity.usher",
         Code::Unauthenticated,
-        "TOKEN_INVALID",
+        Reason::TokenInvalid,
         "a valid access token is needed",
         &[],
         None,
@@ -245,7 +251,8 @@ fn correct_decode_error(response: Response) -> Response {
 /// Returns the documented reason of a refusal, if it has one. A malformed request is no refusal.
 fn reason_of(headers: &HeaderMap) -> Option<String> {
     let status = Status::from_header_map(headers)?;
-    Some(status.get_details_error_info()?.reason).filter(|it| it != crate::INVALID_ARGUMENT)
+    let reason = status.get_details_error_info()?.reason;
+    (Reason::named(&reason) != Reason::InvalidArgument).then_some(reason)
 }
 
 fn refuse_token() -> Response {

@@ -2,6 +2,7 @@
 
 use std::{collections::HashMap, fmt, time::Duration};
 
+use api::Reason;
 use kernel::{Fields, Violation};
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, FieldViolation, StatusExt as _};
@@ -12,14 +13,14 @@ use tonic_types::{ErrorDetails, FieldViolation, StatusExt as _};
 pub fn refusal(
     domain: &str,
     code: Code,
-    reason: &str,
+    reason: impl fmt::Display,
     message: impl Into<String>,
     metadata: &[(&str, String)],
     retry_after: Option<Duration>,
 ) -> Status {
     let metadata: HashMap<String, String> =
         metadata.iter().map(|(key, value)| ((*key).to_owned(), value.clone())).collect();
-    let mut details = ErrorDetails::with_error_info(reason, domain, metadata);
+    let mut details = ErrorDetails::with_error_info(reason.to_string(), domain, metadata);
     if let Some(after) = retry_after {
         details.set_retry_info(Some(after));
     }
@@ -32,17 +33,15 @@ const MAX_VIOLATION_BYTES: usize = 7 * 1024;
 /// Internal: size of the message of a validation error. In a header, each byte can take three.
 const MAX_MESSAGE_BYTES: usize = 1_000;
 
-/// The reason of an `INVALID_ARGUMENT` that has no more specific one. All services give it in the domain `usher`.
-pub const INVALID_ARGUMENT: &str = "INVALID_ARGUMENT";
-
 /// Returns `INVALID_ARGUMENT` for a request that is no message of its RPC.
 pub(crate) fn undecodable() -> Status {
     let message = "the message cannot be decoded";
     Status::with_error_details(Code::InvalidArgument, message, invalid_details())
 }
 
+/// Returns the details of malformed input. All services give its reason in the domain `usher`.
 fn invalid_details() -> ErrorDetails {
-    ErrorDetails::with_error_info(INVALID_ARGUMENT, "usher", HashMap::new())
+    ErrorDetails::with_error_info(Reason::InvalidArgument.as_str(), "usher", HashMap::new())
 }
 
 /// Returns `INVALID_ARGUMENT` with every invalid field (`google.rpc.BadRequest`), as far as they fit.

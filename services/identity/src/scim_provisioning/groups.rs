@@ -2,9 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use api::organisation::v1::{
-    ChangeGroupRequest, CreateGroupRequest, DeleteGroupRequest, FindGroupsRequest,
-    FindGroupsResponse, Group, RemoveFromGroupsRequest, group_service_client::GroupServiceClient,
+use api::{
+    Reason,
+    organisation::v1::{
+        ChangeGroupRequest, CreateGroupRequest, DeleteGroupRequest, FindGroupsRequest,
+        FindGroupsResponse, Group, RemoveFromGroupsRequest,
+        group_service_client::GroupServiceClient,
+    },
 };
 use kernel::{Uuid, parse_id};
 use prost_types::Timestamp;
@@ -199,10 +203,10 @@ fn client(identity: &Identity) -> Result<GroupServiceClient<Peer>, Error> {
 /// Converts an error of the organisation service. `DIRECTORY_NOT_FOUND` is temporary: its copy is still on the way.
 fn refusal(status: Status) -> Refusal {
     let reason = status.get_details_error_info().map(|it| it.reason).unwrap_or_default();
-    Refusal::from(match reason.as_str() {
-        "GROUP_NOT_FOUND" => scim::Error::not_found(),
-        "GROUP_NAME_TAKEN" => NAME_TAKEN,
-        "GROUP_LIMIT_REACHED" => scim::Error::invalid_value(
+    Refusal::from(match Reason::named(&reason) {
+        Reason::GroupNotFound => scim::Error::not_found(),
+        Reason::GroupNameTaken => NAME_TAKEN,
+        Reason::GroupLimitReached => scim::Error::invalid_value(
             "The directory has the most groups allowed, or the group the most members.",
         ),
         _ if status.code() == Code::InvalidArgument => {

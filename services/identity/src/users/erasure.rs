@@ -1,6 +1,7 @@
 //! The steps that all erasures share. The other services follow by the [queue](super::erasure_queue).
 
 use api::{
+    Reason,
     identity::v1::UserChange,
     organisation::v1::{
         RemoveAllMembershipsRequest, membership_service_client::MembershipServiceClient,
@@ -114,7 +115,7 @@ pub(super) async fn remove_memberships(
 
 fn of_peer(status: Status) -> Error {
     match status.get_details_error_info() {
-        Some(mut info) if info.reason == "LAST_OWNER" => {
+        Some(mut info) if Reason::named(&info.reason) == Reason::LastOwner => {
             let organisation = info.metadata.remove("organisation").unwrap_or_default();
             Error::LastOwner { organisation }
         }

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use api::organisation::v1::AccessRequest;
+use api::organisation::v1::{AccessRequest, ErrorReason};
 use kernel::{Time, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
@@ -63,10 +63,12 @@ pub(super) async fn build_protos(
     let requests = view::build_protos(connection, rows.clone(), now).await?;
     let requests = rows.iter().zip(requests).map(|(row, request)| {
         let error = decider.require(row).err();
-        let obstacle = error.as_ref().and_then(Error::reason).unwrap_or_default().to_owned();
+        let reason = error.as_ref().and_then(Error::reason);
+        let obstacle = reason.map_or("", ErrorReason::as_str).to_owned();
         let reserved_role = error.as_ref().and_then(Error::reserved_role);
         // The state is the last thing that a decision checks.
-        let may_reopen = row.can_be_reopened(now) && obstacle == "ACCESS_REQUEST_SETTLED";
+        let may_reopen =
+            row.can_be_reopened(now) && reason == Some(ErrorReason::AccessRequestSettled);
         let request = AccessRequest { obstacle, may_reopen, reserved_role, ..request };
         decider.facts.name_offered(row, request)
     });

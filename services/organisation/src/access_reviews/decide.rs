@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use api::organisation::v1::{
     AccessReviewChoice, AccessReviewDecision, AccessReviewRefusal, DecideAccessReviewItemsRequest,
-    DecideAccessReviewItemsResponse,
+    DecideAccessReviewItemsResponse, ErrorReason,
 };
 use kernel::{AuditAction, AuditDetail, Fields, Malformed, parse_id};
 use sea_orm::entity::prelude::*;
@@ -92,7 +92,7 @@ pub(crate) async fn decide(
     errors.extend(choices.into_keys().map(|item_id| (item_id, Error::AccessReviewNotFound)));
     let refusals = Vec::from_iter(errors.iter().map(|(item_id, error)| AccessReviewRefusal {
         item_id: item_id.to_string(),
-        reason: error.reason().unwrap_or_default().to_owned(),
+        reason: error.reason().map_or("", ErrorReason::as_str).to_owned(),
     }));
     let missing_right = errors.iter().find_map(|(_, error)| error.missing_right());
     change.act_for(call);

@@ -1,5 +1,6 @@
 //! Writes records into the audit log.
 
+use api::organisation::v1::ErrorReason;
 use db::Transaction;
 use kernel::{AuditAction, AuditDetail, Time, Uuid};
 use sea_orm::{
@@ -69,11 +70,11 @@ impl Record {
 pub(crate) async fn record_refusal(
     service: &Organisations,
     call: &Call,
-    reason: &str,
+    reason: ErrorReason,
 ) -> Result<(), DbErr> {
     let record = Record { organisation: call.organisation(), ..Default::default() };
     let mut row = caller_row(service, call, record, service.clock.now());
-    row.refusal = reason.to_owned();
+    row.refusal = reason.to_string();
     insert(service.database.write(), vec![row]).await
 }
 

@@ -1,5 +1,6 @@
 //! The refusals for missing rights.
 
+use api::organisation::v1::ErrorReason;
 use tonic::Code::*;
 
 use super::{Error, Refusal, plain, with};
@@ -9,20 +10,20 @@ use crate::domain::rights::Denied;
 pub(super) fn of_denied(denied: &Denied) -> Option<Refusal> {
     match denied {
         Denied::Hidden => Error::OrganisationNotFound.refusal(),
-        Denied::Missing(permission) => with(PermissionDenied, "PERMISSION_MISSING", "you lack a permission at this organisation", "permission", permission.as_str()),
-        Denied::Provisioning(why) => plain(PermissionDenied, "PROVISIONING_REFUSED", why),
-        Denied::FromGroup => plain(FailedPrecondition, "ROLE_FROM_GROUP", "a directory's group gives this role; change the group at the identity provider or its mapping, or suspend the membership"),
-        Denied::LaterThanGroup => plain(FailedPrecondition, "ROLE_FROM_GROUP", "this offer begins later, and a directory's group gives a membership already; accept or approve it from its start"),
-        Denied::Archived => plain(FailedPrecondition, "ORGANISATION_ARCHIVED", "the organisation is archived; it must be restored first"),
-        Denied::AboveCeiling(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "you cannot grant, change or remove permissions that you do not have at this organisation, or raise your own rights", "role", role),
-        Denied::TooLong(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your own rights at this organisation are limited in time; you cannot grant rights for longer than you have them", "role", role),
-        Denied::OwnThroughGroup(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your rights here come from a directory's group, so you cannot give yourself a role; ask another administrator", "role", role)?.and("basis", Some("group")),
+        Denied::Missing(permission) => with(PermissionDenied, ErrorReason::PermissionMissing, "you lack a permission at this organisation", "permission", permission.as_str()),
+        Denied::Provisioning(why) => plain(PermissionDenied, ErrorReason::ProvisioningRefused, why),
+        Denied::FromGroup => plain(FailedPrecondition, ErrorReason::RoleFromGroup, "a directory's group gives this role; change the group at the identity provider or its mapping, or suspend the membership"),
+        Denied::LaterThanGroup => plain(FailedPrecondition, ErrorReason::RoleFromGroup, "this offer begins later, and a directory's group gives a membership already; accept or approve it from its start"),
+        Denied::Archived => plain(FailedPrecondition, ErrorReason::OrganisationArchived, "the organisation is archived; it must be restored first"),
+        Denied::AboveCeiling(role) => with(PermissionDenied, ErrorReason::GrantCeilingExceeded, "you cannot grant, change or remove permissions that you do not have at this organisation, or raise your own rights", "role", role),
+        Denied::TooLong(role) => with(PermissionDenied, ErrorReason::GrantCeilingExceeded, "your own rights at this organisation are limited in time; you cannot grant rights for longer than you have them", "role", role),
+        Denied::OwnThroughGroup(role) => with(PermissionDenied, ErrorReason::GrantCeilingExceeded, "your rights here come from a directory's group, so you cannot give yourself a role; ask another administrator", "role", role)?.and("basis", Some("group")),
         Denied::NotGivenBelow { key, name, reserved_for } => {
-            let mut refusal = with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "only somebody who can grant access at the organisation that runs the application, or above it, can grant this role", "role", key)?;
+            let mut refusal = with(PermissionDenied, ErrorReason::GrantCeilingExceeded, "only somebody who can grant access at the organisation that runs the application, or above it, can grant this role", "role", key)?;
             refusal.metadata.extend([("role_display_name", name.clone()), ("reserved_for", reserved_for.clone())]);
             Some(refusal)
         }
-        Denied::NotInvitable(role) => with(PermissionDenied, "ROLE_NOT_INVITABLE", "a service account can grant only roles that a person has marked as invitable", "role", role),
-        Denied::ApplicationRoleNotInvitable { key, application } => with(PermissionDenied, "ROLE_NOT_INVITABLE", "this is a role of an application, and a service account can grant it only if it is invitable; ask a person who manages the application to mark it so, on its page Roles or with UpdateRole", "role", key)?.and("application_id", Some(application)),
+        Denied::NotInvitable(role) => with(PermissionDenied, ErrorReason::RoleNotInvitable, "a service account can grant only roles that a person has marked as invitable", "role", role),
+        Denied::ApplicationRoleNotInvitable { key, application } => with(PermissionDenied, ErrorReason::RoleNotInvitable, "this is a role of an application, and a service account can grant it only if it is invitable; ask a person who manages the application to mark it so, on its page Roles or with UpdateRole", "role", key)?.and("application_id", Some(application)),
     }
 }

@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use api::organisation::v1::ErrorReason;
 use sea_orm::{DbErr, SqlErr};
 use service::{internal, invalid, refusal, unavailable};
 use tonic::{Code::Unavailable, Status};
@@ -43,5 +44,5 @@ fn refers_to_nothing(error: &DbErr) -> bool {
 fn peer_unavailable(status: &Status) -> Status {
     tracing::warn!(code = ?status.code(), "another service is unavailable");
     let second = Some(Duration::from_secs(1));
-    refusal(DOMAIN, Unavailable, "PEER_UNAVAILABLE", "try again in a moment", &[], second)
+    refusal(DOMAIN, Unavailable, ErrorReason::PeerUnavailable, "try again in a moment", &[], second)
 }

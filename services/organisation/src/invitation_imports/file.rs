@@ -182,7 +182,7 @@ fn refused(wrong: &InvalidRow) -> Model {
         display_name: storable(&wrong.name, 200),
         content: ImportInvitationsRequest { invitation, ..Default::default() }.encode_to_vec(),
         organisation_name: cell("organisation").unwrap_or_default(),
-        reason: wrong.reason().to_owned(),
+        reason: wrong.reason().to_string(),
         wrong_column: wrong.errors.first().map_or("", column).to_owned(),
         message: storable(&wrong.message(), 1_000),
         ..empty(State::Refused)

@@ -1,5 +1,6 @@
 //! The rows that `skip_hidden` leaves out. They are refused, but keep their content, so they can be added later.
 
+use api::Reason;
 use sea_orm::{Condition, entity::prelude::*, sea_query::Expr};
 use sheet::Exclusion;
 
@@ -8,16 +9,13 @@ use crate::entity::{
     invitation_import_row::{Column, Entity, Model, State},
 };
 
-const HIDDEN: &str = "HIDDEN";
-const INACTIVE: &str = "INACTIVE";
-
 /// Refuses a row that is not stored yet.
 pub(crate) fn leave_out(row: Model, exclusion: Exclusion) -> Model {
     let (reason, message) = match exclusion {
-        Exclusion::Hidden => (HIDDEN, "the row is hidden"),
-        Exclusion::Inactive => (INACTIVE, "the person is marked as disabled or former"),
+        Exclusion::Hidden => (Reason::Hidden, "the row is hidden"),
+        Exclusion::Inactive => (Reason::Inactive, "the person is marked as disabled or former"),
     };
-    Model { state: State::Refused, reason: reason.to_owned(), message: message.to_owned(), ..row }
+    Model { state: State::Refused, reason: reason.to_string(), message: message.to_owned(), ..row }
 }
 
 /// Counts the rows of an import that are left out.
@@ -52,5 +50,5 @@ fn left_out(import: Uuid) -> Condition {
     Condition::all()
         .add(Column::ImportId.eq(import))
         .add(Column::State.eq(State::Refused))
-        .add(Column::Reason.is_in([HIDDEN, INACTIVE]))
+        .add(Column::Reason.is_in([Reason::Hidden, Reason::Inactive].map(Reason::as_str)))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api::organisation::v1::InvitationImportRoleCount;
+use api::{Reason, organisation::v1::InvitationImportRoleCount};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Expr};
 
 use crate::entity::{
@@ -57,7 +57,7 @@ pub(crate) async fn decide(
     }
     let refusal = rows
         .col_expr(Column::State, Expr::value(State::Refused))
-        .col_expr(Column::Reason, Expr::value("UNCONFIRMED"))
+        .col_expr(Column::Reason, Expr::value(Reason::Unconfirmed.as_str()))
         .col_expr(Column::Message, Expr::value("the role was not confirmed"));
     let refused = i32::try_from(refusal.exec(&**tx).await?.rows_affected).unwrap_or_default();
     import.invitable_rows -= refused;

@@ -1,6 +1,8 @@
 use api::{
     identity::v1::User,
-    organisation::v1::{ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome},
+    organisation::v1::{
+        ErrorReason, ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome,
+    },
 };
 use kernel::{AuditAction, AuditDetail, Duration, EmailAddress};
 use sea_orm::{
@@ -254,7 +256,7 @@ async fn save(tx: &db::Transaction, rows: Vec<import_row::Model>) -> Result<(), 
 
 /// Stops an import whose inviter may no longer invite.
 async fn stop(change: Change<'_>, mut import: Model, why: &Error) -> Result<(), Error> {
-    let reason = why.reason().unwrap_or_default();
+    let reason = why.reason().map_or("", ErrorReason::as_str);
     (import.state, import.next_batch_at) = (State::Stopped, None);
     import.stop_reason = reason.to_owned();
     let record = Record::of("invitation_import", import.id, import.organisation_id);

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use api::organisation::v1 as proto;
+use api::organisation::v1::{self as proto, ErrorReason};
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
@@ -175,7 +175,8 @@ pub(crate) async fn build_protos(
                 Err(error) => {
                     invitation.acceptable = false;
                     invitation.set_diagnosis(super::diagnosis::of_obstacle(&error));
-                    invitation.obstacle = error.reason().unwrap_or("INVITER_LOST_RIGHT").to_owned();
+                    invitation.obstacle =
+                        error.reason().unwrap_or(ErrorReason::InviterLostRight).to_string();
                 }
             }
         }

@@ -7,7 +7,7 @@ use api::{
         ListSuppressionsRequest, SuppressionReason,
         suppression_service_client::SuppressionServiceClient,
     },
-    organisation::v1::DiagnosisReason as Reason,
+    organisation::v1::{DiagnosisReason as Reason, ErrorReason},
 };
 use kernel::{Time, Uuid};
 use sea_orm::{ColumnTrait as _, DbErr, QueryFilter as _};
@@ -58,9 +58,9 @@ pub(super) fn of_state(row: &Model, delayed: &[Uuid], now: Time) -> Reason {
 /// Returns the reason for the error with which an acceptance would fail.
 pub(super) fn of_obstacle(error: &Error) -> Reason {
     match error.reason() {
-        Some("ORGANISATION_ARCHIVED") => Reason::OrganisationArchived,
-        Some("DOMAIN_NOT_ALLOWED") => Reason::DomainNotAllowed,
-        Some("MEMBERSHIP_SUSPENDED") => Reason::MembershipSuspended,
+        Some(ErrorReason::OrganisationArchived) => Reason::OrganisationArchived,
+        Some(ErrorReason::DomainNotAllowed) => Reason::DomainNotAllowed,
+        Some(ErrorReason::MembershipSuspended) => Reason::MembershipSuspended,
         _ => Reason::InviterLostRights,
     }
 }

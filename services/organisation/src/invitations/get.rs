@@ -1,4 +1,4 @@
-use api::organisation::v1::{GetInvitationRequest, GetInvitationResponse, Invitation};
+use api::organisation::v1::{ErrorReason, GetInvitationRequest, GetInvitationResponse, Invitation};
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
@@ -28,7 +28,7 @@ pub(crate) async fn get(
             acceptance::build_proto(service, database, found, Some(call), now).await?;
         if let Some(invitation) = invitation.as_mut().filter(|_| needs_check) {
             // A bulk resend must not take it over unseen.
-            invitation.obstacle = "INVITER_LOST_RIGHT".to_owned();
+            invitation.obstacle = ErrorReason::InviterLostRight.to_string();
         }
         return Ok(GetInvitationResponse { invitation: invitation.map(|it| names.add_to(it)) });
     }

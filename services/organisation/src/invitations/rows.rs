@@ -7,10 +7,11 @@ use std::{
 };
 
 use api::{
+    Reason,
     identity::v1::User,
     organisation::v1::{
-        ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome, Invitation,
-        ReservedRole,
+        ErrorReason, ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome,
+        Invitation, ReservedRole,
     },
 };
 use kernel::{AuditDetail, Fields, Uuid};
@@ -40,7 +41,7 @@ pub(crate) struct Row {
     /// The role that refuses the row, if only the organisation of its application can grant it.
     pub reserved_role: Option<ReservedRole>,
     /// The reason of the refusal, if the inviter lacks a right.
-    missing_right: Option<&'static str>,
+    missing_right: Option<ErrorReason>,
     /// True if a dry run does not tell whether the organisation refuses the invitee because of their account.
     is_checked_later: bool,
     gives_no_access: bool,
@@ -50,9 +51,6 @@ pub(crate) struct Row {
 ///
 /// A later row with the same organisation and address gets the outcome `exists` or `differs`.
 pub(crate) type DryRunInvitations = Arc<Mutex<HashMap<(Uuid, String), PendingInvitation>>>;
-
-/// The reason of a malformed row.
-const INVALID: &str = "INVALID";
 
 /// Sets the outcome of the rows that are refused. Returns the invitations that may be created, each with the
 /// index of its row.
@@ -238,7 +236,7 @@ impl Row {
             Err(Error::Invalid(fields)) => {
                 let first = fields.violations().first().map_or("", |wrong| &wrong.field);
                 first.split('[').next().unwrap_or_default().clone_into(&mut self.wrong_field);
-                result.reason = INVALID.to_owned();
+                result.reason = Reason::Invalid.to_string();
                 result.message = describe(&fields);
                 ImportOutcome::Refused
             }
@@ -248,7 +246,7 @@ impl Row {
                 };
                 self.missing_right = error.missing_right();
                 self.reserved_role = error.reserved_role();
-                result.reason = reason.to_owned();
+                result.reason = reason.to_string();
                 result.message = message;
                 ImportOutcome::Refused
             }

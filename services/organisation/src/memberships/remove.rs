@@ -171,5 +171,5 @@ async fn lock(
 
 /// Returns the reason of a refusal. Any other error ends the call.
 fn reason(error: Error) -> Result<String, Error> {
-    error.reason().map(str::to_owned).ok_or(error)
+    error.reason().map(|it| it.to_string()).ok_or(error)
 }

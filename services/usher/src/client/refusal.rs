@@ -1,5 +1,6 @@
 use std::error::Error as _;
 
+use api::Reason;
 use tonic::{Code, Response, Status};
 use tonic_types::StatusExt as _;
 
@@ -50,7 +51,7 @@ pub(crate) fn describe(status: &Status) -> String {
             .to_owned();
     }
     let info = status.get_details_error_info();
-    if let Some(info) = info.filter(|it| it.reason != service::INVALID_ARGUMENT) {
+    if let Some(info) = info.filter(|it| Reason::named(&it.reason) != Reason::InvalidArgument) {
         // The token of the challenge is a secret, and no command can answer it.
         if info.metadata.contains_key("challenge") {
             return format!(

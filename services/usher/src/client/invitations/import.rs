@@ -5,9 +5,12 @@ mod preview;
 use std::{collections::VecDeque, fs::File, io, path::PathBuf};
 
 use anyhow::Context as _;
-use api::organisation::v1::{
-    ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome,
-    invitation_service_client::InvitationServiceClient,
+use api::{
+    Reason,
+    organisation::v1::{
+        ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome,
+        invitation_service_client::InvitationServiceClient,
+    },
 };
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
@@ -167,11 +170,11 @@ impl Import {
     }
 
     fn pending(&self, row: Result<Row, InvalidRow>) -> PendingRow {
-        let refusal = |row, reason: &str, message| ImportInvitationsResponse {
+        let refusal = |row, reason: Reason, message| ImportInvitationsResponse {
             row,
             outcome: ImportOutcome::Refused.into(),
             invitation_id: String::new(),
-            reason: reason.to_owned(),
+            reason: reason.to_string(),
             message,
             gives_no_access: false,
         };
@@ -192,7 +195,7 @@ impl Import {
                     "the role {} has more permissions than the default role. To grant it, add --confirm-roles",
                     row.roles_to_confirm.join(", ")
                 );
-                let request = Err(refusal(row.line, "ROLE_NOT_CONFIRMED", message));
+                let request = Err(refusal(row.line, Reason::RoleNotConfirmed, message));
                 PendingRow { email: row.invitation.email, request }
             }
             Ok(Row { line, mut invitation, life, .. }) => {

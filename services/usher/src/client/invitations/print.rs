@@ -1,4 +1,7 @@
-use api::organisation::v1::{Invitation, InvitationDeliveryState, InvitationState};
+use api::{
+    Reason,
+    organisation::v1::{Invitation, InvitationDeliveryState, InvitationState},
+};
 use chrono::SecondsFormat;
 use serde_json::{Value, json};
 
@@ -31,7 +34,10 @@ pub(super) fn many(
         table.row([&it.id, &it.email, &name, &roles, state(it), delivery_state(it), &expires]);
     }
     table.print(out)?;
-    let orphaned = invitations.iter().filter(|it| it.obstacle == "INVITER_LOST_RIGHT").count();
+    let orphaned = invitations
+        .iter()
+        .filter(|it| Reason::named(&it.obstacle) == Reason::InviterLostRight)
+        .count();
     if orphaned > 0 {
         eprintln!(
             "warning: {orphaned} of these cannot be accepted, because the inviter has lost their rights. Use \
