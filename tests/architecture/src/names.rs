@@ -1,6 +1,9 @@
-//! Rule: audit actions, permissions and routing keys are spelled once. Tests spell them again, as a check.
+//! Rule: audit actions, permissions, routing keys and error reasons are spelled once.
+//! Tests spell them again, as a check.
 
 use std::collections::HashSet;
+
+use api::Reason;
 
 use crate::source::Source;
 
@@ -9,7 +12,7 @@ const CATALOGUES: [&str; 2] = ["libs/kernel/src/audit_action.rs", "libs/kernel/s
 /// Scopes of service accounts that are spelled like an audit action.
 const SCOPES: [&str; 3] = ["permissions.check", "users.dispose", "users.suspend"];
 
-/// Returns the string literals in product code that are an audit action, a permission or a routing key.
+/// Returns the string literals in product code that are an audit action, a permission, a routing key or a reason.
 ///
 /// # Panics
 ///
@@ -28,7 +31,8 @@ pub fn spelled_again(sources: &[Source]) -> Vec<String> {
         }
         for token in &source.code {
             let text = &token.literal;
-            if is_routing_key(text) || keys.contains(text) && !SCOPES.contains(&text.as_str()) {
+            let is_key = keys.contains(text) && !SCOPES.contains(&text.as_str());
+            if is_key || is_routing_key(text) || Reason::named(text) != Reason::Unknown {
                 violations.push(format!("{}:{}: {text}", source.path, token.line));
             }
         }
@@ -52,7 +56,7 @@ mod tests {
     #[test]
     fn a_key_in_product_code_is_found() {
         let text = r#"/// Publishes organisation.role.moved.v1
-            fn f() { g("members.end", "audit.read", "organisation.role.moved.v1") }
+            fn f() { g("members.end", "audit.read", "organisation.role.moved.v1", "LAST_OWNER") }
             fn h() { g("users.suspend", "role.id", "usher.identity.v1") }
             #[cfg(test)]
             mod tests { const KEY: &str = "audit.read"; }"#;
@@ -63,7 +67,7 @@ mod tests {
                 Source::parse("services/a/src/b.rs", text),
                 Source::parse("services/a/src/testing.rs", text),
             ]),
-            ["members.end", "audit.read", "organisation.role.moved.v1"]
+            ["members.end", "audit.read", "organisation.role.moved.v1", "LAST_OWNER"]
                 .map(|key| format!("services/a/src/b.rs:2: {key}"))
         );
     }

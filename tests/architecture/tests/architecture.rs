@@ -151,7 +151,7 @@ fn released_tables_stay_as_they_are() {
 
 fn names_are_spelled_once() {
     assert_rule(
-        "Use `kernel::AuditAction`, `kernel::Permission` or `api::events` in place of these strings.",
+        "Use `kernel::AuditAction`, `kernel::Permission`, `api::events` or `api::Reason` in place of these strings.",
         &names::spelled_again(&WORKSPACE.sources),
     );
 }

@@ -1,6 +1,9 @@
 //! Access requests: a member asks for a role or an application, and somebody else decides.
 
-use api::organisation::v1::{access_request_service_client::AccessRequestServiceClient, *};
+use api::{
+    Reason::*,
+    organisation::v1::{access_request_service_client::AccessRequestServiceClient, *},
+};
 use serde_json::json;
 use service::Peer;
 
@@ -25,24 +28,24 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             }))
             .answers::<AccessRequest>()
             .with_location("/api/access-requests/{id}")
-            .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
-            .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
-            .refuses(409, &["ACCESS_REQUEST_PENDING", "ALREADY_GRANTED", "MEMBER_REQUIRED"])
-            .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
-            .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
+            .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+            .refuses(404, &[MembershipNotFound])
+            .refuses(409, &[AccessRequestPending, AlreadyGranted, MemberRequired])
+            .refuses(409, &[OrganisationArchived, DomainNotAllowed])
+            .refuses(409, &[PasswordAccountsRefused])
             .forward::<CreateAccessRequestRequest>(),
         Operation::get("/api/access-requests", 200)
             .named("listAccessRequests", "List access requests")
             .query(Field::all::<ListAccessRequestsRequest>(&[]))
             .answers::<ListAccessRequestsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListAccessRequestsRequest>(),
         Operation::get("/api/access-requests/{id}", 200)
             .named("getAccessRequest", "Read an access request")
             .answers::<AccessRequest>()
-            .refuses(404, &["ACCESS_REQUEST_NOT_FOUND"])
+            .refuses(404, &[AccessRequestNotFound])
             .forward::<GetAccessRequestRequest>(),
         Operation::patch("/api/access-requests/{id}", 200)
             .named("updateAccessRequest", "Approve, reject or withdraw an access request")
@@ -53,12 +56,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             ])
             .required(&["status"])
             .answers::<AccessRequest>()
-            .refuses(403, &["PERMISSION_MISSING", "OWN_REQUEST", "GRANT_CEILING_EXCEEDED"])
-            .refuses(403, &["REQUESTER_REQUIRED", "ROLE_NOT_INVITABLE"])
-            .refuses(404, &["ACCESS_REQUEST_NOT_FOUND", "ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["ACCESS_REQUEST_SETTLED", "MEMBER_REQUIRED", "ORGANISATION_ARCHIVED"])
-            .refuses(409, &["ROLE_FROM_GROUP", "LAST_OWNER", "DOMAIN_NOT_ALLOWED"])
-            .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
+            .refuses(403, &[PermissionMissing, OwnRequest, GrantCeilingExceeded])
+            .refuses(403, &[RequesterRequired, RoleNotInvitable])
+            .refuses(404, &[AccessRequestNotFound, OrganisationNotFound])
+            .refuses(409, &[AccessRequestSettled, MemberRequired, OrganisationArchived])
+            .refuses(409, &[RoleFromGroup, LastOwner, DomainNotAllowed])
+            .refuses(409, &[PasswordAccountsRefused])
             .handle(update),
         Operation::get("/api/me/access-requests", 200)
             .named("listOwnAccessRequests", "List the caller's own access requests")

@@ -1,6 +1,6 @@
 //! Access reviews: administrators keep or remove their members.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 use serde_json::json;
 
 use super::openapi::{Endpoint, Field, Operation};
@@ -14,17 +14,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["due_at"])
             .answers::<AccessReview>()
             .with_location("/api/access-reviews/{id}")
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
-            .refuses(409, &["UPGRADE_IN_PROGRESS"])
-            .refuses(429, &["TOO_MANY_ACCESS_REVIEWS"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+            .refuses(409, &[UpgradeInProgress])
+            .refuses(429, &[TooManyAccessReviews])
             .forward::<CreateAccessReviewRequest>(),
         Operation::get("/api/organisations/{id}/access-reviews", 200)
             .named("listAccessReviews", "List the access reviews of an organisation")
             .query(Field::all::<ListAccessReviewsRequest>(&["organisation_id"]))
             .answers::<ListAccessReviewsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListAccessReviewsRequest>(),
         of_review(Operation::get("/api/access-reviews/{id}", 200))
             .named("getAccessReview", "Read an access review")
@@ -61,7 +61,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<DecideAccessReviewItemsRequest>(),
         changing(Operation::post("/api/access-reviews/{id}/remind", 204))
             .named("remindAccessReview", "Remind the reviewers")
-            .refuses(429, &["TOO_MANY_REMINDERS"])
+            .refuses(429, &[TooManyReminders])
             .forward::<RemindAccessReviewRequest>(),
         changing(Operation::post("/api/access-reviews/{id}/close", 200))
             .named("closeAccessReview", "Close an access review")
@@ -71,9 +71,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 }
 
 fn of_review(operation: Operation) -> Operation {
-    operation.refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["ACCESS_REVIEW_NOT_FOUND"])
+    operation.refuses(403, &[PermissionMissing]).refuses(404, &[AccessReviewNotFound])
 }
 
 fn changing(operation: Operation) -> Operation {
-    of_review(operation.idempotent()).refuses(409, &["ACCESS_REVIEW_NOT_OPEN"])
+    of_review(operation.idempotent()).refuses(409, &[AccessReviewNotOpen])
 }

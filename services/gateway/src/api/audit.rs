@@ -1,6 +1,6 @@
 //! The audit log of an organisation or of the platform: its audit records.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -14,15 +14,15 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<AuditFilter>(&["organisation_id"]))
             .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
             .answers::<ListAuditRecordsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListAuditRecordsRequest>(),
         Operation::get("/api/audit-records", 200)
             .named("listAuditRecords", "List the audit log of the whole platform")
             .query(Field::all::<AuditFilter>(&["organisation_id"]))
             .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
             .answers::<ListAuditRecordsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(403, &[PermissionMissing])
             .forward::<ListAuditRecordsRequest>(),
     ]
 }

@@ -1,6 +1,6 @@
 //! The change feed, with which a service keeps a copy in sync.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -11,9 +11,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<ListChangesRequest>(&[]))
             .required(&["organisation_id"])
             .answers::<ListChangesResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["CURSOR_EXPIRED"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[CursorExpired])
             .forward::<ListChangesRequest>(),
     ]
 }

@@ -1,7 +1,10 @@
 //! MFA factors, and the challenges that ask for them.
 
-use api::identity::v1::{
-    answer_factor_challenge_request::Answer, factor_service_client::FactorServiceClient, *,
+use api::{
+    Reason::*,
+    identity::v1::{
+        answer_factor_challenge_request::Answer, factor_service_client::FactorServiceClient, *,
+    },
 };
 use axum::{Json, response::IntoResponse};
 use serde::Serialize;
@@ -26,7 +29,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"goal": "add_factor"}))
             .required(&["goal"])
             .answers::<FactorChallenge>()
-            .refuses(409, &["TOO_MANY_FACTORS"])
+            .refuses(409, &[TooManyFactors])
             .forward::<BeginFactorChallengeRequest>(),
         // The token is in the body, because it is a secret.
         Operation::post("/api/factor-challenges/read", 200)
@@ -35,7 +38,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<GetFactorChallengeRequest>(&[]))
             .required(&["challenge_token"])
             .answers::<FactorChallenge>()
-            .refuses(409, &["CHALLENGE_INVALID"])
+            .refuses(409, &[ChallengeInvalid])
             .forward::<GetFactorChallengeRequest>(),
         Operation::post("/api/factor-challenges/send-code", 200)
             .named("sendFactorCode", "Send the code of the next MFA step by email or SMS")
@@ -43,9 +46,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<SendFactorCodeRequest>(&[]))
             .required(&["challenge_token"])
             .answers::<FactorChallenge>()
-            .refuses(409, &["CHALLENGE_INVALID", "CHALLENGE_STEP_WRONG"])
-            .refuses(409, &["PHONE_COUNTRY_NOT_ALLOWED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
+            .refuses(409, &[PhoneCountryNotAllowed])
+            .refuses(429, &[TooManyAttempts])
             .forward::<SendFactorCodeRequest>(),
         Operation::post("/api/factor-challenges/answer", 200)
             .named(
@@ -64,10 +67,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .required(&["challenge_token"])
             .answers::<FactorChallenge>()
-            .refuses(400, &["CODE_WRONG"])
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(409, &["CHALLENGE_INVALID", "CHALLENGE_STEP_WRONG"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(400, &[CodeWrong])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
+            .refuses(429, &[TooManyAttempts])
             .handle(answer),
         Operation::post("/api/factor-challenges/complete", 200)
             .named(
@@ -78,8 +81,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::some::<CompleteFactorChallengeRequest>(&["challenge_token"]))
             .required(&["challenge_token"])
             .answers_as::<CompletedFactorChallenge>(JSON)
-            .refuses(409, &["CHALLENGE_INVALID", "CHALLENGE_STEP_WRONG"])
-            .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED"])
+            .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
+            .refuses(409, &[PasswordChangeRequired, EmailDisputed])
             .handle(complete),
         Operation::get("/api/me/factors", 200)
             .named("listOwnFactors", "List the caller's MFA factors")
@@ -87,20 +90,20 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<ListFactorsRequest>(),
         Operation::delete("/api/me/factors/{id}", 204)
             .named("removeOwnFactor", "Remove a passkey or an authenticator app (TOTP)")
-            .refuses(404, &["FACTOR_NOT_FOUND"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED", "LAST_FACTOR"])
+            .refuses(404, &[FactorNotFound])
+            .refuses(409, &[SecondFactorRequired, LastFactor])
             .forward::<RemoveFactorRequest>(),
         Operation::post("/api/me/recovery-codes", 200)
             .named("renewOwnRecoveryCodes", "Replace the caller's MFA recovery codes")
             .answers::<RenewRecoveryCodesResponse>()
-            .refuses(404, &["FACTOR_NOT_FOUND"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
+            .refuses(404, &[FactorNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<RenewRecoveryCodesRequest>(),
         Operation::get("/api/users/{id}/factors", 200)
             .named("listUserFactors", "List a user's MFA factors")
             .answers::<ListFactorsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
             .forward::<ListFactorsRequest>(),
         Operation::post("/api/users/{id}/factor-reset", 200)
             .named(
@@ -108,14 +111,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "Request an MFA reset; it takes two administrators and 24 hours",
             )
             .answers::<FactorReset>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND", "FACTOR_NOT_FOUND"])
-            .refuses(409, &["NO_SECOND_ADMINISTRATOR"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound, FactorNotFound])
+            .refuses(409, &[NoSecondAdministrator])
             .forward::<RequestFactorResetRequest>(),
         Operation::delete("/api/users/{id}/factor-reset", 204)
             .named("cancelFactorReset", "Cancel an MFA reset")
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
             .forward::<CancelFactorResetRequest>(),
     ]
 }

@@ -1,6 +1,6 @@
 //! Imports of files with people to invite.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -20,49 +20,49 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["content", "name"])
             .answers::<InvitationImport>()
             .with_location("/api/invitation-imports/{id}")
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["IMPORT_FILE_UNUSABLE", "ORGANISATION_ARCHIVED"])
-            .refuses(429, &["TOO_MANY_IMPORTS"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[ImportFileUnusable, OrganisationArchived])
+            .refuses(429, &[TooManyImports])
             .forward::<CreateInvitationImportRequest>()
             .with_body_limit(MAX_IMPORT_BODY_BYTES),
         Operation::get("/api/organisations/{id}/invitation-imports", 200)
             .named("listInvitationImports", "List the imports of an organisation")
             .query(Field::all::<ListInvitationImportsRequest>(&["organisation_id"]))
             .answers::<ListInvitationImportsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListInvitationImportsRequest>(),
         Operation::get("/api/invitation-imports/{id}", 200)
             .named("getInvitationImport", "Read an import")
             .answers::<InvitationImport>()
-            .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+            .refuses(404, &[InvitationImportNotFound])
             .forward::<GetInvitationImportRequest>(),
         Operation::delete("/api/invitation-imports/{id}", 204)
             .named("deleteInvitationImport", "Delete an import. Its invitations stay")
             .idempotent()
-            .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+            .refuses(404, &[InvitationImportNotFound])
             .forward::<DeleteInvitationImportRequest>(),
         Operation::get("/api/invitation-imports/{id}/rows", 200)
             .named("listInvitationImportRows", "List the rows of an import with their outcomes")
             .query(Field::all::<ListInvitationImportRowsRequest>(&["id"]))
             .answers::<ListInvitationImportRowsResponse>()
-            .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+            .refuses(404, &[InvitationImportNotFound])
             .forward::<ListInvitationImportRowsRequest>(),
         Operation::post("/api/invitation-imports/{id}/start", 200)
             .named("startInvitationImport", "Invite the people of an import")
             .idempotent()
             .query(Field::all::<StartInvitationImportRequest>(&["id"]))
             .answers::<InvitationImport>()
-            .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
-            .refuses(409, &["INVITATION_IMPORT_NOT_READY"])
+            .refuses(404, &[InvitationImportNotFound])
+            .refuses(409, &[InvitationImportNotReady])
             .forward::<StartInvitationImportRequest>(),
         Operation::post("/api/invitation-imports/{id}/stop", 200)
             .named("stopInvitationImport", "Stop an import")
             .idempotent()
             .answers::<InvitationImport>()
-            .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
-            .refuses(409, &["INVITATION_IMPORT_NOT_READY"])
+            .refuses(404, &[InvitationImportNotFound])
+            .refuses(409, &[InvitationImportNotReady])
             .forward::<StopInvitationImportRequest>(),
     ]
 }

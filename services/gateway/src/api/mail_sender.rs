@@ -1,6 +1,6 @@
 //! The name and the addresses that the emails of an organisation come from.
 
-use api::notification::v1::*;
+use api::{Reason::*, notification::v1::*};
 
 use super::{
     call::{Call, Reply},
@@ -14,7 +14,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<GetSenderRequest>(&["organisation_id"]))
             .answers::<GetSenderResponse>()
             .with_etag()
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<GetSenderRequest>(),
         Operation::put("/api/organisations/{id}/mail-sender", 200)
             .named("updateMailSender", "Set an organisation's email sender")
@@ -27,14 +27,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["display_name"])
             .answers::<GetSenderResponse>()
             .with_etag()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .handle(update),
         Operation::delete("/api/organisations/{id}/mail-sender", 204)
             .named("deleteMailSender", "Revert to the inherited email sender")
             .conditional()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "SENDER_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, SenderNotFound])
             .forward::<DeleteSenderRequest>(),
     ]
 }

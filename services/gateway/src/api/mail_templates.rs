@@ -1,6 +1,6 @@
 //! Email templates. An organisation can override each for itself and everything below it.
 
-use api::notification::v1::*;
+use api::{Reason::*, notification::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -10,14 +10,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listMailTemplates", "List email templates")
             .query(Field::all::<ListTemplatesRequest>(&["organisation_id"]))
             .answers::<ListTemplatesResponse>()
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListTemplatesRequest>(),
         Operation::get("/api/organisations/{id}/mail-templates/{template}", 200)
             .named("getMailTemplate", "Get an email template")
             .query(Field::all::<GetTemplateRequest>(&["organisation_id", "template"]))
             .answers::<Template>()
             .with_etag()
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "TEMPLATE_NOT_FOUND"])
+            .refuses(404, &[OrganisationNotFound, TemplateNotFound])
             .forward::<GetTemplateRequest>(),
         Operation::put("/api/organisations/{id}/mail-templates/{template}", 200)
             .named("updateMailTemplate", "Override an email template")
@@ -31,29 +31,29 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["source"])
             .answers::<Template>()
             .with_etag()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(429, &["TEMPLATE_LIMIT_REACHED"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(429, &[TemplateLimitReached])
             .forward::<UpdateTemplateRequest>(),
         Operation::delete("/api/organisations/{id}/mail-templates/{template}", 204)
             .named("deleteMailTemplate", "Revert to the inherited email template")
             .conditional()
             .query(Field::all::<DeleteTemplateRequest>(&["organisation_id", "template", "etag"]))
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "TEMPLATE_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, TemplateNotFound])
             .forward::<DeleteTemplateRequest>(),
         Operation::post("/api/organisations/{id}/mail-templates/{template}/preview", 200)
             .named("previewMailTemplate", "Preview an email template")
             .query(Field::all::<PreviewTemplateRequest>(&["organisation_id", "template", "source"]))
             .body(Field::some::<PreviewTemplateRequest>(&["source"]))
             .answers::<PreviewTemplateResponse>()
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<PreviewTemplateRequest>(),
         Operation::get("/api/organisations/{id}/mail-templates/{template}/versions", 200)
             .named("listMailTemplateVersions", "List the versions of an email template")
             .query(Field::all::<ListTemplateVersionsRequest>(&["organisation_id", "template"]))
             .answers::<ListTemplateVersionsResponse>()
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListTemplateVersionsRequest>(),
     ]
 }

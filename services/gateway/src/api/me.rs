@@ -1,6 +1,6 @@
 //! The signed-in user: the account, the password and the sessions.
 
-use api::identity::v1::*;
+use api::{Reason::*, identity::v1::*};
 use serde_json::json;
 
 use super::openapi::{Endpoint, Field, Operation};
@@ -19,10 +19,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
             .answers::<User>()
             .with_etag()
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(403, &[PermissionMissing])
+            .refuses(409, &[SecondFactorRequired])
+            .refuses(429, &[TooManyAttempts])
             .forward::<UpdateUserRequest>(),
         Operation::post("/api/me/password", 204)
             .named(
@@ -31,26 +31,26 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .body(Field::all::<ChangePasswordRequest>(&[]))
             .required(&["current_password", "new_password"])
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(409, &[SecondFactorRequired])
+            .refuses(429, &[TooManyAttempts])
             .forward::<ChangePasswordRequest>(),
         Operation::post("/api/me/email", 204)
             .named("changeOwnEmail", "Change the caller's email address; the new one gets a link")
             .body(Field::all::<RequestEmailChangeRequest>(&[]))
             .required(&["email", "password"])
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED", "PROVISIONED_BY_DIRECTORY"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(409, &[SecondFactorRequired, ProvisionedByDirectory])
+            .refuses(429, &[TooManyAttempts])
             .forward::<RequestEmailChangeRequest>(),
         Operation::post("/api/me/erase", 204)
             .named("eraseOwnUser", "Delete the caller's account permanently")
             .body(Field::all::<EraseUserRequest>(&["id"]))
             .required(&["password"])
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER", "SECOND_FACTOR_REQUIRED"])
-            .refuses(409, &["PROVISIONED_BY_DIRECTORY"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(409, &[LastOwner, PlatformOwner, SecondFactorRequired])
+            .refuses(409, &[ProvisionedByDirectory])
+            .refuses(429, &[TooManyAttempts])
             .forward::<EraseUserRequest>(),
         Operation::get("/api/me/sign-ins", 200)
             .named("listOwnSignIns", "List the caller's sign-ins")
@@ -67,7 +67,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<RevokeOtherSessionsRequest>(),
         Operation::delete("/api/me/sessions/{id}", 204)
             .named("endOwnSession", "Revoke one of the caller's sessions")
-            .refuses(404, &["SESSION_NOT_FOUND"])
+            .refuses(404, &[SessionNotFound])
             .forward::<RevokeSessionRequest>(),
     ]
 }

@@ -1,6 +1,6 @@
 //! Customer onboarding: a service account creates a root, and invites its first owner.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -12,10 +12,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<OnboardOrganisationRequest>(&[]))
             .required(&["owner", "email"])
             .answers::<OnboardOrganisationResponse>()
-            .refuses(403, &["SCOPE_MISSING", "ROLE_NOT_INVITABLE", "SIGN_IN_POLICY_LOOSER"])
-            .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED"])
-            .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
-            .refuses(429, &["TOO_MANY_INVITATIONS"])
+            .refuses(403, &[ScopeMissing, RoleNotInvitable, SignInPolicyLooser])
+            .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
+            .refuses(409, &[ApplicationWithoutRedirect])
+            .refuses(429, &[TooManyInvitations])
             .forward::<OnboardOrganisationRequest>(),
         Operation::post("/api/organisations/{id}/first-owner", 201)
             .named("replaceFirstOwner", "Invite another person as the first owner of a root")
@@ -23,12 +23,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<ReplaceFirstOwnerRequest>(&["organisation_id"]))
             .required(&["owner", "email"])
             .answers::<Invitation>()
-            .refuses(403, &["SCOPE_MISSING", "ROLE_NOT_INVITABLE"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["ROOT_HAS_OWNER", "ORGANISATION_ARCHIVED", "INVITATION_PENDING"])
-            .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED"])
-            .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
-            .refuses(429, &["TOO_MANY_INVITATIONS"])
+            .refuses(403, &[ScopeMissing, RoleNotInvitable])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[RootHasOwner, OrganisationArchived, InvitationPending])
+            .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
+            .refuses(409, &[ApplicationWithoutRedirect])
+            .refuses(429, &[TooManyInvitations])
             .forward::<ReplaceFirstOwnerRequest>(),
     ]
 }

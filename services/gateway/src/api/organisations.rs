@@ -1,6 +1,6 @@
 //! Organisations, which form a tree.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 use serde_json::json;
 
 use super::{
@@ -18,23 +18,23 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Organisation>()
             .with_etag()
             .with_location("/api/organisations/{id}")
-            .refuses(403, &["PERMISSION_MISSING", "SIGN_IN_POLICY_LOOSER"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED", "DEPTH_EXCEEDED", "EXTERNAL_ID_EXISTS"])
-            .refuses(409, &["ORGANISATION_ARCHIVED"])
+            .refuses(403, &[PermissionMissing, SignInPolicyLooser])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[SecondFactorRequired, DepthExceeded, ExternalIdExists])
+            .refuses(409, &[OrganisationArchived])
             .forward::<CreateOrganisationRequest>(),
         Operation::get("/api/organisations", 200)
             .named("listOrganisations", "List organisations")
             .query(Field::all::<ListOrganisationsRequest>(&[]))
             .answers::<ListOrganisationsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListOrganisationsRequest>(),
         Operation::get("/api/organisations/{id}", 200)
             .named("getOrganisation", "Read an organisation")
             .answers::<Organisation>()
             .with_etag()
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<GetOrganisationRequest>(),
         Operation::patch("/api/organisations/{id}", 200)
             .named("updateOrganisation", "Change an organisation, archive it, or restore it")
@@ -60,10 +60,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"display_name": "ABC Holdings", "etag": "3"}))
             .answers::<Organisation>()
             .with_etag()
-            .refuses(403, &["PERMISSION_MISSING", "SIGN_IN_POLICY_LOOSER", "RESOURCE_PROTECTED"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED", "DELETION_SCHEDULED"])
+            .refuses(403, &[PermissionMissing, SignInPolicyLooser, ResourceProtected])
+            .refuses(409, &[SecondFactorRequired])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[ExternalIdExists, OrganisationArchived, DeletionScheduled])
             .handle(update),
         Operation::get("/api/organisations/{id}/move-preview", 200)
             .named(
@@ -72,10 +72,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .query(Field::all::<PreviewOrganisationMoveRequest>(&["id"]))
             .answers::<PreviewOrganisationMoveResponse>()
-            .refuses(403, &["PERMISSION_MISSING", "RESOURCE_PROTECTED"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["MOVE_POINTLESS", "DEPTH_EXCEEDED", "ROLE_LEFT_BEHIND", "LAST_OWNER"])
-            .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED", "UPGRADE_IN_PROGRESS"])
+            .refuses(403, &[PermissionMissing, ResourceProtected])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[MovePointless, DepthExceeded, RoleLeftBehind, LastOwner])
+            .refuses(409, &[ExternalIdExists, OrganisationArchived, UpgradeInProgress])
             .forward::<PreviewOrganisationMoveRequest>(),
         // The `etag` comes from the preview, so that nobody moves an organisation without having seen the effects.
         Operation::post("/api/organisations/{id}/move", 200)
@@ -85,20 +85,20 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["etag"])
             .answers::<Organisation>()
             .with_etag()
-            .refuses(403, &["PERMISSION_MISSING", "RESOURCE_PROTECTED"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["ETAG_MISMATCH", "MOVE_POINTLESS", "DEPTH_EXCEEDED"])
-            .refuses(409, &["ROLE_LEFT_BEHIND", "LAST_OWNER", "EXTERNAL_ID_EXISTS"])
-            .refuses(409, &["ORGANISATION_ARCHIVED", "SECOND_FACTOR_REQUIRED"])
-            .refuses(409, &["UPGRADE_IN_PROGRESS"])
+            .refuses(403, &[PermissionMissing, ResourceProtected])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[EtagMismatch, MovePointless, DepthExceeded])
+            .refuses(409, &[RoleLeftBehind, LastOwner, ExternalIdExists])
+            .refuses(409, &[OrganisationArchived, SecondFactorRequired])
+            .refuses(409, &[UpgradeInProgress])
             .forward::<MoveOrganisationRequest>(),
         Operation::get("/api/organisations/{id}/deletion-preview", 200)
             .named("previewRootDeletion", "Preview the deletion of an archived root")
             .query(Field::all::<PreviewRootDeletionRequest>(&["organisation_id"]))
             .answers::<PreviewRootDeletionResponse>()
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["ARCHIVED_ROOT_REQUIRED"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[ArchivedRootRequired])
             .forward::<PreviewRootDeletionRequest>(),
         Operation::post("/api/organisations/{id}/deletion", 201)
             .named("createRootDeletion", "Schedule the deletion of an archived root")
@@ -107,23 +107,23 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["display_name", "etag"])
             .answers::<RootDeletion>()
             .with_location("/api/organisations/{organisation_id}/deletion")
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
-            .refuses(409, &["ARCHIVED_ROOT_REQUIRED", "DELETION_SCHEDULED", "ETAG_MISMATCH"])
-            .refuses(409, &["UPGRADE_IN_PROGRESS"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[ArchivedRootRequired, DeletionScheduled, EtagMismatch])
+            .refuses(409, &[UpgradeInProgress])
             .forward::<CreateRootDeletionRequest>(),
         Operation::get("/api/organisations/{id}/deletion", 200)
             .named("getRootDeletion", "Read the progress of a root's deletion")
             .answers::<RootDeletion>()
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["DELETION_NOT_FOUND"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[DeletionNotFound])
             .forward::<GetRootDeletionRequest>(),
         Operation::delete("/api/organisations/{id}/deletion", 204)
             .named("cancelRootDeletion", "Cancel a root's deletion that has not started")
             .idempotent()
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["DELETION_NOT_FOUND"])
-            .refuses(409, &["DELETION_STARTED"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[DeletionNotFound])
+            .refuses(409, &[DeletionStarted])
             .forward::<CancelRootDeletionRequest>(),
     ]
 }

@@ -1,6 +1,6 @@
 //! Permissions: checks, explanations, and the organisations where somebody holds one.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -12,7 +12,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<BatchCheckPermissionsRequest>(&[]))
             .required(&["checks", "organisation_id", "permission"])
             .answers::<BatchCheckPermissionsResponse>()
-            .refuses(403, &["PERMISSION_MISSING", "SCOPE_MISSING"])
+            .refuses(403, &[PermissionMissing, ScopeMissing])
             .forward::<BatchCheckPermissionsRequest>(),
         Operation::get("/api/permission-explanation", 200)
             .named(
@@ -22,15 +22,15 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<ExplainPermissionRequest>(&[]))
             .required(&["organisation_id", "permission"])
             .answers::<ExplainPermissionResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ExplainPermissionRequest>(),
         Operation::get("/api/access-explanation", 200)
             .named("explainAccess", "Explain why a person cannot get in")
             .query(Field::all::<ExplainAccessRequest>(&[]))
             .answers::<ExplainAccessResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
             .forward::<ExplainAccessRequest>(),
         Operation::get("/api/permitted-organisations", 200)
             .named(
@@ -49,8 +49,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .query(Field::all::<ListSubjectPermissionsRequest>(&[]))
             .required(&["organisation_id"])
             .answers::<ListSubjectPermissionsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound])
             .forward::<ListSubjectPermissionsRequest>(),
     ]
 }

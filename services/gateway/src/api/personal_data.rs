@@ -1,6 +1,7 @@
 //! The download of a person's own data, collected from the three services.
 
 use api::{
+    Reason::*,
     descriptors::{Json, reflect},
     identity::v1::{
         CheckRecentSignInRequest, ListFactorsRequest, ListSessionsRequest, ListSignInsRequest,
@@ -34,7 +35,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::get("/api/me/data", 200)
             .named("exportOwnData", "Download the caller's data, after a recent sign-in")
             .answers::<PersonalData>()
-            .refuses(409, &["RECENT_SIGN_IN_REQUIRED", "SECOND_FACTOR_REQUIRED"])
+            .refuses(409, &[RecentSignInRequired, SecondFactorRequired])
             .handle(get),
     ]
 }

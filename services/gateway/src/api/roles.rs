@@ -1,6 +1,6 @@
 //! Roles of organisations and of applications, and the catalogue of permissions.
 
-use api::organisation::v1::*;
+use api::{Reason::*, organisation::v1::*};
 
 use super::openapi::{Endpoint, Field, Operation};
 
@@ -15,22 +15,22 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listOrganisationRoles", "List roles")
             .query(Field::all::<ListRolesRequest>(&["organisation_id", "application_id"]))
             .answers::<ListRolesResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
             .forward::<ListRolesRequest>(),
         create("/api/applications/{id}/roles", "createApplicationRole"),
         Operation::get("/api/applications/{id}/roles", 200)
             .named("listApplicationRoles", "List roles")
             .query(Field::some::<ListRolesRequest>(&["page_size", "page_token"]))
             .answers::<ListRolesResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
             .forward::<ListRolesRequest>(),
         Operation::get("/api/roles/{id}", 200)
             .named("getRole", "Read a role")
             .answers::<Role>()
             .with_etag()
-            .refuses(404, &["ROLE_NOT_FOUND"])
+            .refuses(404, &[RoleNotFound])
             .forward::<GetRoleRequest>(),
         Operation::patch("/api/roles/{id}", 200)
             .named("updateRole", "Change a role")
@@ -40,17 +40,17 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body([Field::etag()])
             .answers::<Role>()
             .with_etag()
-            .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
-            .refuses(404, &["ROLE_NOT_FOUND"])
-            .refuses(409, &["ROLE_BUILT_IN", "LAST_OWNER", "ORGANISATION_ARCHIVED"])
+            .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+            .refuses(404, &[RoleNotFound])
+            .refuses(409, &[RoleBuiltIn, LastOwner, OrganisationArchived])
             .forward::<UpdateRoleRequest>(),
         Operation::delete("/api/roles/{id}", 204)
             .named("deleteRole", "Delete a role")
             .idempotent()
             .query(Field::all::<DeleteRoleRequest>(&["id"]))
-            .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
-            .refuses(404, &["ROLE_NOT_FOUND"])
-            .refuses(409, &["ROLE_HELD", "ROLE_BUILT_IN", "ORGANISATION_ARCHIVED"])
+            .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(404, &[RoleNotFound])
+            .refuses(409, &[RoleHeld, RoleBuiltIn, OrganisationArchived])
             .forward::<DeleteRoleRequest>(),
     ]
 }
@@ -65,8 +65,8 @@ fn create(path: &'static str, id: &'static str) -> Endpoint {
         .answers::<Role>()
         .with_etag()
         .with_location("/api/roles/{id}")
-        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
-        .refuses(409, &["ROLE_EXISTS", "ORGANISATION_ARCHIVED"])
+        .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+        .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+        .refuses(409, &[RoleExists, OrganisationArchived])
         .forward::<CreateRoleRequest>()
 }

@@ -1,6 +1,9 @@
 //! Service accounts: callers that are not people. Only the platform owner manages them.
 
-use api::identity::v1::{service_account_service_client::ServiceAccountServiceClient, *};
+use api::{
+    Reason::*,
+    identity::v1::{service_account_service_client::ServiceAccountServiceClient, *},
+};
 use axum::{Json, response::IntoResponse as _};
 use prost_types::FieldMask;
 use serde::Serialize;
@@ -26,13 +29,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(organisation_id())
             .required(&["name"])
             .answers::<CreateServiceAccountResponse>()
-            .refuses(409, &["SERVICE_ACCOUNT_EXISTS", "UPGRADE_IN_PROGRESS"])
+            .refuses(409, &[ServiceAccountExists, UpgradeInProgress])
             .forward::<CreateServiceAccountRequest>(),
         Operation::get("/api/service-accounts/{id}", 200)
             .named("getServiceAccount", "Read a service account")
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
+            .refuses(404, &[ServiceAccountNotFound])
             .forward::<GetServiceAccountRequest>(),
         Operation::patch("/api/service-accounts/{id}", 200)
             .named(
@@ -46,12 +49,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"disabled": true}))
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
-            .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+            .refuses(404, &[ServiceAccountNotFound])
+            .refuses(409, &[ServiceAccountBuiltIn])
             .handle(update),
         Operation::delete("/api/service-accounts/{id}", 204)
             .named("deleteServiceAccount", "Delete a service account")
-            .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+            .refuses(409, &[ServiceAccountBuiltIn])
             .forward::<DeleteServiceAccountRequest>(),
         Operation::post("/api/service-accounts/{id}/secret", 200)
             .named(
@@ -60,8 +63,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .body(Field::all::<RotateServiceAccountSecretRequest>(&["id"]))
             .answers::<RotateServiceAccountSecretResponse>()
-            .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
-            .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+            .refuses(404, &[ServiceAccountNotFound])
+            .refuses(409, &[ServiceAccountBuiltIn])
             .forward::<RotateServiceAccountSecretRequest>(),
         Operation::put("/api/service-accounts/{id}/workload", 200)
             .named("setServiceAccountWorkload", "Bind a service account to a workload, or to none")
@@ -74,8 +77,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             }))
             .answers::<ServiceAccount>()
             .with_etag()
-            .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
-            .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN", "UPGRADE_IN_PROGRESS"])
+            .refuses(404, &[ServiceAccountNotFound])
+            .refuses(409, &[ServiceAccountBuiltIn, UpgradeInProgress])
             .forward::<SetServiceAccountWorkloadRequest>(),
         Operation::post("/api/service-accounts/token", 200)
             .named("issueServiceToken", "Get an access token for a service account")
@@ -83,7 +86,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<IssueServiceTokenRequest>(&[]))
             .required(&["name"])
             .answers_as::<ServiceToken>(JSON)
-            .refuses(401, &["CREDENTIALS_INVALID"])
+            .refuses(401, &[CredentialsInvalid])
             .handle(issue_token),
     ]
 }

@@ -1,6 +1,6 @@
 //! Sign-in, refresh and sign-out.
 
-use api::identity::v1::*;
+use api::{Reason::*, identity::v1::*};
 use axum::{Json, extract::State, http::StatusCode, response::IntoResponse as _};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -28,10 +28,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )])
             .required(&["email", "password"])
             .answers_as::<Tokens>(JSON)
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(409, &[PasswordChangeRequired, EmailDisputed])
+            .refuses(409, &[SecondFactorRequired])
+            .refuses(429, &[TooManyAttempts])
             .handle(create),
         Operation::post("/api/sessions/refresh", 200)
             .named("refreshSession", "Exchange a refresh token for new tokens")
@@ -39,8 +39,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<RefreshSessionRequest>(&[]))
             .required(&["refresh_token"])
             .answers_as::<Tokens>(JSON)
-            .refuses(401, &["REFRESH_TOKEN_INVALID", "REFRESH_TOKEN_REUSED"])
-            .refuses(409, &["SECOND_FACTOR_REQUIRED"])
+            .refuses(401, &[RefreshTokenInvalid, RefreshTokenReused])
+            .refuses(409, &[SecondFactorRequired])
             .handle(refresh),
         Operation::post("/api/forgotten-password", 204)
             .named(
@@ -50,7 +50,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .for_everybody()
             .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
             .required(&["email"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(429, &[TooManyAttempts])
             .handle(forgotten_password),
         Operation::delete("/api/sessions/current", 204)
             .named("endCurrentSession", "Sign out")

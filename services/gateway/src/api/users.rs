@@ -1,7 +1,7 @@
 //! Users: the accounts of people. Managing those of others needs the permission `users.manage` at the
 //! platform.
 
-use api::identity::v1::*;
+use api::{Reason::*, identity::v1::*};
 use serde_json::json;
 
 use super::{
@@ -15,14 +15,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("listUsers", "List accounts")
             .query(Field::all::<ListUsersRequest>(&[]))
             .answers::<ListUsersResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(403, &[PermissionMissing])
             .forward::<ListUsersRequest>(),
         Operation::get("/api/users/{id}", 200)
             .named("getUser", "Read an account")
             .answers::<User>()
             .with_etag()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
             .forward::<GetUserRequest>(),
         Operation::patch("/api/users/{id}", 200)
             .named("updateUser", "Change, suspend or resume an account")
@@ -43,63 +43,63 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
             .answers::<User>()
             .with_etag()
-            .refuses(401, &["CREDENTIALS_INVALID"])
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
-            .refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"])
-            .refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"])
-            .refuses(409, &["DEACTIVATED_BY_DIRECTORY"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(401, &[CredentialsInvalid])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
+            .refuses(409, &[PhoneConfirmed, SecondFactorRequired, DirectoryRequired])
+            .refuses(409, &[PlatformOwner, UserNotEnrolled, EmailTaken])
+            .refuses(409, &[DeactivatedByDirectory])
+            .refuses(429, &[TooManyAttempts])
             .handle(update),
         Operation::delete("/api/users/{id}", 204)
             .named("eraseUser", "Delete an account permanently")
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
-            .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
+            .refuses(409, &[LastOwner, PlatformOwner])
             .forward::<EraseUserRequest>(),
         Operation::delete("/api/users/{id}/sessions", 204)
             .named("endUserSessions", "Revoke all sessions of a user")
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
             .forward::<RevokeUserSessionsRequest>(),
         Operation::get("/api/users/{id}/sign-ins", 200)
             .named("listUserSignIns", "List the sign-ins of a user")
             .query(Field::all::<ListSignInsRequest>(&["user_id"]))
             .answers::<ListSignInsResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(403, &[PermissionMissing])
             .forward::<ListSignInsRequest>(),
         Operation::get("/api/users/{id}/sign-in-status", 200)
             .named("getSignInStatus", "Read what keeps a user from signing in")
             .answers::<SignInStatus>()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
             .forward::<GetSignInStatusRequest>(),
         Operation::post("/api/users/{id}/unlock", 204)
             .named("unlockUser", "Lift the lockouts of an account")
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
+            .refuses(429, &[TooManyAttempts])
             .forward::<UnlockUserRequest>(),
         Operation::post("/api/users/{id}/password-reset", 204)
             .named("sendPasswordReset", "Email a password reset link to a user")
             .idempotent()
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(404, &["USER_NOT_FOUND"])
-            .refuses(409, &["USER_NOT_ENROLLED", "USER_SUSPENDED", "EMAIL_DISPUTED"])
-            .refuses(409, &["DIRECTORY_REQUIRED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[UserNotFound])
+            .refuses(409, &[UserNotEnrolled, UserSuspended, EmailDisputed])
+            .refuses(409, &[DirectoryRequired])
+            .refuses(429, &[TooManyAttempts])
             .forward::<SendPasswordResetRequest>(),
         Operation::post("/api/users/erase-invitee", 204)
             .named("eraseInvitee", "Erase a person who was only invited")
             .body(Field::all::<EraseInviteeRequest>(&[]))
-            .refuses(403, &["PERMISSION_MISSING"])
-            .refuses(409, &["LAST_OWNER"])
+            .refuses(403, &[PermissionMissing])
+            .refuses(409, &[LastOwner])
             .forward::<EraseInviteeRequest>(),
         Operation::post("/api/users/dispose-unused", 200)
             .named("disposeUnusedUsers", "Remove the accounts that were never used")
             .body(Field::all::<DisposeUnusedUsersRequest>(&[]))
             .answers::<DisposeUnusedUsersResponse>()
-            .refuses(403, &["PERMISSION_MISSING"])
+            .refuses(403, &[PermissionMissing])
             .forward::<DisposeUnusedUsersRequest>(),
     ]
 }

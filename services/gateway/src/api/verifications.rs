@@ -1,6 +1,6 @@
 //! Verifications: an application learns that a person reads the messages to an address.
 
-use api::identity::v1::*;
+use api::{Reason::*, identity::v1::*};
 use serde_json::json;
 
 use super::openapi::{Endpoint, Field, Operation};
@@ -13,19 +13,19 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<SendVerificationCodeRequest>(&[]))
             .body_example(json!({"email": "ada@example.com"}))
             .answers::<SendVerificationCodeResponse>()
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["APPLICATION_NOT_FOUND"])
-            .refuses(409, &["PHONES_UNSUPPORTED", "PHONE_COUNTRY_NOT_ALLOWED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[ApplicationNotFound])
+            .refuses(409, &[PhonesUnsupported, PhoneCountryNotAllowed])
+            .refuses(429, &[TooManyAttempts])
             .forward::<SendVerificationCodeRequest>(),
         Operation::post("/api/verification-codes/check", 204)
             .named("checkVerificationCode", "Check a verification code; it works once")
             .body(Field::all::<CheckVerificationCodeRequest>(&[]))
             .body_example(json!({"email": "ada@example.com", "code": "123456"}))
             .required(&["code"])
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(400, &["CODE_WRONG"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(400, &[CodeWrong])
+            .refuses(429, &[TooManyAttempts])
             .forward::<CheckVerificationCodeRequest>(),
         Operation::post("/api/registrations", 201)
             .named(
@@ -41,16 +41,16 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["email", "application_id"])
             .answers::<Registration>()
             .with_location("/api/registrations/{id}")
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["APPLICATION_NOT_FOUND"])
-            .refuses(409, &["REDIRECT_NOT_REGISTERED"])
-            .refuses(429, &["TOO_MANY_ATTEMPTS"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[ApplicationNotFound])
+            .refuses(409, &[RedirectNotRegistered])
+            .refuses(429, &[TooManyAttempts])
             .forward::<CreateRegistrationRequest>(),
         Operation::get("/api/registrations/{id}", 200)
             .named("getRegistration", "Read a registration")
             .answers::<Registration>()
-            .refuses(403, &["SCOPE_MISSING"])
-            .refuses(404, &["REGISTRATION_NOT_FOUND"])
+            .refuses(403, &[ScopeMissing])
+            .refuses(404, &[RegistrationNotFound])
             .forward::<GetRegistrationRequest>(),
     ]
 }

@@ -1,3 +1,4 @@
+use api::Reason;
 use axum::http::StatusCode;
 
 use super::problem::Problem;
@@ -7,5 +8,5 @@ use super::problem::Problem;
 pub(crate) async fn wrong_method() -> Problem {
     let detail =
         "This path does not support this method. The header Allow lists those that it supports.";
-    Problem::new(StatusCode::METHOD_NOT_ALLOWED, "METHOD_NOT_ALLOWED", detail)
+    Problem::new(StatusCode::METHOD_NOT_ALLOWED, Reason::MethodNotAllowed, detail)
 }

@@ -1,7 +1,8 @@
 //! Error responses as RFC 9457 problems, and the table from gRPC codes to HTTP statuses.
 //!
 //! The `reason` of a problem comes from the service that refused the request (`google.rpc.ErrorInfo`), and is
-//! documented with its `ErrorReason`. The gateway has these reasons of its own:
+//! documented with its `ErrorReason`. The gateway has these reasons of its own. A new one also goes into
+//! `libs/api/build.rs`.
 //!
 //! | Status | Reason | When |
 //! |---|---|---|
@@ -24,6 +25,7 @@
 
 use std::{borrow::Cow, collections::BTreeMap, time::Duration};
 
+use api::Reason;
 use axum::{
     Json,
     http::{
@@ -46,6 +48,8 @@ use utoipa::ToSchema;
 pub(crate) struct Problem {
     pub status: StatusCode,
     /// The reason for API clients, in UPPER_SNAKE. It is part of the public API.
+    ///
+    /// It is a text, so that a reason of another release passes through. Code matches [`Self::reason()`].
     pub reason: Cow<'static, str>,
     /// A sentence that tells people what happened.
     pub detail: Cow<'static, str>,
@@ -61,14 +65,10 @@ pub(crate) struct Problem {
 const DEFAULT_RETRY_AFTER: Duration = Duration::from_secs(1);
 
 impl Problem {
-    pub fn new(
-        status: StatusCode,
-        reason: impl Into<Cow<'static, str>>,
-        detail: impl Into<Cow<'static, str>>,
-    ) -> Self {
+    pub fn new(status: StatusCode, reason: Reason, detail: impl Into<Cow<'static, str>>) -> Self {
         Self {
             status,
-            reason: reason.into(),
+            reason: reason.as_str().into(),
             detail: detail.into(),
             errors: Vec::new(),
             metadata: BTreeMap::new(),
@@ -80,7 +80,7 @@ impl Problem {
     pub fn invalid(errors: Vec<Violation>) -> Self {
         let problem = Self::new(
             StatusCode::BAD_REQUEST,
-            "INVALID_ARGUMENT",
+            Reason::InvalidArgument,
             "Some fields are wrong: see `errors`.",
         );
         Self { errors, ..problem }
@@ -88,14 +88,14 @@ impl Problem {
 
     /// Creates a problem for a malformed request.
     pub fn malformed(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, "BODY_MALFORMED", detail)
+        Self::new(StatusCode::BAD_REQUEST, Reason::BodyMalformed, detail)
     }
 
     /// Creates a problem for a missing or malformed token.
     pub fn token_invalid() -> Self {
         Self::new(
             StatusCode::UNAUTHORIZED,
-            "TOKEN_INVALID",
+            Reason::TokenInvalid,
             "The request needs a valid access token. Sign in to get one.",
         )
     }
@@ -104,7 +104,7 @@ impl Problem {
     pub fn path_unknown() -> Self {
         Self::new(
             StatusCode::NOT_FOUND,
-            "PATH_UNKNOWN",
+            Reason::PathUnknown,
             "This path does not exist. Check its spelling.",
         )
     }
@@ -113,7 +113,7 @@ impl Problem {
     pub fn internal() -> Self {
         Self::new(
             StatusCode::INTERNAL_SERVER_ERROR,
-            "INTERNAL",
+            Reason::Internal,
             "Something went wrong on our side. Try again later.",
         )
     }
@@ -121,7 +121,7 @@ impl Problem {
     /// Creates a problem for a request above the limit of requests in progress.
     pub fn overloaded() -> Self {
         let detail = "There are too many requests at the moment. Try again in a few seconds.";
-        let problem = Self::new(StatusCode::SERVICE_UNAVAILABLE, "OVERLOADED", detail);
+        let problem = Self::new(StatusCode::SERVICE_UNAVAILABLE, Reason::Overloaded, detail);
         Self { retry_after: Some(DEFAULT_RETRY_AFTER), ..problem }
     }
 
@@ -129,10 +129,15 @@ impl Problem {
     pub fn deadline_exceeded() -> Self {
         Self::new(
             StatusCode::GATEWAY_TIMEOUT,
-            "DEADLINE_EXCEEDED",
+            Reason::DeadlineExceeded,
             "The request took too long, but may have had its effect. Retry it with the same \
              `Idempotency-Key`. If it had none, check the result first.",
         )
+    }
+
+    /// Returns the reason, which is `Unknown` if only another release has it.
+    pub fn reason(&self) -> Reason {
+        Reason::named(&self.reason)
     }
 
     /// Replaces the field names of a service with those of this endpoint.
@@ -204,18 +209,18 @@ fn http_status(code: Code) -> StatusCode {
 }
 
 /// Returns the reason for an error without `ErrorInfo`, from its gRPC code.
-fn reason_of(code: Code) -> &'static str {
+fn reason_of(code: Code) -> Reason {
     match code {
-        Code::InvalidArgument | Code::OutOfRange => "INVALID_ARGUMENT",
-        Code::Unauthenticated => "TOKEN_INVALID",
-        Code::PermissionDenied => "PERMISSION_DENIED",
-        Code::NotFound => "NOT_FOUND",
-        Code::AlreadyExists => "ALREADY_EXISTS",
-        Code::Aborted => "ABORTED",
-        Code::FailedPrecondition => "FAILED_PRECONDITION",
-        Code::ResourceExhausted => "RESOURCE_EXHAUSTED",
-        Code::Unavailable => "UNAVAILABLE",
-        _ => "INTERNAL",
+        Code::InvalidArgument | Code::OutOfRange => Reason::InvalidArgument,
+        Code::Unauthenticated => Reason::TokenInvalid,
+        Code::PermissionDenied => Reason::PermissionDenied,
+        Code::NotFound => Reason::NotFound,
+        Code::AlreadyExists => Reason::AlreadyExists,
+        Code::Aborted => Reason::Aborted,
+        Code::FailedPrecondition => Reason::FailedPrecondition,
+        Code::ResourceExhausted => Reason::ResourceExhausted,
+        Code::Unavailable => Reason::Unavailable,
+        _ => Reason::Internal,
     }
 }
 
@@ -234,13 +239,14 @@ impl From<Status> for Problem {
         }
         let problem = match details.error_info() {
             Some(info) => Self {
+                reason: info.reason.clone().into(),
                 metadata: info.metadata.clone().into_iter().collect(),
-                ..Self::new(http, info.reason.clone(), status.message().to_owned())
+                ..Self::new(http, Reason::Unknown, status.message().to_owned())
             },
             // The message of the transport contains addresses of internal services, so it is replaced.
             None if http == StatusCode::SERVICE_UNAVAILABLE => Self::new(
                 http,
-                "UNAVAILABLE",
+                Reason::Unavailable,
                 "A service does not respond. Try again in a few seconds.",
             ),
             None => Self::new(http, reason_of(status.code()), status.message().to_owned()),
@@ -361,6 +367,14 @@ mod tests {
         let busy = Problem::from(busy);
         assert_eq!((&*busy.reason, &*busy.detail), ("BUSY", "Busy."));
         assert_eq!(busy.retry_after_seconds(), Some(2));
+    }
+
+    #[test]
+    fn an_unknown_reason_passes_through() {
+        let status = service::refusal("identity.usher", Code::Aborted, "NEWER", "No.", &[], None);
+        let problem = Problem::from(status);
+        assert_eq!(problem.reason(), Reason::Unknown);
+        assert_eq!(problem.document().reason, "NEWER");
     }
 
     #[test]

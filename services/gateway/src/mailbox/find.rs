@@ -1,3 +1,4 @@
+use api::Reason;
 use axum::{Json, extract::State};
 use mail::{Mailbox, MailboxEntry};
 use serde::Serialize;
@@ -49,8 +50,8 @@ pub(super) fn endpoint() -> Endpoint<Mailbox> {
         .for_everybody()
         .query([Field::text("to", "Only emails to this address.")])
         .answers_list::<Mail>()
-        .refuses(401, &["TOKEN_INVALID"])
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(421, &["HOST_UNKNOWN"])
+        .refuses(401, &[Reason::TokenInvalid])
+        .refuses(403, &[Reason::PermissionMissing])
+        .refuses(421, &[Reason::HostUnknown])
         .handle(find)
 }

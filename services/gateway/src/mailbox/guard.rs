@@ -3,6 +3,7 @@ use std::{
     sync::Arc,
 };
 
+use api::Reason;
 use axum::{
     RequestExt as _,
     extract::{ConnectInfo, Request, State},
@@ -44,7 +45,7 @@ pub(crate) async fn require_own_host(
     }
     let detail = "The mailbox cannot be opened under this host name. Use localhost, the IP \
                   address or the public URL.";
-    Problem::new(StatusCode::MISDIRECTED_REQUEST, "HOST_UNKNOWN", detail).into_response()
+    Problem::new(StatusCode::MISDIRECTED_REQUEST, Reason::HostUnknown, detail).into_response()
 }
 
 /// Refuses a request that needs an operator's sign-in, and has none.
@@ -83,7 +84,7 @@ async fn require_operator(gateway: &Gateway, request: &mut Request) -> Result<()
     if gateway.allows_at_platform(caller, OPERATE).await? {
         return Ok(());
     }
-    let mut problem = Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", REFUSAL);
+    let mut problem = Problem::new(StatusCode::FORBIDDEN, Reason::PermissionMissing, REFUSAL);
     problem.metadata.insert("permission".to_owned(), OPERATE.as_str().to_owned());
     Err(problem)
 }

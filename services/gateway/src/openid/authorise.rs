@@ -1,6 +1,9 @@
-use api::identity::v1::{
-    AuthorisationError, AuthoriseRequest, BeginDirectorySignInRequest, ConfirmationNeeded,
-    SignInNeeded, authorise_response::Next,
+use api::{
+    Reason,
+    identity::v1::{
+        AuthorisationError, AuthoriseRequest, BeginDirectorySignInRequest, ConfirmationNeeded,
+        SignInNeeded, authorise_response::Next,
+    },
 };
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
@@ -204,20 +207,20 @@ fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Opt
 
 /// Shows why a request does not lead back to the application.
 fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem> {
-    match &*problem.reason {
-        "APPLICATION_NOT_FOUND" if parameters.text("client_id").is_empty() => {
+    match problem.reason() {
+        Reason::ApplicationNotFound if parameters.text("client_id").is_empty() => {
             Ok(explain(translate_with("openid-missing", "parameter", "client_id"), ""))
         }
-        "REDIRECT_NOT_REGISTERED" if parameters.text("redirect_uri").is_empty() => {
+        Reason::RedirectNotRegistered if parameters.text("redirect_uri").is_empty() => {
             Ok(explain(translate_with("openid-missing", "parameter", "redirect_uri"), ""))
         }
-        "APPLICATION_NOT_FOUND" => {
+        Reason::ApplicationNotFound => {
             Ok(explain(translate("openid-client-unknown"), parameters.text("client_id")))
         }
-        "REDIRECT_NOT_REGISTERED" => {
+        Reason::RedirectNotRegistered => {
             Ok(explain(translate("openid-redirect-unknown"), parameters.text("redirect_uri")))
         }
-        "INVALID_ARGUMENT" => Ok(explain(problem.detail.into_owned(), "")),
+        Reason::InvalidArgument => Ok(explain(problem.detail.into_owned(), "")),
         _ => Err(problem),
     }
 }

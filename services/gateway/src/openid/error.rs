@@ -1,3 +1,4 @@
+use api::Reason;
 use axum::{
     Json,
     http::{
@@ -50,11 +51,11 @@ impl From<Status> for OAuthError {
     fn from(status: Status) -> Self {
         let problem = Problem::from(status);
         let is_wrong = |field: &str| problem.errors.iter().any(|error| error.field == field);
-        let (status, error) = match (&*problem.reason, problem.status) {
-            ("CLIENT_INVALID", _) => (StatusCode::UNAUTHORIZED, "invalid_client"),
-            ("GRANT_INVALID", _) => (StatusCode::BAD_REQUEST, "invalid_grant"),
-            ("CLIENT_UNAUTHORISED", _) => (StatusCode::BAD_REQUEST, "unauthorized_client"),
-            ("TARGET_INVALID", _) => (StatusCode::BAD_REQUEST, "invalid_target"),
+        let (status, error) = match (problem.reason(), problem.status) {
+            (Reason::ClientInvalid, _) => (StatusCode::UNAUTHORIZED, "invalid_client"),
+            (Reason::GrantInvalid, _) => (StatusCode::BAD_REQUEST, "invalid_grant"),
+            (Reason::ClientUnauthorised, _) => (StatusCode::BAD_REQUEST, "unauthorized_client"),
+            (Reason::TargetInvalid, _) => (StatusCode::BAD_REQUEST, "invalid_target"),
             (
                 _,
                 status @ (StatusCode::TOO_MANY_REQUESTS

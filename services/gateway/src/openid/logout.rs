@@ -1,4 +1,4 @@
-use api::identity::v1::CheckLogoutRequest;
+use api::{Reason, identity::v1::CheckLogoutRequest};
 use askama::Template;
 use axum::{
     extract::State,
@@ -84,15 +84,17 @@ pub(super) async fn sign_out(
 
 /// Shows why nobody was signed out.
 fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem> {
-    match &*problem.reason {
-        "APPLICATION_NOT_FOUND" | "CLIENT_INVALID" => {
+    match problem.reason() {
+        Reason::ApplicationNotFound | Reason::ClientInvalid => {
             Ok(explain(translate("openid-client-unknown"), parameters.text("client_id")))
         }
-        "REDIRECT_NOT_REGISTERED" => {
+        Reason::RedirectNotRegistered => {
             let url = parameters.text("post_logout_redirect_uri");
             Ok(explain(translate("openid-logout-unknown"), url))
         }
-        "INVALID_ARGUMENT" | "TOKEN_INVALID" => Ok(explain(translate("openid-hint-wrong"), "")),
+        Reason::InvalidArgument | Reason::TokenInvalid => {
+            Ok(explain(translate("openid-hint-wrong"), ""))
+        }
         _ => Err(problem),
     }
 }

@@ -1,9 +1,12 @@
 //! The page of one access request. Every email about an access request links to it.
 
-use api::organisation::v1::{
-    AccessRequest, AccessRequestState, ApproveAccessRequestRequest, GetAccessRequestRequest,
-    GetAppearanceRequest, ListRolesRequest, RejectAccessRequestRequest, ReopenAccessRequestRequest,
-    WithdrawAccessRequestRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        AccessRequest, AccessRequestState, ApproveAccessRequestRequest, GetAccessRequestRequest,
+        GetAppearanceRequest, ListRolesRequest, RejectAccessRequestRequest,
+        ReopenAccessRequestRequest, WithdrawAccessRequestRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -155,13 +158,13 @@ impl Page {
         if let Some(role) = &self.request.reserved_role {
             return super::rights::reserved_in_words(role);
         }
-        match &*self.request.obstacle {
-            "" => String::new(),
-            "OWN_REQUEST" if self.decides_on_others => translate("request-obstacle-own"),
-            "OWN_REQUEST" if self.is_own => String::new(),
-            "OWN_REQUEST" => translate("request-obstacle-involved"),
-            "GRANT_CEILING_EXCEEDED" => translate("request-above-ceiling"),
-            "ORGANISATION_ARCHIVED" => translate("request-obstacle-archived"),
+        match Reason::named(&self.request.obstacle) {
+            _ if self.request.obstacle.is_empty() => String::new(),
+            Reason::OwnRequest if self.decides_on_others => translate("request-obstacle-own"),
+            Reason::OwnRequest if self.is_own => String::new(),
+            Reason::OwnRequest => translate("request-obstacle-involved"),
+            Reason::GrantCeilingExceeded => translate("request-above-ceiling"),
+            Reason::OrganisationArchived => translate("request-obstacle-archived"),
             _ => translate("request-obstacle-permission"),
         }
     }

@@ -1,8 +1,11 @@
 //! Emailed links of the identity service, as the pages show them.
 
-use api::identity::v1::{
-    Challenge, ChallengeState, InspectChallengeLinkRequest, ListEmailChangesRequest,
-    ListFactorsRequest, ListFactorsResponse,
+use api::{
+    Reason,
+    identity::v1::{
+        Challenge, ChallengeState, InspectChallengeLinkRequest, ListEmailChangesRequest,
+        ListFactorsRequest, ListFactorsResponse,
+    },
 };
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
@@ -51,7 +54,9 @@ pub(super) async fn inspect(gateway: &Gateway, token: &str) -> Result<Challenge,
             Ok(challenge)
         }
         Err(status) => match Problem::from(status) {
-            problem if ["LINK_INVALID", "INVALID_ARGUMENT"].contains(&&*problem.reason) => {
+            problem
+                if matches!(problem.reason(), Reason::LinkInvalid | Reason::InvalidArgument) =>
+            {
                 follow_appearance(gateway, "").await;
                 Ok(Challenge::default())
             }
@@ -93,11 +98,11 @@ pub(super) fn dead_end_of(challenge: &Challenge, again: Option<&'static str>) ->
 }
 
 /// Shows why a link does not work, by the reason of the identity service. `None` for other reasons.
-pub(super) fn dead_end_for(reason: &str, again: Option<&'static str>) -> Option<Response> {
+pub(super) fn dead_end_for(reason: Reason, again: Option<&'static str>) -> Option<Response> {
     let message = match reason {
-        "LINK_EXPIRED" => "link-expired",
-        "LINK_USED" => "link-used",
-        "LINK_INVALID" | "INVALID_ARGUMENT" => "link-invalid",
+        Reason::LinkExpired => "link-expired",
+        Reason::LinkUsed => "link-used",
+        Reason::LinkInvalid | Reason::InvalidArgument => "link-invalid",
         _ => return None,
     };
     Some(dead_end(message, again))

@@ -57,6 +57,6 @@ async fn confirm(
     let request = ConfirmNameRequest { link_token };
     match gateway.challenges(Auth::Anonymous).confirm_name(request).await.map_err(Problem::from) {
         Ok(_) => Ok(notice(StatusCode::OK, "name-confirmed", Some("/account"))),
-        Err(problem) => dead_end_for(&problem.reason, None).ok_or(problem),
+        Err(problem) => dead_end_for(problem.reason(), None).ok_or(problem),
     }
 }

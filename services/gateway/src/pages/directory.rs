@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use api::identity::v1::{
-    BeginDirectorySignInRequest, Device, DirectoryFailure, DirectoryFinding,
-    FinishDirectorySignInRequest, FinishDirectorySignInResponse,
-    begin_directory_sign_in_request::Person,
+use api::{
+    Reason,
+    identity::v1::{
+        BeginDirectorySignInRequest, Device, DirectoryFailure, DirectoryFinding,
+        FinishDirectorySignInRequest, FinishDirectorySignInResponse,
+        begin_directory_sign_in_request::Person,
+    },
 };
 use askama::Template;
 use axum::{
@@ -186,7 +189,7 @@ async fn come_back(
         .map_err(Problem::from)
     {
         Ok(answer) => answer.into_inner(),
-        Err(problem) if problem.reason != "CHALLENGE_INVALID" => return Err(problem),
+        Err(problem) if problem.reason() != Reason::ChallengeInvalid => return Err(problem),
         // The person has reloaded the page.
         Err(_) if earlier.0.is_some() => return Ok(Redirect::to("/").into_response()),
         Err(_) => return Ok(notice(StatusCode::GONE, "directory-over", Some("/sign-in"))),

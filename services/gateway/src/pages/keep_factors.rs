@@ -57,6 +57,6 @@ async fn keep(
     match gateway.factors(Auth::Anonymous).cancel_factor_reset(request).await.map_err(Problem::from)
     {
         Ok(_) => Ok(notice(StatusCode::OK, "factor-kept", Some("/account"))),
-        Err(problem) => dead_end_for(&problem.reason, None).ok_or(problem),
+        Err(problem) => dead_end_for(problem.reason(), None).ok_or(problem),
     }
 }

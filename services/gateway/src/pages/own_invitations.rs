@@ -114,7 +114,7 @@ async fn accept_all(
 
 /// Says why an invitation cannot be answered any more, as the page behind its link does.
 fn refused(problem: Problem) -> Response {
-    match DeadEnd::of(&problem.reason) {
+    match DeadEnd::of(problem.reason()) {
         Some(end) => LinkError::from(end).into_response(),
         None => problem.into_response(),
     }

@@ -74,7 +74,7 @@ async fn confirm(
         }
         Err(status) => {
             let problem = Problem::from(status);
-            challenge::dead_end_for(&problem.reason, None).ok_or(problem)
+            challenge::dead_end_for(problem.reason(), None).ok_or(problem)
         }
     }
 }

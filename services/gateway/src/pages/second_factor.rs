@@ -3,6 +3,7 @@
 //! The identity service says which step comes next. A cookie holds the token of the challenge.
 
 use api::{
+    Reason,
     identity::v1::{
         BeginFactorChallengeRequest, FactorChallenge, FactorGoal, FactorStep,
         GetFactorChallengeRequest, PreparePasskeyRequest, SendFactorCodeRequest,
@@ -122,7 +123,7 @@ pub(super) async fn step_up(
     return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let factor = match problem.metadata.get("factor").map(String::as_str) {
-        _ if problem.reason != "SECOND_FACTOR_REQUIRED" => return Err(problem),
+        _ if problem.reason() != Reason::SecondFactorRequired => return Err(problem),
         Some("code") => SignInFactor::Code,
         _ => SignInFactor::Strong,
     };
@@ -198,7 +199,7 @@ async fn send_code(gateway: &Gateway, question: Question) -> Result<Response, Pr
             Ok(Question { challenge: sent.into_inner().challenge.unwrap_or_default(), ..question }
                 .show())
         }
-        Err(problem) if problem.reason == "CHALLENGE_STEP_WRONG" => Ok(question.show()),
+        Err(problem) if problem.reason() == Reason::ChallengeStepWrong => Ok(question.show()),
         Err(problem) => show_again(problem, form_messages::SEND_CODE, |errors: FormErrors| {
             Question { errors, ..question }.show()
         }),
@@ -207,8 +208,10 @@ async fn send_code(gateway: &Gateway, question: Question) -> Result<Response, Pr
 
 /// Says that a challenge is over. The page that it was for begins a new one. Returns every other problem as it is.
 fn over(problem: Problem, return_to: &ReturnTo) -> Result<Response, Problem> {
-    match &*problem.reason {
-        "CHALLENGE_INVALID" => Ok(notice(StatusCode::GONE, "factor-over", Some(&return_to.next))),
+    match problem.reason() {
+        Reason::ChallengeInvalid => {
+            Ok(notice(StatusCode::GONE, "factor-over", Some(&return_to.next)))
+        }
         _ => Err(problem),
     }
 }

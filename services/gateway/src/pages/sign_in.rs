@@ -1,6 +1,6 @@
 //! The sign-in page for people who come without an invitation's link.
 
-use api::identity::v1::begin_directory_sign_in_request::Person;
+use api::{Reason, identity::v1::begin_directory_sign_in_request::Person};
 use axum::{
     Extension, Router,
     extract::State,
@@ -159,8 +159,8 @@ async fn choose_way(
             Ok(redirect) => return Ok(Some(redirect)),
             Err(problem)
                 if form.text("way") == "directory"
-                    || problem.reason == "DIRECTORY_UNAVAILABLE"
-                    || is_first_step && problem.reason != "DIRECTORY_NOT_FOUND" =>
+                    || problem.reason() == Reason::DirectoryUnavailable
+                    || is_first_step && problem.reason() != Reason::DirectoryNotFound =>
             {
                 return show_again(problem, form_messages::TO_DIRECTORY, |errors| {
                     form_again(gateway, errors.status(), form, errors)

@@ -1,7 +1,10 @@
 //! The sections (tabs) of an organisation and of the platform: their links in the sidebar, and their page headers.
 
-use api::organisation::v1::{
-    GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
+use api::{
+    Reason,
+    organisation::v1::{
+        GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
+    },
 };
 use askama::Template;
 use axum::http::StatusCode;
@@ -386,7 +389,7 @@ impl Tabs {
 
 fn forbidden() -> Problem {
     let detail = "You lack the permission for this page.";
-    Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail)
+    Problem::new(StatusCode::FORBIDDEN, Reason::PermissionMissing, detail)
 }
 
 /// Returns the name of a person, or the address if there is no name.

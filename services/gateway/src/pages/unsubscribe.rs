@@ -2,7 +2,7 @@
 //!
 //! Opening the link changes nothing, because email scanners open links: only a POST does.
 
-use api::notification::v1::UnsubscribeRequest;
+use api::{Reason, notification::v1::UnsubscribeRequest};
 use askama::Template;
 use axum::{
     Router,
@@ -80,5 +80,5 @@ async fn call(gateway: &Gateway, Token(token): Token, validate_only: bool) -> Re
 
 fn invalid() -> Problem {
     let detail = "This link is not valid. Part of it may be missing: open it again from the mail.";
-    Problem::new(StatusCode::NOT_FOUND, "LINK_INVALID", detail)
+    Problem::new(StatusCode::NOT_FOUND, Reason::LinkInvalid, detail)
 }

@@ -1,3 +1,4 @@
+use api::Reason;
 use askama::Template;
 use axum::{
     extract::{FromRequestParts as _, Request},
@@ -94,7 +95,7 @@ fn error_page(problem: &Problem, mut response: Response, asked: &str) -> Respons
     let refused = person().filter(|_| is_refused).map(|person| (person, sign_in_path(asked)));
     let detail = own.or_else(|| {
         Some(match problem.status {
-            StatusCode::NOT_FOUND if problem.reason == "ORGANISATION_NOT_FOUND" => {
+            StatusCode::NOT_FOUND if problem.reason() == Reason::OrganisationNotFound => {
                 translate("problem-unseen")
             }
             StatusCode::NOT_FOUND => translate("problem-not-found"),

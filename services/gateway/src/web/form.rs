@@ -1,6 +1,6 @@
 mod upload;
 
-use api::organisation::v1::Appearance;
+use api::{Reason, organisation::v1::Appearance};
 use axum::{
     extract::{Form as Pairs, FromRequest, FromRequestParts as _, Request},
     http::{
@@ -125,7 +125,7 @@ fn require_own_site(headers: &HeaderMap) -> Result<(), Problem> {
     if is_foreign(headers) {
         let detail = "This form was sent from another site. Open the page on this site and \
                       fill in the form there.";
-        return Err(Problem::new(StatusCode::FORBIDDEN, "FORM_FOREIGN", detail));
+        return Err(Problem::new(StatusCode::FORBIDDEN, Reason::FormForeign, detail));
     }
     Ok(())
 }
@@ -142,12 +142,12 @@ impl<S: Send + Sync> FromRequest<S> for Form {
         Err(match rejection.status() {
             status @ StatusCode::PAYLOAD_TOO_LARGE => Problem::new(
                 status,
-                "BODY_TOO_LARGE",
+                Reason::BodyTooLarge,
                 "The form is too large. Shorten the text and send it again.",
             ),
             status @ StatusCode::UNSUPPORTED_MEDIA_TYPE => Problem::new(
                 status,
-                "CONTENT_TYPE_UNSUPPORTED",
+                Reason::ContentTypeUnsupported,
                 "The request is not a form that a browser sends.",
             ),
             _ => Problem::malformed(

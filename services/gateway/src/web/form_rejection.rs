@@ -1,5 +1,6 @@
 //! Turns the rejection of a form into sentences beside its fields.
 
+use api::Reason;
 use axum::{
     http::{StatusCode, header::RETRY_AFTER},
     response::Response,
@@ -24,14 +25,23 @@ pub(crate) enum FormRejection {
 
 /// A row of the table of form messages: the cause, the field of the form, and the message.
 ///
-/// The cause is a wrong field of the request, or a reason. A reason can be followed by a space and a value of its
-/// metadata. The message can use all metadata as variables, and `wait`.
-pub(crate) type Row = (&'static str, &'static str, &'static str);
+/// The message can use all metadata as variables, and `wait`.
+pub(crate) type Row = (Cause, &'static str, &'static str);
+
+/// The part of a problem that selects a [`Row`].
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Cause {
+    /// A wrong field of the request.
+    Field(&'static str),
+    Reason(Reason),
+    /// A reason with this value in its metadata.
+    ReasonWith(Reason, &'static str),
+}
 
 impl FormRejection {
     /// Returns true if a service has refused with this reason.
-    pub fn is(&self, reason: &str) -> bool {
-        matches!(self, Self::Service(problem) if problem.reason == reason)
+    pub fn is(&self, reason: Reason) -> bool {
+        matches!(self, Self::Service(problem) if problem.reason() == reason)
     }
 
     /// Returns the errors that the form shows, or the problem if the rows have no sentence for it.
@@ -82,13 +92,18 @@ pub(crate) fn sentences(problem: &Problem, rows: &[Row]) -> FormErrors {
     } else if let Some(role) = values.get_mut("role") {
         *role = kernel::role_name(role, language::tag()).to_owned();
     }
-    let is_reason = |(cause, ..): &&Row| match cause.split_once(' ') {
-        Some((reason, value)) => reason == problem.reason && values.values().any(|it| it == value),
-        None => *cause == problem.reason,
+    let is_reason = |(cause, ..): &&Row| match *cause {
+        Cause::Field(_) => false,
+        Cause::Reason(reason) => reason == problem.reason(),
+        Cause::ReasonWith(reason, value) => {
+            reason == problem.reason() && values.values().any(|it| it == value)
+        }
+    };
+    let row_of = |field: &str| {
+        rows.iter().find(|(cause, ..)| matches!(cause, Cause::Field(it) if *it == field))
     };
     let fields = problem.errors.iter().filter_map(|wrong| wrong.field.split('[').next());
-    let mut found: Vec<_> =
-        fields.filter_map(|field| rows.iter().find(|(cause, ..)| *cause == field)).collect();
+    let mut found: Vec<_> = fields.filter_map(row_of).collect();
     found.dedup();
     if found.is_empty() {
         found.extend(rows.iter().find(is_reason));
@@ -113,9 +128,9 @@ pub(crate) fn show_again(
     rows: &[Row],
     show: impl FnOnce(FormErrors) -> Response,
 ) -> Result<Response, Problem> {
-    let status = match &*problem.reason {
-        "TOO_MANY_ATTEMPTS" => StatusCode::TOO_MANY_REQUESTS,
-        "BUSY" => StatusCode::SERVICE_UNAVAILABLE,
+    let status = match problem.reason() {
+        Reason::TooManyAttempts => StatusCode::TOO_MANY_REQUESTS,
+        Reason::Busy => StatusCode::SERVICE_UNAVAILABLE,
         _ => StatusCode::UNPROCESSABLE_ENTITY,
     };
     let seconds = problem.retry_after_seconds().unwrap_or(1);

@@ -2,6 +2,7 @@
 
 use std::borrow::Borrow;
 
+use api::Reason;
 use askama::Template;
 use axum::response::{IntoResponse, Redirect, Response};
 
@@ -47,7 +48,7 @@ pub(crate) fn challenge_of(problem: &Problem) -> Option<String> {
     problem
         .metadata
         .get("challenge")
-        .filter(|_| problem.reason == "SECOND_FACTOR_REQUIRED")
+        .filter(|_| problem.reason() == Reason::SecondFactorRequired)
         .cloned()
 }
 

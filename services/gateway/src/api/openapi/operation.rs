@@ -1,6 +1,6 @@
 use std::collections::BTreeMap;
 
-use api::descriptors;
+use api::{Reason, descriptors};
 use axum::{http::StatusCode, routing::MethodFilter};
 use kernel::{Fields, Malformed};
 use prost::Name;
@@ -42,7 +42,7 @@ pub(crate) struct Operation {
     answer: Option<ResponseBody>,
     /// The path of a new resource, with the names of its fields in braces.
     pub location: &'static str,
-    refusals: BTreeMap<u16, Vec<&'static str>>,
+    refusals: BTreeMap<u16, Vec<Reason>>,
     pub needs_token: bool,
     changes_nothing: bool,
     is_idempotent: bool,
@@ -166,7 +166,7 @@ impl Operation {
     /// Declares that the operation supports the header `If-Match`.
     pub fn conditional(mut self) -> Self {
         self.is_conditional = true;
-        self.refuses(409, &["ETAG_MISMATCH"]).refuses(412, &["ETAG_MISMATCH"])
+        self.refuses(409, &[Reason::EtagMismatch]).refuses(412, &[Reason::EtagMismatch])
     }
 
     /// Declares that the response has the header `ETag`.
@@ -221,7 +221,7 @@ impl Operation {
     }
 
     /// Adds reasons that an error with this status can have, besides those that all operations share.
-    pub fn refuses(mut self, status: u16, reasons: &[&'static str]) -> Self {
+    pub fn refuses(mut self, status: u16, reasons: &[Reason]) -> Self {
         self.refusals.entry(status).or_default().extend(reasons);
         self
     }
@@ -267,28 +267,32 @@ impl Operation {
         for (status, reasons) in &self.refusals {
             builder = builder.response(status.to_string(), refusal(*status, reasons));
         }
-        let failed = "OVERLOADED, UNAVAILABLE, DEADLINE_EXCEEDED, INTERNAL";
+        let failed =
+            [Reason::Overloaded, Reason::Unavailable, Reason::DeadlineExceeded, Reason::Internal];
         builder
-            .response("default", problem(failed, Problem::overloaded()))
+            .response("default", problem(&failed, Problem::overloaded()))
             .response(self.status.as_u16().to_string(), self.success(components))
             .build()
     }
 
     fn add_common_refusals(&mut self) {
         // Every operation refuses query parameters that it does not know.
-        self.refusals.entry(400).or_default().push("INVALID_ARGUMENT");
+        self.refusals.entry(400).or_default().push(Reason::InvalidArgument);
         if !self.body.is_empty() {
-            self.refusals.entry(400).or_default().push("BODY_MALFORMED");
-            self.refusals.entry(413).or_default().push("BODY_TOO_LARGE");
-            self.refusals.entry(415).or_default().push("CONTENT_TYPE_UNSUPPORTED");
+            self.refusals.entry(400).or_default().push(Reason::BodyMalformed);
+            self.refusals.entry(413).or_default().push(Reason::BodyTooLarge);
+            self.refusals.entry(415).or_default().push(Reason::ContentTypeUnsupported);
         }
         if self.needs_token {
-            self.refusals.entry(401).or_default().push("TOKEN_INVALID");
+            self.refusals.entry(401).or_default().push(Reason::TokenInvalid);
             // Tokens of applications may lack the scope `api`, and cannot do everything.
-            self.refusals.entry(403).or_default().extend(["SCOPE_MISSING", "APPLICATION_REFUSED"]);
+            self.refusals
+                .entry(403)
+                .or_default()
+                .extend([Reason::ScopeMissing, Reason::ApplicationRefused]);
         }
         if self.is_idempotent {
-            self.refusals.entry(409).or_default().push("REQUEST_ID_REUSED");
+            self.refusals.entry(409).or_default().push(Reason::RequestIdReused);
         }
     }
 
@@ -347,21 +351,22 @@ fn header(name: &str, about: &str, schema: ObjectBuilder) -> Parameter {
         .build()
 }
 
-fn refusal(status: u16, reasons: &[&'static str]) -> ResponseBuilder {
+fn refusal(status: u16, reasons: &[Reason]) -> ResponseBuilder {
     let code = StatusCode::from_u16(status).unwrap_or_default();
-    let first = reasons.first().copied().unwrap_or_default();
-    let example = if first == "INVALID_ARGUMENT" {
+    let first = reasons.first().copied().unwrap_or(Reason::Unknown);
+    let example = if first == Reason::InvalidArgument {
         let example = Fields::rejected("organisation_id", Malformed("a UUID"));
         Problem::invalid(example.violations().to_vec())
     } else {
         Problem::new(code, first, "A sentence that tells people what happened.")
     };
-    problem(&reasons.join(", "), example)
+    problem(reasons, example)
 }
 
-fn problem(reasons: &str, example: Problem) -> ResponseBuilder {
+fn problem(reasons: &[Reason], example: Problem) -> ResponseBuilder {
     let schema = RefOr::<Schema>::from(Ref::from_schema_name("Problem"));
     let mut content = Content::new(Some(schema));
     content.example = serde_json::to_value(example.document()).ok();
-    ResponseBuilder::new().description(reasons).content("application/problem+json", content)
+    let names = Vec::from_iter(reasons.iter().map(|it| it.as_str())).join(", ");
+    ResponseBuilder::new().description(names).content("application/problem+json", content)
 }

@@ -1,4 +1,4 @@
-use api::descriptors::describe_unknown;
+use api::{Reason, descriptors::describe_unknown};
 use axum::{
     body::Bytes,
     extract::{FromRequest, Request, rejection::BytesRejection},
@@ -231,7 +231,7 @@ impl<S: Send + Sync> FromRequest<S> for Object {
         if content_type != "application/json" {
             return Err(Problem::new(
                 StatusCode::UNSUPPORTED_MEDIA_TYPE,
-                "CONTENT_TYPE_UNSUPPORTED",
+                Reason::ContentTypeUnsupported,
                 "The body must be JSON, with the content type application/json.",
             ));
         }
@@ -248,9 +248,11 @@ fn content_type(headers: &HeaderMap) -> String {
 impl From<BytesRejection> for Problem {
     fn from(rejection: BytesRejection) -> Self {
         match rejection.status() {
-            StatusCode::PAYLOAD_TOO_LARGE => {
-                Self::new(StatusCode::PAYLOAD_TOO_LARGE, "BODY_TOO_LARGE", "The body is too large.")
-            }
+            StatusCode::PAYLOAD_TOO_LARGE => Self::new(
+                StatusCode::PAYLOAD_TOO_LARGE,
+                Reason::BodyTooLarge,
+                "The body is too large.",
+            ),
             _ => Self::malformed("The body is incomplete."),
         }
     }

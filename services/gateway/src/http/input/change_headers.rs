@@ -1,3 +1,4 @@
+use api::Reason;
 use axum::http::{HeaderMap, StatusCode, header::IF_MATCH};
 use kernel::{Fields, parse_id};
 use tonic::Status;
@@ -64,7 +65,7 @@ impl ChangeHeaders {
     /// 9110, section 13.1.1).
     pub fn to_problem(&self, status: Status) -> Problem {
         let problem = Problem::from(status);
-        if !self.if_match.is_empty() && problem.reason == "ETAG_MISMATCH" {
+        if !self.if_match.is_empty() && problem.reason() == Reason::EtagMismatch {
             return Problem { status: StatusCode::PRECONDITION_FAILED, ..problem };
         }
         problem

@@ -1,8 +1,11 @@
 //! Changes of the email address, and the pages of the links that confirm and undo them.
 
-use api::identity::v1::{
-    Challenge, ChallengePurpose, ChallengeState, ConfirmEmailRequest, EmailDispute,
-    RequestEmailChangeRequest, UndoEmailChangeRequest, UpdateUserRequest, User,
+use api::{
+    Reason,
+    identity::v1::{
+        Challenge, ChallengePurpose, ChallengeState, ConfirmEmailRequest, EmailDispute,
+        RequestEmailChangeRequest, UndoEmailChangeRequest, UpdateUserRequest, User,
+    },
 };
 
 use axum::{
@@ -198,7 +201,7 @@ async fn confirm(
     match form.submit(gateway.challenges(person).confirm_email(request)).await {
         Ok(_) => Ok(notice(StatusCode::OK, "address-confirmed", Some("/account"))),
         Err(rejection)
-            if rejection.is("LINK_INVALID") && link.state() == ChallengeState::Pending =>
+            if rejection.is(Reason::LinkInvalid) && link.state() == ChallengeState::Pending =>
         {
             Ok(of_another(&token))
         }
@@ -235,8 +238,8 @@ async fn undo(
 }
 
 fn refused(problem: Problem) -> Result<Response, Problem> {
-    match &*problem.reason {
-        "EMAIL_TAKEN" => Ok(notice(StatusCode::CONFLICT, "address-taken", Some("/sign-in"))),
+    match problem.reason() {
+        Reason::EmailTaken => Ok(notice(StatusCode::CONFLICT, "address-taken", Some("/sign-in"))),
         reason => challenge::dead_end_for(reason, ACCOUNT).ok_or(problem),
     }
 }

@@ -1,4 +1,4 @@
-use api::identity::v1::begin_directory_sign_in_request::Person;
+use api::{Reason, identity::v1::begin_directory_sign_in_request::Person};
 use axum::{extract::State, http::StatusCode, response::Response};
 
 use crate::{
@@ -30,7 +30,7 @@ pub(super) async fn download(
     if let Some(token) = challenge_of(&problem) {
         return lead(&gateway, &token, return_to).await;
     }
-    if problem.reason != "RECENT_SIGN_IN_REQUIRED" {
+    if problem.reason() != Reason::RecentSignInRequired {
         return Err(problem);
     }
     let user = request_context::user().unwrap_or_default();

@@ -1,4 +1,7 @@
-use api::identity::v1::{EraseUserRequest, begin_directory_sign_in_request::Person};
+use api::{
+    Reason,
+    identity::v1::{EraseUserRequest, begin_directory_sign_in_request::Person},
+};
 use axum::{extract::State, http::StatusCode, response::Response};
 
 use super::show_with;
@@ -37,7 +40,7 @@ pub(super) async fn erase(
     if let Some(token) = challenge_behind(&rejection) {
         return lead(&gateway, &token, ReturnTo::page("/account?erase=1")).await;
     }
-    if rejection.is("RECENT_SIGN_IN_REQUIRED")
+    if rejection.is(Reason::RecentSignInRequired)
         && let Ok(redirect) = directory::lead(
             &gateway,
             person.clone(),

@@ -1,4 +1,5 @@
 use api::{
+    Reason,
     identity::v1::{FactorGoal, UpdateUserRequest, User},
     organisation::v1::SignInFactor,
 };
@@ -53,7 +54,7 @@ pub(super) async fn change(
         return Ok(done());
     };
     // A policy may have changed since the page was shown.
-    if rejection.is("SECOND_FACTOR_REQUIRED") {
+    if rejection.is(Reason::SecondFactorRequired) {
         return begin(
             &gateway,
             &person,

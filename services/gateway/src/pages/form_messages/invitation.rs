@@ -1,61 +1,63 @@
 //! The form error messages for invitations.
 
-use crate::web::form_rejection::Row;
+use api::Reason::*;
+
+use crate::web::form_rejection::{Cause::*, Row};
 
 /// The address that is invited, or that gets its invitation again.
 pub(in crate::pages) const INVITED_ADDRESS: &[Row] = &[
-    ("email", "email", "wrong-address"),
-    ("INVITATION_PENDING", "email", "invite-pending"),
-    ("ACCOUNT_EXISTS", "email", "invite-account-exists"),
-    ("ADDRESS_SUPPRESSED", "email", "problem-address-suppressed"),
-    ("DOMAIN_NOT_ALLOWED", "email", "invite-domain"),
-    ("PASSWORD_ACCOUNTS_REFUSED", "email", "directory-only"),
-    ("MEMBERSHIP_SUSPENDED", "email", "invite-suspended"),
-    ("TOO_MANY_INVITATIONS", "email", "invite-too-many"),
+    (Field("email"), "email", "wrong-address"),
+    (Reason(InvitationPending), "email", "invite-pending"),
+    (Reason(AccountExists), "email", "invite-account-exists"),
+    (Reason(AddressSuppressed), "email", "problem-address-suppressed"),
+    (Reason(DomainNotAllowed), "email", "invite-domain"),
+    (Reason(PasswordAccountsRefused), "email", "directory-only"),
+    (Reason(MembershipSuspended), "email", "invite-suspended"),
+    (Reason(TooManyInvitations), "email", "invite-too-many"),
 ];
 
 /// The contents of an invitation.
 pub(in crate::pages) const OFFER: &[Row] = &[
-    ("first_name", "first_name", "name-wrong"),
-    ("display_name", "first_name", "name-wrong"),
-    ("last_name", "last_name", "name-wrong"),
-    ("institution", "institution", "name-wrong"),
-    ("phone", "phone", "phone-wrong"),
-    ("roles", "role", "invite-wrong-role"),
-    ("application_id", "application", "invite-wrong-application"),
-    ("application_roles", "application", "invite-wrong-role"),
-    ("personal_message", "message", "reason-long"),
-    ("membership_valid_from", "begins", "invitation-wrong-begin"),
-    ("membership_expires_at", "ends", "invitation-wrong-end"),
-    ("expires_at", "valid_until", "invitation-wrong-life"),
-    ("GRANT_CEILING_EXCEEDED", "role", "invite-above-ceiling"),
-    ("APPLICATION_WITHOUT_REDIRECT", "application", "invite-no-redirect"),
+    (Field("first_name"), "first_name", "name-wrong"),
+    (Field("display_name"), "first_name", "name-wrong"),
+    (Field("last_name"), "last_name", "name-wrong"),
+    (Field("institution"), "institution", "name-wrong"),
+    (Field("phone"), "phone", "phone-wrong"),
+    (Field("roles"), "role", "invite-wrong-role"),
+    (Field("application_id"), "application", "invite-wrong-application"),
+    (Field("application_roles"), "application", "invite-wrong-role"),
+    (Field("personal_message"), "message", "reason-long"),
+    (Field("membership_valid_from"), "begins", "invitation-wrong-begin"),
+    (Field("membership_expires_at"), "ends", "invitation-wrong-end"),
+    (Field("expires_at"), "valid_until", "invitation-wrong-life"),
+    (Reason(GrantCeilingExceeded), "role", "invite-above-ceiling"),
+    (Reason(ApplicationWithoutRedirect), "application", "invite-no-redirect"),
 ];
 
 /// Changing, reissuing or revoking an invitation.
 pub(in crate::pages) const EXISTING_INVITATION: &[Row] = &[
-    ("ETAG_MISMATCH", "changed", "invitation-changed"),
-    ("ALREADY_MEMBER", "role", "invite-member"),
-    ("INVITATION_ACCEPTED", "changed", "invitation-settled"),
-    ("INVITATION_DECLINED", "changed", "invitation-settled"),
-    ("INVITATION_REVOKED", "changed", "invitation-settled"),
-    ("INVITATION_EXPIRED", "changed", "invitation-settled"),
-    ("INVITER_LOST_RIGHT", "changed", "invitation-not-resendable"),
-    ("INVITATION_SUPERSEDED", "changed", "invitation-not-resendable"),
-    ("PERMISSION_MISSING", "changed", "problem-forbidden"),
+    (Reason(EtagMismatch), "changed", "invitation-changed"),
+    (Reason(AlreadyMember), "role", "invite-member"),
+    (Reason(InvitationAccepted), "changed", "invitation-settled"),
+    (Reason(InvitationDeclined), "changed", "invitation-settled"),
+    (Reason(InvitationRevoked), "changed", "invitation-settled"),
+    (Reason(InvitationExpired), "changed", "invitation-settled"),
+    (Reason(InviterLostRight), "changed", "invitation-not-resendable"),
+    (Reason(InvitationSuperseded), "changed", "invitation-not-resendable"),
+    (Reason(PermissionMissing), "changed", "problem-forbidden"),
 ];
 
 /// Changing an invitation, before the rows of [`OFFER`] and [`EXISTING_INVITATION`].
 pub(in crate::pages) const CHANGED_INVITATION: &[Row] =
-    &[("INVITER_LOST_RIGHT", "changed", "invitation-not-changeable")];
+    &[(Reason(InviterLostRight), "changed", "invitation-not-changeable")];
 
 /// Correcting the address of an invitation, before the rows of [`INVITED_ADDRESS`] and [`EXISTING_INVITATION`].
 pub(in crate::pages) const CORRECTED_EMAIL: &[Row] = &[
-    ("email", "email", "invitation-correct-wrong"),
-    ("INVALID_ARGUMENT", "email", "invitation-correct-outdated"),
-    ("APPLICATION_NOT_FOUND", "email", "invitation-correct-outdated"),
-    ("APPLICATION_WITHOUT_REDIRECT", "email", "invitation-correct-outdated"),
-    ("CALLBACK_NOT_REGISTERED", "email", "invitation-correct-outdated"),
-    ("GRANT_CEILING_EXCEEDED", "email", "invite-above-ceiling"),
-    ("REQUEST_ID_REUSED", "email", "invitation-settled"),
+    (Field("email"), "email", "invitation-correct-wrong"),
+    (Reason(InvalidArgument), "email", "invitation-correct-outdated"),
+    (Reason(ApplicationNotFound), "email", "invitation-correct-outdated"),
+    (Reason(ApplicationWithoutRedirect), "email", "invitation-correct-outdated"),
+    (Reason(CallbackNotRegistered), "email", "invitation-correct-outdated"),
+    (Reason(GrantCeilingExceeded), "email", "invite-above-ceiling"),
+    (Reason(RequestIdReused), "email", "invitation-settled"),
 ];

@@ -1,14 +1,16 @@
 //! The form error messages for access reviews.
 
-use crate::web::form_rejection::Row;
+use api::Reason::*;
+
+use crate::web::form_rejection::{Cause::*, Row};
 
 /// All forms of a review.
 pub(in crate::pages) const REVIEW: &[Row] = &[
-    ("due_at", "due", "review-due.wrong"),
-    ("TOO_MANY_ACCESS_REVIEWS", "review", "review-start.too-many"),
-    ("UPGRADE_IN_PROGRESS", "review", "review-start.upgrade"),
-    ("ACCESS_REVIEW_NOT_OPEN", "review", "review.not-open"),
-    ("ETAG_MISMATCH", "review", "review.changed"),
-    ("TOO_MANY_REMINDERS", "review", "review-remind.too-soon"),
-    ("REQUEST_ID_REUSED", "review", "review.sent-before"),
+    (Field("due_at"), "due", "review-due.wrong"),
+    (Reason(TooManyAccessReviews), "review", "review-start.too-many"),
+    (Reason(UpgradeInProgress), "review", "review-start.upgrade"),
+    (Reason(AccessReviewNotOpen), "review", "review.not-open"),
+    (Reason(EtagMismatch), "review", "review.changed"),
+    (Reason(TooManyReminders), "review", "review-remind.too-soon"),
+    (Reason(RequestIdReused), "review", "review.sent-before"),
 ];

@@ -1,4 +1,4 @@
-use api::identity::v1::FactorStep;
+use api::{Reason, identity::v1::FactorStep};
 use axum::{
     extract::State,
     http::StatusCode,
@@ -65,11 +65,11 @@ pub(super) async fn enrol(
         Ok(answer) => answer,
         Err(status) => {
             let problem = Problem::from(status);
-            return match &*problem.reason {
-                "ALREADY_ENROLLED" => {
+            return match problem.reason() {
+                Reason::AlreadyEnrolled => {
                     sign_in_again(&gateway, &visitor, &link, &form, earlier).await
                 }
-                "DIRECTORY_REQUIRED" => Ok(offer_directory(&link)),
+                Reason::DirectoryRequired => Ok(offer_directory(&link)),
                 _ if let Some(token) = challenge_of(&problem) => {
                     Ok(lead(&gateway, &token, link.return_to("enrol")).await?)
                 }
@@ -82,7 +82,7 @@ pub(super) async fn enrol(
     joined.map_err(|error| match error {
         LinkError::Failed(mut problem) => {
             // The page says that the password is set, and how to go on.
-            problem.reason = "JOIN_UNFINISHED".into();
+            problem.reason = Reason::JoinUnfinished.as_str().into();
             LinkError::Failed(problem)
         }
         other => other,
@@ -98,7 +98,9 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
     }
     let begun = gateway.begin_link_challenge(&link.token, &link.invitation.phone).await;
     let challenge = match begun.map_err(Problem::from) {
-        Err(problem) if problem.reason == "DIRECTORY_REQUIRED" => return Ok(offer_directory(link)),
+        Err(problem) if problem.reason() == Reason::DirectoryRequired => {
+            return Ok(offer_directory(link));
+        }
         begun => begun?,
     };
     let return_to = link.return_to("enrol");

@@ -1,3 +1,4 @@
+use api::Reason;
 use askama::Template;
 use axum::{
     http::StatusCode,
@@ -49,22 +50,22 @@ pub(in crate::pages) enum DeadEnd {
 
 impl DeadEnd {
     /// Finds the dead end for an error reason; `None` if the reason is not one.
-    pub fn of(reason: &str) -> Option<Self> {
+    pub fn of(reason: Reason) -> Option<Self> {
         Some(match reason {
-            "LINK_INVALID" | "INVITATION_NOT_FOUND" => Self::Invalid,
-            "LINK_USED" | "INVITATION_ACCEPTED" => Self::Used,
-            "LINK_EXPIRED" | "INVITATION_EXPIRED" => Self::Expired,
-            "LINK_REVOKED" | "INVITATION_REVOKED" => Self::Revoked,
-            "INVITATION_DECLINED" => Self::Declined,
-            "INVITER_LOST_RIGHT" | "INVITATION_SUPERSEDED" => Self::Withdrawn,
-            "ORGANISATION_ARCHIVED" | "DOMAIN_NOT_ALLOWED" | "PASSWORD_ACCOUNTS_REFUSED" => {
-                Self::Closed
-            }
-            "DIRECTORY_REQUIRED" => Self::NeedsDirectory,
-            "ACCOUNT_UNUSABLE" => Self::AccountUnusable,
-            "MEMBERSHIP_SUSPENDED" => Self::Suspended,
-            "ROLE_FROM_GROUP" => Self::TooEarly,
-            "LAST_OWNER" => Self::LastOwner,
+            Reason::LinkInvalid | Reason::InvitationNotFound => Self::Invalid,
+            Reason::LinkUsed | Reason::InvitationAccepted => Self::Used,
+            Reason::LinkExpired | Reason::InvitationExpired => Self::Expired,
+            Reason::LinkRevoked | Reason::InvitationRevoked => Self::Revoked,
+            Reason::InvitationDeclined => Self::Declined,
+            Reason::InviterLostRight | Reason::InvitationSuperseded => Self::Withdrawn,
+            Reason::OrganisationArchived
+            | Reason::DomainNotAllowed
+            | Reason::PasswordAccountsRefused => Self::Closed,
+            Reason::DirectoryRequired => Self::NeedsDirectory,
+            Reason::AccountUnusable => Self::AccountUnusable,
+            Reason::MembershipSuspended => Self::Suspended,
+            Reason::RoleFromGroup => Self::TooEarly,
+            Reason::LastOwner => Self::LastOwner,
             _ => return None,
         })
     }
@@ -140,7 +141,7 @@ impl From<DeadEnd> for LinkError {
 
 impl From<Problem> for LinkError {
     fn from(problem: Problem) -> Self {
-        if let Some(end) = DeadEnd::of(&problem.reason) {
+        if let Some(end) = DeadEnd::of(problem.reason()) {
             return Self::DeadEnd(end);
         }
         // The link and the password, if there was one, were correct. If a service still refuses, the fault is

@@ -1,4 +1,5 @@
 use api::{
+    Reason,
     identity::v1::{GetUserRequest, User, UserStatus},
     organisation::v1::{
         InspectInvitationLinkRequest, Invitation, InvitationState, SignInFactor, SignInPolicy,
@@ -130,7 +131,7 @@ impl Link {
             }
             InvitationState::Unspecified => return Err(Problem::internal().into()),
         }
-        if let Some(end) = DeadEnd::of(&invitation.obstacle) {
+        if let Some(end) = DeadEnd::of(Reason::named(&invitation.obstacle)) {
             return Err(end.into());
         }
         let is_accepted = invitation.state() == InvitationState::Accepted;

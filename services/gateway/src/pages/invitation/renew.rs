@@ -1,4 +1,4 @@
-use api::organisation::v1::RenewInvitationLinkRequest;
+use api::{Reason, organisation::v1::RenewInvitationLinkRequest};
 use axum::{extract::State, http::StatusCode, response::Response};
 use service::Auth;
 
@@ -24,14 +24,17 @@ pub(super) async fn renew(
         .map_err(Problem::from)
     {
         Ok(_) => Ok(notice(StatusCode::OK, "renew-sent", None)),
-        Err(problem) if problem.reason == "TOO_MANY_INVITATIONS" => {
+        Err(problem) if problem.reason() == Reason::TooManyInvitations => {
             Ok(notice(problem.status, "renew-later", None))
         }
-        Err(problem) if problem.reason == "ADDRESS_SUPPRESSED" => {
+        Err(problem) if problem.reason() == Reason::AddressSuppressed => {
             Ok(notice(problem.status, "renew-suppressed", None))
         }
         Err(problem)
-            if ["INVITATION_PENDING", "INVITATION_SUPERSEDED"].contains(&&*problem.reason) =>
+            if matches!(
+                problem.reason(),
+                Reason::InvitationPending | Reason::InvitationSuperseded
+            ) =>
         {
             Ok(notice(StatusCode::GONE, "renew-superseded", Some("/sign-in")))
         }

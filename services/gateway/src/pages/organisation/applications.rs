@@ -6,8 +6,11 @@ mod roles;
 mod settings;
 mod webhooks;
 
-use api::organisation::v1::{
-    Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest, Role,
+use api::{
+    Reason,
+    organisation::v1::{
+        Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest, Role,
+    },
 };
 use askama::Template;
 use axum::{
@@ -278,7 +281,7 @@ impl ApplicationForm {
 
     /// Returns the errors that the person can correct, each at its field and with the wrong line.
     fn add_errors(&self, problem: &Problem, errors: &mut FormErrors) {
-        if problem.reason == "ADDRESS_FORBIDDEN" {
+        if problem.reason() == Reason::AddressForbidden {
             let host = problem.metadata.get("host").map_or("", String::as_str);
             // The service names a host in lower case, and without the default port.
             let is_host = |typed: &String| {

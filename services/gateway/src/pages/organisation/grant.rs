@@ -1,8 +1,11 @@
 //! Gives members access to an application. Where that needs an approval, it asks for one instead.
 
-use api::organisation::v1::{
-    CreateAccessRequestRequest, GetMembershipRequest, GrantApplicationAccessRequest,
-    ListApplicationAccessRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        CreateAccessRequestRequest, GetMembershipRequest, GrantApplicationAccessRequest,
+        ListApplicationAccessRequest,
+    },
 };
 use service::Auth;
 
@@ -43,7 +46,7 @@ pub(super) async fn save(
     let problem = Problem::from(status);
     let (kept, mut added): (Vec<_>, Vec<_>) =
         request.roles.into_iter().partition(|role| held.contains(role));
-    if problem.reason != "APPROVAL_REQUIRED" || added.len() > 1 || kept.len() < held.len() {
+    if problem.reason() != Reason::ApprovalRequired || added.len() > 1 || kept.len() < held.len() {
         return Err(problem);
     }
     let proposal = CreateAccessRequestRequest {

@@ -9,8 +9,11 @@ mod results;
 mod show;
 mod upload;
 
-use api::organisation::v1::{
-    InvitationImport, InvitationImportRow, InvitationImportRowState, InvitationImportState,
+use api::{
+    Reason,
+    organisation::v1::{
+        InvitationImport, InvitationImportRow, InvitationImportRowState, InvitationImportState,
+    },
 };
 use axum::Router;
 
@@ -69,36 +72,36 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         return reserved_in_words(role);
     }
     let domain = row.email.rsplit('@').next().unwrap_or_default();
-    match (&*row.reason, &*row.column) {
-        ("REPEATED", _) => translate("import-wrong-repeated"),
-        ("HIDDEN", _) => translate("import-row-hidden"),
-        ("INACTIVE", _) => translate("import-row-inactive"),
-        ("UNCONFIRMED", _) => translate("import-wrong-unconfirmed"),
-        ("INVALID", "") => translate("import-wrong-cells"),
-        ("INVALID", "organisation") => translate("import-wrong-organisation"),
-        ("INVALID", "membership_valid_from" | "membership_expires_at") => {
+    match (Reason::named(&row.reason), &*row.column) {
+        (Reason::Repeated, _) => translate("import-wrong-repeated"),
+        (Reason::Hidden, _) => translate("import-row-hidden"),
+        (Reason::Inactive, _) => translate("import-row-inactive"),
+        (Reason::Unconfirmed, _) => translate("import-wrong-unconfirmed"),
+        (Reason::Invalid, "") => translate("import-wrong-cells"),
+        (Reason::Invalid, "organisation") => translate("import-wrong-organisation"),
+        (Reason::Invalid, "membership_valid_from" | "membership_expires_at") => {
             translate("import-wrong-date")
         }
-        ("INVALID", "personal_message") => translate("import-wrong-message"),
-        ("INVALID", "life_hours" | "life") => translate("import-wrong-hours"),
-        ("INVALID", "application_roles") => translate("import-wrong-application-role"),
-        ("INVALID", "application_id") => translate("import-wrong-application"),
-        ("INVALID", "email") if row.email.is_empty() => translate("import-wrong-no-email"),
-        ("INVALID", "email") => translate("import-wrong-email"),
-        ("INVALID", "roles") if row.roles.is_empty() => translate("import-wrong-no-role"),
-        ("INVALID", "role" | "roles") | ("ROLE_NOT_FOUND", _) => {
+        (Reason::Invalid, "personal_message") => translate("import-wrong-message"),
+        (Reason::Invalid, "life_hours" | "life") => translate("import-wrong-hours"),
+        (Reason::Invalid, "application_roles") => translate("import-wrong-application-role"),
+        (Reason::Invalid, "application_id") => translate("import-wrong-application"),
+        (Reason::Invalid, "email") if row.email.is_empty() => translate("import-wrong-no-email"),
+        (Reason::Invalid, "email") => translate("import-wrong-email"),
+        (Reason::Invalid, "roles") if row.roles.is_empty() => translate("import-wrong-no-role"),
+        (Reason::Invalid, "role" | "roles") | (Reason::RoleNotFound, _) => {
             // The name of a role may have spaces, where its key has none.
             translate_with("import-wrong-role", "role", &row.roles.join(" "))
         }
-        ("INVALID", "first_name" | "last_name" | "display_name" | "institution") => {
+        (Reason::Invalid, "first_name" | "last_name" | "display_name" | "institution") => {
             translate("import-wrong-name")
         }
-        ("ACCOUNT_EXISTS", _) => translate("import-wrong-account"),
-        ("ACCOUNT_UNUSABLE", _) => translate("import-wrong-locked"),
-        ("DOMAIN_NOT_ALLOWED", _) => translate_with("import-wrong-domain", "domain", domain),
-        ("PASSWORD_ACCOUNTS_REFUSED", _) => translate_with("directory-only", "domain", domain),
-        ("GRANT_CEILING_EXCEEDED", _) => translate("import-wrong-ceiling"),
-        ("TOO_MANY_INVITATIONS", _) => translate("import-wrong-mails"),
+        (Reason::AccountExists, _) => translate("import-wrong-account"),
+        (Reason::AccountUnusable, _) => translate("import-wrong-locked"),
+        (Reason::DomainNotAllowed, _) => translate_with("import-wrong-domain", "domain", domain),
+        (Reason::PasswordAccountsRefused, _) => translate_with("directory-only", "domain", domain),
+        (Reason::GrantCeilingExceeded, _) => translate("import-wrong-ceiling"),
+        (Reason::TooManyInvitations, _) => translate("import-wrong-mails"),
         _ => translate_with("import-wrong-other", "detail", &row.message),
     }
 }

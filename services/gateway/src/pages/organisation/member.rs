@@ -7,10 +7,13 @@ mod snapshot;
 
 use std::collections::HashMap;
 
-use api::organisation::v1::{
-    AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
-    ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
-    MembershipState, Role,
+use api::{
+    Reason,
+    organisation::v1::{
+        AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
+        ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
+        MembershipState, Role,
+    },
 };
 use askama::Template;
 use axum::{
@@ -264,7 +267,7 @@ pub(super) async fn show(
 
 /// Says that somebody is no longer a member. The service tells this only to people who may see the members.
 fn gone(organisation: &str, problem: Problem) -> Result<Response, Problem> {
-    if problem.reason != "MEMBERSHIP_NOT_FOUND" {
+    if problem.reason() != Reason::MembershipNotFound {
         return Err(problem);
     }
     let members = format!("/organisations/{organisation}/members");

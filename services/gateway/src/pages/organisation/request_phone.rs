@@ -1,6 +1,6 @@
 //! The button with which an administrator asks a member to update their phone number.
 
-use api::organisation::v1::RequestMemberPhoneUpdateRequest;
+use api::{Reason, organisation::v1::RequestMemberPhoneUpdateRequest};
 use axum::{
     extract::{Path, State},
     http::StatusCode,
@@ -31,10 +31,12 @@ pub(super) async fn request(
         .await
     {
         Ok(_) => (StatusCode::OK, "phone-requested"),
-        Err(it) if it.is("TOO_MANY_PHONE_REQUESTS") => {
+        Err(it) if it.is(Reason::TooManyPhoneRequests) => {
             (StatusCode::TOO_MANY_REQUESTS, "phone-request-too-many")
         }
-        Err(it) if it.is("UPGRADE_IN_PROGRESS") => (StatusCode::CONFLICT, "phone-request-upgrade"),
+        Err(it) if it.is(Reason::UpgradeInProgress) => {
+            (StatusCode::CONFLICT, "phone-request-upgrade")
+        }
         Err(it) => return it.fail_unless_kept().map(|()| Redirect::to(&member).into_response()),
     };
     Ok(notice(status, message, Some(&member)))

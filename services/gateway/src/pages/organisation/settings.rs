@@ -14,9 +14,12 @@ mod roles;
 mod sender;
 mod sign_in;
 
-use api::organisation::v1::{
-    ArchiveOrganisationRequest, CancelRootDeletionRequest, Organisation,
-    RestoreOrganisationRequest, UpdateOrganisationRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        ArchiveOrganisationRequest, CancelRootDeletionRequest, Organisation,
+        RestoreOrganisationRequest, UpdateOrganisationRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -117,7 +120,7 @@ async fn change(
         return Ok(saved(&id, ""));
     };
     let mut settings = Settings::read(&gateway, &person, &id).await?;
-    settings.errors = match rejection.is("ETAG_MISMATCH") {
+    settings.errors = match rejection.is(Reason::EtagMismatch) {
         true => changes(&settings.tabs.organisation, &form),
         false => rejection.explain(form_messages::ORGANISATION)?,
     };

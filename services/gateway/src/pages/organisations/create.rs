@@ -1,4 +1,5 @@
 use api::{
+    Reason,
     identity::v1::{UpdateUserRequest, User},
     organisation::v1::CreateOrganisationRequest,
 };
@@ -64,7 +65,7 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     if !gateway.allows_at_platform(person, Permission::OrganisationsCreate).await? {
         let detail = "You may not create organisations here.";
-        return Err(Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail));
+        return Err(Problem::new(StatusCode::FORBIDDEN, Reason::PermissionMissing, detail));
     }
     Ok(form(&gateway, StatusCode::OK, Default::default(), FormErrors::default()))
 }

@@ -1,4 +1,7 @@
-use api::identity::v1::{Challenge, ChallengePurpose, ChallengeState};
+use api::{
+    Reason,
+    identity::v1::{Challenge, ChallengePurpose, ChallengeState},
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -69,7 +72,7 @@ pub(super) async fn show(
             Ok(begun) => {
                 return Ok(redirect(&gateway, &begun.token, &format!("/new-password/{token}")));
             }
-            Err(problem) => return dead_end_for(&problem.reason, AGAIN).ok_or(problem),
+            Err(problem) => return dead_end_for(problem.reason(), AGAIN).ok_or(problem),
         }
     }
     let link = Link { token, challenge };
@@ -113,12 +116,12 @@ pub(super) async fn save(
     let session = match gateway.reset_password(&visitor, &link.token, password).await {
         Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
         Err(status) => match Problem::from(status) {
-            problem if problem.reason == "INVALID_ARGUMENT" => {
+            problem if problem.reason() == Reason::InvalidArgument => {
                 refuse(&problem, "password", &mut errors);
                 let again = NewPassword { link, errors };
                 return Ok(again.show(StatusCode::UNPROCESSABLE_ENTITY));
             }
-            problem if problem.reason == "LINK_USED" => {
+            problem if problem.reason() == Reason::LinkUsed => {
                 let email = &link.challenge.email;
                 match gateway.sign_in_browser(&visitor, email, password).await {
                     Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
@@ -141,7 +144,7 @@ pub(super) async fn save(
                 )
                 .await;
             }
-            problem => return dead_end_for(&problem.reason, AGAIN).ok_or(problem),
+            problem => return dead_end_for(problem.reason(), AGAIN).ok_or(problem),
         },
     };
     let next = local_path(&link.challenge.return_path).to_owned();

@@ -1,6 +1,7 @@
 //! The decision of a conflict, after a page that says what it does.
 
 use api::{
+    Reason,
     identity::v1::{
         ConflictDecision, DirectoryConflict, DirectoryConflictKind as Kind,
         ListDirectoryConflictsRequest, ResolveDirectoryConflictRequest, User, UserStatus,
@@ -176,7 +177,9 @@ pub(super) async fn resolve(
         Ok(_) if question.conflict.is_sso => "sso",
         Ok(_) if question.conflict.kind() == Kind::LateDelete => "late-delete",
         Ok(_) => "scim",
-        Err(it) if it.is("CONFLICT_NOT_FOUND") || it.is("CONFLICT_NOT_RESOLVED") => "outdated",
+        Err(it) if it.is(Reason::ConflictNotFound) || it.is(Reason::ConflictNotResolved) => {
+            "outdated"
+        }
         Err(rejection) => {
             let errors = rejection.explain(form_messages::CONFLICT)?;
             return Ok(page(errors.status(), Question { errors, ..question }));

@@ -1,4 +1,5 @@
 use api::{
+    Reason,
     identity::v1::{
         ActivateDirectoryRequest, CheckDirectoryRequest, CreateDirectoryDraftRequest,
         DeleteDirectoryRequest, Directory, DirectoryFinding, GetDirectoryRequest,
@@ -169,7 +170,7 @@ pub(super) async fn change(
                 let trial = Person::TrialDirectoryId(id.clone());
                 let back = ReturnTo::page(&format!("/platform/directories/{id}"));
                 return match lead(&gateway, person.clone(), &visitor, trial, &back).await {
-                    Err(it) if it.reason == "DIRECTORY_UNAVAILABLE" => {
+                    Err(it) if it.reason() == Reason::DirectoryUnavailable => {
                         Ok(check(&gateway, &person, &id).await?)
                     }
                     led => Ok(led?),
@@ -241,7 +242,7 @@ async fn save(
             Err(status) if status.code() == Code::Unimplemented => {
                 let detail = "Finish the upgrade first.";
                 return Err(
-                    Problem::new(StatusCode::CONFLICT, "UPGRADE_IN_PROGRESS", detail).into()
+                    Problem::new(StatusCode::CONFLICT, Reason::UpgradeInProgress, detail).into()
                 );
             }
             created => created?.into_inner().directory,

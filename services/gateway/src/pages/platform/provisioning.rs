@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api::{
+    Reason,
     identity::v1::{
         Directory, GetDirectoryRequest, GetScimStatusRequest, GetScimStatusResponse,
         RevokeScimTokensRequest, RotateScimTokenRequest, RotateScimTokenResponse,
@@ -58,7 +59,7 @@ impl Place {
         let directory = found.into_inner().directory.ok_or_else(Problem::internal)?;
         if directory.is_draft {
             let detail = "The directory is a draft.";
-            return Err(Problem::new(StatusCode::CONFLICT, "DIRECTORY_IS_DRAFT", detail));
+            return Err(Problem::new(StatusCode::CONFLICT, Reason::DirectoryIsDraft, detail));
         }
         Ok(Self { tabs, directory: Directory { id: id.to_owned(), ..directory } })
     }

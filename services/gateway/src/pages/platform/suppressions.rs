@@ -1,8 +1,11 @@
 pub(super) mod create;
 
-use api::notification::v1::{
-    DeleteSuppressionRequest, ListSuppressionsRequest, ListSuppressionsResponse, Suppression,
-    SuppressionReason,
+use api::{
+    Reason,
+    notification::v1::{
+        DeleteSuppressionRequest, ListSuppressionsRequest, ListSuppressionsResponse, Suppression,
+        SuppressionReason,
+    },
 };
 use askama::Template;
 use axum::{
@@ -88,7 +91,7 @@ pub(super) async fn remove(
     // Somebody else may have taken the address off the list a moment ago.
     if let Err(rejection) =
         form.submit(gateway.suppressions(person).delete_suppression(request)).await
-        && !rejection.is("SUPPRESSION_NOT_FOUND")
+        && !rejection.is(Reason::SuppressionNotFound)
     {
         rejection.fail_unless_kept()?;
         return Ok(Redirect::to("/platform/suppressions").into_response());

@@ -1,5 +1,8 @@
-use api::organisation::v1::{
-    CreateAccessRequestRequest, ListSubjectMembershipsRequest, Membership, MembershipState,
+use api::{
+    Reason,
+    organisation::v1::{
+        CreateAccessRequestRequest, ListSubjectMembershipsRequest, Membership, MembershipState,
+    },
 };
 use askama::Template;
 use axum::{
@@ -115,7 +118,9 @@ pub(super) async fn ask(
     let id = match form.submit(gateway.access_requests(person).create_access_request(request)).await
     {
         Ok(answer) => answer.into_inner().access_request.unwrap_or_default().id,
-        Err(FormRejection::Service(mut problem)) if problem.reason == "ACCESS_REQUEST_PENDING" => {
+        Err(FormRejection::Service(mut problem))
+            if problem.reason() == Reason::AccessRequestPending =>
+        {
             problem.metadata.remove("access_request_id").unwrap_or_default()
         }
         Err(rejection) => {

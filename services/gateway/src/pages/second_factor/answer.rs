@@ -1,4 +1,5 @@
 use api::{
+    Reason,
     identity::v1::{
         AnswerFactorChallengeRequest, CompleteFactorChallengeRequest, FactorChallenge, FactorGoal,
         FactorStep, RevokeOtherSessionsRequest, answer_factor_challenge_request::Answer,
@@ -79,7 +80,7 @@ async fn take_step(
         match submit(gateway, visitor, token, answer, &question.display_name).await {
             Ok(challenge) => question.challenge = challenge,
             // The form was sent twice, or another tab has gone on.
-            Err(problem) if problem.reason == "CHALLENGE_STEP_WRONG" => {
+            Err(problem) if problem.reason() == Reason::ChallengeStepWrong => {
                 question.challenge = read(gateway, token).await?
             }
             Err(problem) => {

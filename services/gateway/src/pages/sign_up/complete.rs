@@ -1,4 +1,7 @@
-use api::identity::v1::{Challenge, ChallengePurpose, ChallengeState};
+use api::{
+    Reason,
+    identity::v1::{Challenge, ChallengePurpose, ChallengeState},
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -92,12 +95,12 @@ pub(super) async fn save(
     let created = gateway.complete_sign_up(&visitor, &content.token, &content.display_name, chosen);
     let session = match created.await.map_err(Problem::from) {
         Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
-        Err(problem) => match &*problem.reason {
-            "INVALID_ARGUMENT" => {
+        Err(problem) => match problem.reason() {
+            Reason::InvalidArgument => {
                 password::refuse(&problem, "password", &mut content.errors);
                 return Ok(content.show());
             }
-            "LINK_USED" => {
+            Reason::LinkUsed => {
                 match gateway.sign_in_browser(&visitor, &content.link.email, chosen).await {
                     Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
                     Err(_) => return Ok(has_account()),
@@ -106,8 +109,8 @@ pub(super) async fn save(
             _ if let Some(token) = challenge_of(&problem) => {
                 return lead(&gateway, &token, ReturnTo::page(&content.link.return_path)).await;
             }
-            "ALREADY_ENROLLED" => return Ok(has_account()),
-            "REGISTRATION_CLOSED" => return Ok(dead_end("sign-up-closed", None)),
+            Reason::AlreadyEnrolled => return Ok(has_account()),
+            Reason::RegistrationClosed => return Ok(dead_end("sign-up-closed", None)),
             reason => return dead_end_for(reason, None).ok_or(problem),
         },
     };

@@ -1,5 +1,8 @@
-use api::organisation::v1::{
-    DeleteRoleRequest, GetRoleRequest, ListRolesRequest, Role, UpdateRoleRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        DeleteRoleRequest, GetRoleRequest, ListRolesRequest, Role, UpdateRoleRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -90,7 +93,7 @@ pub(super) async fn change(
         return Ok(Redirect::to(&back).into_response());
     };
     // A deletion has no typed text. Saved with a new etag, the text would undo another person's change.
-    let keeps_text = form.text("action") != "delete" && !rejection.is("ETAG_MISMATCH");
+    let keeps_text = form.text("action") != "delete" && !rejection.is(Reason::EtagMismatch);
     let errors = rejection.explain(form_messages::APPLICATION_ROLE)?;
     let mut content = OneRole::read(&gateway, &person, &ids).await?;
     if keeps_text {

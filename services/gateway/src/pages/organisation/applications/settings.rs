@@ -1,8 +1,11 @@
 use std::{collections::BTreeSet, slice::from_ref};
 
-use api::organisation::v1::{
-    Application, ApplicationRegistration, ListRolesRequest, RemoveApplicationRequest, Role,
-    RotateCallbackSecretRequest, RotateClientSecretRequest, UpdateApplicationRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        Application, ApplicationRegistration, ListRolesRequest, RemoveApplicationRequest, Role,
+        RotateCallbackSecretRequest, RotateClientSecretRequest, UpdateApplicationRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -133,7 +136,7 @@ impl Settings {
         default_role: String,
         rejection: FormRejection,
     ) -> Result<Self, Problem> {
-        let is_changed = rejection.is("ETAG_MISMATCH");
+        let is_changed = rejection.is(Reason::EtagMismatch);
         self.errors = rejection.explain_with(form_messages::APPLICATION, |problem, errors| {
             typed.add_errors(problem, errors)
         })?;
@@ -392,7 +395,6 @@ fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplication
             ..Default::default()
         }),
         update_mask: Some(FieldMask { paths }),
-        request_id: String::new(),
         ..Default::default()
     }
 }

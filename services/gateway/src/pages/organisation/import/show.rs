@@ -1,8 +1,11 @@
-use api::organisation::v1::{
-    DeleteInvitationImportRequest, GetInvitationImportRequest, InvitationImport,
-    InvitationImportRoleCount, InvitationImportRow, InvitationImportRowState as RowState,
-    InvitationImportState, ListInvitationImportRowsRequest, ListRolesRequest, Role,
-    StartInvitationImportRequest, StopInvitationImportRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        DeleteInvitationImportRequest, GetInvitationImportRequest, InvitationImport,
+        InvitationImportRoleCount, InvitationImportRow, InvitationImportRowState as RowState,
+        InvitationImportState, ListInvitationImportRowsRequest, ListRolesRequest, Role,
+        StartInvitationImportRequest, StopInvitationImportRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -180,10 +183,11 @@ impl Import {
     /// Returns the reason of a pause or a stop in words. Empty if there is nothing to say.
     fn pause(&self) -> String {
         let until = moment(self.file.paused_until).map(|at| language::date_and_time(&at));
-        match (until, &*self.file.stop_reason) {
+        match (until, Reason::named(&self.file.stop_reason)) {
             (Some(until), _) => translate_with("import-paused", "time", &until),
+            (None, _) if self.file.stop_reason.is_empty() => String::new(),
             // An archived organisation hides this page. After it is restored, there is nothing to say.
-            (None, "" | "ORGANISATION_ARCHIVED") => String::new(),
+            (None, Reason::OrganisationArchived) => String::new(),
             (None, _) => translate("import-stopped-about"),
         }
     }
@@ -299,7 +303,7 @@ pub(super) async fn change(
     };
     // The page shows the state that the import has now.
     if let Err(rejection) = form.submit(change).await
-        && !rejection.is("INVITATION_IMPORT_NOT_READY")
+        && !rejection.is(Reason::InvitationImportNotReady)
     {
         rejection.fail_unless_kept()?;
     }

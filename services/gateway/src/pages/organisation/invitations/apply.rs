@@ -1,5 +1,6 @@
-use api::organisation::v1::{
-    GetInvitationRequest, ReissueInvitationRequest, RevokeInvitationRequest,
+use api::{
+    Reason,
+    organisation::v1::{GetInvitationRequest, ReissueInvitationRequest, RevokeInvitationRequest},
 };
 use service::Auth;
 use tonic::Status;
@@ -62,7 +63,7 @@ pub(super) async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: St
         // The summary counts people, and one person can have several invitations.
         key = format!("{} {id}", invitation.invitee_id);
         is_skipped = action != "revoke"
-            && invitation.obstacle == "INVITER_LOST_RIGHT"
+            && Reason::named(&invitation.obstacle) == Reason::InviterLostRight
             && invitation.may_reissue;
         if is_skipped {
             return Ok(translate("answer-orphaned"));

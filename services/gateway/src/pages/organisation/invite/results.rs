@@ -1,7 +1,8 @@
 use std::collections::BTreeMap;
 
-use api::organisation::v1::{
-    CreateInvitationRequest, GetInvitationRequest, Invitation, Membership,
+use api::{
+    Reason,
+    organisation::v1::{CreateInvitationRequest, GetInvitationRequest, Invitation, Membership},
 };
 use futures::{StreamExt as _, stream};
 use kernel::{Permission, parse_id};
@@ -185,9 +186,9 @@ async fn create(
         }
         Err(status) => Problem::from(status).renaming("invitation.", ""),
     };
-    match &*refused.reason {
-        "INVITATION_PENDING" => {}
-        "ALREADY_MEMBER" => return Ok(Outcome::Member),
+    match refused.reason() {
+        Reason::InvitationPending => {}
+        Reason::AlreadyMember => return Ok(Outcome::Member),
         _ => return Err(refused),
     }
     // Without the right to see invitations, there is only the reason.

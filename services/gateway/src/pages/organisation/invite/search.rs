@@ -1,6 +1,9 @@
 //! The one field of the form also finds people in the directories.
 
-use api::identity::v1::{DirectoryPerson, SearchDirectoriesRequest};
+use api::{
+    Reason,
+    identity::v1::{DirectoryPerson, SearchDirectoriesRequest},
+};
 use kernel::EmailAddress;
 use service::{Auth, deadline};
 
@@ -118,7 +121,7 @@ pub(super) async fn run(
             }
         };
         if let Some(outcome) = form.submit(search).await.transpose()
-            && !outcome.as_ref().is_err_and(|rejection| rejection.is("DIRECTORY_SEARCH_OFF"))
+            && !outcome.as_ref().is_err_and(|rejection| rejection.is(Reason::DirectorySearchOff))
         {
             return Some(outcome);
         }

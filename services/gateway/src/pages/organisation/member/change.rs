@@ -1,4 +1,5 @@
 use api::{
+    Reason,
     notification::v1::AllowMailsRequest,
     organisation::v1::{
         CreateAccessRequestRequest, GetMembershipRequest, Membership, RemoveMembershipRequest,
@@ -126,7 +127,7 @@ fn explain(rejection: FormRejection, form: &Form, now: &Member) -> Result<FormEr
         _ if !form.text("allow").is_empty() => ("roles", form_messages::ALLOW_MAILS),
         _ => ("roles", &[][..]),
     };
-    if rejection.is("ETAG_MISMATCH") {
+    if rejection.is(Reason::EtagMismatch) {
         let sentence =
             match MemberSnapshot::read(form).changes(&now.snapshot, |key| now.role_names(key)) {
                 changes if changes.is_empty() => translate("member-changed"),

@@ -2,7 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api::organisation::v1::{MembershipBelow, OrganisationName, RemoveMembershipResponse};
+use api::{
+    Reason,
+    organisation::v1::{MembershipBelow, OrganisationName, RemoveMembershipResponse},
+};
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
 use kernel::{Permission, isolate};
@@ -136,12 +139,12 @@ fn place(below: &MembershipBelow) -> String {
 }
 
 fn outcome(below: &MembershipBelow) -> String {
-    translate(match below.reason.as_str() {
-        "" => "answer-removed",
-        "GRANT_CEILING_EXCEEDED" => "removal-above-ceiling",
-        "LAST_OWNER" => "removal-last-owner",
-        "ROLE_FROM_GROUP" => "removal-from-group",
-        "ORGANISATION_ARCHIVED" => "removal-archived",
+    translate(match Reason::named(&below.reason) {
+        _ if below.reason.is_empty() => "answer-removed",
+        Reason::GrantCeilingExceeded => "removal-above-ceiling",
+        Reason::LastOwner => "removal-last-owner",
+        Reason::RoleFromGroup => "removal-from-group",
+        Reason::OrganisationArchived => "removal-archived",
         _ => "removal-refused",
     })
 }

@@ -1,9 +1,12 @@
 //! The page on which an organisation's administrators keep or remove their people.
 
-use api::organisation::v1::{
-    AccessReview, AccessReviewChoice, AccessReviewDecision as Decision,
-    DecideAccessReviewItemsRequest, ListAccessReviewItemsRequest, ListMembershipsRequest,
-    RestoreMembershipRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        AccessReview, AccessReviewChoice, AccessReviewDecision as Decision,
+        DecideAccessReviewItemsRequest, ListAccessReviewItemsRequest, ListMembershipsRequest,
+        RestoreMembershipRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -151,15 +154,16 @@ impl Decide {
         let mut done = FormResults::default();
         for choice in choices {
             let refusal = refusals.iter().find(|it| it.item_id == choice.item_id);
-            let mut words = translate(match (refusal.map(|it| &*it.reason), choice.decision()) {
+            let reason = refusal.map(|it| Reason::named(&it.reason));
+            let mut words = translate(match (reason, choice.decision()) {
                 (None, Decision::Remove) => "answer-removed",
                 (None, Decision::Suspend) => "review-answer.suspended",
                 (None, _) => "review-answer",
-                (Some("ETAG_MISMATCH"), _) => "review-answer.changed",
-                (Some("MEMBERSHIP_NOT_FOUND"), _) => "answer-gone",
-                (Some("LAST_OWNER"), _) => "removal-last-owner",
-                (Some("ROLE_FROM_GROUP"), _) => "problem-role-from-group",
-                (Some("ORGANISATION_ARCHIVED"), _) => "removal-archived",
+                (Some(Reason::EtagMismatch), _) => "review-answer.changed",
+                (Some(Reason::MembershipNotFound), _) => "answer-gone",
+                (Some(Reason::LastOwner), _) => "removal-last-owner",
+                (Some(Reason::RoleFromGroup), _) => "problem-role-from-group",
+                (Some(Reason::OrganisationArchived), _) => "removal-archived",
                 (Some(_), _) => "review-answer.refused",
             });
             let row = self.rows.iter().find(|it| it.item.id == choice.item_id);

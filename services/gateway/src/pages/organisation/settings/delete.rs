@@ -1,5 +1,8 @@
-use api::organisation::v1::{
-    CreateRootDeletionRequest, PreviewRootDeletionRequest, PreviewRootDeletionResponse,
+use api::{
+    Reason,
+    organisation::v1::{
+        CreateRootDeletionRequest, PreviewRootDeletionRequest, PreviewRootDeletionResponse,
+    },
 };
 use askama::Template;
 use axum::{
@@ -62,7 +65,7 @@ pub(super) async fn show(
     let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     match Preview::read(&gateway, &person, &id, page_token).await {
-        Err(problem) if problem.reason == "ARCHIVED_ROOT_REQUIRED" => Ok(to_settings(&id)),
+        Err(problem) if problem.reason() == Reason::ArchivedRootRequired => Ok(to_settings(&id)),
         preview => Ok(page(StatusCode::OK, preview?)),
     }
 }
@@ -86,7 +89,7 @@ pub(super) async fn schedule(
     let mut deletions = gateway.root_deletions(person.clone());
     let errors = match form.submit(deletions.create_root_deletion(request)).await {
         Ok(_) => return Ok(saved(&id, "")),
-        Err(it) if it.is("DELETION_SCHEDULED") || it.is("ARCHIVED_ROOT_REQUIRED") => {
+        Err(it) if it.is(Reason::DeletionScheduled) || it.is(Reason::ArchivedRootRequired) => {
             return Ok(to_settings(&id));
         }
         Err(rejection) => rejection.explain(form_messages::ROOT_DELETION)?,

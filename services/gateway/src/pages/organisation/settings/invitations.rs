@@ -1,8 +1,11 @@
 use std::collections::BTreeSet;
 
-use api::organisation::v1::{
-    ExistingAccountPolicy, GetOrganisationRequest, InvitationPolicy, ListRolesRequest,
-    Organisation, Role, UpdateOrganisationRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        ExistingAccountPolicy, GetOrganisationRequest, InvitationPolicy, ListRolesRequest,
+        Organisation, Role, UpdateOrganisationRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -299,7 +302,7 @@ pub(super) async fn change(
     };
     let domains = form.text("allowed_domains").to_owned();
     let mut rules = Rules { typed, domains, ..Rules::read(&gateway, &person, &id).await? };
-    if rejection.is("ETAG_MISMATCH") {
+    if rejection.is(Reason::EtagMismatch) {
         rules.show_changes();
         if rules.errors.is_empty() {
             // Somebody else has just saved the same policy.

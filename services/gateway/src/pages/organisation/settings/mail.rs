@@ -2,8 +2,11 @@ mod fields;
 mod key;
 mod text;
 
-use api::notification::v1::{
-    DeleteTemplateRequest, PreviewTemplateResponse, TemplateVariable, UpdateTemplateRequest,
+use api::{
+    Reason,
+    notification::v1::{
+        DeleteTemplateRequest, PreviewTemplateResponse, TemplateVariable, UpdateTemplateRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -190,7 +193,7 @@ pub(super) async fn change(
                 format!("/organisations/{id}/settings/mails?mail_language={language}&saved=1");
             return Ok(Redirect::to(&list).into_response());
         };
-        mail.saved = rejection.is("ETAG_MISMATCH").then_some(stored);
+        mail.saved = rejection.is(Reason::EtagMismatch).then_some(stored);
         mail.errors = rejection.explain_with(form_messages::MAIL_TEXT, |problem, errors| {
             add_errors(problem, mail.has_fields, errors)
         })?;

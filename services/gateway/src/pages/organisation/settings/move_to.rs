@@ -1,7 +1,10 @@
-use api::organisation::v1::{
-    AccessChange, GetOrganisationRequest, ListOrganisationsRequest, ListRolesRequest,
-    MoveOrganisationRequest, Organisation, OrganisationName, PreviewOrganisationMoveRequest,
-    PreviewOrganisationMoveResponse,
+use api::{
+    Reason,
+    organisation::v1::{
+        AccessChange, GetOrganisationRequest, ListOrganisationsRequest, ListRolesRequest,
+        MoveOrganisationRequest, Organisation, OrganisationName, PreviewOrganisationMoveRequest,
+        PreviewOrganisationMoveResponse,
+    },
 };
 use askama::Template;
 use axum::{
@@ -138,12 +141,12 @@ async fn choose(
     )?;
     if tabs.organisation.archived {
         let detail = "The organisation is archived.";
-        return Err(Problem::new(StatusCode::CONFLICT, "ORGANISATION_ARCHIVED", detail));
+        return Err(Problem::new(StatusCode::CONFLICT, Reason::OrganisationArchived, detail));
     }
     if !tabs.organisation.may_move {
         return Err(Problem::new(
             StatusCode::FORBIDDEN,
-            "PERMISSION_MISSING",
+            Reason::PermissionMissing,
             "You may not move it.",
         ));
     }
@@ -234,10 +237,12 @@ pub(super) async fn move_to(
     let errors =
         match form.submit(gateway.organisations(person.clone()).move_organisation(request)).await {
             Ok(_) => return Ok(saved(&id, "")),
-            Err(rejection) if rejection.is("ETAG_MISMATCH") => {
+            Err(rejection) if rejection.is(Reason::EtagMismatch) => {
                 FormErrors::one("preview", translate("move-changed"))
             }
-            Err(FormRejection::Service(problem)) if problem.reason == "SECOND_FACTOR_REQUIRED" => {
+            Err(FormRejection::Service(problem))
+                if problem.reason() == Reason::SecondFactorRequired =>
+            {
                 let return_to =
                     ReturnTo::page(&format!("/organisations/{id}/settings/move")).with("to", &to);
                 return step_up(&gateway, &person, problem, return_to).await;

@@ -1,5 +1,9 @@
-use api::organisation::v1::{
-    CreateRoleRequest, DeleteRoleRequest, GetRoleRequest, ListRolesRequest, Role, UpdateRoleRequest,
+use api::{
+    Reason,
+    organisation::v1::{
+        CreateRoleRequest, DeleteRoleRequest, GetRoleRequest, ListRolesRequest, Role,
+        UpdateRoleRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -143,7 +147,7 @@ pub(super) async fn change(
         return Ok(saved(&ids.0, "roles"));
     };
     let mut content = RolePage::read(&gateway, &person, &ids).await?;
-    content.errors = if rejection.is("ETAG_MISMATCH") {
+    content.errors = if rejection.is(Reason::EtagMismatch) {
         let role = &content.role;
         let now = format!("{}: {}", kernel::isolate(&role.display_name), role_in_words(role));
         FormErrors::one(

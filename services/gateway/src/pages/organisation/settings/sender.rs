@@ -1,4 +1,7 @@
-use api::notification::v1::{DeleteSenderRequest, GetSenderRequest, Sender, UpdateSenderRequest};
+use api::{
+    Reason,
+    notification::v1::{DeleteSenderRequest, GetSenderRequest, Sender, UpdateSenderRequest},
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -89,7 +92,7 @@ pub(super) async fn change(
         return Ok(saved(&id, "mails"));
     };
     let sender = SenderPage::read(&gateway, &person, &id).await?;
-    let errors = if rejection.is("ETAG_MISMATCH") {
+    let errors = if rejection.is(Reason::EtagMismatch) {
         let Sender { display_name, reply_to, from_address } = &sender.typed;
         let now = [display_name, reply_to, from_address].map(String::as_str);
         let now = now.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>();

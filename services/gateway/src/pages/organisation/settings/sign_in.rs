@@ -1,4 +1,7 @@
-use api::organisation::v1::{Organisation, SignInPolicy, UpdateOrganisationRequest};
+use api::{
+    Reason,
+    organisation::v1::{Organisation, SignInPolicy, UpdateOrganisationRequest},
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -182,7 +185,7 @@ pub(super) async fn change(
         return Ok(saved(&id, "sign-in"));
     };
     if let FormRejection::Service(problem) = &rejection
-        && rejection.is("SECOND_FACTOR_REQUIRED")
+        && rejection.is(Reason::SecondFactorRequired)
     {
         let path = format!("/organisations/{id}/settings/sign-in");
         let keep =

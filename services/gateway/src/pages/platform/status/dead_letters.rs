@@ -1,6 +1,7 @@
 //! The dead letters on the status page, and the decisions about them.
 
 use api::{
+    Reason,
     notification::v1::{
         DeadLetter, DeadLetterReason, DiscardDeadLetterRequest, ListDeadLettersRequest,
         ListDeadLettersResponse, ReplayDeadLetterRequest,
@@ -26,11 +27,11 @@ use crate::{
 const MAX_DEAD_LETTERS: u8 = 20;
 
 /// The refusals that concern only one dead letter.
-const SKIPPED: [&str; 4] = [
-    "DEAD_LETTER_DECIDED",
-    "DEAD_LETTER_NOT_FOUND",
-    "DEAD_LETTER_ON_ITS_WAY",
-    "DEAD_LETTER_UNREADABLE",
+const SKIPPED: [Reason; 4] = [
+    Reason::DeadLetterDecided,
+    Reason::DeadLetterNotFound,
+    Reason::DeadLetterOnItsWay,
+    Reason::DeadLetterUnreadable,
 ];
 
 #[derive(Template)]
@@ -146,7 +147,7 @@ pub(in crate::pages::platform) async fn decide(
         };
         match form.submit(call).await {
             Ok(()) => decided += 1,
-            Err(rejection) if SKIPPED.iter().any(|it| rejection.is(it)) => skipped += 1,
+            Err(rejection) if SKIPPED.iter().any(|it| rejection.is(*it)) => skipped += 1,
             Err(rejection) => rejection.fail_unless_kept()?,
         }
     }
