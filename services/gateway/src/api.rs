@@ -31,7 +31,7 @@ mod onboarding;
 pub(crate) mod openapi;
 mod organisations;
 mod permissions;
-pub(crate) mod personal_data;
+mod personal_data;
 mod provisioning;
 mod request;
 mod roles;
@@ -40,7 +40,8 @@ mod sessions;
 mod users;
 mod verifications;
 
-use crate::http::clients::Gateway;
+use gateway_web::http::clients::Gateway;
+
 use openapi::Routes;
 
 pub(crate) fn routes() -> Routes<Gateway> {

@@ -4,39 +4,37 @@
 //! service decides what the caller may do. The gateway checks a permission itself only for the mailbox and for the
 //! metrics on the status page.
 //!
-//! It has eight layers. Each uses only those above it in this table.
+//! [`gateway_web`] has what all routes share, and [`gateway_pages`] the pages for people. This crate has the other
+//! routes, and the tests of the whole. Each of its layers uses only those above it in this table.
 //!
 //! | Layer | Content |
 //! |---|---|
-//! | `http` | what every route shares: limits, headers, errors, cookies, readers for requests, clients |
-//! | `web` | what all pages share: language, layout, session, forms |
 //! | `api` | the REST endpoints, and their OpenAPI document |
 //! | `openid` | the endpoints of OpenID Connect, by which applications sign people in |
 //! | `scim` | the endpoint of SCIM, by which directories send their users and groups |
 //! | `mailbox` | the emails of the embedded mode, which stay on this machine |
-//! | `pages` | the pages for people, such as the one behind an invitation's link |
 //! | `middleware` | the steps that every request passes |
 
 mod api;
-mod http;
 mod mailbox;
 mod middleware;
 mod openid;
-mod pages;
 mod scim;
-mod web;
 
 #[cfg(test)]
 mod tests;
 
+use gateway_web::{
+    http::{clients::Gateway, fallback},
+    unknown_path,
+};
 use mail::Mail;
 use service::{Infra, Module};
 
-use crate::{
-    http::{clients::Gateway, fallback},
-    middleware::surround,
-    web::language::{markup, markup_with, translate, translate_count, translate_with},
-};
+use crate::middleware::surround;
+
+// Templates call these as `crate::…`.
+use gateway_web::{markup, translate, translate_with};
 
 /// Builds the gateway as a module that can run.
 ///
@@ -59,14 +57,14 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     };
     let peers = gateway.peers.clone();
     let mut routes = api::routes().merge(openid::routes()).map(|router| {
-        router.merge(scim::routes()).merge(pages::routes()).with_state(gateway.clone())
+        router.merge(scim::routes()).merge(gateway_pages::routes()).with_state(gateway.clone())
     });
     if let Some(Mail::Mailbox(mailbox)) = &infra.mail {
         let access = infra.settings.mailbox_access();
         routes = routes.merge(mailbox::routes(mailbox.clone(), access, gateway.clone()));
     }
     let routes = api::openapi::serve(routes)
-        .fallback(move |request: axum::extract::Request| web::unknown_path(gateway, request))
+        .fallback(move |request: axum::extract::Request| unknown_path(gateway, request))
         .method_not_allowed_fallback(fallback::wrong_method);
     Ok(Module {
         http: Some(surround(routes, &infra.settings, infra.clock.clone(), peers)),

@@ -10,14 +10,12 @@ mod read;
 mod show;
 
 use axum::middleware;
+use gateway_web::http::{clients::Gateway, routing::get};
 use kernel::EmailAddress;
 use mail::Mailbox;
 use service::MailboxAccess;
 
-use crate::{
-    api::openapi::Routes,
-    http::{clients::Gateway, routing::get},
-};
+use crate::api::openapi::Routes;
 
 /// Builds the routes of the mailbox.
 pub(crate) fn routes(mailbox: Mailbox, access: MailboxAccess, gateway: Gateway) -> Routes {

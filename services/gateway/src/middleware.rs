@@ -10,14 +10,14 @@ use axum::{
     middleware::{Next, from_fn_with_state},
     response::Response,
 };
+use gateway_web::{
+    Pages,
+    http::{bounds::Bounds, headers},
+};
 use kernel::Clock;
 use service::{HttpMiddleware, Peers, Settings};
 
-use crate::{
-    http::{bounds::Bounds, headers},
-    openid, scim,
-    web::Pages,
-};
+use crate::{openid, scim};
 
 /// Adds the middleware. Every response is measured and has the common headers, and a browser gets an error as a page.
 pub(crate) fn surround(routes: Router, settings: &Settings, clock: Clock, peers: Peers) -> Router {

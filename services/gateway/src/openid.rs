@@ -1,48 +1,44 @@
 //! The endpoints of OpenID Connect, by which applications of any make sign people in.
 //!
 //! They translate between HTTP and the identity service, which decides everything. Applications find them in
-//! the discovery document, so the OpenAPI document has only that one.
+//! the discovery document, so the OpenAPI document has only that one. What the pages need too is in
+//! [`gateway_web::openid`].
 //!
 //! | Module | Content |
 //! |---|---|
 //! | `discovery`, `keys` | documents that applications read once in a while |
 //! | `authorise`, `logout` | endpoints to which applications send people |
 //! | `token`, `user_info`, `introspect`, `revoke` | endpoints that applications call |
-//! | `front_channel`, `parameters`, `client`, `error` | readers for requests, and error responses |
+//! | `front_channel`, `client` | readers for requests |
 //! | `reply` | the answer that a person takes back to the application |
-//! | `mistake` | the page for a request that must not lead back |
+//! | `client_error_page` | the page for a request that must not lead back |
 //! | `sites` | access for pages of other sites |
 
-mod application;
 mod authorise;
 mod client;
 mod client_error_page;
 mod discovery;
-mod error;
 mod front_channel;
 mod introspect;
 mod keys;
 mod logout;
-mod parameters;
-mod refusal;
 mod reply;
 mod revoke;
 mod sites;
 mod token;
 mod user_info;
 
-pub(crate) use application::{Application, application_of, follow_appearance, invitations_for};
-pub(crate) use authorise::{asks_again, demands_on_directory, suggested_address};
-pub(crate) use refusal::Refusal;
 pub(crate) use sites::allow_every_site;
 
-use crate::{
-    api::openapi::{Operation, Routes},
+use gateway_web::{
     http::{
         clients::Gateway,
         routing::{get, get_post, post},
     },
+    openid::authorisation,
 };
+
+use crate::api::openapi::{Operation, Routes};
 
 pub(crate) fn routes() -> Routes<Gateway> {
     let discovery = Operation::get("/.well-known/openid-configuration", 200)
@@ -52,7 +48,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .handle(discovery::show);
     Routes::new().add("openid", vec![discovery]).map(|router| {
         router
-            .route(authorise::PATH, get_post(authorise::authorise, authorise::authorise))
+            .route(authorisation::PATH, get_post(authorise::authorise, authorise::authorise))
             .route(logout::PATH, get_post(logout::sign_out, logout::sign_out))
             .route("/oauth2/token", post(token::issue))
             .route("/oauth2/userinfo", get_post(user_info::show, user_info::show))

@@ -17,10 +17,9 @@ use axum::{
     routing::any,
 };
 use futures::StreamExt as _;
+use gateway_web::http::{bearer, clients::Gateway, problem::Problem};
 use service::Auth;
 use tonic::Status;
-
-use crate::http::{bearer, clients::Gateway, problem::Problem};
 
 const BASE_PATH: &str = "/scim/v2";
 

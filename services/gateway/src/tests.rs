@@ -2,6 +2,7 @@
 
 mod account;
 mod audit_log;
+mod bounds;
 mod changes;
 mod device;
 mod directories;
@@ -47,7 +48,7 @@ use tower::ServiceExt as _;
 const SECRET: &str = "0123456789abcdef0123456789abcdef";
 
 /// Builds settings for a gateway. Its services are unreachable, unless `pairs` contains their URLs.
-pub(crate) fn settings(pairs: &[(&str, &str)]) -> Settings {
+fn settings(pairs: &[(&str, &str)]) -> Settings {
     let mut raw = RawSettings::default();
     let ours = [
         ("cache_url", "memory:"),
@@ -69,7 +70,7 @@ fn gateway(pairs: &[(&str, &str)]) -> Router {
 }
 
 /// A response whose body has been read.
-pub(crate) struct Answer {
+struct Answer {
     pub status: StatusCode,
     pub headers: HeaderMap,
     pub text: String,

@@ -6,21 +6,17 @@ use crate::workspace::Member;
 
 /// Returns forbidden dependencies on services.
 ///
-/// Rule: only `usher` depends on services. Packages under `tests/` may depend on `usher`.
+/// Rule: only `usher` depends on other services or their parts. Packages under `tests/` may depend on `usher`.
 #[must_use]
 pub fn on_services(members: &[Member]) -> Vec<String> {
-    let services: Vec<&str> = members
-        .iter()
-        .filter(|member| member.folder.starts_with("services/"))
-        .map(|member| member.name.as_str())
-        .collect();
     violations(members, |member, dependency| {
+        let service = members.iter().find(|it| it.name == dependency).and_then(Member::service);
         let allowed = match member.folder.split('/').next() {
-            Some("services") => member.name == "usher",
+            Some("services") => member.name == "usher" || member.service() == service,
             Some("tests") => dependency == "usher",
             _ => false,
         };
-        services.contains(&dependency) && !allowed
+        service.is_some() && !allowed
     })
 }
 
@@ -107,6 +103,10 @@ mod tests {
             member("services/identity", &["kernel"]),
             member("services/mailer", &["kernel", "identity"]),
             member("services/usher", &["identity", "mailer"]),
+            member("services/gateway", &["pages", "web"]),
+            member("services/gateway/pages", &["web"]),
+            member("services/gateway/web", &[]),
+            member("services/keycloak", &["web"]),
             member("libs/testkit", &["mailer"]),
             member("tests/stories", &["usher", "identity"]),
         ];
@@ -114,6 +114,7 @@ mod tests {
             on_services(&members),
             [
                 "services/mailer/Cargo.toml: `mailer` depends on `identity`",
+                "services/keycloak/Cargo.toml: `keycloak` depends on `web`",
                 "libs/testkit/Cargo.toml: `testkit` depends on `mailer`",
                 "tests/stories/Cargo.toml: `stories` depends on `identity`",
             ]

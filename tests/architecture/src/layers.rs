@@ -2,10 +2,11 @@
 
 use crate::source::{Source, paths};
 
-/// The services with their modules, lowest first.
+/// The services with their modules, lowest first. An empty name stands for all that are not named.
 #[rustfmt::skip]
-const LAYERS: [(&str, &[&str]); 3] = [
-    ("gateway", &["http", "web", "api", "openid", "scim", "mailbox", "pages", "middleware"]),
+const LAYERS: [(&str, &[&str]); 4] = [
+    ("gateway", &["api", "openid", "scim", "mailbox", "middleware"]),
+    ("gateway/web", &["http", "", "openid", "personal_data"]),
     ("identity", &[
         "domain", "error", "entity", "migration", "state", "keys", "device", "rate_limits", "permissions", "appearance",
         "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
@@ -53,7 +54,8 @@ pub fn out_of_order(sources: &[Source]) -> Vec<String> {
     for source in sources.iter().filter(|source| !source.code.is_empty()) {
         let Some((_, service, inside)) = source.place() else { continue };
         let Some((_, layers)) = LAYERS.iter().find(|(name, _)| *name == service) else { continue };
-        let level = |name: &str| layers.iter().position(|layer| *layer == name);
+        let position = |name: &str| layers.iter().position(|layer| *layer == name);
+        let level = |name: &str| position(name).or_else(|| position(""));
         let module: Vec<_> = inside.trim_end_matches(".rs").split('/').collect();
         let Some(own) = level(module[0]) else {
             if !["lib", "testing"].contains(&module[0]) {
@@ -111,22 +113,26 @@ mod tests {
     #[test]
     fn a_later_layer_and_a_file_in_no_layer_are_found() {
         let files = [
-            ("lib.rs", "use crate::pages;"),
-            ("web/form.rs", "use crate::{http::input, pages::sign_in};\nuse super::super::api;"),
-            ("http.rs", "use api::identity;\nfn f() { crate::web::page() }"),
-            ("pages/home.rs", "use crate::{openid, web};"),
-            ("web/menu.rs", "use super::pages;"),
-            ("tools.rs", "fn f() {}"),
+            ("src/lib.rs", "use crate::scim;"),
+            (
+                "src/openid/token.rs",
+                "use crate::{api::call, scim::serves};\nuse super::super::mailbox;",
+            ),
+            ("src/openid/keys.rs", "use super::scim;"),
+            ("src/tools.rs", "fn f() {}"),
+            ("web/src/http.rs", "use api::identity;\nfn f() { crate::page() }"),
+            ("web/src/form.rs", "use crate::{http, openid, session};"),
         ];
         let sources =
-            files.map(|(path, text)| Source::parse(&format!("services/gateway/src/{path}"), text));
+            files.map(|(path, text)| Source::parse(&format!("services/gateway/{path}"), text));
         assert_eq!(
             out_of_order(&sources),
             [
-                "services/gateway/src/web/form.rs:1: uses pages",
-                "services/gateway/src/web/form.rs:2: uses api",
-                "services/gateway/src/http.rs:2: uses web",
+                "services/gateway/src/openid/token.rs:1: uses scim",
+                "services/gateway/src/openid/token.rs:2: uses mailbox",
                 "services/gateway/src/tools.rs: is in no layer",
+                "services/gateway/web/src/http.rs:2: uses page",
+                "services/gateway/web/src/form.rs:1: uses openid",
             ]
         );
     }

@@ -35,8 +35,12 @@ mod tests {
                 file("services/identity/src/grpc.rs", 400),
                 file("libs/bus/src/lib.rs", 401),
                 file("tests/xtask/src/main.rs", 500),
+                file("services/gateway/pages/src/home.rs", 402),
             ]),
-            ["libs/bus/src/lib.rs: 401 lines without its tests, of 400 at most"]
+            [
+                "libs/bus/src/lib.rs: 401 lines without its tests, of 400 at most",
+                "services/gateway/pages/src/home.rs: 402 lines without its tests, of 400 at most"
+            ]
         );
     }
 }

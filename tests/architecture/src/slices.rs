@@ -10,7 +10,7 @@ const OTHER_FOLDERS: [&str; 9] =
     ["bin", "consumers", "domain", "engine", "entity", "grants", "migration", "replay", "testing"];
 
 /// The packages without use cases: the command line and the REST gateway.
-const OTHER_PACKAGES: [&str; 2] = ["gateway", "usher"];
+const OTHER_PACKAGES: [&str; 4] = ["gateway", "gateway/pages", "gateway/web", "usher"];
 
 /// A file in a noun's folder: `services/<service>/src/<noun>/<name>.rs`.
 ///

@@ -61,12 +61,11 @@ impl Source {
 
     /// Splits the path of a file in a service or library: `("services", "identity", "users/create.rs")`.
     ///
-    /// Returns `None` for other files, and for files outside `src/`.
+    /// A package inside another is named like `gateway/web`. Returns `None` for other files, and for files outside `src/`.
     #[must_use]
     pub fn place(&self) -> Option<(&str, &str, &str)> {
         let (area, rest) = self.path.split_once('/')?;
-        let (package, rest) = rest.split_once('/')?;
-        let inside = rest.strip_prefix("src/")?;
+        let (package, inside) = rest.split_once("/src/")?;
         matches!(area, "services" | "libs").then_some((area, package, inside))
     }
 

@@ -18,6 +18,13 @@ pub struct Member {
     pub dependencies: Vec<String>,
 }
 
+impl Member {
+    /// Returns the service that the package is, or is a part of.
+    pub(crate) fn service(&self) -> Option<&str> {
+        self.folder.strip_prefix("services/")?.split('/').next()
+    }
+}
+
 /// The packages and files that the checks examine.
 pub struct Workspace {
     /// The folder of the workspace.
@@ -45,7 +52,11 @@ impl Workspace {
         let root = metadata.workspace_root.as_std_path();
         let members = members(&metadata);
         let mut sources = Vec::new();
-        for member in &members {
+        // A package inside another is read with that one.
+        let is_inner = |member: &Member| {
+            members.iter().any(|it| member.folder.starts_with(&format!("{}/", it.folder)))
+        };
+        for member in members.iter().filter(|member| !is_inner(member)) {
             read_sources(root, &root.join(&member.folder), &mut sources);
         }
         let lock = fs::read_to_string(root.join("Cargo.lock")).expect("Cargo.lock can be read");

@@ -54,10 +54,11 @@ fn the_workspace_is_read() {
     assert!(of("usher").is_some_and(|usher| usher.dependencies.contains(&"identity".to_owned())));
     for path in [
         "libs/kernel/src/lib.rs",
+        "services/gateway/pages/src/lib.rs",
         "services/usher/src/main.rs",
         "tests/architecture/tests/architecture.rs",
     ] {
-        assert!(sources.iter().any(|source| source.path == path), "{path}");
+        assert_eq!(sources.iter().filter(|source| source.path == path).count(), 1, "{path}");
     }
     assert!(lock.contains("\nname = \"ring\"\n"));
 }

@@ -8,10 +8,9 @@ use axum::{
     http::{HeaderMap, StatusCode, header::WWW_AUTHENTICATE},
     response::{IntoResponse as _, Response},
 };
+use gateway_web::http::{clients::Gateway, problem::Problem, routing::post};
 use mail::BounceWebhook;
 use service::Auth;
-
-use crate::http::{clients::Gateway, problem::Problem, routing::post};
 
 /// Size of a request to the bounce webhook. SendGrid's batches have up to 768 KB.
 const MAX_BOUNCE_WEBHOOK_BYTES: usize = 1_000 * 1_024;

@@ -5,6 +5,12 @@ use axum::{
     extract::{FromRequest, FromRequestParts as _, Request},
     response::{IntoResponse as _, Response},
 };
+use gateway_web::http::{
+    bearer::Bearer,
+    clients::Gateway,
+    input::{ChangeHeaders, Ids, Object, Query, Words, ensure_valid},
+    problem::Problem,
+};
 use prost::Name;
 use prost_reflect::{DynamicMessage, MessageDescriptor, MethodDescriptor, ReflectMessage as _};
 use service::Auth;
@@ -14,12 +20,6 @@ use super::{
     answer::answer,
     openapi::{Endpoint, Operation},
     request::RequestBuilder,
-};
-use crate::http::{
-    bearer::Bearer,
-    clients::Gateway,
-    input::{ChangeHeaders, Ids, Object, Query, Words, ensure_valid},
-    problem::Problem,
 };
 
 /// What the handler of an endpoint returns.

@@ -8,11 +8,11 @@ use axum::{
     response::IntoResponse,
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use gateway_web::http::{clients::Gateway, problem::Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::openapi::{Endpoint, Operation};
-use crate::http::{clients::Gateway, problem::Problem};
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![

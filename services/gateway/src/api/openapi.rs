@@ -20,7 +20,7 @@ use axum::{
 pub(crate) use field::{Field, Kind};
 pub(crate) use operation::{JSON, Operation};
 
-use crate::http::{
+use gateway_web::http::{
     clients::Gateway,
     input::NoQuery,
     routing::{Handler, get},

@@ -3,13 +3,13 @@
 //! Groups are changed only with SCIM, at `/scim/v2`.
 
 use api::{Reason::*, identity::v1::*, organisation::v1::*};
+use gateway_web::http::problem::Problem;
 use serde_json::json;
 
 use super::{
     call::{Call, Reply},
     openapi::{Endpoint, Field, Operation},
 };
-use crate::http::problem::Problem;
 
 pub(super) fn endpoints() -> Vec<Endpoint> {
     vec![

@@ -1,15 +1,15 @@
 //! Fills the request of an RPC from the path, the headers, the query and the body of a call.
 
 use api::descriptors::{names, own_message, reflect};
+use gateway_web::http::{
+    input::{ChangeHeaders, Object, Query, text_from_query_or_body},
+    problem::Problem,
+};
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, MessageDescriptor, ReflectMessage as _, Value,
 };
 
 use super::openapi::{Field, Kind, Operation};
-use crate::http::{
-    input::{ChangeHeaders, Object, Query, text_from_query_or_body},
-    problem::Problem,
-};
 
 /// A request that is being filled.
 ///

@@ -2,18 +2,18 @@
 
 use api::{Reason::*, identity::v1::*};
 use axum::{Json, extract::State, http::StatusCode, response::IntoResponse as _};
+use gateway_web::http::{
+    clients::Gateway,
+    input::{Object, ensure_valid},
+    problem::Problem,
+    visitor::Visitor,
+};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{
     call::{Call, Reply},
     openapi::{Endpoint, Field, JSON, Operation},
-};
-use crate::http::{
-    clients::Gateway,
-    input::{Object, ensure_valid},
-    problem::Problem,
-    visitor::Visitor,
 };
 
 pub(super) fn endpoints() -> Vec<Endpoint> {

@@ -1,18 +1,16 @@
 use api::Reason;
 use axum::{Json, extract::State};
+use gateway_web::http::{
+    input::{Query, ensure_valid},
+    problem::Problem,
+    timestamp::Stamp,
+};
 use mail::{Mailbox, MailboxEntry};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{read::mails, recipient};
-use crate::{
-    api::openapi::{Endpoint, Field, Operation},
-    http::{
-        input::{Query, ensure_valid},
-        problem::Problem,
-        timestamp::Stamp,
-    },
-};
+use crate::api::openapi::{Endpoint, Field, Operation};
 
 /// An email in the mailbox.
 #[derive(Serialize, ToSchema)]

@@ -11,14 +11,13 @@ use axum::{
     middleware::Next,
     response::{IntoResponse as _, Response},
 };
+use gateway_web::{
+    http::{bearer::Bearer, clients::Gateway, problem::Problem},
+    session::{Session, redirect_to_sign_in},
+};
 use kernel::{Permission, is_loopback};
 use service::MailboxAccess;
 use url::Url;
-
-use crate::{
-    http::{bearer::Bearer, clients::Gateway, problem::Problem},
-    web::session::{Session, redirect_to_sign_in},
-};
 
 /// The permission to read the mailbox where it needs a sign-in.
 const OPERATE: Permission = Permission::OperationsManage;

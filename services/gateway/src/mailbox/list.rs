@@ -1,15 +1,15 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
-use mail::{Mailbox, MailboxEntry};
-
-use super::{read::mails, recipient};
-use crate::{
+use gateway_web::{
     http::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    web::page,
+    page,
 };
+use mail::{Mailbox, MailboxEntry};
+
+use super::{read::mails, recipient};
 
 #[derive(Template)]
 #[template(path = "mailbox/list.html")]

@@ -1,10 +1,10 @@
 use std::io;
 
+use gateway_web::http::problem::Problem;
 use mail::{Mailbox, MailboxEntry};
 use tokio::task::{JoinError, spawn_blocking};
 
 use super::MAX_LISTED_EMAILS;
-use crate::http::problem::Problem;
 
 /// Reads the newest emails, at most 100, to one recipient or to all. The newest comes first.
 ///

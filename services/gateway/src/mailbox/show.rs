@@ -1,13 +1,13 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
+use gateway_web::{
+    http::{headers::allow_inline_styles, input::Id, problem::Problem},
+    page,
+};
 use kernel::parse_id;
 use mail::{Mailbox, MailboxEntry};
 
 use super::read::mail;
-use crate::{
-    http::{headers::allow_inline_styles, input::Id, problem::Problem},
-    web::page,
-};
 
 #[derive(Template)]
 #[template(path = "mailbox/show.html")]

@@ -1,44 +1,36 @@
 use api::{
     Reason,
     identity::v1::{
-        AuthorisationError, AuthoriseRequest, BeginDirectorySignInRequest, ConfirmationNeeded,
-        SignInNeeded, authorise_response::Next,
+        AuthorisationError, AuthoriseRequest, ConfirmationNeeded, SignInNeeded,
+        authorise_response::Next,
     },
 };
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
-use kernel::EmailAddress;
+use gateway_web::{
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    language,
+    offer::Offer,
+    openid::{
+        Refusal,
+        authorisation::{PATH, SINCE, prompts, to_request},
+        follow_appearance, invitations_for,
+        parameters::Parameters,
+    },
+    page,
+    request_context::user,
+    second_factor,
+    session::{MAX_RETURN_PATH_BYTES, redirect_to_sign_in, sign_in_path},
+    translate, translate_with,
+};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use prost_types::Timestamp;
 use service::Auth;
 
 use super::{
-    Refusal,
     client_error_page::explain,
-    follow_appearance,
     front_channel::FrontChannelRequest,
-    invitations_for,
-    parameters::Parameters,
     reply::{ClientRedirect, Reply},
 };
-use crate::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
-    translate, translate_with,
-    web::{
-        language,
-        offer::Offer,
-        page,
-        request_context::user,
-        second_factor,
-        session::{MAX_RETURN_PATH_BYTES, redirect_to_sign_in, sign_in_path},
-    },
-};
-
-pub(super) const PATH: &str = "/oauth2/authorize";
-
-/// The parameter with the time from which a sign-in counts as new. It is our own: the sign-in page leads back
-/// with it.
-const SINCE: &str = "signed_in_since";
 
 /// The value of `prompt` that lets the person go on with their account, or choose another one.
 const SELECT_ACCOUNT: &str = "select_account";
@@ -172,30 +164,6 @@ pub(super) async fn authorise(
     Ok(if is_form { allow_redirects(question) } else { question })
 }
 
-pub(super) fn to_request(parameters: &Parameters) -> AuthoriseRequest {
-    let text = |name: &str| parameters.text(name).to_owned();
-    let seconds = |name: &str| parameters.text(name).parse::<u32>().ok().map(i64::from);
-    AuthoriseRequest {
-        client_id: text("client_id"),
-        redirect_uri: text("redirect_uri"),
-        response_type: text("response_type"),
-        scope: text("scope"),
-        nonce: text("nonce"),
-        code_challenge: text("code_challenge"),
-        code_challenge_method: text("code_challenge_method"),
-        prompt: text("prompt"),
-        max_age: seconds("max_age").map(|seconds| prost_types::Duration { seconds, nanos: 0 }),
-        organisation_id: text("organisation"),
-        signed_in_since: seconds(SINCE).map(|seconds| Timestamp { seconds, nanos: 0 }),
-        confirmed: false,
-        request: text("request"),
-        request_uri: text("request_uri"),
-        id_token_hint: text("id_token_hint"),
-        claims: text("claims"),
-        acr_values: text("acr_values"),
-    }
-}
-
 /// Finds a parameter that has no translation.
 fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&'static str> {
     if !["", "query", "form_post"].contains(&parameters.text("response_mode")) {
@@ -249,38 +217,4 @@ fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) ->
         return reply.refuse("invalid_request", "The request is too long. Shorten state or nonce.");
     }
     redirect_to_sign_in(&next)
-}
-
-/// Returns true if the page `next` is a request for which the person must sign in once more.
-pub(crate) fn asks_again(next: &str) -> bool {
-    Parameters::of_path(next, PATH).is_some_and(|request| !request.text(SINCE).is_empty())
-}
-
-/// Returns the address with which the sign-in page begins, if it leads to the page `next`.
-///
-/// It is the `login_hint` of the application. Otherwise, people who only have to confirm their password find their
-/// own address.
-pub(crate) fn suggested_address(next: &str) -> Option<String> {
-    let request = Parameters::of_path(next, PATH)?;
-    if EmailAddress::parse(request.text("login_hint")).is_ok() {
-        return Some(request.text("login_hint").to_owned());
-    }
-    let wants_password = prompts(&request, "login") || !request.text("max_age").is_empty();
-    user().filter(|_| wants_password && asks_again(next)).map(|user| user.email)
-}
-
-/// Returns the parts of an application's request that a directory must know, if the page `next` is such a request.
-pub(crate) fn demands_on_directory(next: &str) -> BeginDirectorySignInRequest {
-    let Some(request) = Parameters::of_path(next, PATH) else { return Default::default() };
-    BeginDirectorySignInRequest {
-        application_id: request.application_id(),
-        prompt_login: prompts(&request, "login"),
-        max_age: to_request(&request).max_age,
-        ..Default::default()
-    }
-}
-
-/// Returns true if the parameter `prompt` has this value.
-fn prompts(parameters: &Parameters, value: &str) -> bool {
-    parameters.text("prompt").split(' ').any(|it| it == value)
 }

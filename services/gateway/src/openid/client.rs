@@ -1,8 +1,7 @@
 use axum::http::{HeaderMap, HeaderValue, header::AUTHORIZATION};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
+use gateway_web::openid::{error::OAuthError, parameters::Parameters};
 use percent_encoding::percent_decode_str;
-
-use super::{error::OAuthError, parameters::Parameters};
 
 /// The application that calls an endpoint, with the secret by which it proves itself.
 ///

@@ -1,7 +1,6 @@
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
-
-use crate::web::page;
+use gateway_web::page;
 
 #[derive(Template)]
 #[template(path = "openid/client_error_page.html")]

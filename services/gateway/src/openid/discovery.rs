@@ -1,7 +1,6 @@
 use axum::{Json, extract::State, http::header::CACHE_CONTROL, response::IntoResponse};
+use gateway_web::{http::clients::Gateway, language, openid::authorisation};
 use serde_json::json;
-
-use crate::{http::clients::Gateway, web::language};
 
 /// `GET /.well-known/openid-configuration` → 200: returns the metadata of this provider (OpenID Connect
 /// Discovery, section 3, and RFC 8414, section 2).
@@ -14,7 +13,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
     let secrets = ["client_secret_basic", "client_secret_post"];
     let metadata = json!({
         "issuer": issuer,
-        "authorization_endpoint": at(super::authorise::PATH),
+        "authorization_endpoint": at(authorisation::PATH),
         "token_endpoint": at("/oauth2/token"),
         "userinfo_endpoint": at("/oauth2/userinfo"),
         "jwks_uri": at("/oauth2/keys"),

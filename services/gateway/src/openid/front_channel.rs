@@ -3,13 +3,15 @@ use axum::{
     http::Method,
     response::{IntoResponse as _, Redirect, Response},
 };
+use gateway_web::{
+    form::is_foreign,
+    http::{clients::Gateway, problem::Problem},
+    openid::parameters::Parameters,
+    session::Session,
+};
 use service::Auth;
 
-use super::{client_error_page::explain, logout, parameters::Parameters};
-use crate::{
-    http::{clients::Gateway, problem::Problem},
-    web::{form::is_foreign, session::Session},
-};
+use super::{client_error_page::explain, logout};
 
 /// A request with which an application sends a person here, as a link or as a form.
 ///

@@ -1,9 +1,12 @@
 use api::identity::v1::{IntrospectTokenRequest, IntrospectTokenResponse};
 use axum::{Json, extract::State, http::HeaderMap, response::IntoResponse};
+use gateway_web::{
+    http::{clients::Gateway, token_calls::IntrospectionCall},
+    openid::{error::OAuthError, parameters::Parameters},
+};
 use serde::Serialize;
 
-use super::{client::Client, error::OAuthError, parameters::Parameters, user_info::Organisation};
-use crate::http::{clients::Gateway, token_calls::IntrospectionCall};
+use super::{client::Client, user_info::Organisation};
 
 /// The state of a token (RFC 7662, section 2.2). A token that is not active has no other members.
 #[derive(Serialize)]

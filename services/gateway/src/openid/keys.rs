@@ -6,10 +6,9 @@ use axum::{
     response::IntoResponse,
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use gateway_web::http::{clients::Gateway, problem::Problem};
 use serde::Serialize;
 use service::Auth;
-
-use crate::http::{clients::Gateway, problem::Problem};
 
 /// A JWK Set (RFC 7517, section 5).
 #[derive(Serialize)]

@@ -5,23 +5,18 @@ use axum::{
     http::{HeaderMap, StatusCode},
     response::{IntoResponse as _, Redirect, Response},
 };
+use gateway_web::{
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    language,
+    notice::notice,
+    openid::parameters::{Parameters, with_query},
+    page,
+    session::{end_by_cookie, end_session, forget_session, set_user},
+    translate,
+};
 use service::Auth;
 
-use super::{
-    client_error_page::explain,
-    front_channel::FrontChannelRequest,
-    parameters::{Parameters, with_query},
-};
-use crate::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
-    translate,
-    web::{
-        language,
-        notice::notice,
-        page,
-        session::{end_by_cookie, end_session, forget_session, set_user},
-    },
-};
+use super::{client_error_page::explain, front_channel::FrontChannelRequest};
 
 pub(super) const PATH: &str = "/oauth2/logout";
 

@@ -8,11 +8,11 @@ use axum::{
     },
     response::{IntoResponse as _, Response},
 };
-
-use super::{error::printable, parameters::with_query};
-use crate::{
+use gateway_web::{
     http::headers::{allow_redirects, allow_script},
-    web::{page, session::set_user},
+    openid::{error::printable, parameters::with_query},
+    page,
+    session::set_user,
 };
 
 /// The way back to the application. The identity service has checked the URL.

@@ -3,10 +3,13 @@ use axum::{
     extract::State,
     http::{HeaderMap, StatusCode},
 };
+use gateway_web::{
+    http::clients::Gateway,
+    openid::{error::OAuthError, parameters::Parameters},
+};
 use service::Auth;
 
-use super::{client::Client, error::OAuthError, parameters::Parameters};
-use crate::http::clients::Gateway;
+use super::client::Client;
 
 /// `POST /oauth2/revoke` → 200: revokes a token of the application, and all others of the same sign-in (RFC
 /// 7009). A token that is not valid gets the same answer.

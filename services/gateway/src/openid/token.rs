@@ -5,11 +5,14 @@ use axum::{
     http::{HeaderMap, header::PRAGMA},
     response::IntoResponse,
 };
+use gateway_web::{
+    http::clients::Gateway,
+    openid::{error::OAuthError, parameters::Parameters},
+};
 use serde::Serialize;
 use service::Auth;
 
-use super::{client::Client, error::OAuthError, parameters::Parameters};
-use crate::http::clients::Gateway;
+use super::client::Client;
 
 /// The `client_assertion_type` of a JWT (RFC 7523, section 2.2).
 const JWT_BEARER: &str = "urn:ietf:params:oauth:client-assertion-type:jwt-bearer";

@@ -8,10 +8,11 @@ use axum::{
     },
     response::{IntoResponse as _, Response},
 };
+use gateway_web::{
+    http::{bearer, clients::Gateway, problem::Problem, token_calls::UserInfoCall},
+    openid::{error::OAuthError, parameters::Parameters},
+};
 use serde::Serialize;
-
-use super::{error::OAuthError, parameters::Parameters};
-use crate::http::{bearer, clients::Gateway, problem::Problem, token_calls::UserInfoCall};
 
 /// The claims about a person (OpenID Connect Core, section 5.1). Unknown ones are left out.
 #[derive(Serialize)]

@@ -250,25 +250,30 @@ async fn every_operation_of_the_document_has_a_route() {
 /// A route that is added directly to the router would be missing in the document.
 #[test]
 fn every_route_for_programs_is_in_the_document() {
-    let mut folders = vec![std::path::PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/src"))];
+    let mut routes = Vec::new();
+    let mut folders = vec![std::path::PathBuf::from(env!("CARGO_MANIFEST_DIR"))];
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
-            if path.is_dir() {
+            if path.is_dir() && !path.ends_with("src/tests") {
                 folders.push(path);
-                continue;
-            }
-            let source = std::fs::read_to_string(&path).unwrap();
-            let code = source.split("#[cfg(test)]").next().unwrap();
-            for route in code.split(".route(").skip(1) {
-                let first = route.trim_start();
-                let is_for_programs =
-                    ["\"/api", "\"/.well-known"].iter().any(|p| first.starts_with(p));
-                let is_the_document =
-                    ["\"/api/openapi.json\"", "\"/api/docs"].iter().any(|p| first.starts_with(p));
-                assert!(!is_for_programs || is_the_document, "{}: {first:.60}", path.display());
+            } else if path.extension().is_some_and(|it| it == "rs") {
+                let source = std::fs::read_to_string(&path).unwrap();
+                let code = source.split("#[cfg(test)]").next().unwrap();
+                let calls = code.split(".route(").skip(1);
+                let literals =
+                    calls.filter_map(|it| it.trim_start().strip_prefix('"')?.split('"').next());
+                routes.extend(literals.map(str::to_owned));
             }
         }
+    }
+    for of_each_crate in ["/assets/usher.css", "/account", "/oauth2/token"] {
+        assert!(routes.iter().any(|it| it == of_each_crate), "{of_each_crate} was not read");
+    }
+    for route in routes {
+        let is_for_programs = route.starts_with("/api") || route.starts_with("/.well-known");
+        let is_the_document = route == "/api/openapi.json" || route.starts_with("/api/docs");
+        assert!(!is_for_programs || is_the_document, "{route}");
     }
 }
 

@@ -1,6 +1,7 @@
 use std::time::Duration;
 
 use api::{identity::v1::UserStatus, organisation::v1::InvitationState};
+use gateway_web::http::headers::POLICY;
 use tonic::{Code, Status};
 
 use super::{
@@ -8,7 +9,6 @@ use super::{
     invite::{browse_signed_in, submit_signed_in},
     *,
 };
-use crate::http::headers::POLICY;
 
 const PASSWORD: &str = "a+quiet+morning+by+the+sea";
 

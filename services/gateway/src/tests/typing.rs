@@ -1,5 +1,6 @@
 //! Tests of names as people type and paste them.
 
+use gateway_web::{markup, translate_with};
 use tonic::Code;
 
 use super::{
@@ -31,9 +32,9 @@ async fn a_name_from_right_to_left_is_isolated_and_its_field_is_unchanged() {
 
 #[test]
 fn a_name_from_right_to_left_is_isolated_in_a_sentence_but_not_in_a_file() {
-    let markup = kernel::isolate_in_html(crate::markup("signed-in-as", "person", "ليلى"));
+    let markup = kernel::isolate_in_html(markup("signed-in-as", "person", "ليلى"));
     assert_eq!(markup, "You are signed in as <strong><bdi>ليلى</bdi></strong>.");
-    let sentence = crate::translate_with("person-writes", "person", "ليلى");
+    let sentence = translate_with("person-writes", "person", "ليلى");
     assert!(sentence.starts_with("\u{2068}ليلى\u{2069} writes"), "{sentence}");
-    assert!(crate::web::csv::row([sentence]).starts_with("ليلى writes"));
+    assert!(gateway_web::csv::row([sentence]).starts_with("ليلى writes"));
 }

@@ -5,6 +5,11 @@ use api::{
     organisation::v1::Invitation,
 };
 use axum::http::StatusCode;
+use gateway_web::http::{
+    input::Query,
+    problem::Problem,
+    timestamp::{Stamp, stamp_of},
+};
 use serde::Serialize;
 use utoipa::{
     PartialSchema, ToSchema,
@@ -14,19 +19,12 @@ use utoipa::{
     },
 };
 
-use crate::{
-    api::{
-        answer::answer,
-        call::{Call, Reply},
-        openapi::{
-            Field,
-            schema::{self, Components},
-        },
-    },
-    http::{
-        input::Query,
-        problem::Problem,
-        timestamp::{Stamp, stamp_of},
+use crate::api::{
+    answer::answer,
+    call::{Call, Reply},
+    openapi::{
+        Field,
+        schema::{self, Components},
     },
 };
 

@@ -15,12 +15,11 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use serde_json::Value;
-
-use crate::{
+use gateway_web::{
     http::{problem::Problem, routing::get},
-    web::page,
+    page,
 };
+use serde_json::Value;
 
 static NULL: Value = Value::Null;
 

@@ -1,4 +1,5 @@
 use axum::body::Bytes;
+use gateway_web::http::problem::Document;
 use serde_json::Value;
 use utoipa::{
     PartialSchema as _, ToSchema as _,
@@ -9,7 +10,6 @@ use utoipa::{
 };
 
 use super::{Operation, example};
-use crate::http::problem::Document;
 
 /// Builds the OpenAPI 3.1 document as JSON.
 pub(super) fn to_json(operations: Vec<Operation>) -> Bytes {

@@ -1,4 +1,5 @@
 use api::descriptors::{self, names};
+use gateway_web::http::input::{Words, is_identifier};
 use prost::Name;
 use prost_reflect::FieldDescriptor;
 use utoipa::openapi::{
@@ -6,8 +7,6 @@ use utoipa::openapi::{
     path::{Parameter, ParameterBuilder, ParameterIn},
     schema::{Schema, SchemaType},
 };
-
-use crate::http::input::{Words, is_identifier};
 
 /// A field of a body, or a parameter of a query. It says how the field is read, and describes it in the document.
 #[derive(Clone)]

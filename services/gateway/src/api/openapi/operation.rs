@@ -2,6 +2,7 @@ use std::collections::BTreeMap;
 
 use api::{Reason, descriptors};
 use axum::{http::StatusCode, routing::MethodFilter};
+use gateway_web::http::problem::Problem;
 use kernel::{Fields, Malformed};
 use prost::Name;
 use prost_reflect::MessageDescriptor;
@@ -22,7 +23,6 @@ use super::{
     field::{self, Field},
     schema::{self, Components},
 };
-use crate::http::problem::Problem;
 
 pub(crate) const JSON: &str = "application/json";
 

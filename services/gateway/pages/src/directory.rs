@@ -1,0 +1,247 @@
+//! SSO sign-in: the redirect to an identity provider, and the return from it.
+
+use std::collections::BTreeMap;
+
+use api::{
+    Reason,
+    identity::v1::{
+        BeginDirectorySignInRequest, Device, DirectoryFailure, DirectoryFinding,
+        FinishDirectorySignInRequest, FinishDirectorySignInResponse,
+        begin_directory_sign_in_request::Person,
+    },
+};
+use askama::Template;
+use axum::{
+    Router,
+    extract::{Path, State},
+    http::StatusCode,
+    response::{IntoResponse, Redirect, Response},
+};
+use gateway_web::{
+    http::{
+        clients::Gateway, cookies, headers::allow_redirects, input::Query, problem::Problem,
+        routing::get, visitor::Visitor,
+    },
+    language,
+    notice::notice,
+    openid::{application_of, authorisation::demands_on_directory},
+    page,
+    session::{NewSession, Session, sign_in_path},
+};
+use service::Auth;
+use url::form_urlencoded;
+
+use crate::{
+    invitation::{join::join_from_directory, link::LinkToken},
+    second_factor::{self, ReturnTo},
+};
+
+/// Size of the form input that is preserved during an SSO sign-in.
+const MAX_RETURN_STATE_BYTES: usize = 32_000;
+
+pub(crate) fn routes() -> Router<Gateway> {
+    Router::new().route("/directories/{id}/return", get(come_back))
+}
+
+#[derive(Template)]
+#[template(path = "directory/failed.html")]
+struct Failed {
+    why: String,
+    /// The page on which the person can begin again.
+    again: String,
+    /// Another way in, if there is one.
+    advice: Option<String>,
+    /// True if the person has come from the page of their account, and is still signed in.
+    is_from_account: bool,
+}
+
+#[derive(Template)]
+#[template(path = "directory/trial.html")]
+struct Trial {
+    directory: String,
+    findings: Vec<DirectoryFinding>,
+    claims: BTreeMap<String, String>,
+    /// The page of the directory.
+    back: String,
+}
+
+/// The button that sends a kept form on.
+#[derive(Template)]
+#[template(path = "directory/kept.html")]
+struct KeptForm {
+    return_to: ReturnTo,
+}
+
+/// Leads a person to their identity provider (303). `auth` is the gateway's own, or that of a signed-in person.
+pub(crate) async fn lead(
+    gateway: &Gateway,
+    auth: Auth,
+    visitor: &Visitor,
+    person: Person,
+    return_to: &ReturnTo,
+) -> Result<Response, Problem> {
+    let request = BeginDirectorySignInRequest {
+        // Only the gateway may name an IP address.
+        device: if matches!(person, Person::Connect(_) | Person::TrialDirectoryId(_)) {
+            Some(Device::default())
+        } else {
+            visitor.browser()
+        },
+        person: Some(person),
+        browser_token: visitor.directory_token.clone(),
+        return_state: write(return_to),
+        locale: language::tag().to_owned(),
+        ..demands_on_directory(&return_to.next)
+    };
+    let begun = gateway.directories(auth).begin_directory_sign_in(request).await?.into_inner();
+    let mut answer = Redirect::to(&begun.url).into_response();
+    cookies::set(
+        gateway,
+        &mut answer,
+        cookies::directory_name(gateway),
+        &begun.browser_token,
+        cookies::SSO_COOKIE_LIFETIME,
+    );
+    Ok(answer)
+}
+
+/// Says why an SSO sign-in has failed, and leads back to where it began.
+pub(crate) fn failed(
+    answer: FinishDirectorySignInResponse,
+    next: &str,
+    is_signed_in: bool,
+) -> Response {
+    let has_two_addresses = answer.actual_email != answer.expected_email;
+    let (status, message) = match answer.failure() {
+        // A server error would page the operator for one tenant's provider.
+        DirectoryFailure::Unavailable => (StatusCode::CONFLICT, "unavailable"),
+        DirectoryFailure::AnswerInvalid | DirectoryFailure::Unspecified => {
+            (StatusCode::FORBIDDEN, "invalid")
+        }
+        DirectoryFailure::Denied => (StatusCode::FORBIDDEN, "denied"),
+        DirectoryFailure::AddressUnverified => (StatusCode::FORBIDDEN, "unverified"),
+        DirectoryFailure::NoAccount => (StatusCode::FORBIDDEN, "no-account"),
+        DirectoryFailure::AddressReused => (StatusCode::FORBIDDEN, "reused"),
+        DirectoryFailure::OtherPerson if has_two_addresses => match answer.actual_email.as_str() {
+            "" => (StatusCode::FORBIDDEN, "no-address"),
+            _ => (StatusCode::FORBIDDEN, "other-address"),
+        },
+        DirectoryFailure::OtherPerson => (StatusCode::FORBIDDEN, "other-person"),
+        DirectoryFailure::AccountUnusable => (StatusCode::FORBIDDEN, "unusable"),
+        DirectoryFailure::DomainRemoved => (StatusCode::FORBIDDEN, "domain-removed"),
+    };
+    let is_from_account = is_signed_in && next.starts_with("/account?");
+    let advice = match (message, is_from_account) {
+        ("unverified", false) => Some("connect"),
+        ("other-address", false) => Some("invite-again"),
+        ("other-address", true) => Some("change-address"),
+        _ => None,
+    };
+    let values = BTreeMap::from([
+        ("directory".to_owned(), answer.directory_display_name),
+        ("expected".to_owned(), answer.expected_email),
+        ("actual".to_owned(), answer.actual_email),
+    ]);
+    let say = |id| language::translate_with_all(&format!("directory-failed.{id}"), &values);
+    let content = Failed {
+        is_from_account,
+        why: say(message),
+        again: if is_from_account {
+            "/account".to_owned()
+        } else if LinkToken::in_path(next).is_some() {
+            next.to_owned()
+        } else {
+            sign_in_path(next)
+        },
+        advice: advice.map(say),
+    };
+    page(status, content)
+}
+
+/// `GET /directories/{id}/return`: signs in a person who comes back from their identity provider, and leads on (303).
+///
+/// If they came from an invitation, it is accepted. A second factor may come first. A trial shows its result.
+///
+/// Errors: 403 or 503 with the reason; 410 if the sign-in is over, or began in another browser.
+async fn come_back(
+    State(gateway): State<Gateway>,
+    Path(directory_id): Path<String>,
+    visitor: Visitor,
+    earlier: Session,
+    mut query: Query,
+) -> Result<Response, Problem> {
+    let request = FinishDirectorySignInRequest {
+        directory_id,
+        browser_token: visitor.directory_token.clone(),
+        state: query.text("state"),
+        code: query.text("code"),
+        iss: query.text("iss"),
+        error: query.text("error"),
+        device: visitor.browser(),
+    };
+    let own = gateway.peers.own().await?;
+    let answer = match gateway
+        .directories(own)
+        .finish_directory_sign_in(request)
+        .await
+        .map_err(Problem::from)
+    {
+        Ok(answer) => answer.into_inner(),
+        Err(problem) if problem.reason() != Reason::ChallengeInvalid => return Err(problem),
+        // The person has reloaded the page.
+        Err(_) if earlier.0.is_some() => return Ok(Redirect::to("/").into_response()),
+        Err(_) => return Ok(notice(StatusCode::GONE, "directory-over", Some("/sign-in"))),
+    };
+    let return_to = read(&answer.return_state);
+    if let Some(trial) = answer.trial {
+        let content = Trial {
+            directory: answer.directory_display_name,
+            findings: trial.findings,
+            claims: trial.claims.into_iter().collect(),
+            back: return_to.next,
+        };
+        return Ok(page(StatusCode::OK, content));
+    }
+    if answer.tokens.is_none() {
+        application_of(&gateway, &return_to.next).await;
+        return match answer.challenge_token.as_str() {
+            "" => Ok(failed(answer, &return_to.next, earlier.0.is_some())),
+            token => second_factor::lead(&gateway, token, return_to).await,
+        };
+    }
+    // A device keeps its token only for the person who has signed in there last.
+    let is_same_person = answer.device_token == visitor.device_token;
+    let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
+    let response = match LinkToken::in_path(&return_to.next).filter(|_| !return_to.kept.is_empty())
+    {
+        Some(token) => {
+            return Ok(join_from_directory(&gateway, token, session, earlier)
+                .await
+                .into_response());
+        }
+        None if is_same_person && !return_to.kept.is_empty() => {
+            allow_redirects(page(StatusCode::OK, KeptForm { return_to }))
+        }
+        None => Redirect::to(&return_to.next).into_response(),
+    };
+    Ok(session.keep(&gateway, earlier, response).await)
+}
+
+/// Encodes the next page and the kept form as one text. A kept form that is too large is left out.
+fn write(return_to: &ReturnTo) -> String {
+    let with = |kept: &[(String, String)]| {
+        form_urlencoded::Serializer::new(String::new())
+            .append_pair("next", &return_to.next)
+            .extend_pairs(kept)
+            .finish()
+    };
+    Some(with(&return_to.kept))
+        .filter(|it| it.len() <= MAX_RETURN_STATE_BYTES)
+        .unwrap_or_else(|| with(&[]))
+}
+
+fn read(return_state: &str) -> ReturnTo {
+    let mut pairs = form_urlencoded::parse(return_state.as_bytes()).into_owned();
+    let next = pairs.next().unwrap_or_default().1;
+    ReturnTo { kept: pairs.collect(), ..ReturnTo::page(&next) }
+}

@@ -1,0 +1,62 @@
+//! The warnings about what directories have done: conflicts, mass removals, and organisations without an owner.
+
+use api::{
+    identity::v1::{Directory, ListDirectoriesRequest},
+    organisation::v1::{GetDirectoryNoticesRequest, GetDirectoryNoticesResponse},
+};
+use askama::Template;
+use gateway_web::{http::clients::Gateway, request_context::user};
+use kernel::Permission;
+use service::Auth;
+
+#[derive(Default, Template)]
+#[template(path = "parts/directory_notices.html")]
+pub(crate) struct DirectoryNotices {
+    pub found: GetDirectoryNoticesResponse,
+    /// True if the reader can open the page on which changes of mappings are undone.
+    is_owner: bool,
+    /// The first directories with open conflicts. Empty on a directory's own pages, which list them.
+    in_conflict: Vec<Directory>,
+    has_more_in_conflict: bool,
+}
+
+impl DirectoryNotices {
+    /// Reads the notices of a directory, or without one, of all. A page is useful without them, so an error gives none.
+    pub async fn read(gateway: &Gateway, person: &Auth, directory: &str) -> Self {
+        let request = GetDirectoryNoticesRequest { directory_id: directory.to_owned() };
+        let found = gateway.group_mappings(person.clone()).get_directory_notices(request).await;
+        Self {
+            found: found.map(tonic::Response::into_inner).unwrap_or_default(),
+            is_owner: user().is_some_and(|user| user.is_platform_owner),
+            ..Self::default()
+        }
+    }
+
+    /// Returns true if a change of one of the directory's mappings can be undone.
+    fn has_undo(&self, directory: &str) -> bool {
+        let mut mappings = self.found.mapping_changes.iter().filter_map(|it| it.before.as_ref());
+        mappings.any(|it| it.directory_id == directory)
+    }
+
+    /// Reads all notices, if the person manages accounts. A refused call would be in the audit log.
+    pub async fn for_staff(gateway: &Gateway, person: &Auth) -> Self {
+        let mut notices =
+            match gateway.allows_at_platform(person.clone(), Permission::UsersManage).await {
+                Ok(true) => Self::read(gateway, person, "").await,
+                Ok(false) | Err(_) => Self::default(),
+            };
+        if notices.is_owner {
+            let request =
+                ListDirectoriesRequest { page_size: 3, with_conflicts: true, ..Default::default() };
+            let listed = gateway.directories(person.clone()).list_directories(request).await;
+            let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
+            // A service of an earlier release ignores the filter.
+            notices
+                .in_conflict
+                .extend(listed.directories.into_iter().filter(Directory::has_conflicts));
+            notices.has_more_in_conflict =
+                !notices.in_conflict.is_empty() && !listed.next_page_token.is_empty();
+        }
+        notices
+    }
+}

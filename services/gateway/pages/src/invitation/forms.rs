@@ -1,0 +1,113 @@
+//! The forms behind an invitation's link: to enrol, to sign in, or only to accept.
+
+use api::organisation::v1::Invitation;
+use askama::Template;
+use axum::{http::StatusCode, response::Response};
+use gateway_web::{FormErrors, http::headers::allow_redirects, page, translate, translate_with};
+
+use super::link::Link;
+
+#[derive(Template)]
+#[template(path = "invitation/enrol.html")]
+struct EnrolForm {
+    link: Link,
+    display_name: String,
+    errors: FormErrors,
+}
+
+impl EnrolForm {
+    fn heading(&self) -> String {
+        match self.link.is_proved {
+            true => translate("join-last-step"),
+            false => translate_with("join-title", "organisation", &self.link.organisation),
+        }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "invitation/sign_in.html")]
+struct SignInForm {
+    link: Link,
+    /// True if the person submitted the enrolment form, but has enrolled before.
+    has_enrolled_before: bool,
+    errors: FormErrors,
+}
+
+#[derive(Template)]
+#[template(path = "invitation/accept.html")]
+struct AcceptForm {
+    link: Link,
+}
+
+#[derive(Template)]
+#[template(path = "invitation/directory.html")]
+struct DirectoryForm {
+    link: Link,
+}
+
+#[derive(Template)]
+#[template(path = "invitation/other_person.html")]
+struct OtherPerson {
+    link: Link,
+    /// The name of the person who is signed in.
+    person: String,
+    /// The name of the invitee, or the address if there is no name.
+    invitee: String,
+}
+
+/// The question who wants to go on, if the person who is signed in is not the invitee.
+pub(super) fn other_person(link: &Link, person: String) -> Response {
+    let Invitation { display_name, email, .. } = &link.invitation;
+    let invitee = if display_name.is_empty() { email } else { display_name };
+    page(StatusCode::OK, OtherPerson { link: link.clone(), person, invitee: invitee.clone() })
+}
+
+/// The buttons for an invitee who is signed in.
+pub(super) fn acceptance(link: &Link) -> Response {
+    form(StatusCode::OK, link, AcceptForm { link: link.clone() })
+}
+
+/// The button that leads to the directory.
+pub(super) fn directory(link: &Link) -> Response {
+    allow_redirects(page(StatusCode::OK, DirectoryForm { link: link.clone() }))
+}
+
+/// The enrolment form, for a person without a password. It never contains a typed password.
+pub(super) fn enrolment(
+    status: StatusCode,
+    link: &Link,
+    display_name: &str,
+    errors: FormErrors,
+) -> Response {
+    form(
+        status,
+        link,
+        EnrolForm { link: link.clone(), display_name: display_name.to_owned(), errors },
+    )
+}
+
+/// The sign-in form, for a person with a password.
+pub(super) fn sign_in(status: StatusCode, link: &Link, errors: FormErrors) -> Response {
+    form(status, link, SignInForm { link: link.clone(), has_enrolled_before: false, errors })
+}
+
+/// The sign-in form for a person who submitted the enrolment form but has enrolled before, perhaps a moment
+/// ago in another window.
+pub(super) fn sign_in_instead(link: &Link) -> Response {
+    let errors = FormErrors::default();
+    form(
+        StatusCode::CONFLICT,
+        link,
+        SignInForm { link: link.clone(), has_enrolled_before: true, errors },
+    )
+}
+
+/// Renders a page whose form may redirect to the application.
+fn form(
+    status: StatusCode,
+    link: &Link,
+    template: impl Template + Send + Sync + 'static,
+) -> Response {
+    let response = page(status, template);
+    if link.redirect_url.is_some() { allow_redirects(response) } else { response }
+}

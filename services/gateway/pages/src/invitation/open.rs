@@ -1,0 +1,65 @@
+use axum::{extract::State, http::StatusCode, response::Response};
+use gateway_web::{
+    FormErrors,
+    http::{clients::Gateway, input::Query, visitor::Visitor},
+    session::Session,
+};
+
+use super::{
+    error::LinkError,
+    forms,
+    link::{Link, LinkToken},
+};
+
+/// `GET /invitations/{token}`: shows what the invitation offers.
+///
+/// The invitee accepts with one click if they are signed in at this browser. If somebody else is, the page
+/// asks who wants to go on.
+///
+/// Errors: a link that cannot be used gets a page with the reason. The status is 404 if the link is unknown
+/// or was replaced. It is 403 if the account or the membership is suspended, and otherwise 410.
+pub(super) async fn open(
+    State(gateway): State<Gateway>,
+    token: LinkToken,
+    visitor: Visitor,
+    _: Session,
+) -> Result<Response, LinkError> {
+    let mut link = Link::read(&gateway, token).await?;
+    link.follow_challenge(&gateway, visitor).await;
+    Ok(match link.other_person() {
+        Some(person) => forms::other_person(&link, person),
+        None => form(&link, false),
+    })
+}
+
+/// `GET /invitations/{token}/accept` and `/enrol`: shows the form, also if somebody else is signed in.
+///
+/// Browsers ask for these paths when people reload the page or go back. `?way=password` leaves a directory out.
+///
+/// Errors: as for [`open`].
+pub(super) async fn show_form(
+    State(gateway): State<Gateway>,
+    token: LinkToken,
+    visitor: Visitor,
+    _: Session,
+    mut query: Query,
+) -> Result<Response, LinkError> {
+    let mut link = Link::read(&gateway, token).await?;
+    link.follow_challenge(&gateway, visitor).await;
+    Ok(form(&link, query.text("way") == "password"))
+}
+
+/// The button for a signed-in invitee, that for their identity provider, the sign-in form, or the enrolment form.
+fn form(link: &Link, wants_password: bool) -> Response {
+    let uses_password = link.offers_password && (wants_password || link.is_proved);
+    if link.is_signed_in() && !link.must_join_directory {
+        forms::acceptance(link)
+    } else if !link.directory.is_empty() && !uses_password {
+        forms::directory(link)
+    } else if link.is_enrolled {
+        forms::sign_in(StatusCode::OK, link, FormErrors::default())
+    } else {
+        let display_name = &link.invitation.display_name;
+        forms::enrolment(StatusCode::OK, link, display_name, FormErrors::default())
+    }
+}

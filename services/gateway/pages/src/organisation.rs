@@ -1,0 +1,79 @@
+//! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
+
+mod applications;
+pub(crate) mod audit_log;
+mod below;
+mod grant;
+mod import;
+mod invitation;
+pub(crate) mod invitations;
+mod invite;
+mod member;
+pub(crate) mod members;
+mod move_member;
+mod orphans;
+mod overview;
+mod own;
+mod propose_name;
+mod request_phone;
+mod requests;
+mod reviews;
+mod settings;
+mod sources;
+mod typos;
+
+use axum::Router;
+use gateway_web::http::{
+    clients::Gateway,
+    routing::{get, get_post},
+};
+
+pub(crate) fn routes() -> Router<Gateway> {
+    Router::new()
+        .route("/organisations/{id}", get_post(overview::open, members::change::change))
+        .route("/organisations/{id}/members", get_post(members::list, members::change::change))
+        .route("/organisations/{id}/members.csv", get(members::export::export))
+        .route("/organisations/{id}/members/{user_id}", get_post(member::show, member::change))
+        .route(
+            "/organisations/{id}/members/{user_id}/name",
+            get_post(propose_name::show, propose_name::propose),
+        )
+        .route(
+            "/organisations/{id}/members/{user_id}/phone",
+            get_post(member::show, request_phone::request),
+        )
+        .route(
+            "/organisations/{id}/members/{user_id}/move",
+            get_post(move_member::show, move_member::move_member),
+        )
+        .route("/organisations/{id}/take-over", get_post(overview::open, orphans::take_over))
+        .route("/organisations/{id}/organisations", get_post(below::list, below::create))
+        // The path of the same page in earlier releases.
+        .route("/organisations/{id}/settings/organisations", get_post(below::list, below::create))
+        .route("/invite/{organisation_id}", get_post(invite::show, invite::create))
+        .route("/organisations/{id}/invitations", get_post(invitations::list, invitations::change))
+        .route("/organisations/{id}/invitations.csv", get(invitations::export::export))
+        .route(
+            "/organisations/{id}/invitations/{invitation_id}",
+            get_post(invitation::show, invitation::change),
+        )
+        .route(
+            "/organisations/{id}/invitations/{invitation_id}/change",
+            get_post(invitation::edit::show, invitation::edit::save),
+        )
+        .route(
+            "/organisations/{id}/invitations/{invitation_id}/email",
+            get_post(invitation::correct::show, invitation::correct::correct),
+        )
+        .merge(applications::routes())
+        .merge(audit_log::routes())
+        .merge(import::routes())
+        .merge(requests::routes())
+        .merge(reviews::routes())
+        .merge(settings::routes())
+}
+
+/// Returns true if the reason of a delivery says that its address gets no emails since one came back.
+pub(crate) fn has_bounced(reason: &str) -> bool {
+    matches!(reason, "address" | "bounced")
+}

@@ -1,0 +1,147 @@
+use api::organisation::v1::{
+    Application, ApplicationRegistration, CreateApplicationRequest, CreateApplicationResponse,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::Response,
+};
+use gateway_web::{
+    FormErrors, SignedIn, Submitted,
+    http::{clients::Gateway, problem::Problem},
+    page, translate_with,
+};
+use kernel::Permission;
+
+use super::{ApplicationForm, audience, has_rare_error, lines, list_possible_apis};
+use crate::{form_messages, tabs::Tabs};
+
+#[derive(Template)]
+#[template(path = "organisation/application/new.html")]
+struct New {
+    tabs: Tabs,
+    typed: ApplicationForm,
+    /// True if the application can keep no secret. Nobody can change this later.
+    public: bool,
+    /// Empty if Usher generates it.
+    client_id: String,
+    /// The applications that can be its API.
+    others: Vec<Application>,
+    /// Sent with the form, so that a second click creates no second application.
+    request_id: String,
+    errors: FormErrors,
+}
+
+/// The page that shows new secrets of an application. Nobody can see them again.
+///
+/// Both are empty if the form was sent twice: the first answer had them.
+#[derive(Template)]
+#[template(path = "organisation/application/secret.html")]
+pub(super) struct Secrets {
+    pub heading: String,
+    pub tabs: Tabs,
+    pub application: Application,
+    /// The applications that can be its API.
+    pub others: Vec<Application>,
+    pub issuer: String,
+    pub client_secret: String,
+    pub callback_secret: String,
+}
+
+/// `GET /organisations/{id}/applications/new`: shows the form.
+///
+/// Errors: 303 to the sign-in page without a session; 403 without the permission; 404 for an organisation
+/// that the person may not see.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+) -> Result<Response, Problem> {
+    let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
+    tabs.require(Permission::ApplicationsManage)?;
+    let request_id = gateway.clock.new_id().to_string();
+    let others = list_possible_apis(&gateway, &person, &id).await?;
+    let typed = ApplicationForm {
+        // People who are invited "to use" an application expect that they can.
+        assign_on_invite: true,
+        for_organisations_below: Some(tabs.is_platform),
+        ..ApplicationForm::default()
+    };
+    let errors = FormErrors::default();
+    let client_id = String::new();
+    let content = New { tabs, typed, public: false, client_id, others, request_id, errors };
+    Ok(page(StatusCode::OK, content))
+}
+
+/// `POST /organisations/{id}/applications/new`: creates an application, and shows its secrets.
+///
+/// Errors: 422 with the form, the typed text and a message for every error that the person can correct.
+pub(super) async fn create(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let typed = ApplicationForm::read(&form);
+    let client_id = form.text("client_id").trim().to_owned();
+    let public = !form.text("public").is_empty();
+    let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
+    let others = list_possible_apis(&gateway, &person, &id).await?;
+    let request = CreateApplicationRequest {
+        client_id: client_id.clone(),
+        organisation_id: id.clone(),
+        display_name: typed.display_name.clone(),
+        redirect_urls: lines(&typed.redirect_urls),
+        callback_hosts: lines(&typed.callback_hosts),
+        default_role: String::new(),
+        assign_on_invite: typed.assign_on_invite,
+        request_id: form.text("request_id").to_owned(),
+        public,
+        open: typed.open,
+        organisation_needed: typed.organisation_needed,
+        logout_urls: lines(&typed.logout_urls),
+        initiate_login_url: typed.initiate_login_url.clone(),
+        // The default is what every application understands.
+        id_token_algorithm: String::new(),
+        backchannel_logout_url: typed.backchannel_logout_url.clone(),
+        access_url: typed.access_url().to_owned(),
+        // The settings can change these defaults.
+        scopes: Vec::new(),
+        registration: ApplicationRegistration::Unspecified.into(),
+        for_organisations_below: typed.for_organisations_below,
+        id_token_claims: typed.id_token_claims,
+        jwt_access_tokens: typed.jwt_access_tokens,
+        organisations_claim: typed.organisations_claim,
+        api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+        ..Default::default()
+    };
+    let rejection =
+        match form.submit(gateway.applications(person).create_application(request)).await {
+            Ok(answer) => {
+                let CreateApplicationResponse { application, callback_secret, client_secret } =
+                    answer.into_inner();
+                let application = application.ok_or_else(Problem::internal)?;
+                let content = Secrets {
+                    heading: translate_with(
+                        "application-created",
+                        "application",
+                        &application.display_name,
+                    ),
+                    tabs,
+                    application,
+                    others,
+                    issuer: gateway.public_url.to_string(),
+                    client_secret,
+                    callback_secret,
+                };
+                return Ok(page(StatusCode::CREATED, content));
+            }
+            Err(rejection) => rejection,
+        };
+    let errors = rejection.explain_with(form_messages::APPLICATION, |problem, errors| {
+        typed.add_errors(problem, errors)
+    })?;
+    // The corrected form is a new request.
+    let request_id = gateway.clock.new_id().to_string();
+    Ok(page(errors.status(), New { tabs, typed, public, client_id, others, request_id, errors }))
+}

@@ -1,0 +1,257 @@
+pub(super) mod change;
+pub(super) mod export;
+
+use api::organisation::v1::{
+    ApplicationAccess, ApplicationAccessState, ListApplicationAccessRequest,
+    ListMembershipsRequest, ListRolesRequest, Membership, Role,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::Response,
+};
+use gateway_web::{
+    FormErrors, SignedIn,
+    http::{clients::Gateway, input::Query, problem::Problem},
+    page, translate,
+};
+use kernel::Permission;
+use service::Auth;
+
+use super::ApplicationTabs;
+use crate::{
+    answers::Answer,
+    lists::{BY_NAME, Choices, List, encode},
+    organisation::{invitations::words::invitee_mark, members},
+    rights::{list_roles, role_names},
+    tabs::name_or_address,
+};
+
+/// The most roles that a row shows as buttons. With more, people use the page of the person.
+const INLINE_ROLES: usize = 12;
+
+#[derive(Template)]
+#[template(path = "organisation/application/people.html")]
+struct People {
+    place: ApplicationTabs,
+    list: List,
+    access: Vec<ApplicationAccess>,
+    /// The roles of the application.
+    roles: Vec<Role>,
+    /// The roles that the reader may grant here.
+    grantable: Vec<Role>,
+    /// The outcomes of the action for the ticked people.
+    answers: Vec<Answer>,
+    /// The members without access that the query finds.
+    others: Vec<Membership>,
+    others_list: List,
+    /// The message about the last change. Empty if there was none.
+    done: &'static str,
+    /// Sent with the form, so that a second click sends no second email.
+    request_id: String,
+    errors: FormErrors,
+}
+
+type Ids = (String, String);
+
+fn read_list((organisation, application): &Ids, parameters: Query) -> Result<List, Problem> {
+    let path =
+        format!("/organisations/{}/applications/{}", encode(organisation), encode(application));
+    List::read(path, parameters, &["query", "role", "without"], BY_NAME)
+}
+
+fn request((organisation, application): &Ids, list: &List) -> ListApplicationAccessRequest {
+    ListApplicationAccessRequest {
+        application_id: application.clone(),
+        organisation_id: organisation.clone(),
+        query: list.get("query").to_owned(),
+        role: list.get("role").to_owned(),
+        order_by: list.order().to_owned(),
+        page_size: 100,
+        include_invited: true,
+        recursive: true,
+        page_token: list.page_token.clone(),
+        ..Default::default()
+    }
+}
+
+/// Returns the request for the members without access, here and below.
+fn others_request((organisation, application): &Ids, list: &List) -> ListMembershipsRequest {
+    ListMembershipsRequest {
+        organisation_id: organisation.clone(),
+        without_application_id: application.clone(),
+        show_applications: true,
+        query: list.get("query").to_owned(),
+        order_by: list.order().to_owned(),
+        recursive: true,
+        page_token: list.page_token.clone(),
+        ..Default::default()
+    }
+}
+
+/// Repeats the filter of [`others_request`], which an organisation service of 0.3.0 ignores.
+fn lacks_access(member: &Membership, application: &str) -> bool {
+    member.invitation_id.is_empty() && member.applications.iter().all(|it| it.id != application)
+}
+
+/// Says in which state an access is. Empty for one that is granted.
+fn state_in_words(one: &ApplicationAccess) -> String {
+    match one.state() {
+        ApplicationAccessState::Invited => translate("member-invited"),
+        ApplicationAccessState::Expired => translate("access-expired"),
+        ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => String::new(),
+    }
+}
+
+/// Says why an invited person cannot accept, or else in which state the access is.
+fn mark(one: &ApplicationAccess) -> String {
+    match invitee_mark(one.invitation_diagnosis()) {
+        Some(message) if one.state() == ApplicationAccessState::Invited => translate(message),
+        _ => state_in_words(one),
+    }
+}
+
+impl People {
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        ids: &Ids,
+        list: List,
+    ) -> Result<Self, Problem> {
+        let (organisation, application) = ids;
+        let place =
+            ApplicationTabs::read(gateway, person, organisation, application, "application-people")
+                .await?;
+        let mut content = Self {
+            place,
+            others_list: list.clone().with("without", "1"),
+            list,
+            access: Vec::new(),
+            roles: Vec::new(),
+            answers: Vec::new(),
+            others: Vec::new(),
+            grantable: Vec::new(),
+            done: "",
+            request_id: gateway.clock.new_id().to_string(),
+            errors: FormErrors::default(),
+        };
+        if !content.place.tabs.may(Permission::MembersRead) {
+            return Ok(content);
+        }
+        let mut request =
+            ListApplicationAccessRequest { show_total: true, ..request(ids, &content.list) };
+        if content.shows_only_others() {
+            request.page_token.clear();
+        }
+        let of_application =
+            ListRolesRequest { application_id: application.clone(), ..Default::default() };
+        let mut applications = gateway.applications(person.clone());
+        let grantable = ListRolesRequest {
+            organisation_id: organisation.clone(),
+            grantable: true,
+            ..of_application.clone()
+        };
+        let (listed, roles, grantable) = tokio::try_join!(
+            applications.list_application_access(request),
+            list_roles(gateway, person, of_application),
+            list_roles(gateway, person, grantable),
+        )?;
+        let listed = listed.into_inner();
+        content.list = content.list.found(listed.total_size, listed.next_page_token);
+        content.list.people = listed.people;
+        (content.access, content.roles, content.grantable) = (listed.access, roles, grantable);
+        let list = &content.list;
+        let is_search = !list.get("query").is_empty()
+            && list.get("role").is_empty()
+            && list.page_token.is_empty();
+        if content.shows_only_others() || is_search && content.may_grant() {
+            let request = ListMembershipsRequest { show_total: true, ..others_request(ids, list) };
+            let mut memberships = gateway.memberships(person.clone());
+            let found = memberships.list_memberships(request).await?.into_inner();
+            content.others_list =
+                content.others_list.found(found.total_size, found.next_page_token);
+            content.others_list.people = found.people;
+            content.others = found.memberships;
+            content.others.retain(|it| lacks_access(it, application));
+        }
+        if content.shows_only_others() {
+            content.access.clear();
+        }
+        Ok(content)
+    }
+
+    fn shows_only_others(&self) -> bool {
+        !self.list.get("without").is_empty() && self.may_grant()
+    }
+
+    /// Returns true if the reader may grant a member access. Only those who manage an application get it themselves.
+    fn may_grant_to(&self, member: &Membership) -> bool {
+        !self.grantable.is_empty() && (self.place.may_manage() || members::is_changeable(member))
+    }
+
+    fn may_grant_default_role(&self) -> bool {
+        self.grantable.iter().any(|it| it.key == self.place.application.default_role)
+    }
+
+    fn is_here(&self, one: &ApplicationAccess) -> bool {
+        one.organisation_id == self.place.tabs.organisation.id
+    }
+
+    fn may_grant(&self) -> bool {
+        self.place.tabs.may(Permission::ApplicationsGrant)
+    }
+
+    fn role_choices(&self) -> Choices {
+        self.roles.iter().map(|it| (it.key.clone(), it.display_name.clone())).collect()
+    }
+
+    /// Returns the page of a person's access, or of their invitation. Empty if the reader may not see it.
+    fn page_of(&self, one: &ApplicationAccess) -> String {
+        let at = format!("/organisations/{}", one.organisation_id);
+        match one.invitation_id.as_str() {
+            "" => format!("{at}/applications/{}/members/{}", one.application_id, one.user_id),
+            id if self.place.tabs.may(Permission::InvitationsRead) => {
+                format!("{at}/invitations/{id}")
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Returns the roles that one press grants or removes. It is empty if the row only names them.
+    fn switches(&self, one: &ApplicationAccess) -> Vec<&Role> {
+        let tabs = &self.place.tabs;
+        let is_changeable = match one.state() {
+            ApplicationAccessState::Invited => tabs.may(Permission::InvitationsUpdate),
+            ApplicationAccessState::Expired => false,
+            ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => true,
+        };
+        let is_offered = |role: &&Role| {
+            self.grantable.iter().any(|it| it.key == role.key) || one.roles.contains(&role.key)
+        };
+        let roles: Vec<_> = self.roles.iter().filter(is_offered).collect();
+        let has_choice =
+            (2..=INLINE_ROLES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
+        if is_changeable && has_choice && self.may_grant() { roles } else { Vec::new() }
+    }
+}
+
+/// `GET /organisations/{id}/applications/{application_id}?query=&role=&without=&order=&page_token=`: lists the people
+/// who have access or are invited, here and below. With a query, it also finds the members without access. With
+/// `without`, it lists only those.
+///
+/// Errors: 303 to the sign-in page without a session; 404 if the person may not see the application.
+pub(super) async fn list(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(ids): Path<(String, String)>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let done = match &*parameters.text("done") {
+        "invite" => "access-invited",
+        "reissue" => "access-sent-again",
+        _ => "",
+    };
+    let content = People::read(&gateway, &person, &ids, read_list(&ids, parameters)?).await?;
+    Ok(page(StatusCode::OK, People { done, ..content }))
+}

@@ -1,0 +1,330 @@
+//! The form that invites people into an organisation.
+
+pub(super) mod application_field;
+mod earlier;
+mod member;
+mod name;
+pub(super) mod offers;
+pub(super) mod recipients;
+pub(super) mod results;
+mod search;
+mod table;
+mod typed;
+
+use api::organisation::v1::{Application, Invitation, ListRolesRequest, Role};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::{StatusCode, header::LOCATION},
+    response::{IntoResponse as _, Response},
+};
+use gateway_web::{
+    FormErrors, FormRejection, SignedIn, Submitted,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    language, markup_with, page, translate, translate_count, translate_with,
+};
+use kernel::Permission;
+use service::Auth;
+
+use self::{
+    application_field::ApplicationField,
+    earlier::read_earlier,
+    offers::{Offers, is_default},
+    recipients::{Recipient, read_recipients},
+    results::{Results, invite, next_page},
+    search::Search,
+    typed::TypedInvitation,
+};
+use super::{
+    import::pasted,
+    invitations::{mail_in_words, until_in_words, valid_until},
+    typos::Spelling,
+};
+use crate::{
+    form_messages,
+    rights::{list_roles, role_names},
+    tabs::{Tabs, name_or_address},
+};
+
+#[derive(Template)]
+#[template(path = "organisation/invite.html")]
+struct Invite {
+    tabs: Tabs,
+    offers: Offers,
+    /// The roles that the person may grant in the application of the form.
+    application_roles: Vec<Role>,
+    typed: TypedInvitation,
+    search: Search,
+    results: Results,
+    spelling: Spelling,
+    has_mailbox: bool,
+    errors: FormErrors,
+}
+
+impl Invite {
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        organisation: &str,
+        typed: TypedInvitation,
+    ) -> Result<Self, Problem> {
+        let (tabs, offers, search) = tokio::try_join!(
+            Tabs::read(gateway, person, organisation, "invitations"),
+            Offers::read(gateway, person, organisation),
+            async { Ok(Search::offer(gateway, person, organisation).await) },
+        )?;
+        let (results, spelling, errors) = Default::default();
+        let request = ListRolesRequest {
+            organisation_id: organisation.to_owned(),
+            application_id: typed.application.clone(),
+            grantable: true,
+            ..Default::default()
+        };
+        let is_offered = typed.is_for_application
+            && tabs.may(Permission::ApplicationsGrant)
+            && offers.applications.iter().any(|it| it.id == typed.application);
+        let application_roles =
+            if is_offered { list_roles(gateway, person, request).await? } else { Vec::new() };
+        Ok(Self {
+            tabs,
+            offers,
+            application_roles,
+            typed,
+            search,
+            results,
+            spelling,
+            has_mailbox: gateway.has_mailbox,
+            errors,
+        })
+    }
+
+    /// Returns the application for which the form is, if it is for one alone.
+    fn application(&self) -> Option<&Application> {
+        let chosen = self.offers.applications.iter().find(|it| it.id == self.typed.application);
+        chosen.filter(|_| self.typed.is_for_application)
+    }
+
+    fn application_field(&self) -> ApplicationField<'_> {
+        let chosen = Invitation {
+            application_id: self.typed.application.clone(),
+            application_roles: self.typed.application_roles.clone(),
+            ..Default::default()
+        };
+        ApplicationField::new(&self.offers, &chosen, &self.errors)
+    }
+
+    /// Ticks the default role of the application, unless a role is ticked.
+    fn tick_default(mut self) -> Self {
+        let default = self.application().map(|it| it.default_role.clone());
+        if self.typed.application_roles.is_empty() {
+            self.typed.application_roles.extend(default);
+        }
+        self
+    }
+
+    fn is_required(&self, field: &str) -> bool {
+        let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
+        policy.is_some_and(|it| it.required_fields.iter().any(|required| required == field))
+    }
+
+    fn requires_phone(&self) -> bool {
+        self.tabs.organisation.effective_sign_in_policy.is_some_and(|it| it.requires_phone())
+    }
+
+    /// Says that a required field is empty, where the service has refused it.
+    fn name_missing(mut self) -> Self {
+        let typed = &self.typed;
+        let mut errors = FormErrors::default();
+        for (field, sentence) in self.errors.all() {
+            let is_empty = match field {
+                "first_name" => typed.first_name.is_empty(),
+                "last_name" => typed.last_name.is_empty(),
+                "institution" => typed.institution.is_empty(),
+                _ => false,
+            };
+            let is_missing = is_empty && self.is_required(field);
+            errors.add(
+                field,
+                if is_missing { translate("invite-required") } else { sentence.to_owned() },
+            );
+        }
+        self.errors = errors;
+        self
+    }
+
+    /// Returns true if the form is shown: at first, and as long as something must be corrected.
+    fn has_form(&self) -> bool {
+        self.results.is_empty() || !self.errors.is_empty()
+    }
+
+    /// Returns the errors of the addresses, each in its own line.
+    fn address_errors(&self) -> Option<String> {
+        let of_addresses = self.errors.all().filter(|(field, _)| *field == "email");
+        let sentences: Vec<_> = of_addresses.map(|(_, sentence)| sentence).collect();
+        Some(sentences.join("\n")).filter(|it| !it.is_empty())
+    }
+
+    /// Returns true if one of the rare fields has a text or an error, or is required.
+    fn has_rare_fields(&self) -> bool {
+        let Self { typed, errors, .. } = self;
+        let fields = ["first_name", "last_name", "institution", "language", "message"];
+        typed.has_name()
+            || !typed.institution.is_empty()
+            || !typed.message.is_empty()
+            || fields.iter().any(|field| errors.of(field).is_some() || self.is_required(field))
+    }
+
+    /// Returns the email domains that can be invited. Empty means all.
+    fn domains(&self) -> String {
+        let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
+        policy.map(|it| it.allowed_domains.join(", ")).unwrap_or_default()
+    }
+
+    fn needs_approval(&self) -> bool {
+        let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
+        policy.is_some_and(|it| it.approval_required)
+    }
+
+    /// Says who was invited: the person, or the number of people.
+    fn invited(&self) -> String {
+        match &*self.results.invited {
+            [one] => translate_with("invited-heading", "email", &one.email),
+            all => translate_count("invited-many", all.len()),
+        }
+    }
+
+    /// Says which application the changed members can use.
+    fn granted_access(&self) -> Option<String> {
+        let id = &self.typed.application;
+        let application = self.offers.applications.iter().find(|it| it.id == *id)?;
+        let has_access = self.offers.access_to(id).is_some() && !self.results.offers_no_access;
+        has_access.then(|| {
+            translate_with("invite-changed-access", "application", &application.display_name)
+        })
+    }
+
+    /// Says what becomes of the people who accept.
+    fn offer(&self) -> String {
+        let invited = &self.results.invited;
+        let roles = invited.first().map(|it| &*it.roles).unwrap_or_default();
+        let message = if invited.len() == 1 { "invited-about" } else { "invited-about-many" };
+        let (roles, count) = (role_names(&self.offers.roles, roles), roles.len());
+        let date = invited.first().map(valid_until).unwrap_or_default();
+        markup_with(message, count, &[("roles", &roles), ("date", &date)])
+    }
+}
+
+/// `GET /invite/{organisation_id}?again=&application=`: shows the form. The default role of the organisation is chosen.
+///
+/// `again` is the id of an earlier invitation into the organisation. Then the form has its text. With
+/// `application`, the form is for this application, and offers its roles.
+///
+/// Errors: 303 to the sign-in page without a session; 403 without the permission `invitations.create`; 404
+/// for an organisation or an invitation that the person may not see.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(organisation): Path<String>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let again = parameters.text("again");
+    let application = parameters.text("application");
+    ensure_valid([parameters.fields])?;
+    let mut typed = match again.is_empty() {
+        true => TypedInvitation {
+            is_for_application: !application.is_empty(),
+            application,
+            ..Default::default()
+        },
+        false => read_earlier(&gateway, &person, &organisation, again).await?,
+    };
+    typed.request_id = gateway.clock.new_id().to_string();
+    if !language::NAMES.iter().any(|(tag, _)| *tag == typed.language) {
+        typed.language = language::tag().to_owned();
+    }
+    let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
+    content.tabs.require(Permission::InvitationsCreate)?;
+    if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
+        content.typed.role = content.offers.first_choice(&content.tabs.organisation).to_owned();
+    }
+    Ok(page(StatusCode::OK, content.tick_default()))
+}
+
+/// `POST /invite/{organisation_id}`: invites up to 100 people, and leads to the list of invitations (303).
+///
+/// If some had an invitation or all that is offered, a page says what became of each person (201). People who
+/// may not see the list always get this page, and so do those whose invitations give no access to their application.
+///
+/// The button `for_application=choose` only shows the form again, with the roles of the chosen application.
+///
+/// Pasted rows with more than names and addresses lead to the preview of an import.
+///
+/// Where a directory can be searched, any text but addresses shows the form again, with the people who were found.
+///
+/// Errors: 422 if something must be corrected. Then the form has the people who were not invited, and the
+/// page also says who was. After a likely typo in a domain, nobody is invited yet. Other errors have their own page.
+pub(super) async fn create(
+    State(gateway): State<Gateway>,
+    Path(organisation): Path<String>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let mut typed = TypedInvitation::read(&form);
+    if form.text("for_application") == "choose" {
+        let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
+        if content.application().is_none() {
+            content.errors.add("application", translate("invite-wrong-application"));
+        }
+        return Ok(page(content.errors.status(), content.tick_default()));
+    }
+    if table::needs_preview(&form, &mut typed).await? {
+        let Err(rejection) = form.submit(async { table::errors(&typed).require_none() }).await
+        else {
+            return pasted::preview(&gateway, person, organisation, form, typed.email).await;
+        };
+        let errors = rejection.explain(&[])?;
+        let content = Invite::read(&gateway, &person, &organisation, typed).await?;
+        return Ok(page(errors.status(), Invite { errors, ..content }));
+    }
+    if let Some(outcome) = search::run(&gateway, &person, &organisation, &form, &mut typed).await {
+        let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
+        match outcome {
+            Ok(found) => content.search = found,
+            Err(rejection) => {
+                content.errors = rejection.explain(form_messages::DIRECTORY_SEARCH)?
+            }
+        }
+        return Ok(page(content.errors.status(), content));
+    }
+    let tabs = Tabs::read(&gateway, &person, &organisation, "invitations").await?;
+    let mut spelling = Spelling::read(&form);
+    let send = async {
+        let recipients = read_recipients(&typed.email);
+        typed.errors(&recipients).require_none()?;
+        let emails: Vec<_> = recipients.iter().map(|it| it.email.as_str()).collect();
+        spelling.check(&gateway, &person, &tabs, &emails).await?;
+        Ok::<_, FormRejection>(invite(&gateway, &person, &organisation, &typed, recipients).await?)
+    };
+    let mut results = match form.submit(send).await {
+        Ok(results) => results,
+        Err(rejection) => {
+            let errors = rejection.explain(&[])?;
+            let content = Invite::read(&gateway, &person, &organisation, typed).await?;
+            return Ok(page(errors.status(), Invite { spelling, errors, ..content }));
+        }
+    };
+    let errors = std::mem::take(&mut results.errors);
+    typed.email = results.left.iter().map(Recipient::to_string).collect::<Vec<_>>().join("\n");
+    // The corrected form is a new request.
+    typed.request_id = gateway.clock.new_id().to_string();
+    let status =
+        if errors.is_empty() { StatusCode::CREATED } else { StatusCode::UNPROCESSABLE_ENTITY };
+    if let Some(next) = next_page(&tabs, &typed, &results) {
+        return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
+    }
+    let content = Invite::read(&gateway, &person, &organisation, typed).await?;
+    Ok(page(status, Invite { results, spelling, errors, ..content }.name_missing()))
+}

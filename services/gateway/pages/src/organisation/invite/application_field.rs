@@ -1,0 +1,172 @@
+//! The field that chooses the application of an invitation, together with the roles in it.
+//!
+//! An entry's value is the application's id, followed by the keys of its roles. So the form needs no script.
+
+use std::slice::from_ref;
+
+use api::organisation::v1::{Application, Invitation};
+use askama::Template;
+use gateway_web::{Form, FormErrors, translate, translate_count};
+
+use super::offers::Offers;
+use crate::rights::application_role_list;
+
+#[derive(Template)]
+#[template(path = "organisation/application_field.html")]
+pub(in super::super) struct ApplicationField<'a> {
+    entries: Vec<Entry>,
+    /// The value of the selected entry.
+    chosen: String,
+    errors: &'a FormErrors,
+}
+
+struct Entry {
+    value: String,
+    label: String,
+    gives_no_access: bool,
+}
+
+impl<'a> ApplicationField<'a> {
+    /// Lists each application with its default role, if the person may grant it. Entries without a role come last.
+    pub fn new(offers: &Offers, chosen: &Invitation, errors: &'a FormErrors) -> Self {
+        let mut entries = Vec::new();
+        let mut without_role = Vec::new();
+        for application in &offers.applications {
+            let chosen_roles =
+                (application.id == chosen.application_id).then_some(&*chosen.application_roles);
+            let offer = offers.access_to(&application.id);
+            let grantable = offer.filter(|it| it.may_grant_default_role);
+            if let Some(offer) = grantable {
+                // Naming a role that the application assigns anyway would make another offer: it differs from
+                // pending invitations, and members with another role would get this one too.
+                let default = from_ref(&application.default_role);
+                let is_implied = application.assign_on_invite && chosen_roles != Some(default);
+                let keys = if is_implied { &[] } else { default };
+                let names = from_ref(&offer.default_role_display_name);
+                entries.push(Entry::with_roles(application, keys, names));
+            }
+            if let Some(keys @ [_, ..]) = chosen_roles
+                && entries.iter().all(|it| it.value != value_of(&application.id, keys))
+            {
+                let names = &*chosen.application_role_display_names;
+                let names = if names.is_empty() { keys } else { names };
+                entries.push(Entry::with_roles(application, keys, names));
+            }
+            let note = match offer {
+                None => None,
+                Some(offer) if offer.needs_role => Some("invite-entry-no-access"),
+                Some(_) if !application.assign_on_invite => Some("invite-entry-no-role"),
+                Some(_) if grantable.is_none() => Some("invite-entry-not-grantable"),
+                Some(_) => continue,
+            };
+            let note = note.map(|it| format!(" ({})", translate(it))).unwrap_or_default();
+            without_role.push(Entry {
+                value: application.id.clone(),
+                label: format!("{}{note}", application.display_name),
+                gives_no_access: offers.needs_role(&application.id),
+            });
+        }
+        entries.append(&mut without_role);
+        Self {
+            entries,
+            chosen: value_of(&chosen.application_id, &chosen.application_roles),
+            errors,
+        }
+    }
+}
+
+impl Entry {
+    fn with_roles(application: &Application, keys: &[String], names: &[String]) -> Self {
+        let roles = translate_count("invite-entry-roles", names.len());
+        Self {
+            value: value_of(&application.id, keys),
+            label: format!(
+                "{} ({roles}: {})",
+                application.display_name,
+                application_role_list(names)
+            ),
+            gives_no_access: false,
+        }
+    }
+}
+
+/// Returns the value of the entry for an application with these roles.
+pub(in super::super) fn value_of(application: &str, roles: &[String]) -> String {
+    format!("{application} {}", roles.join(" ")).trim_end().to_owned()
+}
+
+/// Returns an invitation that has only the application and the roles of an entry.
+pub(in super::super) fn parse(value: &str) -> Invitation {
+    let mut words = value.split_whitespace().map(str::to_owned);
+    Invitation {
+        application_id: words.next().unwrap_or_default(),
+        application_roles: words.collect(),
+        ..Default::default()
+    }
+}
+
+/// Reads the chosen entry of a form, and adds the roles that are ticked separately.
+pub(in super::super) fn read(form: &Form) -> Invitation {
+    let mut chosen = parse(form.text("application"));
+    chosen.application_roles.extend(form.texts("application_roles").map(str::to_owned));
+    chosen
+}
+
+#[cfg(test)]
+mod tests {
+    use api::organisation::v1::ApplicationOffer;
+
+    use super::*;
+
+    /// Returns the entries for one application, as `value: label`.
+    fn entries(setting: &str, may_grant_default_role: bool, chosen: &str) -> Vec<String> {
+        let application = Application {
+            id: "a1".to_owned(),
+            display_name: "Wiki".to_owned(),
+            default_role: "reader".to_owned(),
+            assign_on_invite: setting == "assigned",
+            ..Default::default()
+        };
+        let offer = ApplicationOffer {
+            application_id: "a1".to_owned(),
+            default_role_display_name: "Reader".to_owned(),
+            may_grant_default_role,
+            needs_role: setting == "closed",
+        };
+        let access = Vec::from_iter((setting != "unknown").then_some(offer));
+        let offers = Offers { roles: Vec::new(), applications: vec![application], access };
+        let entries =
+            ApplicationField::new(&offers, &parse(chosen), &FormErrors::default()).entries;
+        entries.iter().map(|it| format!("{}: {}", it.value, it.label)).collect()
+    }
+
+    const IMPLIED: &str = "a1: Wiki (role: Reader)";
+    const READER: &str = "a1 reader: Wiki (role: Reader)";
+
+    #[test]
+    fn an_application_comes_with_its_default_role_if_the_inviter_may_grant_it() {
+        assert_eq!(entries("assigned", true, ""), [IMPLIED]);
+        assert_eq!(entries("closed", true, ""), [READER, "a1: Wiki (no access)"]);
+        assert_eq!(entries("open", true, ""), [READER, "a1: Wiki (access without a role)"]);
+        assert_eq!(entries("closed", false, ""), ["a1: Wiki (no access)"]);
+        assert_eq!(
+            entries("assigned", false, ""),
+            ["a1: Wiki (you cannot grant its default role)"]
+        );
+    }
+
+    #[test]
+    fn the_present_offer_of_an_invitation_has_exactly_one_entry() {
+        assert_eq!(entries("assigned", true, "a1"), [IMPLIED]);
+        assert_eq!(entries("assigned", true, "a1 reader"), [READER]);
+        assert_eq!(
+            entries("assigned", true, "a1 editor"),
+            [IMPLIED, "a1 editor: Wiki (role: editor)"]
+        );
+    }
+
+    #[test]
+    fn an_entry_promises_nothing_if_the_service_is_of_an_earlier_release() {
+        assert_eq!(entries("unknown", true, ""), ["a1: Wiki"]);
+    }
+}

@@ -1,0 +1,49 @@
+use api::organisation::v1::GetInvitationRequest;
+use gateway_web::{
+    http::{clients::Gateway, problem::Problem, timestamp::moment},
+    time,
+};
+use service::Auth;
+
+use super::TypedInvitation;
+use crate::tabs::Tabs;
+
+/// Reads an earlier invitation as text for the form, to invite the same person again.
+///
+/// Errors: 404 for an invitation into another organisation. A link from a stranger must not fill in the form
+/// with their text.
+pub(super) async fn read_earlier(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    id: String,
+) -> Result<TypedInvitation, Problem> {
+    let mut invitations = gateway.invitations(person.clone());
+    let found = invitations.get_invitation(GetInvitationRequest { id }).await?.into_inner();
+    let found = found.invitation.filter(|it| it.organisation_id == organisation);
+    let earlier = found.ok_or_else(Problem::path_unknown)?;
+    // This sets the time zone in which the days are written.
+    Tabs::read(gateway, person, organisation, "invitations").await?;
+    let begins_later = moment(earlier.membership_valid_from) > Some(gateway.clock.now());
+    // Programs and files may name a person without a first and a last name.
+    let has_parts = !earlier.first_name.is_empty() || !earlier.last_name.is_empty();
+    Ok(TypedInvitation {
+        chosen: Vec::new(),
+        email: earlier.email,
+        first_name: if has_parts { earlier.first_name } else { earlier.display_name },
+        last_name: earlier.last_name,
+        institution: earlier.institution,
+        phone: earlier.phone,
+        asks_for_phone: false,
+        role: earlier.roles.into_iter().next().unwrap_or_default(),
+        application: earlier.application_id,
+        offers_roles: false,
+        is_for_application: !earlier.application_roles.is_empty(),
+        application_roles: earlier.application_roles,
+        language: earlier.locale,
+        message: earlier.personal_message,
+        begins: time::field(earlier.membership_valid_from.filter(|_| begins_later)),
+        ends: time::field(earlier.membership_expires_at),
+        request_id: String::new(),
+    })
+}

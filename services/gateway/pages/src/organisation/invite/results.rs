@@ -1,0 +1,228 @@
+use std::collections::BTreeMap;
+
+use api::{
+    Reason,
+    organisation::v1::{CreateInvitationRequest, GetInvitationRequest, Invitation, Membership},
+};
+use futures::{StreamExt as _, stream};
+use gateway_web::{
+    FormErrors,
+    form::request_id_for,
+    form_rejection::sentences,
+    http::{clients::Gateway, problem::Problem},
+    time, translate, translate_with,
+};
+use kernel::{Permission, parse_id};
+use service::Auth;
+
+use super::{TypedInvitation, member::give_at_once, offers::Offers, recipients::Recipient};
+use crate::{form_messages, tabs::Tabs};
+
+/// The result for each person whom a form invites.
+#[derive(Default)]
+pub(super) struct Results {
+    pub invited: Vec<Invitation>,
+    /// Invitations that people had already. They are unchanged.
+    pub pending: Vec<Invitation>,
+    /// The addresses of people who have all that is offered.
+    pub members: Vec<String>,
+    /// The members who got the role at once, without an invitation.
+    pub changed: Vec<Membership>,
+    /// The people who were not invited, because something must be corrected first.
+    pub left: Vec<Recipient>,
+    pub errors: FormErrors,
+    /// True if the form names an application, but offers no access to it.
+    pub offers_no_access: bool,
+}
+
+impl Results {
+    pub fn is_empty(&self) -> bool {
+        self.invited.is_empty()
+            && self.pending.is_empty()
+            && self.members.is_empty()
+            && self.changed.is_empty()
+    }
+
+    /// Returns true if the new invitations name an application, but give no access to it.
+    pub fn gives_no_access(&self) -> bool {
+        self.invited.iter().any(|it| it.gives_no_access)
+    }
+}
+
+/// Invites people, each with a call of its own.
+///
+/// If the same form comes twice, nobody gets a second email, and the results are the same.
+///
+/// Errors: a problem that the person cannot correct, if there is no other result.
+pub(super) async fn invite(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    typed: &TypedInvitation,
+    recipients: Vec<Recipient>,
+) -> Result<Results, Problem> {
+    let offers_no_access = !typed.application.is_empty()
+        && typed.application_roles.is_empty()
+        && Offers::read_applications(gateway, person, organisation)
+            .await?
+            .needs_role(&typed.application);
+    let calls = recipients.into_iter().map(|recipient| async {
+        let outcome =
+            create(gateway, person, organisation, typed, &recipient, offers_no_access).await;
+        (recipient, outcome)
+    });
+    let outcomes: Vec<_> =
+        stream::iter(calls).buffered(crate::answers::CONCURRENT_CALLS).collect().await;
+    let is_one = outcomes.len() == 1;
+    let mut results = Results { offers_no_access, ..Default::default() };
+    let mut refused = BTreeMap::<_, Vec<_>>::new();
+    let mut other = None;
+    for (recipient, outcome) in outcomes {
+        let problem = match outcome {
+            Ok(Outcome::Invited(invitation)) => {
+                results.invited.push(invitation);
+                continue;
+            }
+            Ok(Outcome::Pending(invitation)) => {
+                results.pending.push(invitation);
+                continue;
+            }
+            Ok(Outcome::Changed(member)) => {
+                results.changed.push(member);
+                continue;
+            }
+            Ok(Outcome::Member) => {
+                results.members.push(recipient.email);
+                continue;
+            }
+            Ok(Outcome::HasOwnDays) => {
+                refused
+                    .entry(translate("invite-days-member"))
+                    .or_default()
+                    .push(recipient.email.clone());
+                results.left.push(recipient);
+                continue;
+            }
+            Err(problem) => problem,
+        };
+        let of_fields = sentences(&problem, form_messages::OFFER);
+        match sentences(&problem, form_messages::INVITED_ADDRESS).of("email") {
+            Some(why) => refused.entry(why.to_owned()).or_default().push(recipient.email.clone()),
+            None if of_fields.is_empty() => other = Some(problem),
+            None => {}
+        }
+        for (field, sentence) in of_fields.all() {
+            if results.errors.of(field).is_none() {
+                results.errors.add(field, sentence.to_owned());
+            }
+        }
+        results.left.push(recipient);
+    }
+    for (why, addresses) in refused {
+        let named = format!("{}: {why}", addresses.join(", "));
+        results.errors.add("email", if is_one { why } else { named });
+    }
+    match other {
+        Some(problem) if results.is_empty() && results.errors.is_empty() => return Err(problem),
+        Some(problem) => {
+            results.errors.add("email", translate_with("problem-other", "detail", &problem.detail));
+        }
+        None => {}
+    }
+    Ok(results)
+}
+
+/// The result for one person.
+pub(super) enum Outcome {
+    Invited(Invitation),
+    Pending(Invitation),
+    Changed(Membership),
+    Member,
+    /// The form has a first or last day, but the person is a member. Their new role would not keep to these days.
+    HasOwnDays,
+}
+
+async fn create(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    typed: &TypedInvitation,
+    recipient: &Recipient,
+    offers_no_access: bool,
+) -> Result<Outcome, Problem> {
+    if let Some(outcome) =
+        give_at_once(gateway, person, organisation, typed, &recipient.email, offers_no_access).await
+    {
+        return Ok(outcome);
+    }
+    let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
+    let names = match typed.has_name() {
+        true => [&typed.first_name, &typed.last_name],
+        false => [&recipient.name.first, &recipient.name.last],
+    };
+    let request = CreateInvitationRequest {
+        invitation: Some(Invitation {
+            organisation_id: organisation.to_owned(),
+            email: recipient.email.clone(),
+            first_name: names[0].clone(),
+            last_name: names[1].clone(),
+            institution: typed.institution.clone(),
+            phone: typed.phone.clone(),
+            roles: given(&typed.role).into_iter().collect(),
+            application_id: typed.application.clone(),
+            application_roles: typed.application_roles.clone(),
+            locale: typed.language.clone(),
+            personal_message: typed.message.clone(),
+            membership_valid_from: time::start_of(&typed.begins)
+                .filter(|_| !time::is_today(&typed.begins)),
+            membership_expires_at: time::end_of(&typed.ends),
+            ..Default::default()
+        }),
+        request_id: request_id_for(&typed.request_id, &recipient.email),
+        ..Default::default()
+    };
+    let mut invitations = gateway.invitations(person.clone());
+    let refused = match invitations.create_invitation(request).await {
+        Ok(answer) => {
+            return Ok(Outcome::Invited(answer.into_inner().invitation.unwrap_or_default()));
+        }
+        Err(status) => Problem::from(status).renaming("invitation.", ""),
+    };
+    match refused.reason() {
+        Reason::InvitationPending => {}
+        Reason::AlreadyMember => return Ok(Outcome::Member),
+        _ => return Err(refused),
+    }
+    // Without the right to see invitations, there is only the reason.
+    let id = refused.metadata.get("invitation_id").cloned().unwrap_or_default();
+    let pending = invitations.get_invitation(GetInvitationRequest { id }).await;
+    let pending = pending.ok().and_then(|answer| answer.into_inner().invitation);
+    pending.map(Outcome::Pending).ok_or(refused)
+}
+
+/// Returns the page to go on with if everybody was invited: the list of invitations, or the people of the
+/// application.
+///
+/// `None` if the results have more to say, or if the person may not see the list.
+pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
+    if results.offers_no_access || results.gives_no_access() {
+        return None;
+    }
+    let Results { invited, pending, members, changed, left, .. } = results;
+    if typed.is_for_application
+        && left.is_empty()
+        && pending.is_empty()
+        && tabs.may(Permission::MembersRead)
+    {
+        let people = format!(
+            "/organisations/{}/applications/{}",
+            tabs.organisation.id,
+            parse_id(&typed.application).ok()?
+        );
+        return Some(format!("{people}?done=invite"));
+    }
+    let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
+    let first = invited.first().filter(|_| is_all && tabs.may(Permission::InvitationsRead))?;
+    let list = format!("/organisations/{}/invitations", tabs.organisation.id);
+    Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))
+}

@@ -1,0 +1,110 @@
+use gateway_web::{Form, FormErrors, time, translate, translate_count};
+
+use super::{
+    application_field,
+    recipients::{MAX_PEOPLE, Recipient},
+};
+
+/// The typed text of the form.
+#[derive(Default)]
+pub(super) struct TypedInvitation {
+    /// One or more addresses, perhaps with names.
+    pub email: String,
+    /// The people who were ticked in the results of a search, as the field for addresses accepts them.
+    pub chosen: Vec<String>,
+    pub first_name: String,
+    pub last_name: String,
+    pub institution: String,
+    pub phone: String,
+    /// True if the organisation requires a phone number, so that the form has asked for one.
+    pub asks_for_phone: bool,
+    /// The key of the role.
+    pub role: String,
+    /// The id of the offered application. Empty if the offer has no application.
+    pub application: String,
+    /// True if the form is for this application alone. Then it offers its roles.
+    pub is_for_application: bool,
+    /// True if the form has shown roles in the application.
+    pub offers_roles: bool,
+    /// The keys of the chosen roles in the application.
+    pub application_roles: Vec<String>,
+    /// The language of the email (BCP 47).
+    pub language: String,
+    pub message: String,
+    /// The first and the last day of the membership. Either may be empty.
+    pub begins: String,
+    pub ends: String,
+    /// The id of this form. If it is submitted twice, each person gets only one invitation.
+    pub request_id: String,
+}
+
+impl TypedInvitation {
+    pub fn read(form: &Form) -> Self {
+        let text = |name: &str| form.text(name).trim().to_owned();
+        let offer = application_field::read(form);
+        Self {
+            email: text("email"),
+            chosen: form.texts("chosen").take(MAX_PEOPLE).map(str::to_owned).collect(),
+            first_name: text("first_name"),
+            last_name: text("last_name"),
+            institution: text("institution"),
+            phone: text("phone"),
+            asks_for_phone: form.texts("phone").next().is_some(),
+            role: text("role"),
+            application: offer.application_id,
+            is_for_application: !text("application").is_empty()
+                && !text("for_application").is_empty(),
+            offers_roles: text("for_application") == "roles",
+            application_roles: offer.application_roles,
+            language: text("language"),
+            // Browsers end the lines of a form with CR and LF.
+            message: text("message").replace("\r\n", "\n"),
+            begins: text("begins"),
+            ends: text("ends"),
+            request_id: text("request_id"),
+        }
+    }
+
+    pub fn has_name(&self) -> bool {
+        !self.first_name.chars().chain(self.last_name.chars()).all(kernel::is_blank)
+    }
+
+    pub fn has_days(&self) -> bool {
+        !self.begins.is_empty() || !self.ends.is_empty()
+    }
+
+    /// Checks the rules that the service does not know.
+    pub fn errors(&self, recipients: &[Recipient]) -> FormErrors {
+        let mut errors = FormErrors::default();
+        match recipients.len() {
+            0 => errors.add("email", translate("invite-enter-address")),
+            1 => {}
+            count if count > MAX_PEOPLE => {
+                errors.add("email", translate_count("invite-most", count))
+            }
+            _ if self.has_name() => errors.add("first_name", translate("invite-one-name")),
+            _ => {}
+        }
+        if recipients.len() > 1 && !self.phone.is_empty() {
+            errors.add("phone", translate("invite-one-phone"));
+        } else if recipients.len() == 1
+            && self.asks_for_phone
+            && kernel::parse_phone(&self.phone).is_err()
+        {
+            errors.add("phone", translate("phone-wrong"));
+        }
+        if !self.begins.is_empty() && time::start_of(&self.begins).is_none() {
+            errors.add("begins", translate("invitation-wrong-begin"));
+        }
+        if !self.ends.is_empty() && time::end_of(&self.ends).is_none() {
+            errors.add("ends", translate("invitation-wrong-end"));
+        }
+        if self.role.is_empty() {
+            errors.add("role", translate("invite-choose-role"));
+        }
+        if self.offers_roles && self.application_roles.is_empty() {
+            errors.add("application", translate("invite-choose-application-role"));
+        }
+        errors
+    }
+}

@@ -1,0 +1,184 @@
+//! The overview of an organisation and all below it: what needs attention, some figures, and the sub-organisations.
+
+mod charts;
+
+use api::organisation::v1::{
+    AccessReview, GetOrganisationOverviewResponse, ListOrganisationsRequest,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, Request, State},
+    handler::Handler as _,
+    http::StatusCode,
+    response::Response,
+};
+use gateway_web::{
+    SignedIn,
+    chart::Chart,
+    http::{clients::Gateway, problem::Problem},
+    language::markup_with,
+    page, translate, translate_with,
+};
+use kernel::Permission;
+
+use super::{
+    below::{Table, count, figure},
+    members,
+    orphans::Orphans,
+    own, reviews,
+};
+use crate::tabs::Tabs;
+
+/// The sub-organisations in the table. Their own page has the rest.
+const ROWS: i32 = 20;
+
+#[derive(Template)]
+#[template(path = "organisation/overview.html")]
+struct Overview {
+    tabs: Tabs,
+    tasks: Vec<Task>,
+    waiting_reviews: Vec<AccessReview>,
+    orphans: Orphans,
+    counted: GetOrganisationOverviewResponse,
+    /// The totals, as a table with the organisation itself as its only row.
+    totals: Table,
+    charts: Vec<Chart>,
+    table: Table,
+    has_more: bool,
+}
+
+/// Something that needs attention, with its action.
+struct Task {
+    icon: &'static str,
+    tone: &'static str,
+    /// As markup.
+    title: String,
+    path: String,
+    action: String,
+}
+
+impl Overview {
+    /// Returns the figures about sign-ins that are not zero, each with its message and its filter of the members.
+    fn sign_ins(&self) -> Vec<(&'static str, &'static str, String)> {
+        let figures = [
+            ("members-inactive", "inactive", self.counted.inactive_members),
+            ("members-without-mfa", "without-mfa", self.counted.members_without_mfa),
+        ];
+        let shown = figures.into_iter().filter(|(.., number)| *number > 0);
+        shown.map(|(message, filter, number)| (message, filter, figure(number))).collect()
+    }
+
+    /// Says how many of the members belong to the organisation itself.
+    fn own_members(&self) -> String {
+        translate_with("overview-own-members", "number", &figure(self.counted.own_members))
+    }
+}
+
+/// `GET /organisations/{id}`: shows the overview.
+///
+/// Earlier releases had the list of members here. So it is still shown for its parameters, and for the platform.
+pub(super) async fn open(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    request: Request,
+) -> Response {
+    let is_of_list = |pair: &str| {
+        matches!(pair.split('=').next(), Some("query" | "role" | "state" | "page_token"))
+    };
+    let wants_list = request.uri().query().unwrap_or_default().split('&').any(is_of_list);
+    if wants_list || id == kernel::Uuid::nil().to_string() {
+        members::list.call(request, gateway).await
+    } else {
+        show.call(request, gateway).await
+    }
+}
+
+/// Shows the overview. Without the permission `members.read`, the page shows the person's own roles instead.
+///
+/// Errors: 303 to the sign-in page without a session; 404 for an organisation that the person may not see.
+async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+) -> Result<Response, Problem> {
+    let tabs = Tabs::read(&gateway, &person, &id, "overview").await?;
+    if !tabs.may(Permission::MembersRead) {
+        return own::show(&gateway, &person, tabs).await;
+    }
+    let request = ListOrganisationsRequest {
+        parent_id: id.clone(),
+        order_by: "display_name".to_owned(),
+        page_size: ROWS,
+        ..Default::default()
+    };
+    let counted = async {
+        let below = gateway.organisations(person.clone()).list_organisations(request).await?;
+        let below = below.into_inner();
+        Ok::<_, Problem>((count(&gateway, &person, &id, &below.organisations).await?, below))
+    };
+    let charts = async {
+        // The audit log would record a refused call.
+        match tabs.may(Permission::InvitationsRead) {
+            true => charts::read(&gateway, &person, &id).await,
+            false => Vec::new(),
+        }
+    };
+    let orphans = Orphans::read(&gateway, &person, &tabs, Vec::new());
+    let waiting = reviews::waiting(&gateway, &person, &tabs);
+    let (counted, charts, orphans, waiting_reviews) =
+        tokio::join!(counted, charts, orphans, waiting);
+    let (counted, below) = counted?;
+    let content = Overview {
+        orphans,
+        waiting_reviews,
+        tasks: tasks(&tabs, &counted),
+        totals: Table::new(&tabs, vec![tabs.organisation.clone()], &counted),
+        table: Table::new(&tabs, below.organisations, &counted),
+        has_more: !below.next_page_token.is_empty(),
+        tabs,
+        counted,
+        charts,
+    };
+    Ok(page(StatusCode::OK, content))
+}
+
+/// Returns what needs attention. Each action leads to the list that its title counts.
+fn tasks(tabs: &Tabs, counted: &GetOrganisationOverviewResponse) -> Vec<Task> {
+    let id = &tabs.organisation.id;
+    let say = |message: &str, number: i32| {
+        let count = usize::try_from(number).unwrap_or_default();
+        markup_with(message, count, &[("number", &figure(number))])
+    };
+    let invitations = |number: Option<i32>, group: &str, title: &str| {
+        let number = number.filter(|it| *it > 0)?;
+        let (icon, tone, permission, action) = match group {
+            "undelivered" => ("alert", "back", Permission::InvitationsUpdate, "overview-correct"),
+            _ => ("clock", "wait", Permission::InvitationsReissue, "invitation-again"),
+        };
+        Some(Task {
+            icon,
+            tone,
+            title: say(title, number),
+            path: format!("/organisations/{id}/invitations?state={group}&below=1"),
+            action: translate(if tabs.may(permission) { action } else { "overview-review" }),
+        })
+    };
+    let requests = counted.counts.get(id).map(|it| it.access_requests).filter(|it| *it > 0);
+    let tasks = [
+        invitations(counted.counts.get(id).map(|it| it.invitations), "waiting", "overview-waiting"),
+        invitations(counted.expired.as_ref().map(|it| it.count), "expired", "overview-expired"),
+        requests.map(|number| Task {
+            icon: "inbox",
+            tone: "",
+            title: say("overview-requests", number),
+            path: format!("/organisations/{id}/requests"),
+            action: translate("overview-review"),
+        }),
+        invitations(
+            counted.undelivered.as_ref().map(|it| it.count),
+            "undelivered",
+            "overview-undelivered",
+        ),
+    ];
+    tasks.into_iter().flatten().collect()
+}

@@ -1,0 +1,167 @@
+//! The open conflicts of a directory: people who may or may not own an existing account.
+
+use api::identity::v1::{
+    DirectoryConflict, DirectoryConflictKind as Kind, ListDirectoryConflictsRequest, User,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::Response,
+};
+use gateway_web::{
+    SignedIn,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    language::find_message,
+    page, translate,
+};
+use service::Auth;
+use tonic::{Code, Status};
+
+use super::{provisioning::Place, users::status_in_words};
+use crate::tabs::name_or_address;
+
+/// The number of conflicts on the pages that are about something else.
+const FIRST_FEW: usize = 3;
+/// The number of empty pages that are skipped. The service leaves out conflicts whose cause has gone.
+const SKIPPED_PAGES: usize = 10;
+
+#[derive(Default, Template)]
+#[template(path = "parts/conflicts.html")]
+pub(super) struct Conflicts {
+    /// The path of the page with all of them.
+    path: String,
+    open: Vec<DirectoryConflict>,
+    next_page_token: String,
+    /// True if only the first few are shown.
+    is_cut: bool,
+}
+
+impl Conflicts {
+    /// Reads the first few conflicts of a directory.
+    pub async fn first(gateway: &Gateway, person: &Auth, directory: &str) -> Result<Self, Status> {
+        let mut first = Self::read(gateway, person, directory, String::new()).await?;
+        first.is_cut = first.open.len() > FIRST_FEW || !first.next_page_token.is_empty();
+        first.open.truncate(FIRST_FEW);
+        Ok(first)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.open.is_empty() && self.next_page_token.is_empty()
+    }
+
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        directory: &str,
+        mut page_token: String,
+    ) -> Result<Self, Status> {
+        let mut service = gateway.directories(person.clone());
+        let mut open = Vec::new();
+        for _ in 0..=SKIPPED_PAGES {
+            let request = ListDirectoryConflictsRequest {
+                directory_id: directory.to_owned(),
+                page_token,
+                ..Default::default()
+            };
+            let listed = match service.list_directory_conflicts(request).await {
+                // A service of an earlier release keeps no conflicts.
+                Err(status) if status.code() == Code::Unimplemented => Default::default(),
+                listed => listed?.into_inner(),
+            };
+            open = listed.conflicts;
+            page_token = listed.next_page_token;
+            if !open.is_empty() || page_token.is_empty() {
+                break;
+            }
+        }
+        let path = format!("/platform/directories/{directory}/conflicts");
+        Ok(Self { path, open, next_page_token: page_token, is_cut: false })
+    }
+}
+
+/// The cause of a conflict, the directory's person, and the accounts.
+#[derive(Template)]
+#[template(path = "parts/conflict.html")]
+struct Sides<'a> {
+    conflict: &'a DirectoryConflict,
+}
+
+pub(super) fn sides(conflict: &DirectoryConflict) -> impl Template {
+    Sides { conflict }
+}
+
+impl Sides<'_> {
+    fn cause(&self) -> String {
+        translate(match self.conflict.kind() {
+            Kind::Successor => "conflict-cause.successor",
+            Kind::FormerAddress => "conflict-cause.former-address",
+            Kind::Renamed => "conflict-cause.renamed",
+            Kind::Alias => "conflict-cause.alias",
+            Kind::Unverified => "conflict-cause.unverified",
+            Kind::Disputed => "conflict-cause.disputed",
+            Kind::Twins => "conflict-cause.twins",
+            Kind::Duplicate => "conflict-cause.duplicate",
+            Kind::LateDelete => "conflict-cause.late-delete",
+            Kind::Unspecified => "conflict-cause",
+        })
+    }
+
+    /// Returns the accounts, each with its title.
+    fn accounts(&self) -> Vec<(String, &User)> {
+        let DirectoryConflict { account, own_account, .. } = self.conflict;
+        let both = [("conflicts.account", account), ("conflicts.own-account", own_account)];
+        both.into_iter().filter_map(|(title, it)| Some((translate(title), it.as_ref()?))).collect()
+    }
+}
+
+/// Says what to do where the buttons do not help.
+fn next_step(conflict: &DirectoryConflict) -> Option<String> {
+    let has_decision = conflict.can_be_same || conflict.can_be_different;
+    let is_owner = conflict.account.as_ref().is_some_and(|it| it.is_platform_owner);
+    Some(translate(match conflict.kind() {
+        Kind::Disputed => "conflict-next.disputed",
+        Kind::Duplicate => "conflict-next.duplicate",
+        _ if is_owner && !has_decision => "conflict-next.owner",
+        _ if conflict.own_account.is_some() => "conflict-next.twins",
+        _ if !conflict.can_be_different => "conflict-next",
+        _ if !conflict.can_be_same && !is_owner => "conflict-next.same",
+        _ => return None,
+    }))
+}
+
+#[derive(Template)]
+#[template(path = "platform/conflicts.html")]
+struct ConflictsPage {
+    place: Place,
+    conflicts: Conflicts,
+    /// The next step after a decision.
+    resolved: Option<String>,
+    /// True if a decision has come too late.
+    is_outdated: bool,
+}
+
+/// `GET /platform/directories/{id}/conflicts?page_token=&outcome=`: lists the open conflicts of a directory.
+///
+/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+pub(super) async fn list(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let page_token = parameters.text("page_token");
+    let outcome = parameters.text("outcome");
+    ensure_valid([parameters.fields])?;
+    let content = ConflictsPage {
+        place: Place::read(&gateway, &person, &id).await?,
+        conflicts: Conflicts::read(&gateway, &person, &id, page_token).await?,
+        resolved: find_message(&format!("conflict-resolved.{outcome}")),
+        is_outdated: outcome == "outdated",
+    };
+    Ok(page(StatusCode::OK, content))
+}

@@ -1,0 +1,290 @@
+use api::{
+    Reason,
+    identity::v1::{
+        ActivateDirectoryRequest, CheckDirectoryRequest, CreateDirectoryDraftRequest,
+        DeleteDirectoryRequest, Directory, DirectoryFinding, GetDirectoryRequest,
+        UpdateDirectoryRequest, begin_directory_sign_in_request::Person,
+    },
+    organisation::v1::GetOrganisationRequest,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::{IntoResponse, Redirect, Response},
+};
+use futures::future::join_all;
+use gateway_web::{
+    Form, FormErrors, FormRejection, SignedIn, Submitted,
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
+    page, translate,
+};
+use prost_types::FieldMask;
+use service::Auth;
+use tonic::Code;
+
+use super::{
+    conflicts::Conflicts,
+    organisation_field::{Matches, ancestors, find_organisation},
+    tabs,
+};
+use crate::{
+    directory::lead, directory_notices::DirectoryNotices, form_messages, second_factor::ReturnTo,
+    tabs::Tabs,
+};
+
+/// The identifier in the path of the form for a new directory.
+const NEW: &str = "new";
+
+/// The fields that the form always saves. An empty secret keeps the stored one.
+const FIELDS: [&str; 10] = [
+    "display_name",
+    "client_id",
+    "domains",
+    "trusts_mfa",
+    "ldap_url",
+    "ldap_bind_name",
+    "ldap_base",
+    "ldap_filter",
+    "authorities",
+    "search_organisation_ids",
+];
+
+#[derive(Template)]
+#[template(path = "platform/directory.html")]
+struct OneDirectory {
+    tabs: Tabs,
+    /// The stored directory. `None` for a new one.
+    stored: Option<Directory>,
+    /// The values in the form.
+    shown: Directory,
+    /// The identifier and the name of each organisation that may search.
+    organisations: Vec<(String, String)>,
+    /// The typed name of a further organisation.
+    organisation: String,
+    /// The organisations to pick from, if that name was not exactly one's.
+    matches: Matches,
+    findings: Vec<DirectoryFinding>,
+    notices: DirectoryNotices,
+    conflicts: Conflicts,
+    errors: FormErrors,
+}
+
+impl OneDirectory {
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        id: &str,
+        typed: Option<Directory>,
+    ) -> Result<Self, Problem> {
+        let tabs = tabs(gateway, person, "directories").await?;
+        tabs.require_platform_owner()?;
+        let stored = match id {
+            NEW => None,
+            id => {
+                gateway
+                    .directories(person.clone())
+                    .get_directory(GetDirectoryRequest { id: id.to_owned() })
+                    .await?
+                    .into_inner()
+                    .directory
+            }
+        };
+        let shown = typed.or_else(|| stored.clone()).unwrap_or_default();
+        let named = async |id: &String| {
+            let found = gateway
+                .organisations(person.clone())
+                .get_organisation(GetOrganisationRequest { id: id.clone() })
+                .await;
+            let name = found
+                .ok()
+                .and_then(|it| it.into_inner().organisation)
+                .map_or_else(|| id.clone(), |it| it.display_name);
+            (id.clone(), name)
+        };
+        let organisations =
+            join_all(shown.search_organisation_ids.iter().take(100).map(named)).await;
+        let mut notices = DirectoryNotices::default();
+        let mut conflicts = Conflicts::default();
+        if stored.as_ref().is_some_and(|it| !it.is_draft) {
+            notices = DirectoryNotices::read(gateway, person, id).await;
+            conflicts = Conflicts::first(gateway, person, id).await?;
+        }
+        Ok(Self {
+            tabs,
+            stored,
+            shown,
+            organisations,
+            organisation: String::new(),
+            matches: Matches::default(),
+            findings: Vec::new(),
+            notices,
+            conflicts,
+            errors: FormErrors::default(),
+        })
+    }
+
+    fn path(&self) -> String {
+        format!("/platform/directories/{}", self.stored.as_ref().map_or(NEW, |it| &it.id))
+    }
+
+    fn is_draft(&self) -> bool {
+        self.stored.as_ref().is_some_and(|it| it.is_draft)
+    }
+
+    /// Answers with the page. Its button for a trial sign-in leads to the identity provider.
+    fn into_page(self) -> Response {
+        let has_trial = self.is_draft() || !self.findings.is_empty();
+        let response = page(self.errors.status(), self);
+        if has_trial { allow_redirects(response) } else { response }
+    }
+}
+
+/// `GET /platform/directories/{id}`: shows the form of a directory, or with `new` an empty one.
+///
+/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+) -> Result<Response, Problem> {
+    Ok(OneDirectory::read(&gateway, &person, &id, None).await?.into_page())
+}
+
+/// `POST /platform/directories/{id}`: saves, activates or deletes a directory (303), tests it, or begins a trial
+/// sign-in (303). A new directory is a draft.
+///
+/// Errors: 422 with the form, the typed text without the secrets, and all errors.
+pub(super) async fn change(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    visitor: Visitor,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let mut directories = gateway.directories(person.clone());
+    let action = form.text("action");
+    let change = async {
+        let next = match action {
+            "check" => return Ok(check(&gateway, &person, &id).await?),
+            "trial" => {
+                let trial = Person::TrialDirectoryId(id.clone());
+                let back = ReturnTo::page(&format!("/platform/directories/{id}"));
+                return match lead(&gateway, person.clone(), &visitor, trial, &back).await {
+                    Err(it) if it.reason() == Reason::DirectoryUnavailable => {
+                        Ok(check(&gateway, &person, &id).await?)
+                    }
+                    led => Ok(led?),
+                };
+            }
+            "activate" => {
+                directories.activate_directory(ActivateDirectoryRequest { id: id.clone() }).await?;
+                format!("/platform/directories/{id}?saved=1")
+            }
+            "delete" => {
+                directories.delete_directory(DeleteDirectoryRequest { id: id.clone() }).await?;
+                "/platform/directories".to_owned()
+            }
+            _ => format!(
+                "/platform/directories/{}?saved=1",
+                save(&gateway, &person, &id, &form).await?
+            ),
+        };
+        Ok::<_, FormRejection>(Redirect::to(&next).into_response())
+    };
+    let mut organisation = form.text("organisation").trim().to_owned();
+    let mut matches = Matches::default();
+    let errors = match form.submit(change).await {
+        Ok(response) => return Ok(response),
+        // The page itself checks only the name of the organisation.
+        Err(FormRejection::Invalid(mut errors)) => {
+            matches = Matches::search(&gateway, &person, &organisation).await?;
+            if !matches.organisations.is_empty() {
+                organisation.clear();
+                errors = FormErrors::default();
+                errors.add("matches", translate("directory-organisation.pick"));
+            }
+            errors
+        }
+        Err(rejection) => rejection.explain(form_messages::DIRECTORY)?,
+    };
+    let content =
+        OneDirectory::read(&gateway, &person, &id, action.is_empty().then(|| read(&form))).await?;
+    Ok(OneDirectory { organisation, matches, errors, ..content }.into_page())
+}
+
+/// Tests a directory, and shows the findings with the button for a trial sign-in.
+async fn check(gateway: &Gateway, person: &Auth, id: &str) -> Result<Response, Problem> {
+    let request = CheckDirectoryRequest { id: id.to_owned() };
+    let checked = gateway.directories(person.clone()).check_directory(request).await?;
+    let findings = checked.into_inner().findings;
+    let content = OneDirectory { findings, ..OneDirectory::read(gateway, person, id, None).await? };
+    Ok(content.into_page())
+}
+
+/// Creates or changes a directory, and returns its identifier.
+async fn save(
+    gateway: &Gateway,
+    person: &Auth,
+    id: &str,
+    form: &Form,
+) -> Result<String, FormRejection> {
+    let mut errors = FormErrors::default();
+    let added = find_organisation(gateway, person, form.text("organisation").trim(), &mut errors)
+        .await?
+        .ok_or(errors)?;
+    let mut typed = Directory { id: id.to_owned(), ..read(form) };
+    typed.search_organisation_ids.extend(Some(added).filter(|it| !it.is_empty()));
+    let mut directories = gateway.directories(person.clone());
+    let saved = if id == NEW {
+        let request = CreateDirectoryDraftRequest { directory: Some(typed), ..Default::default() };
+        match directories.create_directory_draft(request).await {
+            // The call has reached a process of 0.3.0 or earlier.
+            Err(status) if status.code() == Code::Unimplemented => {
+                let detail = "Finish the upgrade first.";
+                return Err(
+                    Problem::new(StatusCode::CONFLICT, Reason::UpgradeInProgress, detail).into()
+                );
+            }
+            created => created?.into_inner().directory,
+        }
+    } else {
+        let secrets = ["client_secret", "ldap_password"]
+            .into_iter()
+            .filter(|name| !form.text(name).is_empty());
+        // Only the form of a draft has this field.
+        let issuer = form.texts("issuer").next().map(|_| "issuer");
+        let paths = FIELDS.into_iter().chain(secrets).chain(issuer).map(str::to_owned).collect();
+        let request = UpdateDirectoryRequest {
+            directory: Some(typed),
+            update_mask: Some(FieldMask { paths }),
+            ..Default::default()
+        };
+        directories.update_directory(request).await?.into_inner().directory
+    };
+    Ok(saved.unwrap_or_default().id)
+}
+
+fn read(form: &Form) -> Directory {
+    let text = |name: &str| form.text(name).trim().to_owned();
+    let domains = form
+        .text("domains")
+        .split(|c: char| c.is_whitespace() || c == ',')
+        .filter(|it| !it.is_empty());
+    Directory {
+        etag: text("etag"),
+        display_name: text("display_name"),
+        issuer: text("issuer"),
+        client_id: text("client_id"),
+        client_secret: text("client_secret"),
+        domains: domains.map(|it| it.trim_start_matches('@').to_owned()).collect(),
+        trusts_mfa: !text("trusts_mfa").is_empty(),
+        ldap_url: text("ldap_url"),
+        ldap_bind_name: text("ldap_bind_name"),
+        ldap_password: form.text("ldap_password").to_owned(),
+        ldap_base: text("ldap_base"),
+        ldap_filter: text("ldap_filter"),
+        authorities: text("authorities").replace("\r\n", "\n"),
+        search_organisation_ids: form.texts("organisations").map(str::to_owned).collect(),
+        ..Default::default()
+    }
+}

@@ -1,0 +1,154 @@
+//! Roles and permissions, and the words for them.
+
+use std::collections::HashSet;
+
+use api::organisation::v1::{
+    BatchCheckPermissionsRequest, CheckPermissionRequest, ListRolesRequest, Organisation,
+    OrganisationName, ReservedRole, Role,
+};
+use kernel::Permission;
+use service::Auth;
+use tonic::Status;
+
+pub(crate) use gateway_web::language::{role_list, role_name};
+use gateway_web::{
+    http::clients::Gateway,
+    language::{self, find_message},
+    translate, translate_with,
+};
+
+/// Returns those of the organisations at which the reader lacks a permission. Unlike a refused call, this leaves no
+/// record in the audit log.
+pub(crate) async fn denied_at(
+    gateway: &Gateway,
+    person: &Auth,
+    permission: Permission,
+    organisations: HashSet<&str>,
+) -> Result<HashSet<String>, Status> {
+    let mut denied = HashSet::new();
+    for batch in Vec::from_iter(organisations).chunks(100) {
+        let checks = batch
+            .iter()
+            .map(|id| CheckPermissionRequest {
+                organisation_id: (*id).to_owned(),
+                permission: permission.as_str().to_owned(),
+                ..Default::default()
+            })
+            .collect();
+        let request = BatchCheckPermissionsRequest { checks };
+        let answer = gateway.permissions(person.clone()).batch_check_permissions(request).await?;
+        let results = batch.iter().zip(answer.into_inner().allowed);
+        denied.extend(results.filter(|(_, allowed)| !allowed).map(|(id, _)| (*id).to_owned()));
+    }
+    Ok(denied)
+}
+
+/// Returns the highest organisation above this one at which the reader has a permission, or else this one.
+pub(crate) async fn highest_with(
+    gateway: &Gateway,
+    person: &Auth,
+    permission: Permission,
+    organisation: &Organisation,
+) -> Result<OrganisationName, Status> {
+    let Organisation { id, display_name, path, .. } = organisation;
+    let above = path.iter().map(|it| &*it.id).collect();
+    let denied = denied_at(gateway, person, permission, above).await?;
+    let highest = path.iter().find(|it| !denied.contains(&it.id)).cloned();
+    Ok(highest
+        .unwrap_or_else(|| OrganisationName { id: id.clone(), display_name: display_name.clone() }))
+}
+
+/// Returns the roles of an organisation or an application: the first hundred, with their names for people.
+pub(crate) async fn list_roles(
+    gateway: &Gateway,
+    person: &Auth,
+    request: ListRolesRequest,
+) -> Result<Vec<Role>, Status> {
+    let request = ListRolesRequest { page_size: 100, ..request };
+    let mut roles = gateway.roles(person.clone()).list_roles(request).await?.into_inner().roles;
+    for role in &mut roles {
+        let name = if role.application_id.is_empty() { role_name } else { application_role_name };
+        role.display_name = name(&role.display_name);
+    }
+    Ok(roles)
+}
+
+/// Says what a permission allows, such as "invite people". The words continue a sentence.
+pub(crate) fn permission_in_words(key: &str) -> String {
+    find_message(&format!("permission-{}", key.replace('.', "-"))).unwrap_or_else(|| key.to_owned())
+}
+
+pub(crate) fn application_role_name(display_name: &str) -> String {
+    kernel::application_role_name(display_name, language::tag()).to_owned()
+}
+
+/// Returns the names of an application's roles with these display names, as a list.
+pub(crate) fn application_role_list(display_names: &[String]) -> String {
+    role_list(&display_names.iter().map(|it| application_role_name(it)).collect::<Vec<_>>())
+}
+
+/// Returns the names of the roles with these keys, as a list. An unknown role is called by its key.
+pub(crate) fn role_names(roles: &[Role], keys: &[String]) -> String {
+    let display_name = |key: &String| {
+        let role = roles.iter().find(|role| role.key == *key && !role.display_name.is_empty());
+        role.map_or_else(|| key.clone(), |role| role.display_name.clone())
+    };
+    role_list(&keys.iter().map(display_name).collect::<Vec<_>>())
+}
+
+/// Says which organisation alone can grant a role.
+pub(crate) fn reserved_in_words(role: &ReservedRole) -> String {
+    let values = [
+        ("role".to_owned(), application_role_name(&role.display_name)),
+        ("reserved_for".to_owned(), role.organisation_display_name.clone()),
+    ];
+    language::translate_with_all("role-reserved", &values.into())
+}
+
+/// Says in one sentence what a role allows.
+pub(crate) fn role_in_words(role: &Role) -> String {
+    if let Some(words) = find_message(&format!("role-about-{}", role.key)).filter(|_| role.built_in)
+    {
+        return words;
+    }
+    if role.permissions.is_empty() {
+        return translate("role-about-nothing");
+    }
+    let permissions: Vec<_> = role.permissions.iter().map(|it| permission_in_words(it)).collect();
+    translate_with("role-about", "permissions", &permissions.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_role_is_called_by_its_name() {
+        let role = |key: &str, display_name: &str| Role {
+            key: key.to_owned(),
+            display_name: display_name.to_owned(),
+            ..Role::default()
+        };
+        let roles = [role("user", "user"), role("prufer", "Prüfer"), role("approver", "Lead")];
+        let keys = ["owner", "user", "prufer", "approver", "gone"].map(str::to_owned);
+        assert_eq!(role_names(&roles, &keys), "Owner, Member, Prüfer, Lead, gone");
+    }
+
+    #[test]
+    fn a_role_is_described_by_its_words_or_by_its_permissions() {
+        let role = |key: &str, built_in, permissions: &[&str]| Role {
+            key: key.to_owned(),
+            built_in,
+            permissions: permissions.iter().map(|&it| it.to_owned()).collect(),
+            ..Role::default()
+        };
+        for (role, expected) in [
+            (role("user", true, &["organisations.read"]), "Belongs to the organisation"),
+            (role("user", false, &["members.read", "x.y"]), "Can see the members, x.y."),
+            (role("teacher", false, &[]), "Allows nothing in Usher itself."),
+        ] {
+            let words = role_in_words(&role);
+            assert!(words.starts_with(expected), "{words}");
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! The sign-in page for people who come without an invitation's link.
+
+use api::{Reason, identity::v1::begin_directory_sign_in_request::Person};
+use axum::{
+    Extension, Router,
+    extract::State,
+    http::{HeaderMap, StatusCode, header::LOCATION},
+    response::{IntoResponse as _, Response},
+};
+use gateway_web::{
+    Form, FormErrors,
+    form_rejection::show_again,
+    http::{
+        clients::Gateway,
+        input::Query,
+        problem::Problem,
+        routing::{get_post, post},
+        visitor::Visitor,
+    },
+    openid::{
+        application_of,
+        authorisation::{asks_again, suggested_address},
+    },
+    second_factor::{challenge_of, forget, redirect},
+    session::{
+        NewSession, Session, WeakSession, end_by_cookie, end_session, forget_session, local_path,
+    },
+    sign_in_form::SignInForm,
+    translate,
+};
+
+use crate::{
+    directory, form_messages,
+    second_factor::{ReturnTo, lead, sign_in_with_passkey},
+};
+
+pub(crate) fn routes() -> Router<Gateway> {
+    Router::new().route("/sign-in", get_post(show, sign_in)).route("/sign-out", post(sign_out))
+}
+
+/// `GET /sign-in?next=`: shows the form. After it, the person goes to the page `next` of this site.
+///
+/// A person who is signed in already can go on without the form, or sign in as somebody else. An application
+/// can ask for the form in any case. A person whose session needs a second factor is led to its challenge (303).
+async fn show(
+    State(gateway): State<Gateway>,
+    _: Session,
+    weak: Option<Extension<WeakSession>>,
+    mut query: Query,
+) -> Response {
+    let next = query.text("next");
+    form_for(&gateway, weak, local_path(&next)).await
+}
+
+/// Shows the empty form, which leads to the page `next`. A weak session goes to its challenge instead.
+pub(crate) async fn form_for(
+    gateway: &Gateway,
+    weak: Option<Extension<WeakSession>>,
+    next: &str,
+) -> Response {
+    if let Some(Extension(WeakSession(token))) = weak.filter(|_| !asks_again(next)) {
+        return redirect(gateway, &token, next);
+    }
+    let (application, directories) =
+        tokio::join!(application_of(gateway, next), gateway.find_directory(""));
+    SignInForm {
+        has_directories: directories.has_directories,
+        email: suggested_address(next).unwrap_or_default(),
+        next: next.to_owned(),
+        has_registration: application.as_ref().is_some_and(|it| it.has_registration),
+        application: application.map(|it| it.name).unwrap_or_default(),
+        has_passkeys: gateway.has_passkeys,
+        is_needed: asks_again(next),
+        has_mailbox: gateway.has_mailbox && next == "/",
+        ..Default::default()
+    }
+    .show(StatusCode::OK)
+}
+
+/// `POST /sign-in`: signs a person in with a password or a passkey, or leads to their second factor. An earlier
+/// session of the browser ends.
+///
+/// Without a password, an address at the domain of a directory leads there (303). Any other one leads on to the password.
+///
+/// Errors: 422 with the form for an empty field or a wrong password; 429 or 503 with the form and the waiting
+/// time.
+/// An unknown address gets the same message as a wrong password.
+///
+/// A form that was kept goes on to its page (307), if the same person has signed in as before. That page
+/// shows it again.
+async fn sign_in(
+    State(gateway): State<Gateway>,
+    visitor: Visitor,
+    earlier: Session,
+    form: Form,
+) -> Result<Response, Problem> {
+    if !form.text("passkey").is_empty() {
+        return match sign_in_with_passkey(&gateway, &visitor, earlier, &form).await {
+            Err(problem) => refused(&gateway, &form, problem).await,
+            signed_in => signed_in,
+        };
+    }
+    let email = form.text("email").trim();
+    let password = form.text("password");
+    let next = local_path(form.text("next"));
+    if (password.is_empty() || form.text("way") == "directory")
+        && let Some(answer) = choose_way(&gateway, &visitor, &form).await?
+    {
+        return Ok(answer);
+    }
+    let mut errors = FormErrors::default();
+    if email.is_empty() {
+        errors.add("email", translate("enter-address"));
+    }
+    if password.is_empty() {
+        errors.add("password", translate("enter-password"));
+    }
+    if !errors.is_empty() {
+        application_of(&gateway, next).await;
+        return Ok(form_again(&gateway, StatusCode::UNPROCESSABLE_ENTITY, &form, errors));
+    }
+    let answer = match gateway.sign_in_browser(&visitor, email, password).await {
+        Ok(answer) => answer,
+        Err(status) => return refused(&gateway, &form, status.into()).await,
+    };
+    // A device keeps its token only for the person who has signed in there last.
+    let is_same_person = answer.device_token == visitor.device_token;
+    let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
+    let status = match form.kept().is_empty() || !is_same_person {
+        true => StatusCode::SEE_OTHER,
+        false => StatusCode::TEMPORARY_REDIRECT,
+    };
+    let return_to = (status, [(LOCATION, next.to_owned())]).into_response();
+    Ok(session.keep(&gateway, earlier, return_to).await)
+}
+
+/// Leads to the directory of the typed address, or to the password. `None` if the form has asked for that already.
+async fn choose_way(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    form: &Form,
+) -> Result<Option<Response>, Problem> {
+    let email = form.text("email").trim();
+    let is_first_step = form.text("step") == "address";
+    if form.text("way") != "password"
+        && (is_first_step || !email.is_empty() || form.text("way") == "directory")
+    {
+        let person = Person::Email(email.to_owned());
+        match directory::lead(
+            gateway,
+            gateway.peers.own().await?,
+            visitor,
+            person,
+            &ReturnTo::of(form),
+        )
+        .await
+        {
+            Ok(redirect) => return Ok(Some(redirect)),
+            Err(problem)
+                if form.text("way") == "directory"
+                    || problem.reason() == Reason::DirectoryUnavailable
+                    || is_first_step && problem.reason() != Reason::DirectoryNotFound =>
+            {
+                return show_again(problem, form_messages::TO_DIRECTORY, |errors| {
+                    form_again(gateway, errors.status(), form, errors)
+                })
+                .map(Some);
+            }
+            Err(_) => {}
+        }
+    }
+    if !is_first_step {
+        return Ok(None);
+    }
+    application_of(gateway, form.text("next")).await;
+    Ok(Some(SignInForm { wants_password: true, ..read_form(gateway, form) }.show(StatusCode::OK)))
+}
+
+/// `POST /sign-out`: ends the session at the identity service and deletes the cookie.
+async fn sign_out(
+    State(gateway): State<Gateway>,
+    session: Result<Session, Problem>,
+    visitor: Visitor,
+    headers: HeaderMap,
+    _: Form,
+) -> Response {
+    match session {
+        Ok(Session(Some(session))) => end_session(&gateway, session).await,
+        _ => end_by_cookie(&gateway, &headers).await,
+    }
+    let answer =
+        forget_session(&gateway, (StatusCode::SEE_OTHER, [(LOCATION, "/")]).into_response());
+    if visitor.challenge_token.is_empty() { answer } else { forget(&gateway, answer) }
+}
+
+async fn refused(
+    gateway: &Gateway,
+    typed: &Form,
+    mut problem: Problem,
+) -> Result<Response, Problem> {
+    if let Some(token) = challenge_of(&problem) {
+        return lead(gateway, &token, ReturnTo::of(typed)).await;
+    }
+    // The page keeps the branding of the application.
+    application_of(gateway, typed.text("next")).await;
+    problem.metadata.insert("contact".to_owned(), help_contact(gateway));
+    show_again(problem, form_messages::SIGN_IN, |errors| {
+        form_again(gateway, errors.status(), typed, errors)
+    })
+}
+
+/// Returns whom a person asks for help if they cannot sign in.
+pub(crate) fn help_contact(gateway: &Gateway) -> String {
+    gateway.help_contact.as_deref().map_or_else(|| translate("sign-in-operators"), str::to_owned)
+}
+
+fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: FormErrors) -> Response {
+    SignInForm { errors, ..read_form(gateway, typed) }.show(status)
+}
+
+fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
+    let email = typed.text("email").trim();
+    let next = local_path(typed.text("next"));
+    // The name comes from our own page, because forms of other sites are refused.
+    let application = typed.text("application");
+    SignInForm {
+        has_mailbox: false,
+        email: email.to_owned(),
+        next: next.to_owned(),
+        application: application.to_owned(),
+        has_registration: !typed.text("registration").is_empty(),
+        is_needed: asks_again(next),
+        kept: typed.kept(),
+        has_passkeys: gateway.has_passkeys,
+        has_directories: !typed.text("step").is_empty(),
+        wants_password: typed.text("step") == "password",
+        errors: FormErrors::default(),
+    }
+}

@@ -1,0 +1,14 @@
+//! What every route shares, whether it is for API clients or for people.
+
+pub mod bearer;
+pub mod bounds;
+pub mod clients;
+pub mod cookies;
+pub mod fallback;
+pub mod headers;
+pub mod input;
+pub mod problem;
+pub mod routing;
+pub mod timestamp;
+pub mod token_calls;
+pub mod visitor;

@@ -1,0 +1,102 @@
+//! The cookies of a session, of a device, of MFA and of SSO.
+
+use axum::{
+    http::{
+        HeaderMap, HeaderValue,
+        header::{COOKIE, SET_COOKIE},
+    },
+    response::Response,
+};
+use kernel::Duration;
+
+use super::clients::Gateway;
+
+/// Internal: lifetime of the session cookie.
+pub(crate) const SESSION_COOKIE_LIFETIME: Duration = Duration::days(90);
+/// Lifetime of the cookie that marks a known device.
+pub(crate) const DEVICE_COOKIE_LIFETIME: Duration = Duration::days(180);
+/// Internal: lifetime of the cookie of an MFA challenge.
+pub(crate) const CHALLENGE_COOKIE_LIFETIME: Duration = Duration::minutes(30);
+/// Internal: lifetime of the cookie of a browser that is remembered for MFA.
+pub const REMEMBERED_COOKIE_LIFETIME: Duration = Duration::days(30);
+/// Internal: lifetime of the cookie that ties an SSO sign-in to its browser.
+pub const SSO_COOKIE_LIFETIME: Duration = Duration::minutes(15);
+/// Lifetime of the cookie that ties a password reset or sign-up link to its browser.
+pub const LINK_COOKIE_LIFETIME: Duration = Duration::hours(1);
+
+/// Returns the name of the session cookie. Browsers accept the prefix `__Host-` only over https, and then no
+/// other host can set the cookie.
+pub(crate) fn session_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_session" } else { "usher_session" }
+}
+
+/// Returns the name of the device cookie, which shows that somebody has signed in at this device. It gives no
+/// access.
+pub(crate) fn device_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_device" } else { "usher_device" }
+}
+
+/// Returns the name of the cookie with the MFA challenge that the person is answering.
+pub(crate) fn challenge_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_challenge" } else { "usher_challenge" }
+}
+
+/// Returns the name of the cookie that stands for a second factor in a remembered browser.
+pub fn remembered_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_remembered" } else { "usher_remembered" }
+}
+
+/// Returns the name of the cookie that ties an SSO sign-in to this browser.
+pub fn directory_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_directory" } else { "usher_directory" }
+}
+
+/// Sets a cookie with a lifetime. Zero deletes it.
+pub fn set(gateway: &Gateway, answer: &mut Response, name: &str, value: &str, age: Duration) {
+    add(answer, &format!("{name}={value}; Max-Age={}{}", age.num_seconds(), attributes(gateway)));
+}
+
+/// Returns the value of a cookie, if it has only characters that our cookies can have.
+pub fn read<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    let cookies = headers.get_all(COOKIE).iter().filter_map(|value| value.to_str().ok());
+    let mut pairs = cookies.flat_map(|value| value.split(';'));
+    let token = pairs.find_map(|pair| pair.trim().strip_prefix(name)?.strip_prefix('='))?;
+    // A value that cannot be a token is ignored.
+    let is_token = token.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(&b));
+    (is_token && !token.is_empty()).then_some(token)
+}
+
+pub fn attributes(gateway: &Gateway) -> &'static str {
+    if gateway.is_https {
+        "; Path=/; HttpOnly; SameSite=Lax; Secure"
+    } else {
+        "; Path=/; HttpOnly; SameSite=Lax"
+    }
+}
+
+pub fn add(answer: &mut Response, cookie: &str) {
+    if let Ok(mut value) = HeaderValue::from_str(cookie) {
+        value.set_sensitive(true);
+        answer.headers_mut().append(SET_COOKIE, value);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_session_cookie_gives_a_token() {
+        let read = |cookies: &str| {
+            let mut headers = HeaderMap::new();
+            headers.append(COOKIE, HeaderValue::from_str(cookies).unwrap());
+            super::read(&headers, "usher_session").map(str::to_owned)
+        };
+        assert_eq!(read("a=b; usher_session=x.y-z_1; c=d").as_deref(), Some("x.y-z_1"));
+        for other in
+            ["", "usher_session=", "usher_sessions=x", "xusher_session=x", "usher_session=a b"]
+        {
+            assert_eq!(read(other), None, "{other:?}");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! What an invitation offers, in words for the invitee.
+
+use api::organisation::v1::{Invitation, OwnInvitation};
+use kernel::Time;
+
+use crate::{
+    http::timestamp::moment,
+    language::{self, role_list},
+    markup_with, translate, translate_with,
+};
+
+/// An invitation that waits for the person's answer.
+pub struct Offer {
+    pub id: String,
+    organisation: String,
+    /// The display name of the application. Empty if the invitation gives access to none.
+    pub application: String,
+    pub application_id: String,
+    /// The root of the organisation.
+    pub root: String,
+    /// The display names of the offered roles.
+    roles: Vec<String>,
+    /// The approval, the beginning and the end of the offered membership, each as a sentence.
+    pub terms: Vec<String>,
+}
+
+impl Offer {
+    pub fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
+        let organisation = invitation.organisation_display_name;
+        let mut application = invitation.application_display_name;
+        let root = invitation.root_id;
+        let mut invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
+        if invitation.gives_no_access {
+            application.clear();
+            invitation.application_id.clear();
+        }
+        let terms = terms(&invitation, now);
+        Some(Self {
+            id: invitation.id,
+            organisation,
+            application,
+            application_id: invitation.application_id,
+            root,
+            roles: invitation.role_display_names,
+            terms,
+        })
+    }
+
+    /// Says what the invitation offers.
+    pub fn sentence(&self) -> String {
+        let count = self.roles.len();
+        let roles = role_list(&self.roles);
+        let values = [("roles", &*roles), ("organisation", &self.organisation)];
+        markup_with("home-invitation", count, &values)
+    }
+}
+
+/// Says what applies to the offered membership besides its roles: an approval, its beginning and its end.
+pub fn terms(invitation: &Invitation, now: Time) -> Vec<String> {
+    let approval = invitation.approval_required.then(|| translate("term-approval"));
+    let from = moment(invitation.membership_valid_from).filter(|from| *from > now);
+    let from = from.map(|from| translate_with("term-from", "date", &language::date(&from)));
+    let until = moment(invitation.membership_expires_at);
+    let until = until.map(|until| translate_with("term-until", "date", &language::date(&until)));
+    [approval, from, until].into_iter().flatten().collect()
+}

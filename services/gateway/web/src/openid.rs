@@ -1,0 +1,10 @@
+//! What the endpoints of OpenID Connect share with the pages that a person sees on the way to an application.
+
+mod application;
+pub mod authorisation;
+pub mod error;
+pub mod parameters;
+mod refusal;
+
+pub use application::{Application, application_of, follow_appearance, invitations_for};
+pub use refusal::Refusal;

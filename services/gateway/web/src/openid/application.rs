@@ -1,0 +1,82 @@
+//! The application behind a sign-in, for the pages that a person sees on the way.
+
+use api::organisation::v1::{GetAppearanceRequest, InvitationState, ListOwnInvitationsRequest};
+use service::{Auth, deadline};
+
+use super::{
+    authorisation::{PATH, to_request},
+    parameters::Parameters,
+};
+use crate::{
+    http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
+    offer::Offer,
+    request_context::{set_appearance, set_help},
+};
+
+/// The application that has sent a person to sign in.
+pub struct Application {
+    pub id: String,
+    pub name: String,
+    /// The page at which people enter it. `None` for an application on people's devices.
+    pub url: Option<String>,
+    /// True if people can create an account for it.
+    pub has_registration: bool,
+}
+
+/// Returns the application whose request is the page `next`, and gives the present page its branding.
+///
+/// `None` for other pages, for a request that is not the application's own, and without an answer in time.
+pub async fn application_of(gateway: &Gateway, next: &str) -> Option<Application> {
+    let parameters = Parameters::of_path(next, PATH)?;
+    let mut service = gateway.open_id(Auth::Anonymous);
+    let answer =
+        deadline::within(OPTIONAL_CALL_TIMEOUT, service.authorise(to_request(&parameters)))
+            .await?
+            .ok()?;
+    let id = parameters.application_id();
+    let url = follow_appearance(gateway, &id).await;
+    let answer = answer.into_inner();
+    Some(Application {
+        id,
+        name: answer.application_display_name,
+        url,
+        has_registration: answer.has_registration,
+    })
+}
+
+/// Returns the invitations that could help a person on with the request `next`: those that they can accept, to
+/// organisations that can use the application. Empty without an answer in time.
+pub async fn invitations_for(gateway: &Gateway, person: &Auth, next: &str) -> Vec<Offer> {
+    let Some(parameters) = Parameters::of_path(next, PATH) else { return Vec::new() };
+    let request = ListOwnInvitationsRequest {
+        state: InvitationState::Pending.into(),
+        application_id: parameters.application_id(),
+        page_size: 100,
+        ..Default::default()
+    };
+    let mut service = gateway.invitations(person.clone());
+    let answer = deadline::within(OPTIONAL_CALL_TIMEOUT, service.list_own_invitations(request));
+    let Some(Ok(answer)) = answer.await else { return Vec::new() };
+    let named = parameters.text("organisation");
+    let mut own = answer.into_inner().invitations;
+    own.retain(|own| {
+        named.is_empty() || own.invitation.as_ref().is_some_and(|it| it.organisation_id == named)
+    });
+    own.into_iter().filter_map(|it| Offer::of(it, gateway.clock.now())).collect()
+}
+
+/// Gives the page the branding and the help text of an application. Returns the page at which people enter it.
+///
+/// Without an application, the page gets the help text of the platform.
+pub async fn follow_appearance(gateway: &Gateway, application: &str) -> Option<String> {
+    let request =
+        GetAppearanceRequest { application_id: application.to_owned(), ..Default::default() };
+    let mut organisations = gateway.organisations(Auth::Anonymous);
+    let answer = deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.get_appearance(request))
+        .await?
+        .ok()?
+        .into_inner();
+    set_appearance(answer.appearance);
+    set_help(answer.help_text);
+    Some(answer.application_url).filter(|url| !url.is_empty())
+}

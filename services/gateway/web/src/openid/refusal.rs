@@ -1,0 +1,64 @@
+//! Tells a person why an application does not let them in, and what they can do.
+
+use api::organisation::v1::{Diagnosis, DiagnosisReason as Reason, ExplainAccessRequest};
+use service::Auth;
+
+use crate::{
+    http::{clients::Gateway, timestamp::moment},
+    language, markup_with,
+};
+
+/// The number of reasons on the page.
+const SHOWN: usize = 5;
+
+/// The reasons why a person has no access.
+pub struct Refusal {
+    /// As markup.
+    pub sentences: Vec<String>,
+    /// True if asking for access can help, or if that is not known.
+    pub may_ask: bool,
+    /// True if a membership is suspended or has ended, or its organisation is archived.
+    pub is_withdrawn: bool,
+}
+
+impl Refusal {
+    /// Asks the services. Without an answer, the page offers the form to ask for access.
+    pub async fn read(gateway: &Gateway, person: &Auth, application: &str) -> Self {
+        let request =
+            ExplainAccessRequest { application_id: application.to_owned(), ..Default::default() };
+        let answer = gateway.permissions(person.clone()).explain_access(request).await;
+        let mut found = answer.map(|it| it.into_inner().diagnoses).unwrap_or_default();
+        found.retain(|it| it.is_blocking);
+        let withdrawn =
+            [Reason::MembershipSuspended, Reason::MembershipEnded, Reason::OrganisationArchived];
+        Self {
+            is_withdrawn: found.iter().any(|it| withdrawn.contains(&it.reason())),
+            may_ask: found.is_empty()
+                || found.iter().any(|it| it.reason() == Reason::NoApplicationAccess),
+            sentences: found.iter().filter_map(sentence).take(SHOWN).collect(),
+        }
+    }
+}
+
+fn sentence(found: &Diagnosis) -> Option<String> {
+    let message = match found.reason() {
+        Reason::AwaitingApproval => "refusal-approval",
+        Reason::NotApproved => "refusal-not-approved",
+        Reason::MembershipNotStarted => "refusal-later",
+        Reason::MembershipSuspended => "refusal-suspended",
+        Reason::MembershipEnded => "refusal-ended",
+        Reason::OrganisationArchived => "refusal-archived",
+        Reason::NoMappedGroup => "refusal-no-group",
+        Reason::NoMembership => "access-ask-unusable",
+        Reason::InvitationDeclined => "refusal-declined",
+        Reason::InvitationExpired
+        | Reason::InvitationRevoked
+        | Reason::InviterLostRights
+        | Reason::DomainNotAllowed => "refusal-invitation",
+        // The page offers pending invitations and the form. A person with a session has passed the account's checks.
+        _ => return None,
+    };
+    let date = moment(found.time).map(|at| language::date(&at)).unwrap_or_default();
+    let values = [("organisation", &*found.organisation_display_name), ("date", &*date)];
+    Some(markup_with(message, 1, &values))
+}
