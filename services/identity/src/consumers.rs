@@ -11,7 +11,7 @@ use prost::Message as _;
 use sea_orm::EntityTrait as _;
 use service::{Consumer, HandlerError, Message};
 
-use crate::{Identity, entity::user, users::disposal};
+use crate::{Identity, accounts::users::removal::disposal, entity::user};
 
 const QUEUE: Queue = Queue {
     name: "identity.deliveries",

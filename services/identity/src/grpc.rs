@@ -6,12 +6,17 @@ use service::Caller;
 use tonic::Request;
 
 use crate::{
-    Identity, copies,
-    device::{Device, network::ClientNetwork},
-    device_logins, directories, directory_conflicts, email_changes,
+    Identity,
+    accounts::{email_changes, password_resets, users, verifications},
+    authentication::{device_logins, factors, sessions, sign_in, sign_in_history},
+    clients::{openid, service_accounts, sign_up},
+    data_care::{copies, purge, resource_keys},
     error::Error,
-    factors, keys, links, openid, password_resets, purge, resource_keys, scim_provisioning,
-    service_accounts, sessions, sign_in, sign_in_history, sign_up, users, verifications,
+    foundation::{
+        device::{Device, network::ClientNetwork},
+        keys, links,
+    },
+    sso_and_scim::{directories, directory_conflicts, scim_provisioning},
 };
 
 /// The largest SCIM body, with room for the path and the query.
@@ -44,8 +49,8 @@ service::rpcs! {
         export_user_ids => copies::export_user_ids;
         export_directories => copies::export_directories;
         repeat_suspension => copies::repeat_suspension;
-        claim_erasure => users::erasure_queue::claim;
-        finish_erasure => users::erasure_queue::finish;
+        claim_erasure => users::removal::erasure_queue::claim;
+        finish_erasure => users::removal::erasure_queue::finish;
     }
 
     DeviceLoginService {
@@ -169,10 +174,10 @@ service::rpcs! {
         suspend_user => users::suspend::suspend;
         resume_user => users::resume::resume;
         get_account_mail => users::get_mail::get_mail;
-        erase_user => users::erase::erase(network());
-        erase_invitee => users::erase_invitee::erase_invitee;
+        erase_user => users::removal::erase::erase(network());
+        erase_invitee => users::removal::erase_invitee::erase_invitee;
         decide_email_dispute => email_changes::decide_dispute::decide_dispute;
-        dispose_unused_users => users::dispose_unused::dispose_unused;
+        dispose_unused_users => users::removal::dispose_unused::dispose_unused;
         #[public] enrol_user => users::enrol::enrol(Device::of(device));
     }
 

@@ -1,106 +1,137 @@
 //! The identity service: users and how they sign in, and service accounts.
 //!
-//! Each module uses only those before it:
-//!
-//! - `domain`: rules without I/O, such as the next MFA step.
-//! - `error`: the table of refusals.
-//! - `entity`: the tables.
-//! - `migration`: the schema, and data of earlier formats.
-//! - `state`: what every use case works with.
-//! - `keys`: the keys of access tokens, and the encryption of stored secrets.
-//! - `device`: the device and network of a call.
-//! - `rate_limits`: all rate limits, and their backoff.
-//! - `permissions`: who may manage accounts.
-//! - `idempotency`: recognises retries by their `request_id`.
-//! - `events`: events about users, and requests for emails.
-//! - `email_addresses`: stores addresses, and keeps them unique.
-//! - `links`: emailed links and one-time codes.
-//! - `sessions`: tokens and sign-out.
-//! - `sign_in_history`: the record of sign-ins and failures.
-//! - `passwords`: hashing and the login lockout.
-//! - `authenticators`: TOTP, passkeys and recovery codes.
-//! - `sign_in`: sign-in, refresh, the MFA challenge and step-up.
-//! - `factors`: a person lists and removes their factors; MFA reset.
-//! - `users`: accounts, from the invitation to their erasure.
-//! - `email_changes`: changes of address, and disputes about them.
-//! - `password_resets`: password reset and account recovery.
-//! - `verifications`: codes and links for people without an account.
-//! - `service_accounts`: callers that are not people.
-//! - `device_logins`: `usher login`, approved in a browser.
-//! - `openid`: the OpenID Connect provider.
-//! - `sign_up`: self-registration.
-//! - `matching`: the accounts that may be those of a directory's person.
-//! - `directories`: SSO and the LDAP search.
-//! - `scim_provisioning`: the users and groups that directories send with SCIM.
-//! - `directory_conflicts`: people whose account is in doubt, and the decisions about them.
-//! - `resource_keys`: the keys of `usher apply`.
-//! - `copies`: the originals of the organisation service's copies.
-//! - `purge`: deletes the data of a deleted root.
-//! - `replay`: repeats the changes that a restore has undone.
-//! - `user_transfer`: `usher users import` and `export`.
-//! - `after_restore`: ends the sessions and links that a restore has revived.
-//! - `owner`: the platform owner, created at the first start.
-//! - `consumers`: handlers of events.
-//! - `timers`: the list of all periodic work.
-//! - `grpc`: the RPCs.
+//! The areas are declared below, lowest first. Each uses only those before it, and `tests/architecture/src/layers.rs`
+//! has the order within an area.
 
-mod after_restore;
-mod appearance;
-mod authenticators;
-mod consumers;
-mod copies;
-mod device;
-mod device_logins;
-mod directories;
-mod directory_conflicts;
+// Rules without I/O, such as the next MFA step.
 mod domain;
-mod email_addresses;
-mod email_changes;
+// The tables.
 mod entity;
+// The table of refusals.
 mod error;
-mod events;
-mod factors;
-mod grpc;
-mod idempotency;
-mod keys;
-mod links;
-mod matching;
+// The schema, and data of earlier formats.
 mod migration;
-mod openid;
-mod owner;
-mod password_resets;
-mod passwords;
-mod permissions;
-mod purge;
-mod rate_limits;
-mod replay;
-mod resource_keys;
-mod scim_provisioning;
-mod service_accounts;
-mod sessions;
-mod sign_in;
-mod sign_in_history;
-mod sign_up;
+// What every use case works with.
 mod state;
+
+// What the use cases of all areas share.
+mod foundation {
+    // The keys of access tokens, and the encryption of stored secrets.
+    pub(crate) mod keys;
+    // The device and network of a call.
+    pub(crate) mod device;
+    // All rate limits, and their backoff.
+    pub(crate) mod rate_limits;
+    // Who may manage accounts.
+    pub(crate) mod permissions;
+    // The platform's name and an application's URL.
+    pub(crate) mod appearance;
+    // Recognises retries by their `request_id`.
+    pub(crate) mod idempotency;
+    // Events about users, and requests for emails.
+    pub(crate) mod events;
+    // Stores addresses, and keeps them unique.
+    pub(crate) mod email_addresses;
+    // Emailed links and one-time codes.
+    pub(crate) mod links;
+}
+
+// How a person proves who they are, and the sessions that follow.
+mod authentication {
+    // Tokens and sign-out.
+    pub(crate) mod sessions;
+    // The record of sign-ins and failures.
+    pub(crate) mod sign_in_history;
+    // Hashing and the login lockout.
+    pub(crate) mod passwords;
+    // TOTP, passkeys and recovery codes.
+    pub(crate) mod authenticators;
+    // Sign-in, refresh, the MFA challenge and step-up.
+    pub(crate) mod sign_in;
+    // A person lists and removes their factors; MFA reset.
+    pub(crate) mod factors;
+    // `usher login`, approved in a browser.
+    pub(crate) mod device_logins;
+}
+
+// The life of an account.
+mod accounts {
+    // Accounts, from the invitation to their erasure.
+    pub(crate) mod users;
+    // Changes of address, and disputes about them.
+    pub(crate) mod email_changes;
+    // Password reset and account recovery.
+    pub(crate) mod password_resets;
+    // Codes and links for people without an account.
+    pub(crate) mod verifications;
+    // The platform owner, created at the first start.
+    pub(crate) mod owner;
+}
+
+// Applications and services that get tokens.
+mod clients {
+    // Callers that are not people.
+    pub(crate) mod service_accounts;
+    // The OpenID Connect provider.
+    pub(crate) mod openid;
+    // Self-registration.
+    pub(crate) mod sign_up;
+}
+
+// People who come from a directory.
+mod sso_and_scim {
+    // The accounts that may be those of a directory's person.
+    pub(crate) mod matching;
+    // SSO and the LDAP search.
+    pub(crate) mod directories;
+    // The users and groups that directories send with SCIM.
+    pub(crate) mod scim_provisioning;
+    // People whose account is in doubt, and the decisions about them.
+    pub(crate) mod directory_conflicts;
+}
+
+// Keeps stored data right: copies, deletion, restore and transfer.
+mod data_care {
+    // The keys of `usher apply`.
+    pub(crate) mod resource_keys;
+    // The originals of the organisation service's copies.
+    pub(crate) mod copies;
+    // Deletes the data of a deleted root.
+    pub(crate) mod purge;
+    // Repeats the changes that a restore has undone.
+    pub(crate) mod replay;
+    // `usher users import` and `export`.
+    pub(crate) mod user_transfer;
+    // Ends the sessions and links that a restore has revived.
+    pub(crate) mod after_restore;
+}
+
+// Handlers of events.
+mod consumers;
+// The RPCs.
+mod grpc;
+// The list of all periodic work.
 mod timers;
-mod user_transfer;
-mod users;
-mod verifications;
 
 #[cfg(test)]
 mod testing;
 
-pub use after_restore::after_restore;
-pub use directories::check_all::check_all_directories;
-pub use factors::check::{MfaHealth, check_mfa};
-pub use factors::reset_at_once::reset_factors_at_once;
+pub use accounts::{owner::create::Owner, password_resets::recover::recover};
+pub use authentication::{
+    factors::{
+        check::{MfaHealth, check_mfa},
+        reset_at_once::reset_factors_at_once,
+    },
+    passwords::imported::{as_meteor, try_password},
+};
+pub use clients::service_accounts::issuers::check_workload_issuers;
+pub use data_care::{
+    after_restore::after_restore,
+    replay::Replay,
+    user_transfer::{exporter::Exporter, importer::Importer},
+};
 pub use migration::TABLES;
-pub use owner::create::Owner;
-pub use password_resets::recover::recover;
-pub use passwords::imported::{as_meteor, try_password};
-pub use replay::Replay;
-pub use service_accounts::issuers::check_workload_issuers;
-pub use user_transfer::{exporter::Exporter, importer::Importer};
+pub use sso_and_scim::directories::check_all::check_all_directories;
 
 use std::sync::Arc;
 
@@ -121,9 +152,9 @@ pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
 pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     let database = infra.tables(&TABLES).await?;
     let identity = Identity::open(infra, database.clone())?;
-    service_accounts::seed::seed(&identity, &infra.settings.service_secrets).await?;
-    let owner = owner::create::create(&identity, &infra.settings).await?;
-    user_transfer::key::prepare(infra, &database).await?;
+    clients::service_accounts::seed::seed(&identity, &infra.settings.service_secrets).await?;
+    let owner = accounts::owner::create::create(&identity, &infra.settings).await?;
+    data_care::user_transfer::key::prepare(infra, &database).await?;
     entity::directory::end_drafts_in_use(&database).await?;
     identity.scim_requests.begin_all(database.read()).await?;
     // A release without the event log may have run since the last start.
@@ -143,7 +174,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     ];
     let signing = identity.clone();
     module.own_auth = Some(Arc::new(move || signing.own_auth("").ok()));
-    module.has_ended = Some(sessions::ended::check(database.clone()));
+    module.has_ended = Some(authentication::sessions::ended::check(database.clone()));
     module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
     module.public = grpc::PUBLIC;
     module.database = Some(database);

@@ -11,8 +11,10 @@ use kernel::{Clock, Duration, SealKey, Time, Uuid};
 use service::{Auth, Claims, Infra, Peers, Signer, VerifyingKey};
 
 use crate::{
-    authenticators, directories, error::Error, openid, passwords::hashing::Hashing,
-    scim_provisioning, service_accounts, sign_in, sign_in_history,
+    authentication::{authenticators, passwords::hashing::Hashing, sign_in, sign_in_history},
+    clients::{openid, service_accounts},
+    error::Error,
+    sso_and_scim::{directories, scim_provisioning},
 };
 
 pub(crate) const NAME: &str = "identity";

@@ -8,13 +8,15 @@ use service::Timer;
 
 use crate::{
     Identity,
-    authenticators::totp,
+    accounts::{email_changes, users},
+    authentication::{
+        authenticators::totp, factors, passwords, sessions, sign_in, sign_in_history,
+    },
+    clients::{openid, service_accounts},
     consumers::lost_access,
-    directories, email_changes,
     entity::{self, client_session, device_login, remembered_browser, session, ticket},
     error::Error,
-    factors, openid, passwords, scim_provisioning, service_accounts, sessions, sign_in,
-    sign_in_history, users,
+    sso_and_scim::{directories, scim_provisioning},
 };
 
 pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
@@ -50,9 +52,12 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         }),
         hourly("identity.sessions-prune", |it| Box::pin(prune_sessions(it))),
         prune("identity.client-sessions-prune", |it, now| Box::pin(client_session::prune(it, now))),
-        users::disposal::timer(identity.clone()),
+        users::removal::disposal::timer(identity.clone()),
         Timer::measurement("identity.erasures-check", identity.clone(), |it| {
-            Box::pin(users::erasure_queue::require_none_overdue(&it.database, it.clock.now()))
+            Box::pin(users::removal::erasure_queue::require_none_overdue(
+                &it.database,
+                it.clock.now(),
+            ))
         }),
         Timer::polling("identity.access-check", identity.clone(), |it| {
             Box::pin(lost_access::advance(it))

@@ -1,5 +1,6 @@
 //! Applications, and the access that users have to them.
 
+pub(crate) mod application_access;
 mod chosen;
 mod client_secret;
 pub(crate) mod create;
@@ -27,8 +28,6 @@ use url::{Position, Url};
 
 use crate::{
     Organisations,
-    call::Call,
-    change::Change,
     domain::{client_scope, permission::Permission},
     entity::{
         application,
@@ -36,6 +35,7 @@ use crate::{
         removed_application,
     },
     error::Error,
+    foundation::{call::Call, change::Change},
 };
 
 /// The scope that only the identity service has.

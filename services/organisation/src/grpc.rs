@@ -7,17 +7,26 @@ use kernel::AuditAction::*;
 use tonic::{Response, Status};
 
 use crate::{
-    Organisations, access_requests, access_reviews, application_access, applications,
-    audit::{self, write::record_refusal},
-    call::{
-        Call,
-        SpecialCaller::{Applications, Provisioning},
-    },
+    Organisations,
+    applications::{self, application_access},
+    data_care::root_deletions,
+    directory_groups::{group_mappings, groups},
     error::Error,
-    feed, group_mappings, groups, invitation_imports, invitations, member_list, memberships,
-    onboarding, organisations, own_data, permissions,
+    foundation::{
+        audit::{self, write::record_refusal},
+        call::{
+            Call,
+            SpecialCaller::{Applications, Provisioning},
+        },
+        resource_keys,
+    },
+    invitations::{self, invitation_imports},
+    members::{memberships, permissions, roles},
+    outbound::{feed, webhooks},
+    person_views::{member_list, own_data},
     rate_limits::AUDITED_REFUSALS,
-    resource_keys, roles, root_deletions, webhooks,
+    requests_and_reviews::{access_requests, access_reviews},
+    tree::{onboarding, organisations},
 };
 
 service::rpcs! {
@@ -118,26 +127,26 @@ service::rpcs! {
     InvitationService {
         create_invitation => invitations::create::create, InvitationsCreate, [Applications, Provisioning];
         get_invitation => invitations::get::get, InvitationsGet, [Applications, Provisioning];
-        list_invitations => invitations::list::list, InvitationsList, [Applications];
-        list_own_invitations => invitations::list_own::list_own, InvitationsListOwn;
+        list_invitations => invitations::lists::list::list, InvitationsList, [Applications];
+        list_own_invitations => invitations::lists::list_own::list_own, InvitationsListOwn;
         update_invitation => invitations::update::update, InvitationsUpdate, [Applications];
-        reissue_invitation => invitations::reissue::reissue, InvitationsReissue, [Applications];
-        resend_invitation => invitations::resend::resend, InvitationsResend;
+        reissue_invitation => invitations::links::reissue::reissue, InvitationsReissue, [Applications];
+        resend_invitation => invitations::links::resend::resend, InvitationsResend;
         revoke_invitation => invitations::revoke::revoke, InvitationsRevoke, [Applications];
         correct_invitation_email => invitations::correct_email::correct_email, InvitationsCorrectEmail;
-        decline_invitation => invitations::decline::decline, InvitationsDecline;
+        decline_invitation => invitations::answers::decline::decline, InvitationsDecline;
         take_over_invitations => invitations::take_over::take_over, InvitationsTakeOver;
         count_orphaned_invitations => invitations::count_orphaned::count_orphaned, InvitationsList;
-        accept_invitation => invitations::accept::accept, InvitationsAccept;
+        accept_invitation => invitations::answers::accept::accept, InvitationsAccept;
         import_invitations => invitations::import::import, InvitationsImport;
         // The provisioning account has the scope for the next three only in development.
-        batch_get_invitation_mails => invitations::get_mail::get_mails, InvitationsGetMail, [Provisioning];
-        get_invitation_mail => invitations::get_mail::get_mail, InvitationsGetMail, [Provisioning];
-        find_invitation_link => invitations::find_link::find_link, InvitationsGetMail, [Provisioning];
-        count_invitations => invitations::count::count, InvitationsList, [Applications];
-        #[public] decline_invitation_link => invitations::decline_link::decline_link;
-        #[public] inspect_invitation_link => invitations::inspect_link::inspect_link;
-        #[public] renew_invitation_link => invitations::renew_link::renew_link;
+        batch_get_invitation_mails => invitations::emails::get_mail::get_mails, InvitationsGetMail, [Provisioning];
+        get_invitation_mail => invitations::emails::get_mail::get_mail, InvitationsGetMail, [Provisioning];
+        find_invitation_link => invitations::links::find_link::find_link, InvitationsGetMail, [Provisioning];
+        count_invitations => invitations::lists::count::count, InvitationsList, [Applications];
+        #[public] decline_invitation_link => invitations::answers::decline_link::decline_link;
+        #[public] inspect_invitation_link => invitations::links::inspect_link::inspect_link;
+        #[public] renew_invitation_link => invitations::links::renew_link::renew_link;
     }
 
     MembershipService {
@@ -187,7 +196,7 @@ service::rpcs! {
         check_permission => permissions::check::check, PermissionsCheck, [Applications, Provisioning];
         batch_check_permissions => permissions::batch_check::batch_check, PermissionsBatchCheck, [Applications, Provisioning];
         list_permitted_organisations => permissions::list_permitted::list_permitted, PermissionsListPermitted;
-        explain_access => crate::diagnoses::explain::explain, PermissionsExplain;
+        explain_access => crate::person_views::diagnoses::explain::explain, PermissionsExplain;
         explain_permission => permissions::explain::explain, PermissionsExplain;
         list_subject_permissions => permissions::list_subject::list_subject, PermissionsListSubject;
     }

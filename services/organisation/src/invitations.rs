@@ -1,56 +1,73 @@
-//! Invitations: from their creation to their answer or their end. [`crate::offers`] enforces their rate limits.
+//! Invitations: from their creation to their answer or their end. [`crate::shared_rules::offers`] enforces their rate
+//! limits.
 
-pub(crate) mod accept;
-pub(crate) mod acceptance;
 pub(crate) mod correct_email;
-pub(crate) mod count;
 pub(crate) mod count_orphaned;
 pub(crate) mod create;
-pub(crate) mod decline;
-pub(crate) mod decline_link;
 pub(crate) mod diagnosis;
 pub(crate) mod draft;
 pub(crate) mod edit;
 pub(crate) mod expire;
-pub(crate) mod find_link;
 pub(crate) mod get;
-pub(crate) mod get_mail;
 pub(crate) mod import;
-pub(crate) mod inspect_link;
+pub(crate) mod invitation_imports;
 pub(crate) mod invitee;
-pub(crate) mod joining;
-pub(crate) mod list;
-pub(crate) mod list_own;
 pub(crate) mod offer;
 mod orphans;
 mod platform_callback;
-pub(crate) mod reconcile;
-pub(crate) mod reissue;
-pub(crate) mod remind;
-pub(crate) mod renew_link;
-pub(crate) mod resend;
 pub(crate) mod revoke;
-mod rotate_link;
 pub(crate) mod rows;
 pub(crate) mod store;
 pub(crate) mod take_over;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod unsent;
 pub(crate) mod update;
+
+/// The invitee accepts or declines.
+pub(crate) mod answers {
+    pub(crate) mod accept;
+    pub(crate) mod acceptance;
+    pub(crate) mod decline;
+    pub(crate) mod decline_link;
+    pub(crate) mod joining;
+}
+
+/// The contents of the emails, reminders, and emails that have not left.
+pub(crate) mod emails {
+    pub(crate) mod get_mail;
+    pub(crate) mod reconcile;
+    pub(crate) mod remind;
+    pub(crate) mod unsent;
+}
+
+/// Reading a link, and replacing it by a new one.
+pub(crate) mod links {
+    pub(crate) mod find_link;
+    pub(crate) mod inspect_link;
+    pub(crate) mod reissue;
+    pub(crate) mod renew_link;
+    pub(crate) mod resend;
+    pub(super) mod rotate_link;
+}
+
+/// Lists and counts.
+pub(crate) mod lists {
+    pub(crate) mod count;
+    pub(crate) mod list;
+    pub(crate) mod list_own;
+}
 
 use db::DbErr;
 use kernel::{AuditDetail, Time, Uuid};
 use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
 
 use crate::{
-    audit::write::Record,
-    call::Call,
     domain::{
         permission::{Permission, Permissions},
         rights::Rights,
     },
     entity::{invitation, onboarding},
+    foundation::{audit::write::Record, call::Call},
 };
 
 /// Finds an invitation for a caller with `invitations.read` at its organisation, and their rights there.

@@ -1,45 +1,7 @@
 //! The organisation service: where people belong and what they may do.
 //!
-//! Each module uses only those before it:
-//!
-//! - `domain`: types and rules without I/O, such as sets of permissions.
-//! - `entity`, `error`, `migration`, `rate_limits`: tables and queries, error reasons, the schema, the rate limits.
-//! - `grants`: the grant ceiling, and the only code that writes rights.
-//! - `writers`: the only code that writes invitations, organisations, roles and applications.
-//! - `state`: what every use case works with.
-//! - `reindex`: search words and sort keys for the rows of earlier releases.
-//! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
-//! - `facts`: the past that rules depend on, such as a withdrawn right.
-//! - `resource_keys`: the keys of `usher apply`.
-//! - `feed`: the change feed, for services that keep a copy.
-//! - `application_lookup`, `webhooks`: who may see an application, and the requests that it gets.
-//! - `mail_queue`: the emails about invitations that wait for their turn.
-//! - `retention`: prunes old invitations, access requests, access reviews and audit records.
-//! - `approvals`: opens and settles access requests, and finds their approvers.
-//! - `consequences`: all that follows from a change of rights, and the order of locks.
-//! - `people`: copies of the identity service's accounts.
-//! - `offers`: the steps that invitations, access requests and direct additions share.
-//! - `permissions`: permission checks (RBAC).
-//! - `access_requests`: members ask for roles and applications, and approvers decide.
-//! - `applications`: OpenID Connect clients, their settings and secrets.
-//! - `roles`: named sets of permissions.
-//! - `groups`: the groups that directories send with SCIM, and the reconciler of their members' roles.
-//! - `copies`: keeps the copies of accounts and directories in sync, after events and by a full sync.
-//! - `group_mappings`: which roles a group gives.
-//! - `memberships`: the members of organisations.
-//! - `access_reviews`: administrators confirm or remove their members.
-//! - `invitations`, `invitation_imports`: Usher's main job, for one person or for a whole file.
-//! - `own_data`: the parts of a person's download that no list gives them.
-//! - `member_list`: members and invited people in one list.
-//! - `application_access`: the roles of members and invitees in applications.
-//! - `diagnoses`: why a person cannot get in.
-//! - `organisations`: the tree, its policies and branding.
-//! - `onboarding`: a service account creates a root, and invites its first owner.
-//! - `root_deletions`: deletes an archived root in all services.
-//! - `replay`: repeats the changes that a restore has undone.
-//! - `user_transfer`: `usher users import` and `export`.
-//! - `after_restore`: the service's part of `usher after-restore`.
-//! - `consumers`, `timers`, `grpc`: the entry points for events, periodic work and RPCs.
+//! The areas are declared below, lowest first. Each uses only those before it, and `tests/architecture/src/layers.rs`
+//! has the order within an area.
 //!
 //! A use case takes a `Call`. It writes in a `Change`: one transaction with its events, its records in the
 //! audit log, and the answer that a retry of the call gets.
@@ -51,57 +13,140 @@
 // A change of rights without its consequences must not compile.
 #![deny(unused_must_use)]
 
-mod access_requests;
-mod access_reviews;
-mod after_restore;
-mod application_access;
-mod application_lookup;
-mod applications;
-mod approvals;
-pub mod audit;
-mod call;
-mod change;
-mod consequences;
-mod consumers;
-mod copies;
-mod diagnoses;
+// Types and rules without I/O, such as sets of permissions.
 mod domain;
+// The tables and their queries.
 mod entity;
+// The table of refusals.
 mod error;
-mod facts;
-mod feed;
-mod grants;
-mod group_mappings;
-mod groups;
-mod grpc;
-mod invitation_imports;
-mod invitations;
-mod mail_queue;
-mod member_list;
-mod memberships;
+// The schema, and data of earlier formats.
 mod migration;
-mod offers;
-mod onboarding;
-mod organisations;
-mod own_data;
-mod people;
-mod permissions;
+// All rate limits.
 mod rate_limits;
-mod reindex;
-pub mod replay;
-mod resource_keys;
-mod retention;
-mod roles;
-mod root_deletions;
+// What every use case works with.
 mod state;
+
+// What every use case is made of: its caller, its transaction and audit records, and the only writers.
+mod foundation {
+    // The grant ceiling, and the only code that writes rights.
+    pub(crate) mod grants;
+    // The only code that writes invitations, organisations, roles and applications.
+    pub(crate) mod writers;
+    // The caller, and their rights.
+    pub(crate) mod call;
+    // The audit log.
+    pub mod audit;
+    // The transaction of a use case.
+    pub(crate) mod change;
+    // The past that rules depend on, such as a withdrawn right.
+    pub(crate) mod facts;
+    // The keys of `usher apply`.
+    pub(crate) mod resource_keys;
+    // Who may see an application.
+    pub(crate) mod application_lookup;
+}
+
+// What leaves the service after a change.
+mod outbound {
+    // The change feed, for services that keep a copy.
+    pub(crate) mod feed;
+    // The requests that an application gets.
+    pub(crate) mod webhooks;
+    // The emails about invitations that wait for their turn.
+    pub(crate) mod mail_queue;
+}
+
+// The rules that hold on every path that changes rights.
+mod shared_rules {
+    // Opens and settles access requests, and finds their approvers.
+    pub(crate) mod approvals;
+    // All that follows from a change of rights, and the order of locks.
+    pub(crate) mod consequences;
+    // Copies of the identity service's accounts.
+    pub(crate) mod people;
+    // The steps that invitations, access requests and direct additions share.
+    pub(crate) mod offers;
+}
+
+// The groups that directories send with SCIM, and the roles that they give.
+mod directory_groups {
+    // The groups that directories send with SCIM, and the reconciler of their members' roles.
+    pub(crate) mod groups;
+    // Which roles a group gives.
+    pub(crate) mod group_mappings;
+}
+
+// Who belongs where, and what they may do.
+mod members {
+    // Permission checks (RBAC).
+    pub(crate) mod permissions;
+    // Named sets of permissions.
+    pub(crate) mod roles;
+    // The members of organisations.
+    pub(crate) mod memberships;
+}
+
+// Access that is asked for, and access that is confirmed.
+mod requests_and_reviews {
+    // Members ask for roles and applications, and approvers decide.
+    pub(crate) mod access_requests;
+    // Administrators confirm or remove their members.
+    pub(crate) mod access_reviews;
+}
+
+// Usher's main job, for one person or for a whole file.
+mod invitations;
+
+// OpenID Connect clients, their settings and secrets, and who has access to them.
+mod applications;
+
+// Answers about people that combine the areas above. They change nothing.
+mod person_views {
+    // The parts of a person's download that no list gives them.
+    pub(crate) mod own_data;
+    // Members and invited people in one list.
+    pub(crate) mod member_list;
+    // Why a person cannot get in.
+    pub(crate) mod diagnoses;
+}
+
+// The organisations themselves.
+mod tree {
+    // The tree, its policies and branding.
+    pub(crate) mod organisations;
+    // A service account creates a root, and invites its first owner.
+    pub(crate) mod onboarding;
+}
+
+// Keeps stored data right: repairs, retention, deletion, restore and transfer.
+mod data_care {
+    // Search words and sort keys for the rows of earlier releases.
+    pub(crate) mod reindex;
+    // Prunes old invitations, access requests, access reviews and audit records.
+    pub(crate) mod retention;
+    // Keeps the copies of accounts and directories in sync, after events and by a full sync.
+    pub(crate) mod copies;
+    // Deletes an archived root in all services.
+    pub(crate) mod root_deletions;
+    // Repeats the changes that a restore has undone.
+    pub mod replay;
+    // `usher users import` and `export`.
+    pub(crate) mod user_transfer;
+    // The service's part of `usher after-restore`.
+    pub(crate) mod after_restore;
+}
+
+// Handlers of events.
+mod consumers;
+// The RPCs.
+mod grpc;
+// The list of all periodic work.
+mod timers;
+
 #[cfg(test)]
 mod testing;
 #[cfg(test)]
 mod tests;
-mod timers;
-mod user_transfer;
-mod webhooks;
-mod writers;
 
 use std::sync::{
     Arc,
@@ -117,11 +162,15 @@ use crate::{
     state::{NAME, Organisations},
 };
 
-pub use after_restore::AfterRestore;
+pub use data_care::{
+    after_restore::AfterRestore,
+    replay,
+    user_transfer::{exporter::Exporter, importer::Importer},
+};
+pub use foundation::audit;
 pub use migration::TABLES;
-pub use organisations::logo_file::parse as parse_logo;
-pub use user_transfer::{exporter::Exporter, importer::Importer};
-pub use webhooks::health::{FailingWebhook, failing_webhooks};
+pub use outbound::webhooks::health::{FailingWebhook, failing_webhooks};
+pub use tree::organisations::logo_file::parse as parse_logo;
 
 /// Creates the tables, or brings them to the newest format.
 pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
@@ -135,7 +184,7 @@ pub async fn migrate(infra: &Infra) -> anyhow::Result<Migration> {
 /// Builds the service.
 pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     let organisations = Organisations::new(infra, infra.tables(&TABLES).await?)?;
-    copies::full_sync::schedule_after_start(&organisations).await?;
+    data_care::copies::full_sync::schedule_after_start(&organisations).await?;
     Ok(module(infra, organisations))
 }
 
@@ -151,8 +200,8 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::user_changed::consumer(organisations.clone())
             .with_catch_up(consumers::user_changed::is_urgent),
         consumers::user_signed_in::consumer(organisations.clone()),
-        webhooks::invitation_callback::consumer(organisations.clone()),
-        webhooks::access_callback::consumer(organisations.clone()),
+        outbound::webhooks::invitation_callback::consumer(organisations.clone()),
+        outbound::webhooks::access_callback::consumer(organisations.clone()),
     ];
     module.timers = timers::all(&organisations, &infra.bus);
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];

@@ -9,11 +9,12 @@ use kernel::{Clock, Duration, SealKey, Time, Uuid};
 use service::{Drain, HttpClient, Infra, Peers, batch::Batches};
 
 use crate::{
-    call::Call,
     consumers,
     domain::{self, access_request::RequestPeriods, rights::Rights},
-    invitations, mail_queue,
-    permissions::check::RightsQuery,
+    foundation::call::Call,
+    invitations,
+    members::permissions::check::RightsQuery,
+    outbound::mail_queue,
     rate_limits::InvitationLimits,
 };
 

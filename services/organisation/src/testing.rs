@@ -44,8 +44,8 @@ use crate::{
     },
     entity::{audit_record, organisation::PLATFORM, role},
     error::Error,
-    grants::{Grant, Holding, Member, NewMember},
-    people,
+    foundation::grants::{Grant, Holding, Member, NewMember},
+    shared_rules::people,
 };
 
 /// The running service with its environment.
@@ -127,7 +127,7 @@ impl TestService {
 
     /// Waits until all events have been sent to the bus, except those that wait for their turn.
     pub(crate) async fn wait_for_relay(&self) {
-        while crate::mail_queue::dispatch::dispatch(&self.service).await.unwrap() {}
+        while crate::outbound::mail_queue::dispatch::dispatch(&self.service).await.unwrap() {}
         eventually("the outbox is empty", async || {
             let backlog = db::outbox::backlog(&self.service.database).await.unwrap();
             (backlog.waiting == 0).then_some(())
@@ -137,7 +137,7 @@ impl TestService {
 
     /// Gives all committed changes their place in the feed.
     pub(crate) async fn seal_feed(&self) {
-        while crate::feed::seal::seal(&self.service).await.unwrap() {}
+        while crate::outbound::feed::seal::seal(&self.service).await.unwrap() {}
     }
 
     /// Counts the records in the audit log for an action and its target.

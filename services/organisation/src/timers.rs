@@ -4,14 +4,22 @@ use bus::Bus;
 use service::Timer;
 
 use crate::{
-    Organisations, access_requests, access_reviews, audit, consequences, copies,
+    Organisations,
+    data_care::{copies, reindex, retention, root_deletions},
+    directory_groups::groups,
     entity::{
         directory_loss, feed_entry, group_mapping_change, lapsed_membership, ownerless_root,
         removal, removed_application,
     },
-    feed, groups, invitation_imports, invitations, mail_queue, memberships, reindex, retention,
-    root_deletions,
-    webhooks::{self, failed_callback, webhook_endpoint},
+    foundation::audit,
+    invitations::{self, invitation_imports},
+    members::memberships,
+    outbound::{
+        feed, mail_queue,
+        webhooks::{self, failed_callback, webhook_endpoint},
+    },
+    requests_and_reviews::{access_requests, access_reviews},
+    shared_rules::consequences,
 };
 
 pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
@@ -33,13 +41,13 @@ pub(crate) fn all(service: &Organisations, bus: &Bus) -> Vec<Timer> {
         groups::reconciler::timer(service.clone()),
         invitation_imports::run::timer(service.clone()),
         invitations::expire::timer(service.clone()),
-        invitations::reconcile::timer(service.clone(), bus.clone()),
-        invitations::remind::timer(service.clone()),
+        invitations::emails::reconcile::timer(service.clone(), bus.clone()),
+        invitations::emails::remind::timer(service.clone()),
         mail_queue::dispatch::timer(service.clone()),
         memberships::begin_and_end::timer(service.clone()),
         reindex::timer(service.database.clone()),
         root_deletions::run::timer(service.clone()),
-        invitations::unsent::measurement(service.clone()),
+        invitations::emails::unsent::measurement(service.clone()),
         measure("organisation.group-metrics", |it| Box::pin(groups::metrics::measure(it))),
         measure("organisation.webhook-metrics", |it| Box::pin(webhooks::health::measure(it))),
         invitation_imports::expire::timer(service.clone()),

@@ -1,30 +1,49 @@
-//! Rule: each top-level module of a service uses only the modules before it. The wiring in `lib.rs` comes last.
+//! Rule: each area of a service uses only the areas before it, and so does each layer within an area. The wiring in
+//! `lib.rs` comes last.
 
 use crate::source::{Source, paths};
 
-/// The services with their modules, lowest first. An empty name stands for all that are not named.
+/// A folder of `src`, with its layers. An empty name stands for the folder around it.
+type Area = (&'static str, &'static [&'static str]);
+
+/// The services with their areas and layers, lowest first.
 #[rustfmt::skip]
-const LAYERS: [(&str, &[&str]); 4] = [
-    ("gateway", &["api", "openid", "scim", "mailbox", "middleware"]),
-    ("gateway/web", &["http", "", "openid", "personal_data"]),
+const AREAS: [(&str, &[Area]); 4] = [
+    ("gateway", &[("", &["api", "openid", "scim", "mailbox", "middleware"])]),
+    ("gateway/web", &[("", &["http", "", "openid", "personal_data"])]),
     ("identity", &[
-        "domain", "error", "entity", "migration", "state", "keys", "device", "rate_limits", "permissions", "appearance",
-        "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
-        "authenticators", "sign_in", "factors", "users", "email_changes", "password_resets", "verifications",
-        "service_accounts", "device_logins", "openid", "sign_up", "matching", "directories", "scim_provisioning",
-        "directory_conflicts", "resource_keys", "copies", "purge", "replay", "user_transfer", "after_restore", "owner",
-        "consumers", "timers", "grpc",
+        ("", &["domain", "error", "entity", "migration", "state"]),
+        ("foundation", &[
+            "keys", "device", "rate_limits", "permissions", "appearance", "idempotency", "events", "email_addresses",
+            "links",
+        ]),
+        ("authentication", &[
+            "sessions", "sign_in_history", "passwords", "authenticators", "sign_in", "factors", "device_logins",
+        ]),
+        ("accounts", &["users", "email_changes", "password_resets", "verifications", "owner"]),
+        ("clients", &["service_accounts", "openid", "sign_up"]),
+        ("sso_and_scim", &["matching", "directories", "scim_provisioning", "directory_conflicts"]),
+        ("data_care", &["resource_keys", "copies", "purge", "replay", "user_transfer", "after_restore"]),
+        ("", &["consumers", "timers", "grpc"]),
     ]),
     ("organisation", &[
-        "domain", "entity", "error", "migration", "rate_limits", "grants", "writers", "state", "reindex", "call",
-        "audit", "change", "facts", "resource_keys", "feed", "application_lookup", "webhooks", "mail_queue",
-        "retention", "approvals",
-        "consequences", "people", "offers", "permissions", "access_requests", "applications", "roles", "groups", "copies",
-        "group_mappings", "memberships", "access_reviews",
-        "invitations", "invitation_imports", "own_data", "member_list", "application_access",
-        "diagnoses", "organisations", "onboarding", "root_deletions",
-        "replay", "user_transfer", "after_restore", "consumers", "timers",
-        "grpc",
+        ("", &["domain", "entity", "error", "migration", "rate_limits", "state"]),
+        ("foundation", &[
+            "grants", "writers", "call", "audit", "change", "facts", "resource_keys", "application_lookup",
+        ]),
+        ("outbound", &["feed", "webhooks", "mail_queue"]),
+        ("shared_rules", &["approvals", "consequences", "people", "offers"]),
+        ("directory_groups", &["groups", "group_mappings"]),
+        ("members", &["permissions", "roles", "memberships"]),
+        ("requests_and_reviews", &["access_requests", "access_reviews"]),
+        ("invitations", &["", "invitation_imports"]),
+        ("applications", &["", "application_access"]),
+        ("person_views", &["own_data", "member_list", "diagnoses"]),
+        ("tree", &["organisations", "onboarding"]),
+        ("data_care", &[
+            "reindex", "retention", "copies", "root_deletions", "replay", "user_transfer", "after_restore",
+        ]),
+        ("", &["consumers", "timers", "grpc"]),
     ]),
 ];
 
@@ -38,13 +57,22 @@ const USED_BY_STATE: [(&str, &[&str]); 2] = [
     ("organisation", &["call", "mail_queue", "permissions", "invitations", "consumers"]),
 ];
 
-/// Returns the layer behind `crate::name`. `lib.rs` passes on a few names.
-fn layer_of(name: &str) -> &str {
-    match name {
-        "Identity" | "Organisations" | "NAME" => "state",
-        "TABLES" => "migration",
-        name => name,
-    }
+/// Returns the module paths of a service's layers, lowest first.
+pub(crate) fn layers(service: &str) -> Vec<Vec<&'static str>> {
+    let areas = AREAS.iter().filter(|(name, _)| *name == service).flat_map(|(_, areas)| *areas);
+    let pairs = areas.flat_map(|(area, layers)| layers.iter().map(|layer| [*area, *layer]));
+    pairs.map(|pair| pair.into_iter().filter(|name| !name.is_empty()).collect()).collect()
+}
+
+/// Returns the position of the layer that a path from the crate's root leads into. `lib.rs` passes on a few names.
+fn level(layers: &[Vec<&str>], path: &[&str]) -> Option<usize> {
+    let path: &[&str] = match path {
+        ["Identity" | "Organisations" | "NAME", ..] => &["state"],
+        ["TABLES", ..] => &["migration"],
+        path => path,
+    };
+    let around = (0..layers.len()).filter(|level| path.starts_with(&layers[*level]));
+    around.max_by_key(|level| layers[*level].len())
 }
 
 /// Returns the files that are in no layer, and the places where a layer uses a later one.
@@ -53,32 +81,30 @@ pub fn out_of_order(sources: &[Source]) -> Vec<String> {
     let mut violations = Vec::new();
     for source in sources.iter().filter(|source| !source.code.is_empty()) {
         let Some((_, service, inside)) = source.place() else { continue };
-        let Some((_, layers)) = LAYERS.iter().find(|(name, _)| *name == service) else { continue };
-        let position = |name: &str| layers.iter().position(|layer| *layer == name);
-        let level = |name: &str| position(name).or_else(|| position(""));
+        let layers = layers(service);
         let module: Vec<_> = inside.trim_end_matches(".rs").split('/').collect();
-        let Some(own) = level(module[0]) else {
-            if !["lib", "testing"].contains(&module[0]) {
+        let Some(own) = level(&layers, &module) else {
+            if !layers.is_empty() && !["lib", "testing"].contains(&module[0]) {
                 violations.push(format!("{}: is in no layer", source.path));
             }
             continue;
         };
         let used_by_state = USED_BY_STATE.iter().find(|(name, _)| *name == service).map(|it| it.1);
-        let is_allowed = |name: &str| match level(layer_of(name)) {
-            Some(used) if used <= own => true,
-            Some(_) => module[0] == "state" && used_by_state.is_some_and(|it| it.contains(&name)),
-            // The gateway keeps its state in `lib.rs`.
-            None => used_by_state.is_none(),
+        let is_exempt = |layer: &[&str]| {
+            let names = used_by_state.unwrap_or_default();
+            module[0] == "state" && layer.last().is_some_and(|name| names.contains(name))
         };
         for path in paths(&source.code) {
-            let supers = path.segments.iter().take_while(|it| *it == "super").count();
-            let used = match &path.segments[..] {
-                [first, layer, ..] if first == "crate" => Some(layer),
-                segments => segments.get(supers).filter(|_| supers == module.len()),
+            let Some(used) = path.resolve(&module) else { continue };
+            let name = match level(&layers, &used) {
+                Some(level) if level <= own || is_exempt(&layers[level]) => continue,
+                Some(level) if layers[level].is_empty() => used.join("::"),
+                Some(level) => layers[level].join("::"),
+                // The gateway keeps its state in `lib.rs`.
+                None if used_by_state.is_none() => continue,
+                None => used.join("::"),
             };
-            if let Some(layer) = used.filter(|layer| !is_allowed(layer)) {
-                violations.push(format!("{}:{}: uses {layer}", source.path, path.line));
-            }
+            violations.push(format!("{}:{}: uses {name}", source.path, path.line));
         }
     }
     violations.dedup();
@@ -90,21 +116,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_use_of_the_wiring_and_an_early_use_of_the_state_are_found() {
+    fn the_wiring_a_later_area_and_a_later_neighbour_are_found() {
         let files = [
-            ("users.rs", "use crate::{Identity, TABLES, build};"),
+            ("accounts/users.rs", "use crate::{Identity, TABLES, build};"),
             ("entity.rs", "use crate::Identity;"),
-            ("keys.rs", "use crate::openid;"),
-            ("state.rs", "use crate::{openid, timers};"),
+            (
+                "foundation/keys.rs",
+                "use crate::clients::openid;\nuse super::links;\nuse crate::clients;",
+            ),
+            ("state.rs", "use crate::{clients::openid, timers};"),
         ];
         let sources =
             files.map(|(path, text)| Source::parse(&format!("services/identity/src/{path}"), text));
         assert_eq!(
             out_of_order(&sources),
             [
-                "services/identity/src/users.rs:1: uses build",
+                "services/identity/src/accounts/users.rs:1: uses build",
                 "services/identity/src/entity.rs:1: uses Identity",
-                "services/identity/src/keys.rs:1: uses openid",
+                "services/identity/src/foundation/keys.rs:1: uses clients::openid",
+                "services/identity/src/foundation/keys.rs:2: uses foundation::links",
+                "services/identity/src/foundation/keys.rs:3: uses clients",
                 "services/identity/src/state.rs:1: uses timers",
             ]
         );

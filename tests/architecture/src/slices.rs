@@ -3,7 +3,10 @@
 
 use std::collections::HashSet;
 
-use crate::source::{Source, Token, paths};
+use crate::{
+    layers::layers,
+    source::{PathUse, Source, Token, paths},
+};
 
 /// The folders whose files are not use cases.
 const OTHER_FOLDERS: [&str; 9] =
@@ -12,15 +15,14 @@ const OTHER_FOLDERS: [&str; 9] =
 /// The packages without use cases: the command line and the REST gateway.
 const OTHER_PACKAGES: [&str; 4] = ["gateway", "gateway/pages", "gateway/web", "usher"];
 
-/// A file in a noun's folder: `services/<service>/src/<noun>/<name>.rs`.
+/// A file in a noun's folder, such as `invitations/create.rs` or `invitations/links/resend.rs`.
 ///
 /// It is a use case if it defines a function whose name begins with the file's name. Other files contain code
 /// that several use cases share.
-#[derive(PartialEq, Eq, Hash, Clone, Copy)]
 struct NounFile<'a> {
     service: &'a str,
-    noun: &'a str,
-    name: &'a str,
+    source: &'a Source,
+    module: Vec<&'a str>,
 }
 
 /// Returns the places where a file in a noun's folder calls a use case in another file.
@@ -29,30 +31,27 @@ struct NounFile<'a> {
 /// to prepare their data.
 #[must_use]
 pub fn calls_between_slices(sources: &[Source]) -> Vec<String> {
-    let slices: HashSet<NounFile> = sources
-        .iter()
-        .filter_map(|source| file(source).filter(|it| defines_function(&source.code, it.name)))
-        .collect();
+    let known = HashSet::from_iter(sources.iter().map(|it| it.path.as_str()));
+    let files = Vec::from_iter(sources.iter().filter_map(|source| noun_file(source, &known)));
+    let is_slice = |file: &&NounFile| {
+        file.module.last().is_some_and(|name| defines_function(&file.source.code, name))
+    };
+    let slices = Vec::from_iter(files.iter().filter(is_slice));
     let mut violations = Vec::new();
-    for source in sources {
-        let Some(caller) = file(source) else {
-            continue;
-        };
-        for path in paths(&source.code) {
-            let segments: Vec<&str> = path.segments.iter().map(String::as_str).collect();
-            let (noun, name) = match segments.as_slice() {
-                ["crate", noun, name, ..] | ["super", "super", noun, name, ..] => (*noun, *name),
-                ["super", name, ..] => (caller.noun, *name),
-                // The noun was imported: `use crate::invitations;`.
-                [noun, name, ..] => (*noun, *name),
-                _ => continue,
+    for NounFile { service, source, module } in &files {
+        let found = paths(&source.code);
+        let imports = found.iter().filter(|it| it.imported).filter_map(|it| it.resolve(module));
+        let imports = Vec::from_iter(imports);
+        for path in &found {
+            let Some(used) = path.resolve(module).or_else(|| behind_import(path, &imports)) else {
+                continue;
             };
-            let called = NounFile { noun, name, ..caller };
-            if called != caller && slices.contains(&called) {
-                violations.push(format!(
-                    "{}:{}: calls the slice {noun}/{name}.rs",
-                    source.path, path.line,
-                ));
+            let called =
+                slices.iter().find(|it| it.service == *service && used.starts_with(&it.module));
+            if let Some(called) = called.filter(|it| it.module != *module) {
+                let name = called.module.join("/");
+                violations
+                    .push(format!("{}:{}: calls the slice {name}.rs", source.path, path.line));
             }
         }
     }
@@ -61,18 +60,32 @@ pub fn calls_between_slices(sources: &[Source]) -> Vec<String> {
     violations
 }
 
-/// Returns the place of a file, if it is in a noun's folder.
-fn file(source: &Source) -> Option<NounFile<'_>> {
+/// Resolves a path that begins with an imported module, as after `use crate::invitations;`.
+fn behind_import<'a>(path: &'a PathUse, imports: &[Vec<&'a str>]) -> Option<Vec<&'a str>> {
+    let (first, rest) = path.segments.split_first().filter(|(_, rest)| !rest.is_empty())?;
+    let mut modules = imports.iter().map(|it| it.strip_suffix(&["self"]).unwrap_or(it));
+    let module = modules.find(|it| it.last() == Some(&first.as_str()))?;
+    Some(module.iter().copied().chain(rest.iter().map(String::as_str)).collect())
+}
+
+/// Returns the place of a file, if it is in a noun's folder. `known` has the paths of all files.
+fn noun_file<'a>(source: &'a Source, known: &HashSet<&str>) -> Option<NounFile<'a>> {
     let ("services", service, inside) = source.place()? else {
         return None;
     };
-    let (noun, name) = inside.split_once('/')?;
-    let name = name.strip_suffix(".rs")?;
-    let is_other = OTHER_PACKAGES.contains(&service)
-        || OTHER_FOLDERS.contains(&noun)
-        || matches!(name, "mod" | "tests")
-        || name.contains('/');
-    (!is_other).then_some(NounFile { service, noun, name })
+    let module: Vec<_> = inside.strip_suffix(".rs")?.split('/').collect();
+    let layer = layers(service).into_iter().rfind(|layer| module.starts_with(layer));
+    let (noun, below) = module.split_at(layer.map_or(1, |layer| layer.len()));
+    let (folder, _) = source.path.rsplit_once('/')?;
+    let is_in_noun = match below {
+        [.., "mod" | "tests"] => false,
+        [_] => true,
+        // A folder beside a file of its name holds that file's parts.
+        [_, _] => !known.contains(format!("{folder}.rs").as_str()),
+        _ => false,
+    };
+    let is_other = OTHER_PACKAGES.contains(&service) || OTHER_FOLDERS.contains(noun.last()?);
+    (is_in_noun && !is_other).then_some(NounFile { service, source, module })
 }
 
 /// Returns true if the code defines a function whose name begins with this text.
@@ -122,6 +135,27 @@ mod tests {
             violations(&files),
             [
                 "services/organisation/src/members/create.rs:2: calls the slice invitations/accept.rs"
+            ]
+        );
+    }
+
+    #[test]
+    fn slices_are_found_in_areas_and_subfolders() {
+        let files = [
+            ("users/removal/erase.rs", "fn erase() { super::super::get::get() }"),
+            (
+                "users/get.rs",
+                "use crate::accounts::users::{self};\nfn get() { users::removal::erase::erase() }",
+            ),
+            ("users/get/part.rs", "use super::get;"),
+        ];
+        let folder = "services/identity/src/accounts";
+        let sources = files.map(|(path, text)| Source::parse(&format!("{folder}/{path}"), text));
+        assert_eq!(
+            calls_between_slices(&sources),
+            [
+                format!("{folder}/users/removal/erase.rs:1: calls the slice accounts/users/get.rs"),
+                format!("{folder}/users/get.rs:2: calls the slice accounts/users/removal/erase.rs"),
             ]
         );
     }

@@ -21,6 +21,22 @@ pub struct PathUse {
     pub imported: bool,
 }
 
+impl PathUse {
+    /// Returns the path from the crate's root, if it begins with `crate::` or `super::` in this module.
+    #[must_use]
+    pub fn resolve<'a>(&'a self, module: &[&'a str]) -> Option<Vec<&'a str>> {
+        let segments: Vec<&str> = self.segments.iter().map(String::as_str).collect();
+        let supers = segments.iter().take_while(|it| **it == "super").count();
+        match &segments[..] {
+            ["crate", _, ..] => Some(segments[1..].to_vec()),
+            ["super", _, ..] => {
+                Some([&module[..module.len().checked_sub(supers)?], &segments[supers..]].concat())
+            }
+            _ => None,
+        }
+    }
+}
+
 /// A Rust file, with its test code separate from the rest.
 pub struct Source {
     /// The path relative to the workspace, such as `libs/kernel/src/lib.rs`.

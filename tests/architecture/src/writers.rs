@@ -2,7 +2,10 @@
 //! Likewise, only `consequences` reports a change of rights, or ends an invitation.
 //! No rule reads the audit log.
 
-use crate::source::{PathUse, Source, Token, paths};
+use crate::{
+    layers::layers,
+    source::{PathUse, Source, Token, paths},
+};
 
 /// The entities of the organisation service, with the modules that may write them.
 const WRITERS: [(&str, &[&str]); 8] = [
@@ -53,6 +56,7 @@ pub fn written_elsewhere(sources: &[Source]) -> Vec<String> {
     let mut violations = Vec::new();
     for source in sources {
         let Some(("services", "organisation", file)) = source.place() else { continue };
+        let file = &without_area(file);
         // `entity.rs` only declares the modules.
         if file == "entity.rs" || is_in(file, &["migration", "testing"]) {
             continue;
@@ -78,6 +82,17 @@ pub fn written_elsewhere(sources: &[Source]) -> Vec<String> {
         }
     }
     violations
+}
+
+/// Returns the path of a file without the folder of its area, as the tables above name it.
+fn without_area(file: &str) -> String {
+    let mut module: Vec<_> = file.trim_end_matches(".rs").split('/').collect();
+    if let ["entity", _, _, ..] = module[..] {
+        module.remove(1);
+    } else if layers("organisation").iter().any(|it| it.len() == 2 && module.starts_with(it)) {
+        module.remove(0);
+    }
+    module.join("/") + ".rs"
 }
 
 /// Returns true if a file belongs to one of these modules.
@@ -154,9 +169,12 @@ mod tests {
             "fn f() { tx.execute_unprepared(sql); }",
         ] {
             assert!(is_found("roles/delete.rs", code), "{code}");
-            assert!(!is_found("grants/write.rs", code), "{code}");
+            assert!(!is_found("foundation/grants/write.rs", code), "{code}");
         }
-        assert!(is_found("entity/membership/rights.rs", "fn f() { Entity::update_many(); }"));
+        assert!(is_found(
+            "entity/members/membership/rights.rs",
+            "fn f() { Entity::update_many(); }"
+        ));
     }
 
     #[test]
@@ -168,7 +186,7 @@ mod tests {
                 format!("use crate::entity::{entity}::Entity; fn f() {{ Entity::insert(row); }}"),
             ] {
                 assert!(is_found(&format!("{entity}s/update.rs"), &code), "{code}");
-                assert!(is_found("grants/write.rs", &code), "{code}");
+                assert!(is_found("foundation/grants/write.rs", &code), "{code}");
                 assert!(!is_found(&format!("writers/{entity}s.rs"), &code), "{code}");
             }
         }
@@ -190,7 +208,7 @@ mod tests {
             assert!(is_found(file, code), "{file}");
         }
         assert!(!is_found("writers/roles.rs", code));
-        assert!(!is_found("grants/write.rs", code));
+        assert!(!is_found("foundation/grants/write.rs", code));
     }
 
     #[test]

@@ -28,6 +28,7 @@ fn the_workspace_follows_every_rule() {
         each_table_of_the_feed_has_one_writer,
         each_layer_uses_only_earlier_ones,
         files_can_be_read_in_one_go,
+        folders_fit_on_a_screen,
         released_tables_stay_as_they_are,
         names_are_spelled_once,
         tests_do_not_sleep,
@@ -140,6 +141,10 @@ fn each_layer_uses_only_earlier_ones() {
 
 fn files_can_be_read_in_one_go() {
     assert_rule("This file is too long. Split it.", &sizes::too_long(&WORKSPACE.sources));
+}
+
+fn folders_fit_on_a_screen() {
+    assert_rule("This folder is too full. Group its files.", &sizes::too_full(&WORKSPACE.sources));
 }
 
 fn released_tables_stay_as_they_are() {

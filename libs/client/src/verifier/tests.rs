@@ -126,7 +126,7 @@ async fn a_cancelled_call_does_not_cancel_the_fetch_of_keys() {
 
 #[test]
 fn an_rsa_signature_counts_only_for_its_message() {
-    let der = include_bytes!("../../../../services/identity/src/openid/tests/rsa.pk8");
+    let der = include_bytes!("../../../../services/identity/src/clients/openid/tests/rsa.pk8");
     let pair = RsaKeyPair::from_pkcs8(der).unwrap();
     let RsaPublicKeyComponents { n, e } = RsaPublicKeyComponents::<Vec<u8>>::from(pair.public());
     let mut signature = vec![0; n.len()];

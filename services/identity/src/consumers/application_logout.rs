@@ -8,7 +8,7 @@ use prost::Message as _;
 use service::{Consumer, HandlerError, HttpClient, HttpError, Message, RootSlots, WebhookResponse};
 
 use super::{mark_handled, retry};
-use crate::{Identity, entity::client_session, openid::logout_token};
+use crate::{Identity, clients::openid::logout_token, entity::client_session};
 
 pub(crate) const QUEUE: Queue =
     Queue { name: "identity.logouts", bindings: &[api::events::SESSION_LOGOUT], concurrency: 64 };

@@ -10,8 +10,8 @@ const MAX_PASSWORD_LENGTH: usize = 128;
 /// A new password that a person may choose.
 ///
 /// Rule: 15 to 128 characters as long as there is no second factor. There are no composition rules (NIST SP
-/// 800-63B-4). [`Hashing::hash_new`](crate::passwords::hashing::Hashing::hash_new) refuses those that are easily
-/// guessed.
+/// 800-63B-4). [`Hashing::hash_new`](crate::authentication::passwords::hashing::Hashing::hash_new) refuses those that
+/// are easily guessed.
 pub(crate) struct NewPassword(String);
 
 /// The reason why a password cannot be chosen.

@@ -5,8 +5,7 @@ use sea_orm::{
 };
 use service::ACCESS_TOKEN_SECONDS;
 
-use super::session;
-use crate::domain::client_scope;
+use crate::{domain::client_scope, entity::session};
 
 /// One sign-in of a person to an application, from the code to the last refresh token.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -41,7 +40,7 @@ pub(crate) struct Model {
     pub code_challenge: String,
     /// The time at which the person has signed in, here or at their identity provider.
     pub signed_in_at: DateTimeUtc,
-    /// The [`crate::sessions::methods::Methods`] of that session, when the code was issued.
+    /// The [`crate::authentication::sessions::methods::Methods`] of that session, when the code was issued.
     pub methods: String,
     pub created_at: DateTimeUtc,
     /// The generation of the only current token. 0 is the code. After its use, there are refresh tokens.
@@ -61,14 +60,14 @@ pub(crate) struct Model {
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
 pub(crate) enum Relation {
     #[sea_orm(
-        belongs_to = "super::session::Entity",
+        belongs_to = "crate::entity::session::Entity",
         from = "Column::SessionId",
-        to = "super::session::Column::Id"
+        to = "crate::entity::session::Column::Id"
     )]
     Session,
 }
 
-impl Related<super::session::Entity> for Entity {
+impl Related<crate::entity::session::Entity> for Entity {
     fn to() -> RelationDef {
         Relation::Session.def()
     }

@@ -2,7 +2,7 @@ use db::{Database, Transaction};
 use kernel::{EmailAddress, Time};
 use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
 
-use super::directory_domain;
+use crate::entity::directory_domain;
 
 /// A provider of OpenID Connect at which people sign in. `Directory` in the proto describes the fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]

@@ -6,12 +6,14 @@ use sea_orm::{
     entity::prelude::*, sea_query::OnConflict,
 };
 
-use super::{
-    directory_domain,
-    scim_user::{self, exact_hash, is_address_given_up, is_linked_to_other},
-    user::{self, Cause, Status},
+use crate::{
+    domain::matching::Doubt,
+    entity::{
+        directory_domain,
+        scim_user::{self, exact_hash, is_address_given_up, is_linked_to_other},
+        user::{self, Cause, Status},
+    },
 };
-use crate::domain::matching::Doubt;
 
 /// Retention of a conflict about an account, after the directory's or the person's last attempt.
 pub(crate) const CONFLICT_RETENTION: Duration = Duration::days(90);

@@ -1,6 +1,6 @@
 use sea_orm::{QueryOrder, entity::prelude::*};
 
-use super::user;
+use crate::entity::user;
 
 /// An email domain for whose addresses a directory is trusted.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]

@@ -3,7 +3,7 @@ use db::Transaction;
 use kernel::Time;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::user;
+use crate::entity::user;
 
 /// Internal: former email addresses that an account keeps for its erasure.
 pub(super) const MAX_FORMER_ADDRESSES: u64 = 100;

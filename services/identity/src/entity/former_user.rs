@@ -2,7 +2,7 @@ use api::identity::v1 as proto;
 use kernel::Time;
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{former_address, imported_person, user};
+use crate::entity::{former_address, imported_person, user};
 
 /// An account that was removed.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]

@@ -1,6 +1,6 @@
 use sea_orm::entity::prelude::*;
 
-/// The key of the hashes in [`super::imported_person`], or a random value that only proves the secret key.
+/// The key of the hashes in [`crate::entity::imported_person`], or a random value that only proves the secret key.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "import_keys")]
 pub(crate) struct Model {

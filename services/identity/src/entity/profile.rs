@@ -3,7 +3,7 @@ use sea_orm::DerivePartialModel;
 
 /// The columns of a user from which applications get their claims.
 #[derive(Clone, DerivePartialModel)]
-#[sea_orm(entity = "super::user::Entity")]
+#[sea_orm(entity = "crate::entity::user::Entity")]
 pub(crate) struct Profile {
     pub email: String,
     pub display_name: String,

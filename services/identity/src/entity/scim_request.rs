@@ -6,7 +6,7 @@ use sea_orm::{
     entity::prelude::*, sea_query::Func,
 };
 
-use super::directory_conflict::CONFLICT_RETENTION;
+use crate::entity::directory_conflict::CONFLICT_RETENTION;
 
 /// Successful SCIM requests that a directory's log keeps, and as many failed ones.
 pub(crate) const MAX_LOGGED_SCIM_REQUESTS: u64 = 50;

@@ -4,8 +4,10 @@ use api::identity::v1::{ScimContact, ScimName, ScimRecord};
 use kernel::{Clock, EmailAddress};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{directory, directory_domain, user};
-use crate::domain::{issuer::IssuerKind, matching::IdentifierPair};
+use crate::{
+    domain::{issuer::IssuerKind, matching::IdentifierPair},
+    entity::{directory, directory_domain, user},
+};
 
 /// A user as a directory has sent them with SCIM. Their SCIM `id` is that of their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]

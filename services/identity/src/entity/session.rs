@@ -6,7 +6,7 @@ use sea_orm::{
     sea_query::{Expr, LockType},
 };
 
-use super::client_session;
+use crate::entity::client_session;
 
 /// Internal: retention of an ended session.
 const ENDED_SESSION_RETENTION: Duration = Duration::days(1);
@@ -37,7 +37,7 @@ pub(crate) struct Model {
     /// The end unless the session is used again.
     pub expires_at: DateTimeUtc,
     pub revoked_at: Option<DateTimeUtc>,
-    /// The [`crate::sessions::methods::Methods`] by which the person has proved who they are.
+    /// The [`crate::authentication::sessions::methods::Methods`] by which the person has proved who they are.
     pub methods: String,
     /// The time of the last proof. `None` if another session or a remembered browser stands for it.
     pub proved_at: Option<DateTimeUtc>,
@@ -127,7 +127,7 @@ pub(crate) async fn end_expired(
 ///
 /// Call [`crate::Identity::end_sessions`], which also tells the applications.
 ///
-/// Lock the user's row first ([`super::user::lock`]). Otherwise a session could begin at the same moment.
+/// Lock the user's row first ([`crate::entity::user::lock`]). Otherwise a session could begin at the same moment.
 pub(crate) async fn end_all(
     tx: &Transaction,
     user: Uuid,

@@ -24,7 +24,7 @@ pub(crate) struct Model {
     pub attempts: i32,
     /// A [`SignInOutcome`].
     pub outcome: i32,
-    /// The [`crate::sessions::methods::Methods`].
+    /// The [`crate::authentication::sessions::methods::Methods`].
     pub methods: String,
     pub application_id: Option<Uuid>,
     pub application_name: String,

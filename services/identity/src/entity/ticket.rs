@@ -54,8 +54,8 @@ pub(crate) struct Model {
     pub wrong_codes: i32,
     /// The address that the account gets when this undo link expires unused. Empty for all other links.
     pub replacement: String,
-    /// The [`crate::sign_in::ChallengeProgress`] as JSON, an encrypted pending authorisation, or the change that a
-    /// notice names.
+    /// The [`crate::authentication::sign_in::ChallengeProgress`] as JSON, an encrypted pending authorisation, or the
+    /// change that a notice names.
     pub state: String,
     /// The session that a second factor strengthens.
     pub session_id: Option<Uuid>,
@@ -247,7 +247,7 @@ pub(crate) async fn end_all(tx: &Transaction, user: Uuid, now: Time) -> Result<(
 /// Ends the password links that were sent to an address which the account no longer has.
 pub(crate) async fn end_elsewhere(
     tx: &Transaction,
-    account: &super::user::Model,
+    account: &crate::entity::user::Model,
     now: Time,
 ) -> Result<(), DbErr> {
     let elsewhere = Column::UserId

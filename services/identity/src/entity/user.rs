@@ -45,7 +45,7 @@ pub(crate) struct Model {
     /// The time at which Usher asked for the email that the registration has expired.
     pub expiry_mailed_at: Option<DateTimeUtc>,
     /// An earlier address whose reader wants the account back. Empty if there is no dispute
-    /// ([`crate::email_changes::disputes`]).
+    /// ([`crate::accounts::email_changes::disputes`]).
     pub former_email: String,
     /// The time at which that address gets the account. `None` if an administrator must decide.
     pub dispute_ends_at: Option<DateTimeUtc>,
@@ -123,7 +123,7 @@ impl Model {
 
     /// Returns true if the person has entered a code that was sent to their present number.
     pub(crate) fn is_phone_confirmed(&self) -> bool {
-        super::profile::is_confirmed(&self.phone, &self.confirmed_phone)
+        crate::entity::profile::is_confirmed(&self.phone, &self.confirmed_phone)
     }
 
     /// Returns true if the person has a passkey or an authenticator app. Then every session needs one.

@@ -13,14 +13,12 @@ use tonic::Code;
 
 use crate::{
     Organisations,
-    call::Call,
     entity::{
         access_request, application, directory, group, group_mapping, invitation,
         invitation_import, organisation, person, role,
     },
     error::Error,
-    facts,
-    resource_keys::require_operator,
+    foundation::{call::Call, facts, resource_keys::require_operator},
 };
 
 /// The rule for a client ID. The tokens and webhooks of a removed application must not pass for those of a new one.

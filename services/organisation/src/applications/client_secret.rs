@@ -4,11 +4,9 @@ use kernel::Duration;
 use sea_orm::{ColumnTrait as _, sea_query::Expr};
 
 use crate::{
-    audit::write::Record,
-    change::Change,
     entity::application::{self, Column},
     error::Error,
-    writers::Update,
+    foundation::{audit::write::Record, change::Change, writers::Update},
 };
 
 /// Replaces the client secret, and records that. The earlier one stays valid for the overlap, and any older one ends.

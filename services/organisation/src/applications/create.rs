@@ -16,9 +16,6 @@ use super::{
 };
 use crate::{
     Organisations,
-    audit::write::Record,
-    call::Call,
-    change::Change,
     domain::{
         client_scope,
         permission::{Permission, Permissions},
@@ -26,8 +23,13 @@ use crate::{
     },
     entity::{application, callback_rotation::xor, role},
     error::Error,
-    facts::{self, Kind},
-    resource_keys, writers,
+    foundation::{
+        audit::write::Record,
+        call::Call,
+        change::Change,
+        facts::{self, Kind},
+        resource_keys, writers,
+    },
 };
 
 /// Creates an application with its default role.

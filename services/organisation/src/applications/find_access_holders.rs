@@ -5,12 +5,12 @@ use sea_orm::{QuerySelect as _, entity::prelude::*};
 use super::SCOPE;
 use crate::{
     Organisations,
-    call::Call,
     entity::{
         ancestor, application,
         application_access::{self, Column as Access},
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Internal: people and open applications whose sign-ins are checked after an archive; with more, all sign-ins are.
@@ -65,8 +65,8 @@ mod tests {
     use super::*;
     use crate::{
         applications::tests::{create, grant, new},
-        organisations::tests::deep,
         testing::reason,
+        tree::organisations::tests::deep,
     };
 
     testkit::on_both_databases!(an_archive_concerns_only_access_and_open_applications_below);

@@ -7,13 +7,13 @@ use sea_orm::{ExprTrait as _, JoinType, QuerySelect as _, RelationTrait as _, en
 use super::SCOPE;
 use crate::{
     Organisations,
-    call::Call,
     entity::{
         application,
         application_access::{self, AccessKey, Column as Access},
         organisation::Column as Organisation,
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Internal: sign-ins in one check for lost application access.

@@ -2,8 +2,11 @@ use api::organisation::v1::{GetApplicationRequest, GetApplicationResponse};
 use kernel::{Fields, parse_id};
 
 use crate::{
-    Organisations, application_lookup, call::Call, domain::permission::Permission, entity::role,
-    error::Error, resource_keys::protection,
+    Organisations,
+    domain::permission::Permission,
+    entity::role,
+    error::Error,
+    foundation::{application_lookup, call::Call, resource_keys::protection},
 };
 
 /// Returns one application. Needs `organisations.read` at its organisation, or at one below where it can be

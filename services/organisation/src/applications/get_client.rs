@@ -20,7 +20,6 @@ use super::{
 };
 use crate::{
     Organisations,
-    call::Call,
     entity::{
         application,
         former_subject::FormerSubjects,
@@ -29,6 +28,7 @@ use crate::{
         sign_in_policy::{self, Demands},
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Organisations of one user that an application receives at sign-in.

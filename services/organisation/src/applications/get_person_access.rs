@@ -6,11 +6,10 @@ use sea_orm::EntityTrait as _;
 use super::{effective_access, is_removed};
 use crate::{
     Organisations,
-    application_lookup::find_visible_to,
-    call::Call,
     domain::{permission::Permission, rights::Denied},
     entity::{application, former_subject, organisation::Column, person, role, sign_in_policy},
     error::Error,
+    foundation::{application_lookup::find_visible_to, call::Call},
 };
 
 /// The way in which a request names a person.

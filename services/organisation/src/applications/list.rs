@@ -6,14 +6,16 @@ use kernel::{Fields, parse_id, search_terms};
 
 use crate::{
     Organisations,
-    call::Call,
     domain::permission::Permission,
     entity::{
         application::{self, UsableApplication},
         role,
     },
     error::Error,
-    grants::{Grantor, Holding},
+    foundation::{
+        call::Call,
+        grants::{Grantor, Holding},
+    },
 };
 
 /// Lists the applications that an organisation can use: its own, and those of the organisations above it.

@@ -7,11 +7,6 @@ use service::Event;
 
 use crate::{
     Organisations,
-    application_lookup::find_managed,
-    audit::write::Record,
-    call::Call,
-    change::Change,
-    consequences::{self, Cause},
     domain::permission::Permission,
     entity::{
         application::{self, Column as Application},
@@ -19,10 +14,17 @@ use crate::{
         invitation::{self, Column as Invitation, offers_application},
     },
     error::Error,
-    facts::{self, Fact, Kind},
-    grants::{Difference, withdrawal},
-    resource_keys::protection,
-    writers::{self, Update},
+    foundation::{
+        application_lookup::find_managed,
+        audit::write::Record,
+        call::Call,
+        change::Change,
+        facts::{self, Fact, Kind},
+        grants::{Difference, withdrawal},
+        resource_keys::protection,
+        writers::{self, Update},
+    },
+    shared_rules::consequences::{self, Cause},
 };
 
 /// Removes an application, with its roles and all access to it.

@@ -4,7 +4,10 @@ use service::parse_overlap;
 
 use super::{client_secret, new_client_secret};
 use crate::{
-    Organisations, application_lookup::find_managed, call::Call, entity::role, error::Error,
+    Organisations,
+    entity::role,
+    error::Error,
+    foundation::{application_lookup::find_managed, call::Call},
 };
 
 /// Replaces the client secret. The earlier one stays valid for the chosen time, and any older one ends at

@@ -9,17 +9,19 @@ use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_qu
 use super::{chosen::parse_callback_secret, client_secret};
 use crate::{
     Organisations,
-    audit::write::Record,
-    call::Call,
-    change::Change,
     entity::{
         application::{self, Column, hash_client_secret},
         callback_rotation::{self, CallbackSecret, next_generation, xor},
         root_deletion,
     },
     error::Error,
-    resource_keys::{APPLICATION, require_operator},
-    writers::Update,
+    foundation::{
+        audit::write::Record,
+        call::Call,
+        change::Change,
+        resource_keys::{APPLICATION, require_operator},
+        writers::Update,
+    },
 };
 
 /// Compares the secrets of a file with an application's. With a higher version, it rotates to those that differ.

@@ -13,16 +13,15 @@ use super::{
 };
 use crate::{
     Organisations,
-    application_lookup::find_managed,
-    audit::write::Record,
-    call::Call,
-    consequences,
     entity::{
         application::{self, Column},
         role,
     },
     error::Error,
-    writers::Update,
+    foundation::{
+        application_lookup::find_managed, audit::write::Record, call::Call, writers::Update,
+    },
+    shared_rules::consequences,
 };
 
 /// Changes the fields of an application that the mask names (AIP-134).

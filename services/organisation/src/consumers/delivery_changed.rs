@@ -10,7 +10,7 @@ use service::{Consumer, HandlerError, Message, batch::Batched};
 use crate::{
     Organisations,
     entity::invitation::{DeliveryState, DeliveryUpdate},
-    writers::invitations::apply_delivery_updates,
+    foundation::writers::invitations::apply_delivery_updates,
 };
 
 const QUEUE: Queue = Queue {

@@ -13,8 +13,8 @@ use crate::{
         organisation,
         queued_mail::{self, Kind, Model},
     },
-    mail_queue,
-    writers::invitations::apply_delivery_updates,
+    foundation::writers::invitations::apply_delivery_updates,
+    outbound::mail_queue,
 };
 
 /// Usher 0.3.0 reads the queue of the other delivery events, and would not understand this one.

@@ -8,7 +8,7 @@ use service::{Consumer, HandlerError, Message};
 use super::remote_audit::{actor_kind, is_word};
 use crate::{
     Organisations,
-    audit::write::{RemoteAction, record_remote_action},
+    foundation::audit::write::{RemoteAction, record_remote_action},
 };
 
 /// Usher 0.3.0 reads the queue of the other events for the audit log, and would dead-letter this one.

@@ -8,11 +8,13 @@ use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
-    consequences::{self, Cause},
     entity::organisation::PLATFORM,
     error::Error,
-    grants::Grant,
-    people,
+    foundation::grants::Grant,
+    shared_rules::{
+        consequences::{self, Cause},
+        people,
+    },
 };
 
 const QUEUE: Queue = Queue {

@@ -10,12 +10,14 @@ use service::{Consumer, HandlerError, Message, batch::Batched};
 
 use crate::{
     Organisations,
-    audit::write::{ActorKind, RemoteAction, record_remote_action},
-    consequences::endings,
-    copies::directories,
+    data_care::copies::directories,
+    directory_groups::groups::cleanup,
     entity::{directory, organisation::PLATFORM},
-    facts::{self, Fact, Kind},
-    groups::cleanup,
+    foundation::{
+        audit::write::{ActorKind, RemoteAction, record_remote_action},
+        facts::{self, Fact, Kind},
+    },
+    shared_rules::consequences::endings,
 };
 
 const QUEUE: Queue = Queue {

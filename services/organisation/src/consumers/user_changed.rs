@@ -6,9 +6,9 @@ use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
-    audit::write::{ActorKind, RemoteAction},
-    copies::users::{self, Trigger, UserEvent},
+    data_care::copies::users::{self, Trigger, UserEvent},
     entity::organisation::PLATFORM,
+    foundation::audit::write::{ActorKind, RemoteAction},
 };
 
 const QUEUE: Queue =
@@ -120,7 +120,7 @@ mod tests {
     use crate::{
         entity::invitation_word,
         invitations::tests::{get, revoke},
-        people,
+        shared_rules::people,
         testing::{Account, Replica, TestService, reason},
     };
 

@@ -6,7 +6,7 @@ use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
-    copies::users::{self, Trigger},
+    data_care::copies::users::{self, Trigger},
 };
 
 const QUEUE: Queue = Queue {

@@ -12,16 +12,15 @@ use super::{
 };
 use crate::{
     Organisations,
-    call::Call,
-    consequences::settlement::{self, Settlement},
     domain::{permission::Permission, rights::Rights},
     entity::{
         invitation::{Model, State},
         onboarding,
     },
     error::Error,
+    foundation::{call::Call, writers::invitations::set_correction},
     invitations,
-    writers::invitations::set_correction,
+    shared_rules::consequences::settlement::{self, Settlement},
 };
 
 /// Revokes a pending or expired invitation and invites another address with the same offer, in one transaction.

@@ -8,12 +8,11 @@ use kernel::{Time, Uuid};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Func};
 
 use super::{
-    acceptance,
+    answers::acceptance,
     orphans::{self, MAX_TAKE_OVER_CHOICES, Orphans},
 };
 use crate::{
     Organisations,
-    call::Call,
     domain::permission::Permission,
     entity::{
         application,
@@ -21,6 +20,7 @@ use crate::{
         organisation, person,
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Different offers, and then invitations, that a count of invitations to take over checks.

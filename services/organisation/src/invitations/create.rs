@@ -11,7 +11,10 @@ use super::{
     store::create_one,
 };
 use crate::{
-    Organisations, call::Call, error::Error, offers::limits::ExceededLimit, resource_keys,
+    Organisations,
+    error::Error,
+    foundation::{call::Call, resource_keys},
+    shared_rules::offers::limits::ExceededLimit,
 };
 
 /// Invites an address into an organisation.

@@ -15,7 +15,6 @@ use super::{
 };
 use crate::{
     Organisations,
-    call::Call,
     domain::{
         invitation::parse_lifetime,
         invitation_policy::InvitationPolicy,
@@ -29,8 +28,11 @@ use crate::{
         membership, organisation, person,
     },
     error::Error,
-    grants::{Grantor, ResolvedOffer},
-    offers,
+    foundation::{
+        call::Call,
+        grants::{Grantor, ResolvedOffer},
+    },
+    shared_rules::offers,
 };
 
 /// An invitation that was checked and may be created.

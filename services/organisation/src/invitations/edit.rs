@@ -5,12 +5,9 @@ use kernel::{AuditDetail, Fields, Mask, Time};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
-use super::{acceptance::is_orphan, offer::Offer, platform_callback};
+use super::{answers::acceptance::is_orphan, offer::Offer, platform_callback};
 use crate::{
     Organisations,
-    audit::write::Record,
-    call::Call,
-    change::Change,
     domain::{permission::Permission, rights::Rights},
     entity::{
         application_access,
@@ -18,10 +15,13 @@ use crate::{
         invitation_word, membership, organisation, person, role,
     },
     error::Error,
-    grants::Holding,
-    invitations, mail_queue, people,
-    roles::default_key,
-    writers::Update,
+    foundation::{
+        audit::write::Record, call::Call, change::Change, grants::Holding, writers::Update,
+    },
+    invitations,
+    members::roles::default_key,
+    outbound::mail_queue,
+    shared_rules::people,
 };
 
 /// A change of an invitation.

@@ -4,8 +4,8 @@ use service::Timer;
 
 use crate::{
     Organisations,
-    consequences::settlement::{self, Settlement},
     entity::invitation::{self, BATCH, Column},
+    shared_rules::consequences::settlement::{self, Settlement},
 };
 
 /// Returns the timer that marks invitations as expired when their time is over.

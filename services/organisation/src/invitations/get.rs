@@ -2,12 +2,12 @@ use api::organisation::v1::{ErrorReason, GetInvitationRequest, GetInvitationResp
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{acceptance, orphans};
+use super::{answers::acceptance, orphans};
 use crate::{
     Organisations,
-    call::Call,
     entity::{application, invitation, person},
     error::Error,
+    foundation::call::Call,
     invitations,
 };
 

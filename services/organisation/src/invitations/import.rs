@@ -11,7 +11,7 @@ use super::{
     draft::Draft,
     rows::{DryRunInvitations, Row, check, create},
 };
-use crate::{Organisations, call::Call, domain::permission::Permission, error::Error};
+use crate::{Organisations, domain::permission::Permission, error::Error, foundation::call::Call};
 
 /// A row from the caller, or the error that ended the stream.
 type ReceivedRow = Result<ImportInvitationsRequest, Status>;

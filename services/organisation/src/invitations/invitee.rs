@@ -12,7 +12,7 @@ use crate::{
     Organisations,
     entity::invitation,
     error::Error,
-    people::invited::{reset_name, set_name},
+    shared_rules::people::invited::{reset_name, set_name},
 };
 
 /// The account that a new link is for.

@@ -14,10 +14,12 @@ use crate::{
         invitation, last_name, role,
     },
     error::Error,
-    grants::{ResolvedOffer, find_access},
-    memberships::validity::{AFTER_BEGINNING, read_moment},
-    roles,
-    webhooks::callback_url::CallbackUrl,
+    foundation::grants::{ResolvedOffer, find_access},
+    members::{
+        memberships::validity::{AFTER_BEGINNING, read_moment},
+        roles,
+    },
+    outbound::webhooks::callback_url::CallbackUrl,
 };
 
 /// The contents of an invitation: the fields that `CreateInvitation` sets and `UpdateInvitation` changes.

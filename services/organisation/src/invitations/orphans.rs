@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::acceptance::{self, Acceptance};
+use super::answers::acceptance::{self, Acceptance};
 use crate::{
     Organisations,
-    call::Call,
     entity::{
         invitation::{BATCH, Column, Entity, Model, State},
         membership,
         organisation::open_subtree,
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Inviters or invitations that one take-over can name, and privileged invitations that are listed for it.

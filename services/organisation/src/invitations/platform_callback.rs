@@ -8,13 +8,12 @@ use kernel::{Fields, Malformed, Time};
 
 use super::offer::Offer;
 use crate::{
-    call::Call,
     domain::{permission::Permission, rights::Rights},
     entity::{
         invitation::{Model, callback_hash},
         organisation::PLATFORM,
     },
-    grants::ResolvedOffer,
+    foundation::{call::Call, grants::ResolvedOffer},
 };
 
 /// Hides the callback of an offer for such an application. Adds violations if the caller may not set it.

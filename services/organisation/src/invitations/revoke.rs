@@ -5,15 +5,15 @@ use sea_orm::EntityTrait as _;
 use super::platform_callback;
 use crate::{
     Organisations,
-    call::Call,
-    consequences::settlement::{self, Settlement},
     domain::permission::Permission,
     entity::{
         invitation::{self, State},
         onboarding,
     },
     error::Error,
+    foundation::call::Call,
     invitations,
+    shared_rules::consequences::settlement::{self, Settlement},
 };
 
 /// Revokes a pending or expired invitation, and its link stops working. Revoking twice has the same effect as

@@ -21,8 +21,10 @@ use super::{
     store::create_all,
 };
 use crate::{
-    Organisations, audit::write::Record, call::Call, change::Change,
-    entity::invitation::PendingInvitation, error::Error,
+    Organisations,
+    entity::invitation::PendingInvitation,
+    error::Error,
+    foundation::{audit::write::Record, call::Call, change::Change},
 };
 
 /// A row and its outcome.

@@ -10,16 +10,19 @@ use service::batch;
 use super::draft::Draft;
 use crate::{
     Organisations,
-    audit::{
-        self,
-        write::{Record, caller_row},
-    },
-    call::Call,
-    change::Change,
-    consequences::settlement,
     entity::{application_access, invitation, membership, queued_mail},
     error::Error,
-    mail_queue, people, writers,
+    foundation::{
+        audit::{
+            self,
+            write::{Record, caller_row},
+        },
+        call::Call,
+        change::Change,
+        writers,
+    },
+    outbound::mail_queue,
+    shared_rules::{consequences::settlement, people},
 };
 
 /// An invitation that is being created.

@@ -8,14 +8,11 @@ use service::Event;
 use super::orphans::{self, Orphans};
 use crate::{
     Organisations,
-    audit::write::Record,
-    call::Call,
-    change::Change,
     domain::permission::Permission,
     entity::invitation::{self, Column, InviterKind, Model},
     error::Error,
-    people,
-    writers::Update,
+    foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
+    shared_rules::people,
 };
 
 /// Makes the caller the inviter of pending invitations whose inviter has left or lost the right to offer

@@ -20,13 +20,13 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use crate::{
-    consequences::deferred,
     domain::role::BuiltIn,
     entity::{
         application, membership, membership_role,
         organisation::{self, ExistingAccount},
         role, settlement_queue,
     },
+    shared_rules::consequences::deferred,
     testing::{Account, TestService, application_row},
 };
 

@@ -9,11 +9,11 @@ use super::{
 };
 use crate::{
     Organisations,
-    call::Call,
     domain::invitation::parse_lifetime,
     error::Error,
-    invitations::{self, acceptance},
-    memberships::validity::read_moment,
+    foundation::call::Call,
+    invitations::{self, answers::acceptance},
+    members::memberships::validity::read_moment,
 };
 
 /// Changes the fields of a pending invitation that the mask names (AIP-134).

@@ -8,7 +8,7 @@ use crate::{
         application::{IdTokenAlgorithm, Model},
         former_subject,
     },
-    webhooks,
+    outbound::webhooks,
 };
 
 /// Returns the row of an application without a name, URLs and client secret.

@@ -14,7 +14,7 @@ use crate::{
     domain::role::BuiltIn,
     entity::{invitation, membership},
     invitations::expire::expire,
-    memberships::begin_and_end::begin_and_end,
+    members::memberships::begin_and_end::begin_and_end,
     testing::{Account, Dice, Replica, TestService, reason},
 };
 

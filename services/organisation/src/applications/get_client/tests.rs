@@ -16,9 +16,9 @@ use crate::{
         audit_record,
         membership::{self, Column as Membership},
     },
-    organisations::tests::sign_in::set_factor,
-    people,
+    shared_rules::people,
     testing::{Account, TestService, reason},
+    tree::organisations::tests::sign_in::set_factor,
 };
 
 testkit::on_both_databases!(

@@ -9,7 +9,6 @@ use testkit::{HttpSink, TestInfra, eventually};
 
 use super::{add_role, get_client, grant, new, renaming};
 use crate::{
-    consequences::{self, requests::WITHDRAWAL_BATCH},
     entity::{
         access_request,
         application_access::{self, BATCH_SIZE},
@@ -18,8 +17,9 @@ use crate::{
         organisation::PLATFORM,
     },
     invitations::tests::{accept, application, get, invite_with, reissue, revoke, update},
-    organisations::tests::{move_organisation, preview},
+    shared_rules::consequences::{self, requests::WITHDRAWAL_BATCH},
     testing::{Account, TestService, reason, violations},
+    tree::organisations::tests::{move_organisation, preview},
 };
 
 testkit::on_both_databases!(

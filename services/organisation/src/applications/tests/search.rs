@@ -4,7 +4,7 @@ use testkit::{TestInfra, eventually};
 
 use super::{create, renaming};
 use crate::{
-    reindex::reindex,
+    data_care::reindex::reindex,
     testing::{Account, TestService},
 };
 

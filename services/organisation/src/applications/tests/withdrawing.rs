@@ -7,10 +7,10 @@ use testkit::TestInfra;
 
 use super::{access::withdrawal, add_role, create, grant, id};
 use crate::{
-    access_reviews::tests as reviews,
     entity::invitation,
-    facts::tests::as_if_released,
+    foundation::facts::tests::as_if_released,
     invitations::tests::{accept, get, invite_with, policy, renew},
+    requests_and_reviews::access_reviews::tests as reviews,
     testing::{Account, TestService, reason},
 };
 

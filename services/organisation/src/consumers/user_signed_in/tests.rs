@@ -6,7 +6,7 @@ use super::*;
 use crate::{
     entity::person,
     invitations::tests::{accept, invite},
-    people::sign_in,
+    shared_rules::people::sign_in,
     testing::{Account, TestService, violations},
 };
 

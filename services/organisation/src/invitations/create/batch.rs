@@ -15,8 +15,8 @@ use service::batch::{Batched, with_half_deadline};
 use super::{CreateCall, Outcome};
 use crate::{
     Organisations,
-    call::Call,
     error::Error,
+    foundation::call::Call,
     invitations::{
         draft::{Destinations, Draft},
         store::create_all,

@@ -37,7 +37,7 @@ fn create_call(caller: &Caller, organisation: &str, name: &str, key: u128) -> Cr
     let mut head = Request::new(());
     head.extensions_mut().insert(caller.clone());
     let identified = api::rpcs::InvitationService::create_invitation::identify(&request);
-    let callers = [crate::call::SpecialCaller::Applications];
+    let callers = [crate::foundation::call::SpecialCaller::Applications];
     CreateCall::new(
         Call::new(head, kernel::AuditAction::InvitationsCreate, &callers, identified).unwrap(),
         request,

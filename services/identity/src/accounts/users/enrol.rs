@@ -1,0 +1,70 @@
+use api::identity::v1::{EnrolUserRequest, EnrolUserResponse};
+use kernel::{DisplayName, Fields, Locale, parse_phone};
+
+use super::activation::activate;
+use crate::{
+    Identity,
+    authentication::sign_in::{self, Authenticated, invitee},
+    domain::password::NewPassword,
+    error::Error,
+    foundation::{device::Device, links::parse_token},
+};
+
+/// Gives an invited user a name and a password, and signs them in.
+///
+/// The link is the credential. The organisation service has sealed it, and says who the invitee is. One
+/// compare-and-set changes the status from `invited` to `active`. So one link enrols one user, however often
+/// it is submitted at once.
+///
+/// If the organisation wants a phone number or a second factor, nothing changes before its challenge is done.
+///
+/// The enrolled user accepts the invitation afterwards. A crash in between loses nothing, because the link
+/// then leads to sign-in.
+pub(crate) async fn enrol(
+    identity: &Identity,
+    device: Device,
+    request: EnrolUserRequest,
+) -> Result<EnrolUserResponse, Error> {
+    let EnrolUserRequest {
+        link_token,
+        display_name,
+        password,
+        device: _,
+        locale,
+        phone,
+        challenge_token,
+    } = request;
+    let mut fields = Fields::default();
+    let token = fields.read("link_token", parse_token(link_token));
+    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let chosen = fields.read("password", NewPassword::parse(&password));
+    let locale = fields.read("locale", Locale::parse(&locale));
+    let phone = fields.read_optional("phone", &phone, parse_phone);
+    let (Some(token), Some(name), Some(password), Some(locale), Some(mut phone)) =
+        (token, name, chosen, locale, phone)
+    else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let invitee = invitee::find(identity, token).await?;
+    if invitee.policy.requires_phone && !invitee.policy.uses_sms(identity) {
+        phone = phone.or(Some(invitee.phone.clone()).filter(|it| !it.is_empty()));
+    }
+    let about = [invitee.email.as_str(), &display_name];
+    let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
+
+    let tx = identity.database.begin().await?;
+    let mut challenge = invitee.lock(identity, &tx, phone).await?;
+    challenge.row.locale = locale.as_str().to_owned();
+    let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
+    let Authenticated { tx, user, proof, .. } =
+        sign_in::authenticate(identity, tx, challenge).await?;
+    let user = activate(identity, &tx, user.id, &name, hash, &locale).await?;
+    let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
+    tx.commit().await?;
+    identity.record_sign_in(&session, &device);
+
+    let tokens = identity.session_tokens(&user, &session)?;
+    let device_token = identity.new_device(user.id, device.is_browser);
+    Ok(EnrolUserResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+}

@@ -1,0 +1,61 @@
+//! The causes of a suspension. An administrator and a directory each add and lift only their own.
+
+use api::identity::v1::UserChange;
+use db::{DbErr, Transaction};
+use kernel::Uuid;
+
+use crate::{
+    Identity,
+    entity::{
+        ticket,
+        user::{self, Cause},
+    },
+    foundation::events::{Actor, publish_as},
+};
+
+/// Suspends a locked user for the actor's cause, unless they have it. Returns the sessions that have ended.
+///
+/// Sessions, links and the tokens of applications end in the same transaction, so lifting the cause revives none.
+///
+/// Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
+pub(crate) async fn add_cause(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &mut user::Model,
+    by: Actor<'_>,
+) -> Result<Vec<Uuid>, DbErr> {
+    if user.has_cause(cause_of(by)) {
+        return Ok(Vec::new());
+    }
+    let now = identity.clock.now();
+    let causes = user.causes() | cause_of(by) as i32;
+    user::set_causes(tx, user, causes, now).await?;
+    ticket::end_all(tx, user.id, now).await?;
+    let ended = identity.end_sessions(tx, user.id, None).await?;
+    publish_as(identity, tx, UserChange::Suspended, user.id, Vec::new(), Some(by)).await?;
+    Ok(ended)
+}
+
+/// Lifts the actor's cause from a locked user, if they have it. The account is active once no cause is left.
+///
+/// Event: `identity.user.changed.v1`.
+pub(crate) async fn lift_cause(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &mut user::Model,
+    by: Actor<'_>,
+) -> Result<(), DbErr> {
+    if !user.has_cause(cause_of(by)) {
+        return Ok(());
+    }
+    let causes = user.causes() & !(cause_of(by) as i32);
+    user::set_causes(tx, user, causes, identity.clock.now()).await?;
+    publish_as(identity, tx, UserChange::Resumed, user.id, Vec::new(), Some(by)).await
+}
+
+fn cause_of(actor: Actor<'_>) -> Cause {
+    match actor {
+        Actor::Caller(_) => Cause::Administrator,
+        Actor::Directory(_) => Cause::Directory,
+    }
+}

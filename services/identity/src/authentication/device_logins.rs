@@ -1,0 +1,81 @@
+//! Device logins: a command line client signs a person in, who approves it in a browser (after RFC 8628).
+
+pub(crate) mod approve;
+pub(crate) mod deny;
+pub(crate) mod finish;
+pub(crate) mod get;
+pub(crate) mod start;
+
+use kernel::{Sealed, Uuid};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
+use service::Caller;
+
+use crate::{
+    Identity,
+    authentication::sessions::own_session,
+    domain::user_code::UserCode,
+    entity::{
+        device_login::{self, Column, Entity},
+        session,
+    },
+    error::Error,
+    foundation::rate_limits::{DEVICE_CODES, backoff::Backoff},
+};
+
+/// Time between two polls of a device login.
+const MIN_POLL_INTERVAL: kernel::Duration = kernel::Duration::seconds(5);
+
+/// Returns the input of the keyed hash of a code.
+fn hashed(code: UserCode) -> Sealed {
+    // The codes themselves are derived from UUIDv7 identifiers, whose first half is never zero.
+    Sealed { id: Uuid::from_u64_pair(0, code.number()), generation: 1 }
+}
+
+/// Finds the device login with a typed code, if it waits for the caller.
+///
+/// Ten wrong codes a day are allowed for a person. After that, there is a lockout before each further one.
+async fn find(
+    identity: &Identity,
+    caller: &Caller,
+    typed: &str,
+) -> Result<(device_login::Model, UserCode), Error> {
+    let session = own_session(caller)?;
+    let code = UserCode::parse(typed).ok_or(Error::CodeWrong)?;
+    let guesses = Backoff::new(DEVICE_CODES, &caller.subject.to_string());
+    guesses.require(&identity.cache).await?;
+    let hashes = identity.user_code_key.secrets(hashed(code)).map(|hash| hash.to_vec());
+    let found = Entity::find()
+        .filter(Column::CodeHash.is_in(hashes))
+        .filter(Column::ExpiresAt.gt(identity.clock.now()))
+        .one(identity.database.read())
+        .await?;
+    let found = found.filter(|it| it.session_id.is_none_or(|decided_in| decided_in == session));
+    let login = found.ok_or(Error::CodeWrong)?;
+    // A right code is no guess. The earlier guesses still count, because everybody can get a right code.
+    let (limits, lockout) = (identity.cache.counters(), guesses.lockout_key());
+    tokio::join!(limits.decrement(&guesses.key), limits.clear(&lockout));
+    Ok((login, code))
+}
+
+/// Stores the decision of the caller, who must use a browser.
+///
+/// The access token of a client lasts ten minutes. Nobody can turn a stolen one into a session of their own.
+async fn decide(
+    identity: &Identity,
+    caller: &Caller,
+    typed: &str,
+    is_approved: bool,
+) -> Result<(), Error> {
+    let browser = session::open(identity.clock.now())
+        .filter(session::Column::Id.eq(own_session(caller)?))
+        .filter(session::Column::Generation.eq(session::BROWSER));
+    let browser = browser.one(identity.database.read()).await?.ok_or(Error::TokenInvalid)?;
+    let (login, _) = find(identity, caller, typed).await?;
+    match device_login::decide(&identity.database, login.id, browser.id, is_approved).await? {
+        true => Ok(()),
+        false => Err(Error::CodeWrong),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,49 @@
+use api::identity::v1::{Factor, ListFactorsRequest, ListFactorsResponse};
+use sea_orm::{EntityTrait, PaginatorTrait};
+use service::Caller;
+
+use super::resets;
+use crate::{
+    Identity,
+    authentication::sign_in::Policy,
+    entity::{factor, remembered_browser, user},
+    error::Error,
+    foundation::permissions::own_or_supported,
+};
+
+/// Returns the factors of the caller. Those of another person need `users.support` or `users.manage`.
+pub(crate) async fn list(
+    identity: &Identity,
+    caller: &Caller,
+    request: ListFactorsRequest,
+) -> Result<ListFactorsResponse, Error> {
+    let ListFactorsRequest { user_id } = request;
+    let id = own_or_supported(identity, caller, &user_id).await?;
+
+    let database = identity.database.read();
+    let now = identity.clock.now();
+    let user = user::Entity::find_by_id(id).one(database).await?.ok_or(Error::UserNotFound)?;
+    let rows = factor::of_user(database, id).await?;
+    let browsers = remembered_browser::of_user(id, now).count(database).await?;
+    let convert = |row: &factor::Model| {
+        Some(Factor {
+            id: row.id.to_string(),
+            kind: row.api_kind()?.into(),
+            display_name: row.display_name.clone(),
+            created_at: Some(api::timestamp(row.created_at)),
+            last_used_at: row.last_used_at.map(api::timestamp),
+        })
+    };
+    let factors: Vec<_> = rows.iter().filter_map(convert).collect();
+    let reset_needs_operator = id != caller.subject
+        && resets::can_begin(&user, now)
+        && resets::needs_operator(identity, id).await?;
+    Ok(ListFactorsResponse {
+        recovery_codes: i32::try_from(rows.len() - factors.len()).unwrap_or(i32::MAX),
+        factors,
+        remembered_browsers: i32::try_from(browsers).unwrap_or(i32::MAX),
+        sign_in_policy: Some(Policy::fetch_proto(identity, id, None).await?),
+        reset: resets::of(&user, now),
+        reset_needs_operator,
+    })
+}

@@ -1,0 +1,59 @@
+use api::identity::v1::{AccountMail, RequestFactorResetRequest, RequestFactorResetResponse};
+use kernel::{Fields, Malformed, parse_id};
+use service::Caller;
+
+use super::resets;
+use crate::{
+    Identity,
+    authentication::{authenticators::changes, sessions::own_session},
+    entity::{ticket::Purpose, user},
+    error::Error,
+    foundation::{links, permissions::require_manager},
+};
+
+/// Asks to remove all factors of a person who has lost them.
+///
+/// It takes two different people with `users.manage` at the platform, because one can be deceived. After the second
+/// call, all addresses of the person get a link that stops it for 24 hours ([`super::reset_due`]). A reset that nobody
+/// could confirm does not begin.
+///
+/// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
+pub(crate) async fn request_reset(
+    identity: &Identity,
+    caller: &Caller,
+    request: RequestFactorResetRequest,
+) -> Result<RequestFactorResetResponse, Error> {
+    let RequestFactorResetRequest { user_id } = request;
+    let id = Fields::only("user_id", parse_id(&user_id))?;
+    require_manager(identity, caller).await?;
+    own_session(caller)?;
+    if id == caller.subject {
+        return Err(Fields::rejected("user_id", Malformed("another person than you")).into());
+    }
+    let needs_operator = resets::needs_operator(identity, id).await?;
+
+    let now = identity.clock.now();
+    let tx = identity.database.begin().await?;
+    let mut user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
+    if !resets::has_factors(&user) {
+        return Err(Error::FactorNotFound);
+    }
+    if needs_operator && resets::can_begin(&user, now) {
+        return Err(Error::NoSecondAdministrator);
+    }
+    let requester = resets::requester(&user, now);
+    if user.reset_due_at.is_none() && requester != Some(caller.subject) {
+        let before = user.clone();
+        user.reset_requester_id = requester.is_none().then_some(caller.subject);
+        user.reset_requested_at = Some(now);
+        if requester.is_some() {
+            for link in changes::to_all_addresses(identity, &user, Purpose::KeepFactors) {
+                user.reset_due_at = Some(link.expires_at);
+                links::send(identity, &tx, link, AccountMail::FactorReset).await?;
+            }
+        }
+        resets::save(identity, &tx, &before, &user, Some(caller)).await?;
+    }
+    tx.commit().await?;
+    Ok(RequestFactorResetResponse { reset: resets::of(&user, now) })
+}

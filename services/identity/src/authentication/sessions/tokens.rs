@@ -1,0 +1,116 @@
+use api::identity::v1::SessionTokens;
+use db::DbErr;
+use kernel::{Duration, SealKey, Sealed, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, JoinType, QueryFilter as _, QuerySelect as _,
+    sea_query::Expr,
+};
+use service::{ACCESS_TOKEN_SECONDS, Claims};
+
+use super::{ended, methods::Methods};
+use crate::{
+    Identity,
+    entity::{session, user},
+    error::Error,
+};
+
+/// Idle timeout of the session of a command line or API client.
+pub(crate) const CLIENT_IDLE_TIMEOUT: Duration = Duration::days(14);
+
+/// How often the last use of a browser's session is written at most. Every page refreshes the session.
+const USE_INTERVAL: Duration = Duration::minutes(5);
+
+impl Identity {
+    /// Returns a session that has not ended, with its active user.
+    pub(crate) async fn find_signed_in(
+        &self,
+        id: Uuid,
+    ) -> Result<Option<(session::Model, user::Model)>, DbErr> {
+        let database = self.database.read();
+        let open = session::open(self.clock.now()).filter(session::Column::Id.eq(id));
+        let to_user = session::Entity::belongs_to(user::Entity)
+            .from(session::Column::UserId)
+            .to(user::Column::Id);
+        let rows = open
+            .join(JoinType::InnerJoin, to_user.into())
+            .select_also(user::Entity)
+            .filter(user::Column::Status.eq(user::Status::Active));
+        Ok(rows.one(database).await?.and_then(|(session, user)| Some((session, user?))))
+    }
+
+    /// Issues the tokens for the current generation of a session.
+    pub(crate) fn session_tokens(
+        &self,
+        user: &user::Model,
+        session: &session::Model,
+    ) -> Result<SessionTokens, Error> {
+        let email = user.email.clone();
+        let name = user.display_name.clone();
+        let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id());
+        let acr = Methods::read(&session.methods).strength().acr().to_owned();
+        // Every token has the same lifetime. So the last ones of a session with a fixed end are dated back.
+        let now = self.clock.now();
+        let lifetime = Duration::seconds(ACCESS_TOKEN_SECONDS);
+        let end = session.limit(now + lifetime);
+        let access_token = self.signer.sign(Claims { acr, ..claims }, end - lifetime);
+        let sealed = Sealed { id: session.id, generation: session.generation };
+        Ok(SessionTokens {
+            access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,
+            expires_in: Some(prost_types::Duration {
+                seconds: (end - now).num_seconds(),
+                nanos: 0,
+            }),
+            refresh_token: self.refresh_key.seal(sealed),
+        })
+    }
+
+    /// Returns the key that seals the tokens of browsers, or that for clients. They differ, so that the token of a
+    /// client does not make a browser known.
+    pub(crate) fn device_key(&self, is_browser: bool) -> &SealKey {
+        if is_browser { &self.browser_key } else { &self.program_key }
+    }
+
+    /// Creates the token of a device on which a user has signed in.
+    ///
+    /// A user may have many devices. The number in the token tells them apart, and reveals nothing else.
+    pub(crate) fn new_device(&self, user: Uuid, is_browser: bool) -> String {
+        let [.., a, b, c, d] = self.clock.new_id().into_bytes();
+        let generation = i32::from_be_bytes([a, b, c, d]);
+        self.device_key(is_browser).seal(Sealed { id: user, generation })
+    }
+
+    /// Returns the time at which a browser's session ends if it is not used again.
+    pub(crate) fn browser_expiry(&self, created_at: Time, now: Time) -> Time {
+        std::cmp::min(now + self.session_idle, created_at + self.session_life)
+    }
+
+    /// Returns true if the last recorded use of a session is old enough to record another.
+    pub(crate) fn is_due_to_prolong(&self, last_used_at: Time) -> bool {
+        self.clock.now() >= last_used_at + std::cmp::min(USE_INTERVAL, self.session_idle / 10)
+    }
+
+    /// Prolongs the session of a browser, because the person has used it or an application that they signed in to.
+    pub(crate) async fn prolong(&self, session: &session::Model) -> Result<(), DbErr> {
+        let now = self.clock.now();
+        if session.generation != session::BROWSER || !self.is_due_to_prolong(session.last_used_at) {
+            return Ok(());
+        }
+        let until = session.limit(self.browser_expiry(session.created_at, now));
+        session::Entity::update_many()
+            .col_expr(session::Column::LastUsedAt, Expr::value(now))
+            .col_expr(session::Column::ExpiresAt, Expr::value(until))
+            .filter(session::Column::Id.eq(session.id))
+            .exec(self.database.write())
+            .await?;
+        Ok(())
+    }
+
+    /// Tells every service that the access tokens of these sessions are invalid.
+    ///
+    /// If the cache is down, the services ask this service instead ([`crate::authentication::sessions::ended`]).
+    pub(crate) async fn mark_ended(&self, sessions: &[Uuid]) {
+        if let Err(error) = ended::mark(&self.cache, sessions).await {
+            tracing::warn!(%error, "the end of a session is not in the cache yet");
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! The end of a sign-in, with a password, a passkey or a directory.
+
+use api::identity::v1::{AccountMail, CreateSessionResponse};
+use db::{DbErr, Transaction};
+use kernel::Uuid;
+use sea_orm::{EntityTrait as _, IntoActiveModel as _};
+
+use super::{Authenticated, Proof};
+use crate::{
+    Identity,
+    authentication::sessions::tokens::CLIENT_IDLE_TIMEOUT,
+    entity::{session, ticket::Purpose, user},
+    error::Error,
+    foundation::{device::Device, links},
+};
+
+/// Returns true if a person who must change their password gets a link for that. It counts like one that they have
+/// asked for. Call this before the transaction.
+pub(crate) async fn may_email_link(
+    identity: &Identity,
+    user: &user::Model,
+    device: &Device,
+) -> bool {
+    if !user.must_change_password || user.is_disputed() {
+        return true;
+    }
+    let by = device.from.to_string();
+    let wait = links::admit(identity, Purpose::Password, &user.email, &by).await;
+    wait.is_ok_and(|wait| wait.is_zero())
+}
+
+/// Refuses a locked user whom two addresses want, or who must change their password. Otherwise returns the transaction.
+pub(crate) async fn require_usable(
+    identity: &Identity,
+    tx: Transaction,
+    user: &user::Model,
+    may_email: bool,
+) -> Result<Transaction, Error> {
+    if user.is_disputed() {
+        return Err(Error::EmailDisputed);
+    }
+    if !user.must_change_password {
+        return Ok(tx);
+    }
+    if may_email {
+        links::send_password_link(identity, &tx, user).await?;
+    }
+    tx.commit().await?;
+    Err(Error::PasswordChangeRequired)
+}
+
+/// Begins the session of a person who has been authenticated, and commits.
+///
+/// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
+pub(crate) async fn admit(
+    identity: &Identity,
+    authenticated: Authenticated,
+    device: &Device,
+) -> Result<CreateSessionResponse, Error> {
+    let Authenticated { tx, user, proof, ended, is_new } = authenticated;
+    let is_known = identity.known_device(device, user.id).is_some();
+    let session = identity.begin_session(&tx, user.id, device, &proof).await?;
+    if device.is_browser && !is_known && !is_new {
+        identity.publish_email(&tx, AccountMail::NewDevice, session.id).await?;
+    }
+    tx.commit().await?;
+    identity.record_sign_in(&session, device);
+    identity.mark_ended(&ended).await;
+
+    let tokens = identity.session_tokens(&user, &session)?;
+    let device_token = match is_known {
+        true => device.token.clone(),
+        false => identity.new_device(user.id, device.is_browser),
+    };
+    Ok(CreateSessionResponse { tokens: Some(tokens), user: Some(user.into()), device_token })
+}
+
+impl Identity {
+    /// Begins a session of a user on a device.
+    pub(crate) async fn begin_session(
+        &self,
+        tx: &Transaction,
+        user_id: Uuid,
+        device: &Device,
+        proof: &Proof,
+    ) -> Result<session::Model, DbErr> {
+        let now = self.clock.now();
+        let (generation, expires_at) = match device.is_browser {
+            true => (session::BROWSER, self.browser_expiry(now, now)),
+            false => (1, now + CLIENT_IDLE_TIMEOUT),
+        };
+        let mut session = session::Model {
+            id: self.clock.new_id(),
+            user_id,
+            generation,
+            device_name: device.name.clone(),
+            created_at: now,
+            last_used_at: now,
+            expires_at,
+            revoked_at: None,
+            methods: proof.methods().to_string(),
+            proved_at: proof.proved_at(),
+            authenticated_at: proof.upstream_session().and_then(|it| it.authenticated_at),
+            ends_at: proof.upstream_session().map(|it| it.ends_at),
+        };
+        session.expires_at = session.limit(expires_at);
+        let row = session.clone().into_active_model();
+        session::Entity::insert(row).exec_without_returning(&**tx).await?;
+        Ok(session)
+    }
+}

@@ -1,0 +1,139 @@
+use api::identity::v1::{CreateSessionRequest, CreateSessionResponse};
+use kernel::{EmailAddress, Fields};
+use sea_orm::{
+    QuerySelect as _,
+    entity::prelude::*,
+    sea_query::{Expr, LockType},
+};
+use secrecy::SecretString;
+
+use super::{
+    Challenge, ChallengeProgress, Policy,
+    admission::{admit, may_email_link, require_usable},
+    authenticate, remembered_browsers,
+};
+use crate::{
+    Identity,
+    authentication::{
+        passwords::{current::parse_current, lockout::Attempt},
+        sessions::methods::Method,
+        sign_in_history::entries::outcome_of,
+    },
+    domain::next_step::Goal,
+    entity::user,
+    error::Error,
+    foundation::device::Device,
+};
+
+/// Signs a user in with email address and password.
+///
+/// An unknown address and a wrong password get the same answer, after the same time. Only the right password
+/// shows that an account is suspended. [`crate::authentication::passwords::lockout`] limits how often a password may be
+/// wrong.
+///
+/// If the hash of the password was made with earlier parameters, the password is rehashed. A person who must change
+/// their password gets a link for that by email. Nobody can sign in while two addresses want the account
+/// ([`crate::accounts::email_changes::disputes`]). If a second factor is wanted, the person gets a challenge instead of
+/// a session.
+///
+/// Event: `identity.account.mail.v1`, if a browser is new, or if the password must be changed.
+pub(crate) async fn create_session(
+    identity: &Identity,
+    device: Device,
+    request: CreateSessionRequest,
+) -> Result<CreateSessionResponse, Error> {
+    let CreateSessionRequest { email, password, device: _ } = request;
+    let mut fields = Fields::default();
+    let email = fields.read("email", EmailAddress::parse(&email));
+    let password = fields.read("password", parse_current(&password));
+    let (Some(email), Some(password)) = (email, password) else {
+        return Err(Error::Invalid(fields));
+    };
+    identity.hashing.ensure_place()?;
+    let user = user::of_email(&email).one(identity.database.read()).await?;
+    let answer = sign_in(identity, &device, &email, password, user.as_ref()).await;
+    if let (Err(error), Some(user)) = (&answer, user)
+        && let Some(outcome) = outcome_of(error, &user)
+    {
+        identity.record_failure(user.id, &device, Some(Method::Password), outcome);
+    }
+    answer
+}
+
+async fn sign_in(
+    identity: &Identity,
+    device: &Device,
+    email: &EmailAddress,
+    password: SecretString,
+    user: Option<&user::Model>,
+) -> Result<CreateSessionResponse, Error> {
+    let number = user.and_then(|user| identity.known_device(device, user.id));
+    let account = (email.as_str(), user.map_or(0, |user| user.unlocks));
+    let unlimited = &identity.unlimited_networks;
+    let attempt = Attempt::new(&identity.cache, account, device.from, number, unlimited);
+    let attempt = attempt.begin().await?;
+
+    let user = user.filter(|user| user.status != user::Status::Invited);
+    let hash = user.and_then(|user| user.password_hash.clone());
+    let matches = match identity.hashing.verify(device.from, password.clone(), hash).await {
+        Ok(matches) => matches,
+        Err(error) => {
+            attempt.refund().await;
+            return Err(error);
+        }
+    };
+    let Some(user) = user.filter(|_| matches) else {
+        return Err(attempt.fail().await);
+    };
+    if user.status == user::Status::Suspended {
+        attempt.refund().await;
+        return Err(Error::AccountSuspended);
+    }
+
+    attempt.succeed().await;
+    if let Err(error) = renew_hash(identity, device, user, password).await {
+        // The next sign-in can do it.
+        tracing::warn!(?error, "a password could not be rehashed");
+    }
+    let policy = Policy::fetch(identity, user.id, None).await?;
+    let may_email = may_email_link(identity, user, device).await;
+
+    let tx = identity.database.begin().await?;
+    // The account may have been suspended, or got another password, while this one was hashed.
+    let current = user::Entity::find_by_id(user.id)
+        .filter(user::Column::Status.eq(user::Status::Active))
+        .filter(user::Column::PasswordChangedAt.eq(user.password_changed_at))
+        .lock(LockType::Share)
+        .one(&*tx)
+        .await?;
+    let user = current.ok_or(Error::CredentialsInvalid)?;
+    let tx = require_usable(identity, tx, &user, may_email).await?;
+    let progress =
+        ChallengeProgress::new(Goal::SignIn, policy, &[Method::Password], identity.clock.now());
+    let mut challenge = Challenge::new(identity, user, progress);
+    remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
+    admit(identity, authenticate(identity, tx, challenge).await?, device).await
+}
+
+/// Rehashes the password if its hash was made with earlier parameters.
+async fn renew_hash(
+    identity: &Identity,
+    device: &Device,
+    user: &user::Model,
+    password: SecretString,
+) -> Result<(), Error> {
+    let Some(hash) =
+        user.password_hash.as_deref().filter(|hash| identity.hashing.would_renew(hash))
+    else {
+        return Ok(());
+    };
+    let renewed = identity.hashing.hash(device.from, password).await?;
+    user::Entity::update_many()
+        .col_expr(user::Column::PasswordHash, Expr::value(renewed))
+        .filter(user::Column::Id.eq(user.id))
+        // Another call may have changed the password since.
+        .filter(user::Column::PasswordHash.eq(hash))
+        .exec(identity.database.write())
+        .await?;
+    Ok(())
+}

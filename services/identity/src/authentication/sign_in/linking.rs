@@ -1,0 +1,235 @@
+//! SSO account linking: the changes to an account after a federated login, made only after MFA.
+
+use api::identity::v1::{AccountMail, UserChange};
+use db::{Connection, Transaction};
+use kernel::{Duration, EmailAddress, Uuid};
+use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
+use serde::{Deserialize, Serialize};
+
+use super::UpstreamSession;
+use crate::{
+    Identity,
+    authentication::passwords::hashing::random_hash,
+    entity::{
+        directory, directory_conflict, directory_domain, former_address, scim_user, ticket, user,
+    },
+    error::Error,
+    foundation::{
+        email_addresses::{free_address, set_addresses},
+        events::{publish_fields, publish_names},
+    },
+};
+
+/// Tolerated clock skew of an SSO identity provider.
+pub(crate) const MAX_CLOCK_SKEW: Duration = Duration::minutes(1);
+
+/// A person whom an identity provider has identified, until their challenge is done.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct FederatedLogin {
+    pub directory: Uuid,
+    pub subject: String,
+    /// True if the account had this identity when it was chosen.
+    #[serde(rename = "was_joined")]
+    pub was_linked: bool,
+    /// True if an emailed code must prove the mailbox first.
+    pub needs_code: bool,
+    /// The address that the account had then.
+    pub account_email: String,
+    /// The person's address, if the directory vouches for it and has its domain.
+    pub vouched_email: Option<String>,
+    pub name: Option<String>,
+    /// The language and the application for an account that is not in use yet.
+    pub locale: String,
+    pub signed_up_with: Option<Uuid>,
+    #[serde(rename = "term")]
+    pub upstream_session: UpstreamSession,
+}
+
+impl FederatedLogin {
+    /// Links a locked account to the directory, or else updates its name and address. Returns the ended sessions.
+    ///
+    /// Errors: the account or the directory has changed while the person answered a challenge.
+    pub(crate) async fn apply(
+        self,
+        identity: &Identity,
+        tx: &Transaction,
+        user: &mut user::Model,
+    ) -> Result<Vec<Uuid>, Error> {
+        if user.is_disputed() {
+            return Err(Error::EmailDisputed);
+        }
+        let domains = directory_domain::of(tx, self.directory).await?;
+        if !reaches(tx, self.directory, &domains, user, self.vouched_email.as_deref()).await? {
+            return Err(Error::ChallengeInvalid);
+        }
+        let is_linked = user.directory_id == Some(self.directory);
+        if is_linked && user.directory_subject == self.subject {
+            self.follow_name(identity, tx, user).await?;
+            self.follow_address(identity, tx, &domains, user).await?;
+            return Ok(Vec::new());
+        }
+        let has_directory = directory::Entity::find_by_id(self.directory)
+            .lock(LockType::KeyShare)
+            .one(&**tx)
+            .await?
+            .is_some();
+        if is_linked || self.was_linked || !has_directory || user.email != self.account_email {
+            return Err(Error::ChallengeInvalid);
+        }
+        let claimant = directory_conflict::hash(&self.subject, None);
+        directory_conflict::settle(tx, self.directory, claimant, None).await?;
+        let ended = self.link(identity, tx, user).await?;
+        // The directory may have renamed the person while their password held the address back.
+        if user.follows_scim() {
+            self.follow_address(identity, tx, &domains, user).await?;
+        }
+        Ok(ended)
+    }
+
+    /// Gives the account its identity. Every earlier way into it ends, so that the directory can lock a leaver out.
+    ///
+    /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` if the account was in use.
+    async fn link(
+        &self,
+        identity: &Identity,
+        tx: &Transaction,
+        user: &mut user::Model,
+    ) -> Result<Vec<Uuid>, Error> {
+        let now = identity.clock.now();
+        if user.is_new() {
+            user.display_name = name_after_sso(user, self.name.as_deref()).to_owned();
+            user.directory_name.clone_from(&user.display_name);
+            user.status = user::Status::Active;
+            // The language from SCIM counts for more than that of a browser.
+            if user.locale.is_empty() {
+                user.locale.clone_from(&self.locale);
+            }
+            user.signed_up_with = self.signed_up_with;
+            user.signed_up_at = self.signed_up_with.map(|_| now);
+            user::WORDS.replace(tx, user.id, &user.display_name).await?;
+        } else {
+            identity.publish_email(tx, AccountMail::DirectoryJoined, user.id).await?;
+        }
+        user.directory_id = Some(self.directory);
+        user.directory_subject.clone_from(&self.subject);
+        user.updated_at = user.updated_at.max(now);
+        if user.needs_directory() {
+            user.remove_password(random_hash()?, now);
+            former_address::record_lost(tx, user, now).await?;
+        }
+        let saved = user.clone().into_active_model().reset_all().update(&**tx).await;
+        if saved.as_ref().is_err_and(db::is_unique_violation) {
+            return Err(Error::ChallengeInvalid);
+        }
+        saved?;
+        ticket::end_all(tx, user.id, now).await?;
+        publish_names(
+            identity,
+            tx,
+            UserChange::Updated,
+            user.id,
+            vec!["directory_id".to_owned()],
+            None,
+        )
+        .await?;
+        Ok(identity.end_sessions(tx, user.id, None).await?)
+    }
+
+    /// Gives the account the name that the person has in the directory now. Event: `identity.user.changed.v1`.
+    async fn follow_name(
+        &self,
+        identity: &Identity,
+        tx: &Transaction,
+        user: &mut user::Model,
+    ) -> Result<(), Error> {
+        let name = name_after_sso(user, self.name.as_deref()).to_owned();
+        if name == user.display_name {
+            return Ok(());
+        }
+        let renamed = user::Model {
+            directory_name: name.clone(),
+            display_name: name,
+            updated_at: user.updated_at.max(identity.clock.now()),
+            ..user.clone()
+        };
+        let before = std::mem::replace(user, renamed);
+        user.clone().into_active_model().reset_all().update(&**tx).await?;
+        user::WORDS.replace(tx, user.id, &user.display_name).await?;
+        Ok(publish_fields(identity, tx, UserChange::Updated, &before, user, None).await?)
+    }
+
+    /// Gives the account the address that the person has in the directory now, unless an account in use has it.
+    ///
+    /// A provisioned account follows only to the address of its SCIM record, which a password may have held back. From a
+    /// removed domain, it does not wait for SCIM.
+    ///
+    /// The person has no password with which they could change it. Event: `identity.user.changed.v1`.
+    async fn follow_address(
+        self,
+        identity: &Identity,
+        tx: &Transaction,
+        domains: &[String],
+        user: &mut user::Model,
+    ) -> Result<(), Error> {
+        let email = self.vouched_email.filter(|it| *it != user.email && user.needs_directory());
+        let email = email.filter(|it| user::has_domain(it, domains));
+        let Some(email) = email.and_then(|it| EmailAddress::parse(&it).ok()) else { return Ok(()) };
+        if user.follows_scim() && user.is_at(domains) {
+            let record =
+                scim_user::Entity::find_by_id((user.id, self.directory)).one(&**tx).await?;
+            let Some(record) = record else { return Ok(()) };
+            if scim_user::address_of(&record.parse_record()?, domains).as_ref() != Some(&email) {
+                return Ok(());
+            }
+        }
+        match free_address(identity, tx, &email, user.id).await {
+            Err(Error::EmailTaken) => return Ok(()),
+            freed => freed?,
+        }
+        ticket::end_sent_to(tx, user.id, &user.email, identity.clock.now()).await?;
+        let before = user.clone();
+        user.email = email.into();
+        user.updated_at = user.updated_at.max(identity.clock.now());
+        set_addresses(tx, &before, user, user.updated_at).await?;
+        Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
+    }
+}
+
+/// Returns true if a directory may sign in to an account: its address is at the domains, or this sign-in moves it there.
+pub(crate) async fn reaches(
+    connection: &Connection,
+    directory: Uuid,
+    domains: &[String],
+    user: &user::Model,
+    vouched_email: Option<&str>,
+) -> Result<bool, Error> {
+    if user.is_at(domains) {
+        return Ok(true);
+    }
+    let follows = user.directory_id == Some(directory) && user.needs_directory();
+    let email = vouched_email.filter(|it| follows && user::has_domain(it, domains));
+    let Some(Ok(email)) = email.map(EmailAddress::parse) else { return Ok(false) };
+    let holder = user::of_email(&email).one(connection).await?;
+    Ok(holder.is_none_or(|it| it.status == user::Status::Invited)
+        && directory_domain::is_unclaimed(connection, user, directory).await?)
+}
+
+/// Returns the name that an account has after a sign-in in which the directory has offered this one.
+///
+/// An edited name stays, and so does one from SCIM. Neither "Fox, Joan (HR)" nor an email address, as Auth0 sends it,
+/// replaces a plain name.
+pub(crate) fn name_after_sso<'a>(user: &'a user::Model, offered: Option<&'a str>) -> &'a str {
+    let present = user.display_name.as_str();
+    let local_part = user.email.split('@').next().unwrap_or_default();
+    if user.status != user::Status::Invited && present != user.directory_name {
+        return present;
+    }
+    if present.is_empty() || present == local_part {
+        return offered.unwrap_or(local_part);
+    }
+    if user.follows_scim() {
+        return present;
+    }
+    let is_plain = |name: &str| !name.contains([',', '(', '[', '@']);
+    offered.filter(|it| is_plain(it) || !is_plain(present)).unwrap_or(present)
+}

@@ -1,0 +1,124 @@
+use api::organisation::v1::{
+    GetSignInPolicyRequest, GetSignInPolicyResponse, SignInFactor, SignInPolicy,
+    membership_service_client::MembershipServiceClient,
+};
+use kernel::{Malformed, Strength, Uuid};
+use serde::{Deserialize, Serialize};
+use tonic::Code;
+
+use crate::{
+    Identity,
+    authentication::sessions::methods::{Method, Methods},
+    entity::user,
+    error::Error,
+};
+
+/// The violation for an empty number under [`Policy::requires_phone`].
+pub(crate) const PHONE_REQUIRED: Malformed = Malformed("a number: your organisation requires one");
+
+/// The sign-in policy (MFA) of organisations, or of an application.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Policy {
+    #[serde(with = "StoredStrength")]
+    pub strength: Strength,
+    pub requires_phone: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Strength")]
+enum StoredStrength {
+    Password,
+    Code,
+    Strong,
+}
+
+impl Policy {
+    /// Asks the organisation service for the policy of a person, who may be about to join another organisation.
+    ///
+    /// This is a remote call, so no transaction may be open. If it fails, nobody signs in.
+    pub(crate) async fn fetch(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<Self, Error> {
+        Self::fetch_proto(identity, user, joining).await.map(Self::from)
+    }
+
+    /// Returns the policy of a person as the organisation service sends it.
+    pub(crate) async fn fetch_proto(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<SignInPolicy, Error> {
+        Ok(Self::fetch_with_origins(identity, user, joining)
+            .await?
+            .sign_in_policy
+            .unwrap_or_default())
+    }
+
+    /// Returns the policy of a person, with the names of the organisations that demand it.
+    pub(crate) async fn fetch_with_origins(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<GetSignInPolicyResponse, Error> {
+        let auth = identity.own_auth("clients.read")?;
+        let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
+        let request = GetSignInPolicyRequest {
+            user_id: user.to_string(),
+            organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
+        };
+        match memberships.get_sign_in_policy(request).await {
+            Ok(answer) => Ok(answer.into_inner()),
+            // During an upgrade, an earlier release may answer. It has no such policy.
+            Err(status) if status.code() == Code::Unimplemented => {
+                Ok(GetSignInPolicyResponse::default())
+            }
+            Err(status) => Err(Error::Peer(Box::new(status))),
+        }
+    }
+
+    /// Returns the policy that requires this strength, and nothing else.
+    pub(crate) fn of(strength: Strength) -> Self {
+        Self { strength, requires_phone: false }
+    }
+
+    /// Returns the stricter of each requirement.
+    pub(crate) fn and(self, other: Self) -> Self {
+        Self {
+            strength: self.strength.max(other.strength),
+            requires_phone: self.requires_phone || other.requires_phone,
+        }
+    }
+
+    /// Returns the policy for a person who has proved these methods. A directory's factor replaces a strong one here.
+    pub(crate) fn after(self, proved: &Methods) -> Self {
+        let highest =
+            if proved.has(Method::DirectoryFactor) { Strength::Code } else { Strength::Strong };
+        Self { strength: self.strength.min(highest), ..self }
+    }
+
+    /// Returns the strength that a session of this user needs. A person who has a strong factor always needs it.
+    pub(crate) fn strength_for(self, user: &user::Model) -> Strength {
+        if user.has_strong_factor() { Strength::Strong } else { self.strength }
+    }
+
+    /// Returns true if codes go to the phone, and so its number must be confirmed.
+    pub(crate) fn uses_sms(self, identity: &Identity) -> bool {
+        self.requires_phone && self.strength > Strength::Password && identity.can_send_sms
+    }
+}
+
+impl From<SignInPolicy> for Policy {
+    fn from(policy: SignInPolicy) -> Self {
+        let strength = match SignInFactor::try_from(policy.sign_in_factor) {
+            Ok(SignInFactor::Unspecified | SignInFactor::Inherit | SignInFactor::None) => {
+                Strength::Password
+            }
+            Ok(SignInFactor::Code) => Strength::Code,
+            // A value of a later version must not mean "none".
+            Ok(SignInFactor::Strong) | Err(_) => Strength::Strong,
+        };
+        Self { strength, requires_phone: policy.requires_phone() }
+    }
+}

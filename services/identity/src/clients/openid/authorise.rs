@@ -1,0 +1,294 @@
+use api::{
+    identity::v1::{
+        AccessNeeded, AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, OrganisationNeeded,
+        SignInNeeded, SignInOutcome, authorise_response::Next,
+    },
+    organisation::v1::GetClientRequest,
+};
+use db::DbErr;
+use kernel::{Duration, Sealed, Time, parse_id};
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use service::Caller;
+
+use super::{
+    client::{self, Client},
+    id_token,
+    parameters::{Parameters, refusal},
+};
+use crate::{
+    Identity,
+    authentication::{
+        sessions::methods::Methods,
+        sign_in::{Policy, linking::MAX_CLOCK_SKEW, step_up},
+    },
+    domain::{
+        client_scope::{API, OFFLINE, has, without},
+        next_step::Goal,
+        redirect,
+    },
+    entity::{client_session, session},
+    error::Error,
+};
+
+/// Lifetime of an OpenID Connect authorisation code.
+const CODE_LIFETIME: Duration = Duration::minutes(1);
+/// Time for which a new sign-in satisfies `prompt=login` or `max_age`.
+const FRESH_SIGN_IN_LIFETIME: Duration = Duration::minutes(10);
+
+/// Checks the request of an application to sign a person in, and says what happens next.
+///
+/// An unknown application and an unregistered redirect URL are errors, because the person must not be sent
+/// there. The application learns about all other mistakes.
+pub(crate) async fn authorise(
+    identity: &Identity,
+    caller: Option<Caller>,
+    request: AuthoriseRequest,
+) -> Result<AuthoriseResponse, Error> {
+    let person = caller.filter(Caller::is_person);
+    let client_request = GetClientRequest {
+        client_id: request.client_id.clone(),
+        client_secret: String::new(),
+        user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
+        organisation_id: request.organisation_id.clone(),
+        access_only: false,
+    };
+    let client = client::find_by_client_id(identity, client_request.clone())
+        .await?
+        .ok_or(Error::ApplicationNotFound)?;
+    let (registered, is_public) = (&client.application.redirect_urls, client.application.public);
+    if !redirect::is_registered(registered, &request.redirect_uri, is_public) {
+        return Err(Error::RedirectNotRegistered);
+    }
+    let next = match Parameters::parse(request, &client.application) {
+        Ok(wanted) => next_step(identity, person.as_ref(), &client, client_request, wanted).await?,
+        Err(error) => Next::Error(error),
+    };
+    let has_registration = client.has_registration();
+    let application_display_name = client.application.display_name;
+    Ok(AuthoriseResponse { application_display_name, has_registration, next: Some(next) })
+}
+
+async fn next_step(
+    identity: &Identity,
+    person: Option<&Caller>,
+    client: &Client,
+    client_request: GetClientRequest,
+    wanted: Parameters,
+) -> Result<Next, Error> {
+    let session = match find_session(identity, person, client, &wanted).await? {
+        Ok(session) => session,
+        Err(sign_in) => return Ok(sign_in),
+    };
+    if let Some(refusal) = refuse_access(identity, client, client_request, &wanted).await? {
+        record(identity, client, &session, SignInOutcome::NoAccess);
+        return Ok(refusal);
+    }
+    let policy = client.policy.and(Policy::of(wanted.strength));
+    let proved = Methods::read(&session.methods);
+    let is_too_weak = proved.strength() < policy.strength
+        || proved.for_applications().strength() < wanted.strength;
+    if let Some(person) = person
+        && is_too_weak
+    {
+        if wanted.is_silent {
+            return Ok(wanted.refuse("login_required", "the person must prove a second factor"));
+        }
+        let challenge = step_up::begin_own(identity, person, Goal::Strengthen, policy).await?;
+        return Ok(Next::ChallengeToken(
+            step_up::store(identity, challenge).await?.token(identity),
+        ));
+    }
+    Ok(admit(identity, client, session, wanted).await?)
+}
+
+/// Returns the session of the person, or the answer that they must sign in first.
+///
+/// A session can be too old for the application (`max_age`), or the application wants a new one
+/// (`prompt=login`). Then the person signs in once more. `signed_in_since` says that they have just done so.
+/// It comes from the address bar, so it counts only for some minutes. The application learns the real time of
+/// the sign-in from the ID token.
+///
+/// If the application expects another person, the one at this browser is asked to sign in. The application learns
+/// if it is still not the right one.
+async fn find_session(
+    identity: &Identity,
+    person: Option<&Caller>,
+    client: &Client,
+    wanted: &Parameters,
+) -> Result<Result<session::Model, Next>, Error> {
+    let sign_in = |again: bool| {
+        let page = Next::SignIn(SignInNeeded { again });
+        Ok(Err(wanted.ask(page, "login_required", "the person must sign in")))
+    };
+    let now = identity.clock.now();
+    let Some(id) = person.and_then(|person| person.session) else { return sign_in(false) };
+    let open = session::open(now).filter(session::Column::Id.eq(id));
+    let Some(session) = open.one(identity.database.read()).await? else { return sign_in(false) };
+    let is_new = |since: Time| session.created_at >= since.max(now - FRESH_SIGN_IN_LIFETIME);
+    let is_new = wanted.signed_in_since.is_some_and(is_new);
+    // The sessions of programs can be older than those of browsers, but the tokens of applications cannot.
+    let age =
+        now - if wanted.max_age.is_some() { session.signed_in_at() } else { session.created_at };
+    // A directory can begin a new session here without asking the person anything.
+    let has_just_signed_in = is_new
+        && wanted
+            .signed_in_since
+            .is_some_and(|since| session.signed_in_at() >= since - MAX_CLOCK_SKEW);
+    let is_too_old = age >= wanted.max_age.unwrap_or(identity.session_life) && !has_just_signed_in;
+    if is_too_old || wanted.max_age.is_some() && session.has_unknown_age() {
+        return sign_in(true);
+    }
+    if !is_expected(identity, client, session.user_id, wanted).await? {
+        let other = refusal("login_required", "another person has signed in");
+        return if is_new { Ok(Err(Next::Error(other))) } else { sign_in(true) };
+    }
+    Ok(Ok(session))
+}
+
+/// Returns true if the application expects this person, or nobody in particular.
+///
+/// It names the person with `id_token_hint`, or with `sub` in `claims`. An ID token can be so old that its
+/// key is gone. Then any person may sign in, but not without a page.
+async fn is_expected(
+    identity: &Identity,
+    client: &Client,
+    user: Uuid,
+    wanted: &Parameters,
+) -> Result<bool, Error> {
+    let subject = client.subject(user);
+    if wanted.subject.as_ref().is_some_and(|named| *named != subject) {
+        return Ok(false);
+    }
+    if wanted.id_token_hint.is_empty() {
+        return Ok(true);
+    }
+    let hint = id_token::read(identity, &wanted.id_token_hint).await?;
+    // In the source of another application, the same former subject can be somebody else's.
+    Ok(hint.map_or(!wanted.is_silent, |hint| {
+        hint.subject == user.to_string()
+            || hint.subject == subject && hint.client_id == client.effective_client_id()
+    }))
+}
+
+/// Returns the answer for a person who has no access to the application, on behalf of the organisation that the
+/// request names if there is one.
+async fn refuse_access(
+    identity: &Identity,
+    client: &Client,
+    client_request: GetClientRequest,
+    wanted: &Parameters,
+) -> Result<Option<Next>, Error> {
+    let is_open = client.application.open;
+    if !client.access.is_empty() || is_open && !wanted.names_organisation {
+        return Ok(None);
+    }
+    let anywhere = GetClientRequest { organisation_id: String::new(), ..client_request };
+    let has_other = wanted.names_organisation
+        && (is_open
+            || client::find(identity, anywhere).await?.is_some_and(|it| !it.access.is_empty()));
+    let (error, description) = ("access_denied", "the person has no access");
+    Ok(Some(match has_other {
+        true => wanted.refuse(error, description),
+        false => wanted.ask(Next::Access(AccessNeeded {}), error, description),
+    }))
+}
+
+/// Issues a code, unless the person has to choose an organisation or to agree first ([`must_agree`]).
+async fn admit(
+    identity: &Identity,
+    client: &Client,
+    session: session::Model,
+    wanted: Parameters,
+) -> Result<Next, DbErr> {
+    // An application can use Usher's API only in one organisation, so it needs one for that.
+    let is_for_one = client.application.organisation_needed
+        || wanted.names_organisation
+        || has(&wanted.scope, API);
+    let organisation_id = match &*client.access {
+        [_, _, ..] if is_for_one => {
+            let organisations = client.organisations();
+            let page = Next::Organisation(OrganisationNeeded { organisations });
+            return Ok(wanted.ask(
+                page,
+                "interaction_required",
+                "the person must choose an organisation",
+            ));
+        }
+        [only] if is_for_one => parse_id(&only.organisation_id).ok(),
+        _ => None,
+    };
+    let database = identity.database.read();
+    let scope = match organisation_id {
+        Some(_) => wanted.scope.clone(),
+        None => without(&wanted.scope, API),
+    };
+    if !wanted.confirmed && must_agree(database, client, &session, &wanted, &scope).await? {
+        let page = Next::Confirmation(ConfirmationNeeded { uses_api: has(&scope, API), scope });
+        return Ok(wanted.ask(page, "consent_required", "the person must agree"));
+    }
+    let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    let former = &client.former_subject;
+    let sid =
+        client_session::find_sid(database, &session, client.id, organisation_id, former).await?;
+    let row = client_session::Model {
+        id,
+        session_id: session.id,
+        sid: sid.unwrap_or(id),
+        user_id: session.user_id,
+        former_subject: former.clone(),
+        application_id: client.id,
+        application_name: client.application.display_name.clone(),
+        organisation_id,
+        scope,
+        claims: wanted.claims,
+        id_token_claims: wanted.id_token_claims,
+        nonce: wanted.nonce,
+        redirect_url: wanted.redirect_url,
+        code_challenge: wanted.code_challenge,
+        signed_in_at: session.signed_in_at(),
+        ends_at: session.ends_at,
+        methods: session.methods.clone(),
+        created_at: now,
+        generation: 0,
+        refreshed_at: None,
+        expires_at: now + CODE_LIFETIME,
+        revoked_at: None,
+        access_lost_at: None,
+        logout_confirmed_at: None,
+    };
+    let insert = client_session::Entity::insert(row.into_active_model());
+    insert.exec_without_returning(identity.database.write()).await?;
+    record(identity, client, &session, SignInOutcome::Succeeded);
+    Ok(Next::Code(identity.openid.codes.seal(Sealed { id, generation: 0 })))
+}
+
+fn record(identity: &Identity, client: &Client, session: &session::Model, outcome: SignInOutcome) {
+    let application = (client.id, client.application.display_name.as_str());
+    identity.record_application_sign_in(session, application, outcome);
+}
+
+/// Returns true if the person must agree before the application gets a code.
+///
+/// Somebody has given most people their access. Anybody can send a link to an application that is open to all,
+/// so people without access agree before it learns who they are for the first time.
+///
+/// People also agree once before an application uses Usher's API with their rights. For a public application
+/// they agree each time, because another program on the device could pretend to be it (RFC 8252, 8.6).
+async fn must_agree(
+    database: &db::Connection,
+    client: &Client,
+    session: &session::Model,
+    wanted: &Parameters,
+    scope: &str,
+) -> Result<bool, DbErr> {
+    let uses_api = has(scope, API);
+    if wanted.asks_for_consent || uses_api && client.application.public {
+        return Ok(true);
+    }
+    if !uses_api && !client.access.is_empty() {
+        return Ok(false);
+    }
+    // The page names these two scopes. So an earlier agreement counts only if it included them, too.
+    let named = [API, OFFLINE].into_iter().filter(|it| has(scope, it));
+    Ok(!client_session::is_known(database, session.user_id, client.id, named).await?)
+}

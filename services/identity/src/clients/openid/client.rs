@@ -1,0 +1,225 @@
+use api::{
+    identity::v1::SignInOrganisation,
+    organisation::v1::{
+        Application, ApplicationRegistration, ClientAccess, GetClientRequest, GetClientResponse,
+        SignInPolicy,
+    },
+};
+use kernel::{Uuid, parse_id};
+use tonic::Code;
+
+use super::{claims, client_query::ClientQuery, terms::GrantTerms};
+use crate::{
+    Identity,
+    authentication::{sessions::methods::Methods, sign_in::Policy},
+    domain::client_scope,
+    entity::{client_session, id_token_key::Algorithm},
+    error::Error,
+};
+
+/// An application that signs people in, and the access of one person to it.
+pub(super) struct Client {
+    pub id: Uuid,
+    pub application: Application,
+    /// The root of the application's organisation.
+    pub root: Uuid,
+    pub access: Vec<ClientAccess>,
+    /// True if `access` leaves organisations out.
+    pub has_more_access: bool,
+    /// The flat claim `roles`.
+    pub roles: Vec<String>,
+    /// The policy for the person's sign-in.
+    pub policy: Policy,
+    /// The person's former subject in the application's source. May be empty.
+    pub former_subject: String,
+    /// Their former subject in the source of the application in `api_application_id`. May be empty.
+    pub api_former_subject: String,
+    /// The client ID of the application that JWT access tokens are for.
+    pub audience: String,
+    is_authenticated: bool,
+}
+
+/// Reads an application from the organisation service. Returns `None` if the application does not exist.
+///
+/// This is a remote call, so no transaction may be open.
+pub(super) async fn find(
+    identity: &Identity,
+    request: GetClientRequest,
+) -> Result<Option<Client>, Error> {
+    let query = ClientQuery { auth: identity.own_auth("clients.read")?, request };
+    let answer = match identity.openid.clients.run(query, &identity.peers).await {
+        Ok(answer) => answer,
+        Err(status) if status.code() == Code::NotFound => return Ok(None),
+        Err(status) => return Err(Error::Peer(Box::new(status))),
+    };
+    let GetClientResponse {
+        application,
+        authenticated,
+        mut access,
+        roles,
+        sign_in_policy,
+        has_more_access,
+        root_id,
+        former_subject,
+        api_former_subject,
+        api_client_id,
+    } = answer;
+    let policy = sign_in_policy.unwrap_or_default().into();
+    let application = application.unwrap_or_default();
+    let id = parse_id(&application.id)
+        .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
+    // Usher 0.2.0 names no root.
+    let root = parse_id(&root_id).or(parse_id(&application.organisation_id)).unwrap_or(id);
+    // Usher 0.3.0 names only the application's root. Unless that is the platform, all access lies within it.
+    if parse_id(&root_id).is_ok_and(|id| !id.is_nil()) {
+        for entry in access.iter_mut().filter(|it| it.root_id.is_empty()) {
+            entry.root_id.clone_from(&root_id);
+        }
+    }
+    let audience = match (&*api_client_id, &*application.api_application_id) {
+        ("", "") => application.effective_client_id().to_owned(),
+        ("", api) | (api, _) => api.to_owned(),
+    };
+    Ok(Some(Client {
+        id,
+        root,
+        application,
+        access,
+        has_more_access,
+        roles,
+        policy,
+        former_subject,
+        api_former_subject,
+        audience,
+        is_authenticated: authenticated,
+    }))
+}
+
+/// Reads the application that a client calls itself. A UUID does not stand in for a text, which its tokens would have.
+pub(super) async fn find_by_client_id(
+    identity: &Identity,
+    request: GetClientRequest,
+) -> Result<Option<Client>, Error> {
+    let client_id = request.client_id.clone();
+    let client = find(identity, request).await?;
+    // Only a UUID can differ in case here: a text in another case has another identifier.
+    Ok(client.filter(|it| it.effective_client_id().eq_ignore_ascii_case(&client_id)))
+}
+
+/// Reads the access that the person of a sign-in has now. The client has only the fields of `access_only`.
+///
+/// If the sign-in is for one organisation, only the access for that organisation counts. This is a remote call, so
+/// no transaction may be open.
+///
+/// Errors: [`Error::TokenInvalid`] if the application no longer exists.
+pub(super) async fn find_of(identity: &Identity, terms: GrantTerms) -> Result<Client, Error> {
+    find(identity, terms.request()).await?.ok_or(Error::TokenInvalid)
+}
+
+/// Returns an application that lets everybody create an account.
+///
+/// Errors: [`Error::RegistrationClosed`] for all others, also unknown ones.
+pub(crate) async fn find_registering(identity: &Identity, id: Uuid) -> Result<Application, Error> {
+    let client =
+        find(identity, GetClientRequest { client_id: id.to_string(), ..Default::default() })
+            .await?;
+    client
+        .filter(Client::has_registration)
+        .map(|it| it.application)
+        .ok_or(Error::RegistrationClosed)
+}
+
+/// Returns true if people of a directory may create an account for an application.
+pub(crate) async fn registers_directory_people(
+    identity: &Identity,
+    id: Uuid,
+) -> Result<bool, Error> {
+    let client =
+        find(identity, GetClientRequest { client_id: id.to_string(), ..Default::default() })
+            .await?;
+    Ok(client.is_some_and(|it| {
+        it.has_registration() || it.application.registration() == ApplicationRegistration::Directory
+    }))
+}
+
+/// Returns the application that has this secret. An unknown application and a wrong secret get the same error.
+pub(super) async fn authenticate(
+    identity: &Identity,
+    request: GetClientRequest,
+) -> Result<Client, Error> {
+    let client = find_by_client_id(identity, request).await?;
+    client.filter(|client| client.is_authenticated).ok_or(Error::ClientInvalid)
+}
+
+impl Client {
+    /// Returns the name of the application in OpenID Connect.
+    pub(super) fn effective_client_id(&self) -> &str {
+        self.application.effective_client_id()
+    }
+
+    /// Returns the `sub` that a new sign-in would have. `user` must be the person whose access was read.
+    pub(super) fn subject(&self, user: Uuid) -> String {
+        client_session::subject(user, &self.former_subject)
+    }
+
+    /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
+    ///
+    /// `access` must be that of the sign-in, as [`find_of`] returns it.
+    pub(super) fn admits(&self, session: &client_session::Model) -> bool {
+        let is_open = self.application.open && session.organisation_id.is_none();
+        let has_access = !self.access.is_empty() || is_open;
+        let allowed = &self.application.scopes;
+        has_access
+            && Methods::read(&session.methods).strength() >= self.policy.strength
+            && client_scope::are_allowed(&session.scope, allowed)
+            && claims::are_allowed(&session.claims, allowed)
+            && claims::are_allowed(&session.id_token_claims, allowed)
+    }
+
+    /// Leaves out the access and the roles for which a sign-in is too weak.
+    pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
+        let strength = Methods::read(&session.methods).strength();
+        if strength < self.policy.strength {
+            self.access.clear();
+            self.roles.clear();
+        }
+        self.access.retain(|access| {
+            let demanded =
+                SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() };
+            strength >= Policy::from(demanded).strength
+        });
+    }
+
+    /// Leaves out the flat roles that are not held in `access`, for a service account's token for one organisation.
+    ///
+    /// It adds none, because a school's `admin` must not become an `admin` of the whole application.
+    pub(super) fn retain_held_roles(&mut self) {
+        self.roles.retain(|role| self.access.iter().any(|it| it.roles.contains(role)));
+    }
+
+    /// Returns true if everybody can create an account for the application.
+    pub(super) fn has_registration(&self) -> bool {
+        self.application.registration() == ApplicationRegistration::Everybody
+    }
+
+    /// Returns the algorithm that signs the tokens for this application.
+    pub(super) fn algorithm(&self) -> Algorithm {
+        match &*self.application.id_token_algorithm {
+            "ES256" => Algorithm::Es256,
+            _ => Algorithm::Rs256,
+        }
+    }
+
+    /// Converts the access of the person for the API.
+    pub(super) fn organisations(&self) -> Vec<SignInOrganisation> {
+        let convert = |access: &ClientAccess| SignInOrganisation {
+            id: access.organisation_id.clone(),
+            root_id: access.root_id.clone(),
+            display_name: access.organisation_display_name.clone(),
+            roles: access.roles.clone(),
+            external_id: access.organisation_external_id.clone(),
+            permissions: access.permissions.clone(),
+        };
+        self.access.iter().map(convert).collect()
+    }
+}

@@ -1,0 +1,184 @@
+//! The grant `client_credentials`: a service account gets a token for an application or for Usher (RFC 6749, 4.4).
+
+use api::{
+    identity::v1::{IssueTokensResponse, TokenTarget},
+    organisation::v1::{
+        GetClientRequest, ListOwnApplicationsRequest,
+        application_service_client::ApplicationServiceClient,
+    },
+};
+use kernel::{OWN_AUDIENCE, Uuid, parse_client_id, parse_id};
+use service::{ACCESS_TOKEN_SECONDS, Auth, Claims};
+
+use super::{
+    client::{self, Client},
+    keys, service_token,
+};
+use crate::{
+    Identity,
+    clients::service_accounts::{hash, workload},
+    entity::service_account,
+    error::Error,
+    foundation::rate_limits::TOKENS_PER_SERVICE_ACCOUNT,
+};
+
+/// Issues an access token for one application to which a service account has access. An open application is no
+/// exception.
+///
+/// The token has no scopes: those of the account are rights in Usher, and those of the application are for people.
+///
+/// Usher's own API is never the default audience: an application that got such a token would have the account's rights.
+pub(super) async fn issue(
+    identity: &Identity,
+    client_id: String,
+    client_secret: String,
+    assertion: &str,
+    target: TokenTarget,
+) -> Result<IssueTokensResponse, Error> {
+    let TokenTarget { resource, audience, mut organisation_id } = target;
+    let account = authenticate(identity, client_id, client_secret, assertion).await?;
+    // Only the holder of the secret can use up the limit.
+    let counted = TOKENS_PER_SERVICE_ACCOUNT.check(&identity.cache, account.id).await;
+    if let Err(cache::RateLimited::Exceeded(retry_after)) = counted {
+        return Err(Error::TooManyAttempts { retry_after });
+    }
+    if audience == OWN_AUDIENCE {
+        if !resource.is_empty() || !organisation_id.is_empty() {
+            let why = "a token for Usher's own API takes neither resource nor organisation";
+            return Err(Error::TargetInvalid(why));
+        }
+        return issue_for_own_api(identity, account);
+    }
+    let application = match parse_application(&resource, &audience)? {
+        Some(id) => id.to_string(),
+        None => find_only_application(identity, &account).await?,
+    };
+    let mut client = find_access(identity, &account, &application, &organisation_id).await?;
+    if client.application.organisation_needed && organisation_id.is_empty() {
+        let [only] = &client.access[..] else {
+            return Err(Error::TargetInvalid(
+                "the application needs one organisation; send its ID as the parameter organisation",
+            ));
+        };
+        organisation_id = only.organisation_id.clone();
+        // The claim `roles` depends on the organisation.
+        client = find_access(identity, &account, &application, &organisation_id).await?;
+    }
+    let key = keys::signing(identity, client.algorithm()).await?;
+    let organisation = parse_id(&organisation_id).ok();
+    if organisation.is_some() {
+        client.retain_held_roles();
+    }
+    Ok(IssueTokensResponse {
+        access_token: service_token::write(identity, &key, &client, &account, organisation)?,
+        expires_in: Some(prost_types::Duration { seconds: ACCESS_TOKEN_SECONDS, nanos: 0 }),
+        ..Default::default()
+    })
+}
+
+/// Returns the service account with this identifier or name, if the secret or the assertion is its own.
+async fn authenticate(
+    identity: &Identity,
+    client_id: String,
+    client_secret: String,
+    assertion: &str,
+) -> Result<service_account::Model, Error> {
+    let account = match service_account::of_id_or_name(&client_id) {
+        Ok(query) => query.one(identity.database.read()).await?,
+        Err(_) => None,
+    };
+    match account {
+        account if client_secret.is_empty() && !assertion.is_empty() => {
+            workload::authenticate(identity, account, assertion, Error::ClientAssertionInvalid)
+                .await
+        }
+        Some(account) if account.accepts(&hash(&client_secret), identity.clock.now()) => {
+            Ok(account)
+        }
+        // Other providers take the credentials of an application here, so its developer gets told.
+        None if parse_client_id(&client_id).is_ok() => {
+            let request = GetClientRequest { client_id, client_secret, ..Default::default() };
+            Err(match client::authenticate(identity, request).await {
+                Ok(_) => Error::ClientUnauthorised,
+                Err(Error::ClientInvalid) => Error::ServiceClientInvalid,
+                Err(error) => error,
+            })
+        }
+        _ => Err(Error::ServiceClientInvalid),
+    }
+}
+
+/// Issues the token that `IssueServiceToken` would, with all scopes of the account.
+fn issue_for_own_api(
+    identity: &Identity,
+    account: service_account::Model,
+) -> Result<IssueTokensResponse, Error> {
+    let jti = identity.clock.new_id();
+    let claims = Claims::service(account.id, account.name, account.scopes, account.session_id, jti);
+    let token = identity.signer.sign(claims, identity.clock.now());
+    Ok(IssueTokensResponse {
+        access_token: token.map_err(|error| Error::Internal(error.to_string()))?,
+        expires_in: Some(prost_types::Duration { seconds: ACCESS_TOKEN_SECONDS, nanos: 0 }),
+        ..Default::default()
+    })
+}
+
+/// Parses the application that `resource` (RFC 8707) or `audience` names. `None` if both are missing.
+fn parse_application(resource: &str, audience: &str) -> Result<Option<Uuid>, Error> {
+    let require = |text: &str, id: Option<Uuid>, expected| {
+        (!text.is_empty()).then(|| id.ok_or(Error::TargetInvalid(expected))).transpose()
+    };
+    let id = resource.strip_prefix("urn:uuid:").and_then(|id| parse_id(id).ok());
+    let resource = require(resource, id, "resource must be urn:uuid:APPLICATION_ID")?;
+    let id = parse_client_id(audience).ok();
+    let audience = require(audience, id, "audience must be usher or an application's client ID")?;
+    if resource.zip(audience).is_some_and(|(resource, audience)| resource != audience) {
+        return Err(Error::TargetInvalid("resource and audience name different applications"));
+    }
+    Ok(resource.or(audience))
+}
+
+/// Returns the identifier of the only application to which an account has access. It asks in the account's name.
+async fn find_only_application(
+    identity: &Identity,
+    account: &service_account::Model,
+) -> Result<String, Error> {
+    let name = account.name.clone();
+    let claims = Claims::service(account.id, name, String::new(), None, identity.clock.new_id());
+    let token = identity.signer.sign(claims, identity.clock.now());
+    let auth = Auth::Bearer(token.map_err(|error| Error::Internal(error.to_string()))?.into());
+    let mut applications = ApplicationServiceClient::new(identity.peers.organisation(auth));
+    let request = ListOwnApplicationsRequest { page_size: 2, ..Default::default() };
+    let listed = applications.list_own_applications(request).await;
+    match &listed.map_err(|status| Error::Peer(Box::new(status)))?.into_inner().applications[..] {
+        [only] => Ok(only.id.clone()),
+        [] => Err(Error::TargetInvalid(
+            "the service account has access to no application; for Usher's own API, send audience=usher",
+        )),
+        _ => Err(Error::TargetInvalid(
+            "the service account has access to several applications; send resource=urn:uuid:APPLICATION_ID",
+        )),
+    }
+}
+
+/// Returns an application with the access of an account. An unknown one gets the same error as one without access.
+async fn find_access(
+    identity: &Identity,
+    account: &service_account::Model,
+    application: &str,
+    organisation: &str,
+) -> Result<Client, Error> {
+    let request = GetClientRequest {
+        client_id: application.to_owned(),
+        client_secret: String::new(),
+        user_id: account.id.to_string(),
+        organisation_id: organisation.to_owned(),
+        access_only: false,
+    };
+    let why = match organisation {
+        "" => "the service account has no access to this application",
+        _ => "the service account has no access to this application at this organisation",
+    };
+    let client = client::find(identity, request).await?;
+    client.filter(|it| !it.access.is_empty()).ok_or(Error::TargetInvalid(why))
+}

@@ -1,0 +1,95 @@
+use api::identity::v1::{CompleteSignUpRequest, CompleteSignUpResponse};
+
+use kernel::{DisplayName, Fields, Locale};
+use sea_orm::{entity::prelude::*, sea_query::Expr};
+
+use crate::{
+    Identity,
+    accounts::users::activation,
+    authentication::{
+        sessions::methods::Method,
+        sign_in::{self, Authenticated, Challenge, ChallengeProgress, Policy},
+    },
+    clients::openid::client,
+    domain::{next_step::Goal, password::NewPassword},
+    entity::{
+        ticket::{self, Purpose},
+        user,
+    },
+    error::Error,
+    foundation::{
+        device::Device,
+        links::{find_by_token, parse_token, require_pending},
+    },
+};
+
+/// Creates an account with an emailed link, and signs the person in.
+///
+/// The link works once: its ticket is used up in the same transaction. A person who was only invited becomes active in
+/// the row of their invitations, which stay pending. If they need a second factor, they get its challenge instead of a
+/// session.
+///
+/// Errors: the application no longer lets people register; the address has got an account since.
+pub(crate) async fn complete(
+    identity: &Identity,
+    device: Device,
+    request: CompleteSignUpRequest,
+) -> Result<CompleteSignUpResponse, Error> {
+    let CompleteSignUpRequest { link_token, display_name, password, locale, device: _ } = request;
+    let mut fields = Fields::default();
+    let token = fields.read("link_token", parse_token(link_token));
+    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let password = fields.read("password", NewPassword::parse(&password));
+    let locale = fields.read("locale", Locale::parse(&locale));
+    let (Some(token), Some(name), Some(password), Some(locale)) = (token, name, password, locale)
+    else {
+        return Err(Error::Invalid(fields));
+    };
+    let link = find_by_token(identity, &token, &[Purpose::SignUp]).await?;
+    require_pending(&link, identity.clock.now())?;
+    client::find_registering(identity, link.application_id.unwrap_or_default()).await?;
+    let about = [link.address.as_str(), &display_name];
+    let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
+
+    let invited = user::Entity::find()
+        .filter(user::Column::Email.eq(&link.address))
+        .one(identity.database.read())
+        .await?;
+    let policy = match invited {
+        Some(user) => Policy::fetch(identity, user.id, None).await?,
+        None => Policy::default(),
+    };
+
+    let now = identity.clock.now();
+    let tx = identity.database.begin().await?;
+    if !ticket::use_one(&tx, link.id, now).await? {
+        return Err(Error::LinkUsed);
+    }
+    let id = activation::lock_or_create(&tx, &link.address, now).await?.id;
+    user::Entity::update_many()
+        .col_expr(user::Column::SignedUpWith, Expr::value(link.application_id))
+        .col_expr(user::Column::SignedUpAt, Expr::value(now))
+        .filter(user::Column::Id.eq(id))
+        .exec(&*tx)
+        .await?;
+    let user = activation::activate(identity, &tx, id, &name, hash, &locale).await?;
+    // The ticket has the address, so it must be erased with the account.
+    ticket::Entity::update_many()
+        .col_expr(ticket::Column::UserId, Expr::value(id))
+        .filter(ticket::Column::Id.eq(link.id))
+        .exec(&*tx)
+        .await?;
+    let mut progress = ChallengeProgress {
+        goal: Goal::SignIn,
+        ..ChallengeProgress::of_link(policy, &user, &link.address, now)
+    };
+    progress.methods.add(Method::Password);
+    let Authenticated { tx, user, proof, .. } =
+        sign_in::authenticate(identity, tx, Challenge::new(identity, user, progress)).await?;
+    let session = identity.begin_session(&tx, id, &device, &proof).await?;
+    tx.commit().await?;
+    identity.record_sign_in(&session, &device);
+    let tokens = identity.session_tokens(&user, &session)?;
+    let device_token = identity.new_device(id, device.is_browser);
+    Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+}

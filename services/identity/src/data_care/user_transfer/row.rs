@@ -1,0 +1,103 @@
+//! Parses the account in a line.
+
+use std::{fmt::Display, ops::RangeInclusive};
+
+use kernel::{DisplayName, EmailAddress, Fields, Locale, Time, TimeZone, parse_stored_phone};
+use transfer::Person;
+
+use super::key::ImportKey;
+use crate::{authentication::passwords::imported, entity::factor::MAX_FACTORS};
+
+/// The lengths of the keys of authenticator apps, in bytes. Many systems still use 80 bits.
+const TOTP_KEY_BYTES: RangeInclusive<usize> = 10..=128;
+
+/// An account as its source has it.
+pub(super) struct Row {
+    pub email: EmailAddress,
+    pub is_email_verified: bool,
+    pub display_name: String,
+    pub locale: String,
+    pub time_zone: String,
+    pub phone: String,
+    pub is_phone_confirmed: bool,
+    pub created_at: Option<Time>,
+    pub is_suspended: bool,
+    pub must_change_password: bool,
+    /// The value for `users.password_hash`.
+    pub password_hash: Option<String>,
+    /// The key and the name of each authenticator app.
+    pub apps: Vec<(Vec<u8>, String)>,
+    /// The second factors that cannot come along.
+    pub lost_factors: Vec<String>,
+    /// The other values that cannot.
+    pub losses: Vec<String>,
+    pub email_hash: Vec<u8>,
+    pub account_hash: Vec<u8>,
+}
+
+impl Row {
+    /// Only a wrong address is an error. A person should not be left behind for a phone number.
+    pub(super) fn parse(key: &ImportKey, person: &Person) -> Result<Self, String> {
+        let email = Fields::only("email", EmailAddress::parse(&person.email));
+        let email = email.map_err(|fields| fields.to_string())?;
+        let mut losses = Vec::new();
+        let name = |text| DisplayName::parse(text).map(String::from);
+        let display_name = optional(&mut losses, "display_name", &person.display_name, name);
+        let locale =
+            optional(&mut losses, "locale", &person.locale.replace('_', "-"), Locale::parse);
+        let time_zone = optional(&mut losses, "time_zone", &person.time_zone, TimeZone::parse);
+        let phone = optional(&mut losses, "phone", &person.phone, parse_stored_phone);
+        let hash = optional(&mut losses, "password_hash", &person.password_hash.0, imported::admit);
+
+        let mut lost_factors = person.lost_factors.clone();
+        let mut apps = Vec::new();
+        for app in &person.totp {
+            match app.key().filter(|key| TOTP_KEY_BYTES.contains(&key.len())) {
+                Some(_) if apps.len() == MAX_FACTORS => {
+                    lost_factors.push("too many apps".to_owned())
+                }
+                Some(key) => apps.push((key, name(&app.display_name).unwrap_or_default())),
+                None => {
+                    lost_factors.push("a TOTP secret that is not Base32 of 10 to 128 bytes".into())
+                }
+            }
+        }
+        lost_factors.dedup();
+
+        let account =
+            Person { former_subjects: [].into(), memberships: Vec::new(), ..person.clone() };
+        let account = serde_json::to_string(&account).map_err(|error| error.to_string())?;
+        let local_part = email.as_str().split('@').next().unwrap_or_default();
+        Ok(Self {
+            email_hash: key.hash(&["email", email.as_str()]),
+            account_hash: key.hash(&["account", &account]),
+            is_email_verified: person.email_verified,
+            display_name: display_name.unwrap_or_else(|| local_part.chars().take(64).collect()),
+            locale: locale.map(String::from).unwrap_or_default(),
+            time_zone: time_zone.map(|zone| zone.name().to_owned()).unwrap_or_default(),
+            phone: phone.unwrap_or_default(),
+            is_phone_confirmed: person.phone_verified,
+            created_at: person.created_at.filter(|at| *at > Time::UNIX_EPOCH),
+            is_suspended: person.suspended,
+            must_change_password: person.must_change_password,
+            password_hash: hash,
+            email,
+            apps,
+            lost_factors,
+            losses,
+        })
+    }
+}
+
+/// Parses a value that may be empty. A wrong one is left out, and noted.
+fn optional<'a, T, E: Display>(
+    losses: &mut Vec<String>,
+    field: &str,
+    text: &'a str,
+    parse: impl FnOnce(&'a str) -> Result<T, E>,
+) -> Option<T> {
+    if text.is_empty() {
+        return None;
+    }
+    parse(text).map_err(|error| losses.push(format!("{field} is left out: {error}"))).ok()
+}

@@ -1,7 +1,0 @@
-//! Password checks: hashing and the login lockout. A forgotten password is in [`crate::password_resets`].
-
-pub(crate) mod current;
-pub(crate) mod hashing;
-pub(crate) mod imported;
-pub(crate) mod lockout;
-pub(crate) mod metrics;

@@ -1,0 +1,194 @@
+//! Directories: single sign-on (SSO) at an identity provider, and the LDAP search.
+//!
+//! | File | Content |
+//! |---|---|
+//! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
+//! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
+//! | `account_match` | which account an SSO user gets; [`crate::authentication::sign_in::linking`] then links it |
+//! | `trial` | a trial sign-in, which changes no account |
+//! | `ldap` | the search |
+//! | `index` | the words by which the list finds a directory |
+//! | `health`, `metrics` | periodic health checks, and the count of sign-ins |
+//! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
+
+mod account_match;
+pub(crate) mod activate;
+pub(crate) mod begin_sign_in;
+pub(crate) mod check;
+pub(crate) mod check_all;
+mod claims;
+pub(crate) mod create;
+pub(crate) mod delete;
+mod failure;
+pub(crate) mod find;
+mod findings;
+pub(crate) mod finish_sign_in;
+pub(crate) mod get;
+mod given_up;
+pub(crate) mod health;
+pub(crate) mod index;
+mod ldap;
+pub(crate) mod list;
+mod metrics;
+mod pending_authorisation;
+mod provider;
+pub(crate) mod remove_identity;
+pub(crate) mod search;
+pub(crate) mod secrets;
+mod settings;
+mod trial;
+pub(crate) mod update;
+
+use std::sync::Arc;
+
+use api::identity::v1::{Directory, DirectoryChanged};
+use db::{DbErr, Transaction};
+use kernel::{Fields, SealKey, Uuid, parse_id};
+use openidconnect::core::CoreProviderMetadata;
+use sea_orm::{ActiveModelTrait as _, EntityTrait, IntoActiveModel as _};
+use service::{Caller, Event, HttpClient, Infra};
+
+use crate::{Identity, entity::directory, error::Error, foundation::permissions::require_owner};
+
+/// Directories (SSO identity providers) of the platform.
+const MAX_DIRECTORIES: u64 = 10_000;
+
+/// The keys and the client with which Usher talks to directories.
+pub(crate) struct Connections {
+    http: HttpClient,
+    /// The endpoints and keys of each issuer, for a minute.
+    metadata: moka::future::Cache<String, Arc<CoreProviderMetadata>>,
+    /// Encrypts client secrets, LDAP passwords and pending authorisations.
+    secret_key: SealKey,
+    /// Seals the `state` of sign-ins.
+    state_key: SealKey,
+    /// Derives their nonces and PKCE verifiers.
+    nonce_key: SealKey,
+    sign_ins: metrics::SignInCounter,
+    /// The invalid tokens in a row from each directory. A count expires, because another replica may see the fix.
+    invalid_tokens: moka::future::Cache<Uuid, u8>,
+    /// True for a directory whose client has turned out to need `client_secret_basic`.
+    uses_basic_auth: moka::future::Cache<Uuid, bool>,
+}
+
+impl Connections {
+    pub(crate) fn open(infra: &Infra) -> Self {
+        Self {
+            http: HttpClient::for_directories(&infra.settings),
+            metadata: moka::future::Cache::builder()
+                .max_capacity(MAX_DIRECTORIES)
+                .time_to_live(std::time::Duration::from_secs(60))
+                .build(),
+            secret_key: infra.seal_key("directory-secret"),
+            state_key: infra.seal_key("directory-state"),
+            nonce_key: infra.seal_key("directory-nonce"),
+            sign_ins: metrics::SignInCounter::new(),
+            uses_basic_auth: moka::future::Cache::new(MAX_DIRECTORIES),
+            invalid_tokens: moka::future::Cache::builder()
+                .time_to_live(std::time::Duration::from_mins(15))
+                .build(),
+        }
+    }
+}
+
+/// Returns the directory of a request, if the caller is the platform owner.
+async fn find_for_owner(
+    identity: &Identity,
+    caller: &Caller,
+    id: &str,
+) -> Result<directory::Model, Error> {
+    let id = Fields::only("id", parse_id(id))?;
+    require_owner(identity, caller).await?;
+    find_by_id(identity, id).await
+}
+
+async fn find_by_id(identity: &Identity, id: Uuid) -> Result<directory::Model, Error> {
+    directory::Entity::find_by_id(id)
+        .one(identity.database.read())
+        .await?
+        .ok_or(Error::DirectoryNotFound)
+}
+
+/// Returns the URL to which a directory sends people back. Each has its own, so that no answer passes for another's.
+fn redirect_url(identity: &Identity, directory: Uuid) -> String {
+    format!("{}/directories/{directory}/return", identity.public_url)
+}
+
+/// Converts a directory for the API, without its secrets.
+fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) -> Directory {
+    Directory {
+        is_draft: row.is_draft(),
+        has_passed_trial: row.is_draft() && row.has_passed_trial,
+        has_conflicts: None,
+        id: row.id.to_string(),
+        display_name: row.display_name,
+        issuer: row.issuer,
+        client_id: row.client_id,
+        client_secret: String::new(),
+        domains,
+        trusts_mfa: row.trusts_mfa,
+        ldap_url: row.ldap_url,
+        ldap_bind_name: row.ldap_bind_name,
+        ldap_password: String::new(),
+        ldap_base: row.ldap_base,
+        ldap_filter: row.ldap_filter,
+        authorities: row.authorities,
+        search_organisation_ids: row
+            .search_organisations
+            .split_whitespace()
+            .map(str::to_owned)
+            .collect(),
+        redirect_url: redirect_url(identity, row.id),
+        etag: db::etag(row.version),
+        last_failure: row.last_failure,
+        last_failure_at: row.last_failure_at.map(api::timestamp),
+        created_at: Some(api::timestamp(row.created_at)),
+    }
+}
+
+/// Saves a locked directory with a new etag. `field` names the change. Event: `identity.directory.changed.v1`.
+pub(crate) async fn save_change(
+    identity: &Identity,
+    tx: &Transaction,
+    by: &Caller,
+    mut row: directory::Model,
+    field: &str,
+) -> Result<(), DbErr> {
+    row.version += 1;
+    row.clone().into_active_model().reset_all().update(&**tx).await?;
+    let domains = row.domains(tx).await?;
+    publish_change(identity, tx, by, &row, &domains, vec![field.to_owned()]).await
+}
+
+/// Tells other services the name and the domains of a directory after a change. They know no draft.
+///
+/// Event: `identity.directory.changed.v1`.
+pub(crate) async fn publish_change(
+    identity: &Identity,
+    tx: &Transaction,
+    by: &Caller,
+    row: &directory::Model,
+    domains: &[String],
+    fields: Vec<String>,
+) -> Result<(), DbErr> {
+    if row.is_draft() {
+        return Ok(());
+    }
+    let event = DirectoryChanged {
+        directory_id: row.id.to_string(),
+        version: row.version,
+        domains: domains.to_vec(),
+        actor_id: by.subject.to_string(),
+        fields,
+        display_name: row.display_name.clone(),
+    };
+    service::publish(
+        tx,
+        &identity.clock,
+        [Event::required(api::events::DIRECTORY_CHANGED, row.id, &event)],
+    )
+    .await
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,146 @@
+use api::identity::v1::{
+    BeginDirectorySignInRequest, BeginDirectorySignInResponse,
+    begin_directory_sign_in_request::Person,
+};
+use kernel::{EmailAddress, Fields, Locale, Malformed, parse_id};
+use service::Caller;
+
+use super::{find_for_owner, pending_authorisation::PendingAuthorisation, provider::Provider};
+use crate::{
+    Identity,
+    authentication::{
+        sessions::own_session,
+        sign_in::{invitee, step_up::require_recent_factor},
+    },
+    entity::directory,
+    error::Error,
+    foundation::{
+        device::Device,
+        links::parse_token,
+        rate_limits::{SSO_SIGN_INS, backoff::count_anonymous},
+    },
+};
+
+/// Size of the `return_state` of an SSO sign-in.
+const MAX_RETURN_STATE_BYTES: usize = 32_000;
+
+/// The length of the secret that ties a sign-in to its browser.
+const BROWSER_TOKEN_LENGTH: usize = 43;
+
+/// Returns the URL at which a person signs in at the identity provider of their address's domain.
+///
+/// For a typed address, the answer does not depend on accounts. A person who connects their account must have signed in
+/// a moment ago: otherwise a stolen session could link it to a stranger, and remove its password.
+pub(crate) async fn begin_sign_in(
+    identity: &Identity,
+    caller: Option<Caller>,
+    device: Device,
+    request: BeginDirectorySignInRequest,
+) -> Result<BeginDirectorySignInResponse, Error> {
+    let BeginDirectorySignInRequest {
+        person,
+        browser_token,
+        return_state,
+        application_id,
+        prompt_login,
+        max_age,
+        locale,
+        device: _,
+    } = request;
+    let mut fields = Fields::default();
+    let person = fields.read(
+        "person",
+        person
+            .filter(|it| *it != Person::Connect(false))
+            .ok_or(Malformed("email, link_token, connect or trial_directory_id")),
+    );
+    let application = fields.read_optional("application_id", &application_id, parse_id);
+    let locale = fields.read("locale", Locale::parse(&locale));
+    let max_age =
+        max_age.map(|it| u32::try_from(it.seconds).map_err(|_| Malformed("zero or more seconds")));
+    let max_age = fields.read("max_age", max_age.transpose());
+    if return_state.len() > MAX_RETURN_STATE_BYTES {
+        fields.reject("return_state", Malformed("at most 32,000 bytes"));
+    }
+    let (Some(person), Some(application), Some(locale), Some(max_age), true) =
+        (person, application, locale, max_age, fields.violations().is_empty())
+    else {
+        return Err(Error::Invalid(fields));
+    };
+    let mut pending = PendingAuthorisation {
+        id: identity.clock.new_id(),
+        application,
+        prompt_login,
+        // Only `max_age` obliges the directory to say when the person has signed in.
+        max_age: if prompt_login { Some(0) } else { max_age },
+        began_at: identity.clock.now().timestamp(),
+        locale: locale.into(),
+        return_state,
+        ..PendingAuthorisation::default()
+    };
+    let mut connecting = None;
+    let email = match person {
+        Person::Email(email) => email,
+        Person::LinkToken(token) => {
+            pending.link_token = Fields::only("link_token", parse_token(token))?;
+            invitee::find(identity, pending.link_token.clone()).await?.email
+        }
+        Person::TrialDirectoryId(id) => {
+            let caller = caller.ok_or(Error::TokenInvalid)?;
+            Fields::only("trial_directory_id", parse_id(&id))?;
+            let row = find_for_owner(identity, &caller, &id).await?;
+            pending.trial_session = Some(own_session(&caller)?);
+            // An earlier version, which knows no trial, finds no such session and signs nobody in.
+            pending.session = Some(pending.id);
+            pending.prompt_login = true;
+            return redirect(identity, &row, pending, "", browser_token).await;
+        }
+        Person::Connect(_) => {
+            let caller = caller.ok_or(Error::TokenInvalid)?;
+            let user =
+                identity.find_signed_in(own_session(&caller)?).await?.ok_or(Error::TokenInvalid)?.1;
+            pending.session = caller.session;
+            // Another person may be signed in to the directory at this browser.
+            pending.prompt_login = true;
+            connecting = Some((caller, user.directory_id));
+            user.email
+        }
+    };
+    let email = Fields::only("email", EmailAddress::parse(&email))?;
+    let row = directory::of_address(identity.database.read(), &email)
+        .await?
+        .ok_or(Error::DirectoryNotFound)?;
+    if let Some((caller, _)) = connecting.filter(|(_, joined)| *joined != Some(row.id)) {
+        identity.require_recent_sign_in(&caller).await?;
+        require_recent_factor(identity, &caller).await?;
+    }
+    count_anonymous(identity, SSO_SIGN_INS, device.from).await?;
+    redirect(identity, &row, pending, email.as_str(), browser_token).await
+}
+
+/// Stores the pending authorisation, and returns its URL at the provider.
+async fn redirect(
+    identity: &Identity,
+    row: &directory::Model,
+    mut pending: PendingAuthorisation,
+    login_hint: &str,
+    browser_token: String,
+) -> Result<BeginDirectorySignInResponse, Error> {
+    pending.directory = row.id;
+    let provider = Provider::discover(identity, row).await;
+    let url = match provider.and_then(|it| it.sign_in_url(&pending, login_hint)) {
+        Ok(url) => url,
+        Err(failure) => {
+            failure.report(identity, row.id).await;
+            return Err(Error::DirectoryUnavailable);
+        }
+    };
+    // A browser keeps its secret, so that two tabs can sign in at once.
+    let browser_token = Some(browser_token)
+        .filter(|it| it.len() == BROWSER_TOKEN_LENGTH)
+        .or_else(kernel::random_secret);
+    let browser_token = browser_token
+        .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
+    pending.store(identity, &browser_token).await?;
+    Ok(BeginDirectorySignInResponse { url, browser_token })
+}

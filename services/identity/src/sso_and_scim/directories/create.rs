@@ -1,0 +1,124 @@
+use api::identity::v1::{
+    CreateDirectoryDraftRequest, CreateDirectoryDraftResponse, CreateDirectoryRequest,
+    CreateDirectoryResponse, Directory,
+};
+use db::{
+    Transaction,
+    migration::{Feature, is_blocked},
+};
+use kernel::{Fields, Mask, parse_key};
+use sea_orm::{
+    ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, QuerySelect,
+    sea_query::{LockType, OnConflict},
+};
+use service::Caller;
+
+use super::{
+    MAX_DIRECTORIES, describe, index, publish_change,
+    settings::{CHANGEABLE, Settings, parse_issuer},
+};
+use crate::{
+    Identity,
+    entity::{directory, resource_key, user},
+    error::Error,
+    foundation::{
+        idempotency::request_key,
+        permissions::{require_operator, require_owner},
+    },
+};
+
+/// The most directories that 0.3.0 handles. It would hide further ones, and check the health of all at once.
+const RELEASED_LIMIT: u64 = 100;
+
+/// Creates a directory. Only the operator may do this, because it can sign in to every account at its domains.
+///
+/// The directory is not called: it may learn of Usher only afterwards. Event: `identity.directory.changed.v1`.
+pub(crate) async fn create(
+    identity: &Identity,
+    caller: &Caller,
+    request: CreateDirectoryRequest,
+) -> Result<CreateDirectoryResponse, Error> {
+    let mut fields = Fields::default();
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
+    let CreateDirectoryRequest { directory, request_id: _, resource_key } = request;
+    let resource_key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
+    require_operator(identity, caller).await?;
+    let settings = parse(identity, &directory.unwrap_or_default(), fields)?;
+
+    let tx = identity.database.begin().await?;
+    if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
+        return Ok(first);
+    }
+    insert(&tx, &settings, resource_key.as_deref()).await?;
+    publish_change(identity, &tx, caller, &settings.row, &settings.domains, Vec::new()).await?;
+    let directory = Some(describe(identity, settings.row, settings.domains));
+    Ok(key.commit(tx, CreateDirectoryResponse { directory }).await?)
+}
+
+/// Creates a draft. Only the platform owner may do this.
+///
+/// It has an RPC of its own, because 0.3.0 would ignore a flag, and create an active directory.
+pub(crate) async fn create_draft(
+    identity: &Identity,
+    caller: &Caller,
+    request: CreateDirectoryDraftRequest,
+) -> Result<CreateDirectoryDraftResponse, Error> {
+    let mut fields = Fields::default();
+    let key = request_key(identity, caller, &request, &request.request_id, &mut fields);
+    let CreateDirectoryDraftRequest { directory, request_id: _ } = request;
+    require_owner(identity, caller).await?;
+    let mut settings = parse(identity, &directory.unwrap_or_default(), fields)?;
+    settings.row.draft_domains = settings.domains.join(" ");
+
+    let tx = identity.database.begin().await?;
+    if let Some(first) = key.claim(&tx, identity.clock.now()).await? {
+        return Ok(first);
+    }
+    insert(&tx, &settings, None).await?;
+    let directory = Some(describe(identity, settings.row, settings.domains));
+    Ok(key.commit(tx, CreateDirectoryDraftResponse { directory }).await?)
+}
+
+fn parse(identity: &Identity, wanted: &Directory, mut fields: Fields) -> Result<Settings, Error> {
+    let row = directory::Model {
+        id: identity.clock.new_id(),
+        version: 1,
+        issuer: fields
+            .read("directory.issuer", parse_issuer(identity, wanted.issuer.trim()))
+            .unwrap_or_default(),
+        created_at: identity.clock.now(),
+        ..Default::default()
+    };
+    let mut settings = Settings { row, domains: Vec::new() };
+    settings.apply(identity, wanted, &Mask::of(&CHANGEABLE), &mut fields)?;
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
+    Ok(settings)
+}
+
+async fn insert(tx: &Transaction, settings: &Settings, key: Option<&str>) -> Result<(), Error> {
+    // There is one owner, so this lock lets one call count at a time.
+    let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
+    owner.lock(LockType::Update).one(&**tx).await?;
+    resource_key::claim(tx, resource_key::DIRECTORY, key, settings.row.id).await?;
+    let count = directory::Entity::find().count(&**tx).await?;
+    if count >= MAX_DIRECTORIES {
+        return Err(Error::TooManyDirectories);
+    }
+    if settings.row.is_draft() && is_blocked(tx, Feature::DraftDirectories).await?
+        || count >= RELEASED_LIMIT && is_blocked(tx, Feature::ManyDirectories).await?
+    {
+        return Err(Error::UpgradeInProgress);
+    }
+    let taken = OnConflict::column(directory::Column::Issuer).do_nothing().to_owned();
+    let insert =
+        directory::Entity::insert(settings.row.clone().into_active_model()).on_conflict(taken);
+    if insert.exec_without_returning(&**tx).await? == 0 {
+        let has_issuer = directory::Column::Issuer.eq(&settings.row.issuer);
+        let existing = directory::Entity::find().filter(has_issuer).one(&**tx).await?;
+        return Err(Error::DirectoryExists(existing.map(|it| it.id)));
+    }
+    index::store(tx, &settings.row, &settings.domains).await?;
+    settings.save_domains(tx).await
+}

@@ -1,0 +1,228 @@
+use api::identity::v1::{
+    CreateSessionResponse,
+    DirectoryFailure::{AnswerInvalid, Denied},
+    FinishDirectorySignInRequest, FinishDirectorySignInResponse, SignInOutcome,
+};
+use kernel::Duration;
+use sea_orm::EntityTrait;
+
+use super::{
+    account_match::{self, AccountMatch},
+    claims::Claims,
+    failure::{Failure, Mismatch},
+    pending_authorisation::PendingAuthorisation,
+    provider::Provider,
+    trial,
+};
+use crate::{
+    Identity,
+    accounts::users::activation,
+    authentication::{
+        sessions::methods::Method,
+        sign_in::{
+            self, Challenge, ChallengeProgress, UpstreamSession,
+            admission::admit,
+            linking::{FederatedLogin, MAX_CLOCK_SKEW},
+            remembered_browsers,
+        },
+    },
+    domain::next_step::Goal,
+    entity::{directory, directory_conflict, user},
+    error::Error,
+    foundation::device::Device,
+};
+
+/// Lifetime of a session that began with SSO. Leavers are locked out at the identity provider, not here.
+const SSO_SESSION_LIFETIME: Duration = Duration::hours(12);
+
+/// Checks the response of an identity provider, and signs the person in. [`account_match`] picks the account.
+///
+/// A failure is part of the answer, so that the page can still lead on. The operator gets its exact reason. If the
+/// person needs a second factor, no account changes before its challenge is done.
+///
+/// Events: `identity.user.changed.v1` if an account is linked, and `identity.account.mail.v1` for the emails about that
+/// and about a new browser.
+pub(crate) async fn finish_sign_in(
+    identity: &Identity,
+    device: Device,
+    request: FinishDirectorySignInRequest,
+) -> Result<FinishDirectorySignInResponse, Error> {
+    let pending =
+        PendingAuthorisation::take(identity, &request.state, &request.browser_token).await?;
+    let row = directory::Entity::find_by_id(pending.directory)
+        .one(identity.database.read())
+        .await?
+        .ok_or(Error::ChallengeInvalid)?;
+    let answer = FinishDirectorySignInResponse {
+        return_state: pending.return_state.clone(),
+        directory_display_name: row.display_name.clone(),
+        ..Default::default()
+    };
+    let person = read_answer(identity, &row, &pending, request).await;
+    if let Ok(claims) = &person {
+        let has_address_claim = claims.is_verified.is_some();
+        directory::record_token(&identity.database, &row, has_address_claim, claims.has_amr())
+            .await?;
+    }
+    if let Some(session) = pending.trial_session {
+        let trial = Some(trial::finish(identity, &row, session, person).await?);
+        return Ok(FinishDirectorySignInResponse { trial, ..answer });
+    }
+    let outcome = match person {
+        Ok(claims) => {
+            let linked = user::of_subject(row.id, &claims.subject);
+            let outcome = sign_in(identity, &row, &pending, claims, &device).await;
+            if let Ok(Err(_)) = outcome
+                && let Some(user) = linked.one(identity.database.read()).await?
+            {
+                let refusal = match user.status {
+                    user::Status::Suspended => SignInOutcome::Suspended,
+                    _ => SignInOutcome::SsoRefused,
+                };
+                identity.record_failure(user.id, &device, Some(Method::Directory), refusal);
+            }
+            outcome
+        }
+        Err(failure) => Ok(Err(failure)),
+    };
+    match outcome {
+        Ok(Ok(CreateSessionResponse { tokens, user, device_token })) => {
+            identity.directories.sign_ins.count(Ok(()));
+            Ok(FinishDirectorySignInResponse { tokens, user, device_token, ..answer })
+        }
+        Ok(Err(failure)) => {
+            failure.report(identity, row.id).await;
+            if let Some(conflict) = failure.conflict {
+                let tx = identity.database.begin().await?;
+                directory_conflict::store(&tx, *conflict).await?;
+                tx.commit().await?;
+            }
+            let Mismatch { expected_email, actual_email } = failure.mismatch;
+            let failure = failure.cause.into();
+            Ok(FinishDirectorySignInResponse { failure, expected_email, actual_email, ..answer })
+        }
+        Err(Error::SecondFactorRequired(challenge_token)) => {
+            identity.directories.sign_ins.count(Ok(()));
+            Ok(FinishDirectorySignInResponse { challenge_token, ..answer })
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// Verifies the provider's response, and returns its user.
+async fn read_answer(
+    identity: &Identity,
+    row: &directory::Model,
+    pending: &PendingAuthorisation,
+    answer: FinishDirectorySignInRequest,
+) -> Result<Claims, Failure> {
+    let FinishDirectorySignInRequest {
+        directory_id,
+        code,
+        iss,
+        error,
+        browser_token: _,
+        state: _,
+        device: _,
+    } = answer;
+    // The code of one provider must never go to another (RFC 9207).
+    if directory_id != row.id.to_string() || !iss.is_empty() && iss != row.issuer {
+        return Err(Failure::new(
+            AnswerInvalid,
+            "the answer came from another provider than the one that was asked",
+        ));
+    }
+    if !error.is_empty() || code.is_empty() {
+        let is_code =
+            error.len() <= 64 && error.bytes().all(|it| it.is_ascii_lowercase() || it == b'_');
+        let cause = if error == "access_denied" { Denied } else { AnswerInvalid };
+        return Err(Failure::new(
+            cause,
+            format!(
+                "the identity provider sent no code, but the error '{}'",
+                if is_code { &error } else { "?" }
+            ),
+        ));
+    }
+    let claims = Provider::discover(identity, row).await?.identify(pending, code).await?;
+    // The person can remove `max_age` from the URL.
+    let earliest =
+        pending.max_age.map(|age| pending.began_at - i64::from(age) - MAX_CLOCK_SKEW.num_seconds());
+    match (earliest, claims.authenticated_at) {
+        (Some(_), None) => Err(Failure::new(
+            AnswerInvalid,
+            "an application wants a recent sign-in, but the token has no auth_time",
+        )),
+        (Some(earliest), Some(at)) if at.timestamp() < earliest => {
+            Err(Failure::new(AnswerInvalid, "auth_time is older than max_age allows"))
+        }
+        _ => Ok(claims),
+    }
+}
+
+async fn sign_in(
+    identity: &Identity,
+    row: &directory::Model,
+    pending: &PendingAuthorisation,
+    claims: Claims,
+    device: &Device,
+) -> Result<Result<CreateSessionResponse, Failure>, Error> {
+    let AccountMatch {
+        account,
+        policy,
+        vouched_email,
+        has_link,
+        needs_code,
+        invited_phone,
+        signed_up_with,
+    } = match account_match::find_account(identity, row, pending, &claims).await? {
+        Ok(matched) => matched,
+        Err(failure) => return Ok(Err(failure)),
+    };
+
+    let now = identity.clock.now();
+    let tx = identity.database.begin().await?;
+    let user = match (&account, &vouched_email) {
+        (Some(account), _) => {
+            user::lock(&tx, account.id).await?.filter(|it| it.email == account.email)
+        }
+        (None, Some(email)) => Some(activation::lock_or_create(&tx, email.as_str(), now).await?),
+        (None, None) => None,
+    };
+    let user = user.ok_or(Error::ChallengeInvalid)?;
+    if let Err(failure) = account_match::check_usable(row, &claims, &user) {
+        return Ok(Err(failure));
+    }
+    let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
+    let was_linked = user.directory_id == Some(row.id);
+    let mut progress = match has_link {
+        true => ChallengeProgress {
+            goal: Goal::SignIn,
+            ..ChallengeProgress::of_link(policy, &user, &user.email, now)
+        },
+        false => ChallengeProgress::new(Goal::SignIn, policy, &[], authenticated_at.unwrap_or(now)),
+    };
+    progress.methods.add(Method::Directory);
+    // The factor of a stranger at the directory must not replace the account's own at the first meeting.
+    if claims.has_mfa && row.trusts_mfa && (was_linked || !user.has_strong_factor()) {
+        progress.methods.add(Method::DirectoryFactor);
+    }
+    progress.policy = policy.after(&progress.methods);
+    progress.invited_phone = invited_phone;
+    progress.federated_login = Some(FederatedLogin {
+        directory: row.id,
+        subject: claims.subject,
+        was_linked,
+        needs_code,
+        account_email: user.email.clone(),
+        vouched_email: vouched_email.map(String::from),
+        name: claims.name.map(String::from),
+        locale: pending.locale.clone(),
+        signed_up_with,
+        upstream_session: UpstreamSession { authenticated_at, ends_at: now + SSO_SESSION_LIFETIME },
+    });
+    let mut challenge = Challenge::new(identity, user, progress);
+    challenge.row.locale.clone_from(&pending.locale);
+    remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
+    admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
+}

@@ -1,0 +1,108 @@
+use api::identity::v1::ChallengeState;
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::{Sealed, Uuid, sha256};
+use sea_orm::{EntityTrait, IntoActiveModel};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    Identity,
+    entity::ticket::{self, Purpose},
+    error::Error,
+    foundation::keys::encryption,
+};
+
+/// A sign-in while the browser is at the identity provider. It is stored as a ticket, encrypted because of its link.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct PendingAuthorisation {
+    pub id: Uuid,
+    pub directory: Uuid,
+    /// The link of the invitation with which it began. May be empty.
+    pub link_token: String,
+    /// The session of a person who wants to connect their account.
+    pub session: Option<Uuid>,
+    /// The session of the platform owner, if this is a trial sign-in.
+    pub trial_session: Option<Uuid>,
+    pub application: Option<Uuid>,
+    pub prompt_login: bool,
+    /// The greatest age of the sign-in at the directory, in seconds.
+    pub max_age: Option<u32>,
+    /// The time of the request, in seconds since 1970.
+    pub began_at: i64,
+    pub locale: String,
+    pub return_state: String,
+}
+
+impl PendingAuthorisation {
+    /// Stores the pending authorisation for the browser that has this secret.
+    pub(super) async fn store(
+        &self,
+        identity: &Identity,
+        browser_token: &str,
+    ) -> Result<(), Error> {
+        let json = serde_json::to_vec(self).map_err(|error| Error::Internal(error.to_string()))?;
+        let state = URL_SAFE_NO_PAD.encode(encryption::encrypt(
+            &identity.directories.secret_key,
+            self.id,
+            json,
+        )?);
+        let row = ticket::Model::new(
+            self.id,
+            Purpose::Directory,
+            hash(browser_token),
+            identity.clock.now(),
+        );
+        let insert = ticket::Entity::insert(ticket::Model { state, ..row }.into_active_model());
+        insert.exec_without_returning(identity.database.write()).await?;
+        Ok(())
+    }
+
+    /// Returns the pending authorisation that an answer belongs to, and deletes it. Of several simultaneous calls, one
+    /// succeeds.
+    ///
+    /// Errors: it is over, or began in another browser. Otherwise a link could sign people in to a stranger's account.
+    pub(super) async fn take(
+        identity: &Identity,
+        state: &str,
+        browser_token: &str,
+    ) -> Result<Self, Error> {
+        let id = identity.directories.state_key.open(state).ok_or(Error::ChallengeInvalid)?.id;
+        let row = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
+        let is_open = |row: &ticket::Model| {
+            row.address == hash(browser_token)
+                && row.state_at(identity.clock.now()) == ChallengeState::Pending
+        };
+        let row = row.filter(is_open).ok_or(Error::ChallengeInvalid)?;
+        if ticket::Entity::delete_by_id(id).exec(identity.database.write()).await?.rows_affected
+            == 0
+        {
+            return Err(Error::ChallengeInvalid);
+        }
+        let json = URL_SAFE_NO_PAD
+            .decode(row.state)
+            .ok()
+            .and_then(|it| encryption::decrypt(&identity.directories.secret_key, id, &it));
+        json.and_then(|it| serde_json::from_slice(&it).ok()).ok_or(Error::ChallengeInvalid)
+    }
+
+    pub(super) fn state(&self, identity: &Identity) -> String {
+        identity.directories.state_key.seal(Sealed { id: self.id, generation: 1 })
+    }
+
+    pub(super) fn nonce(&self, identity: &Identity) -> String {
+        self.derive(identity, 1)
+    }
+
+    /// Returns the verifier for PKCE (RFC 7636).
+    pub(super) fn verifier(&self, identity: &Identity) -> String {
+        self.derive(identity, 2)
+    }
+
+    fn derive(&self, identity: &Identity, generation: i32) -> String {
+        URL_SAFE_NO_PAD
+            .encode(identity.directories.nonce_key.secret(Sealed { id: self.id, generation }))
+    }
+}
+
+fn hash(browser_token: &str) -> String {
+    URL_SAFE_NO_PAD.encode(sha256(browser_token.as_bytes()))
+}

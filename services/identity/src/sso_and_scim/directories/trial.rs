@@ -1,0 +1,143 @@
+//! A trial sign-in: the claims of a real token, and what a sign-in would do with them.
+
+use api::identity::v1::{
+    DirectoryFailure::{AddressUnverified, Denied, NoAccount},
+    DirectoryFinding, DirectoryTrial,
+};
+use kernel::Uuid;
+
+use super::{
+    account_match::{check_usable, find_account, unverified},
+    claims::Claims,
+    failure::Failure,
+    findings::{address_hint, bad, failed_trial, good, missing_amr, warning},
+    pending_authorisation::PendingAuthorisation,
+};
+use crate::{
+    Identity,
+    authentication::sign_in::linking::name_after_sso,
+    entity::{directory, user},
+    error::Error,
+};
+
+/// Describes the provider's answer to the platform owner, whose session must still be open.
+pub(super) async fn finish(
+    identity: &Identity,
+    row: &directory::Model,
+    session: Uuid,
+    person: Result<Claims, Failure>,
+) -> Result<DirectoryTrial, Error> {
+    identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
+    let claims = match person {
+        Ok(claims) => claims,
+        Err(Failure { cause, reason, .. }) => {
+            // The owner may just have cancelled.
+            if cause != Denied {
+                directory::set_trial_failure(&identity.database, row.id, &reason).await?;
+            }
+            return Ok(DirectoryTrial {
+                findings: vec![failed_trial(&reason)],
+                ..Default::default()
+            });
+        }
+    };
+    let domains = row.domains(identity.database.read()).await?;
+    let matched = find_account(identity, row, &PendingAuthorisation::default(), &claims).await?;
+    let user = matched.and_then(|it| {
+        let user =
+            it.account.ok_or_else(|| Failure::new(NoAccount, "the person has no account"))?;
+        check_usable(row, &claims, &user).map(|()| user)
+    });
+    if claims.email.is_none() {
+        let reason = unverified(row, &claims).reason;
+        directory::set_trial_failure(&identity.database, row.id, &reason).await?;
+    }
+    let address = address(row, &claims, &domains);
+    if address.ok && row.is_draft() {
+        directory::pass_trial(&identity.database, row).await?;
+    }
+    // Without a usable address, only a linked account can be found.
+    let account = (address.ok || user.is_ok()).then(|| account(row, user.as_ref()));
+    let mut findings = vec![good("claims", "the ID token is valid"), address];
+    findings.extend(account);
+    findings.extend([name(&claims, user.as_ref().ok()), mfa(row, &claims)]);
+    let cut = |text: &str| String::from_iter(text.chars().take(500));
+    let shown = claims.all.as_object().into_iter().flatten().filter(|(name, value)| {
+        !value.is_null() && !matches!(name.as_str(), "nonce" | "at_hash" | "c_hash")
+    });
+    let claims =
+        shown.take(100).map(|(name, value)| (cut(name), cut(&value.to_string()))).collect();
+    Ok(DirectoryTrial { claims, findings })
+}
+
+fn address(row: &directory::Model, claims: &Claims, domains: &[String]) -> DirectoryFinding {
+    let why = || unverified(row, claims).reason;
+    match &claims.email {
+        None => bad("address", why(), address_hint(row)),
+        Some(email) if !domains.iter().any(|it| it == email.domain()) => bad(
+            "address",
+            format!("{} is outside the directory's domains", email.as_str()),
+            "add the domain, or sign in as another person",
+        ),
+        Some(email) if claims.is_verified == Some(true) => {
+            good("address", format!("{} is verified", email.as_str()))
+        }
+        Some(email) => warning(
+            "address",
+            format!("{} is unverified: {}", email.as_str(), why()),
+            address_hint(row),
+        ),
+    }
+}
+
+fn account(row: &directory::Model, user: Result<&user::Model, &Failure>) -> DirectoryFinding {
+    match user {
+        Ok(user) => {
+            let action = match user.status {
+                _ if user.directory_id == Some(row.id) => "open the linked account",
+                user::Status::Invited => "activate the invited account",
+                _ if user.is_platform_owner || !user.has_password => "link the account",
+                _ => "link, and remove the password of, the account",
+            };
+            good("account", format!("a sign-in would {action} {}", user.email))
+        }
+        Err(Failure { cause: NoAccount, .. }) => good(
+            "account",
+            "the person has no account yet, and needs an invitation or self-registration",
+        ),
+        Err(Failure { cause: AddressUnverified, .. }) => warning(
+            "account",
+            "the sign-in page would refuse the person, whose address is not verified",
+            "they can link through an invitation, or from their account's page",
+        ),
+        Err(Failure { reason, .. }) => warning(
+            "account",
+            format!("a sign-in would be refused: {reason}"),
+            "check that account under Platform",
+        ),
+    }
+}
+
+fn name(claims: &Claims, user: Option<&user::Model>) -> DirectoryFinding {
+    let Some(offered) = claims.name.as_ref().map(|it| it.as_str()) else {
+        let hint = "let the identity provider send given_name and family_name";
+        return warning("name", "the token has no name", hint);
+    };
+    match user.map(|it| name_after_sso(it, Some(offered))).filter(|it| *it != offered) {
+        Some(kept) => good("name", format!("the name would stay {kept}, and not become {offered}")),
+        None => good("name", format!("the name would be {offered}")),
+    }
+}
+
+fn mfa(row: &directory::Model, claims: &Claims) -> DirectoryFinding {
+    match (row.trusts_mfa, claims.has_mfa) {
+        (false, _) => good("mfa", "trusts_mfa is off, so only Usher's own MFA counts"),
+        (true, true) => good("mfa", "amr has mfa, which counts as a strong factor"),
+        (true, false) if claims.has_amr() => warning(
+            "mfa",
+            "amr does not have mfa, so only Usher's own MFA counts",
+            "require MFA for Usher at the identity provider",
+        ),
+        (true, false) => missing_amr(row),
+    }
+}

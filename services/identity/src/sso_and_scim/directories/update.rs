@@ -1,0 +1,85 @@
+use api::identity::v1::{UpdateDirectoryRequest, UpdateDirectoryResponse};
+use kernel::{Fields, Malformed, Mask, parse_id};
+use sea_orm::{ActiveModelTrait, IntoActiveModel};
+use service::Caller;
+
+use super::{
+    describe, given_up, index, publish_change,
+    settings::{CHANGEABLE, Settings, parse_issuer},
+};
+use crate::{Identity, entity::directory, error::Error, foundation::permissions::require_operator};
+
+/// Changes the fields of a directory that the mask names. Only the operator may do this.
+///
+/// Only a draft can change its issuer, because the subjects of linked accounts belong to it.
+///
+/// Event: `identity.directory.changed.v1`.
+pub(crate) async fn update(
+    identity: &Identity,
+    caller: &Caller,
+    request: UpdateDirectoryRequest,
+) -> Result<UpdateDirectoryResponse, Error> {
+    let UpdateDirectoryRequest { directory, update_mask, validate_only } = request;
+    let wanted = directory.unwrap_or_default();
+    let mut fields = Fields::default();
+    let id = fields.read("directory.id", parse_id(&wanted.id));
+    let changeable = [CHANGEABLE.as_slice(), &["issuer"]].concat();
+    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, &changeable);
+    let Some(id) = id else { return Err(Error::Invalid(fields)) };
+    require_operator(identity, caller).await?;
+
+    let tx = identity.database.begin().await?;
+    let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
+    if !db::etag_matches(&wanted.etag, row.version) {
+        return Err(Error::EtagMismatch);
+    }
+    let before = row.clone();
+    let mut settings = Settings { domains: row.domains(&tx).await?, row };
+    settings.apply(identity, &wanted, &mask, &mut fields)?;
+    let row = &mut settings.row;
+    if mask.has("issuer") && row.is_draft() {
+        let issuer = parse_issuer(identity, wanted.issuer.trim());
+        row.issuer = fields.read("directory.issuer", issuer).unwrap_or_default();
+    } else if mask.has("issuer") {
+        let others = Malformed("fields other than issuer, which only a draft can change");
+        fields.reject("update_mask", others);
+    }
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
+    if row.is_draft() {
+        row.draft_domains = settings.domains.join(" ");
+        row.has_passed_trial &= tried_settings(row) == tried_settings(&before);
+    }
+    // Otherwise a thief of the owner's session could send the stored secret to a server of their own.
+    if origin(&row.issuer) != origin(&before.issuer) && !mask.has("client_secret") {
+        let again = Malformed("the secret again, because the issuer's host has changed");
+        return Err(Fields::rejected("directory.client_secret", again).into());
+    }
+    row.version += 1;
+    let saved = row.clone().into_active_model().reset_all().update(&*tx).await;
+    if saved.as_ref().is_err_and(db::is_unique_violation) {
+        return Err(Error::DirectoryExists(None));
+    }
+    saved?;
+    index::store(&tx, &settings.row, &settings.domains).await?;
+    given_up::change_domains(&tx, &before, &settings.domains).await?;
+    settings.save_domains(&tx).await?;
+    let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
+    publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;
+    if !validate_only {
+        tx.commit().await?;
+    }
+    Ok(UpdateDirectoryResponse {
+        directory: Some(describe(identity, settings.row, settings.domains)),
+    })
+}
+
+/// Returns the settings on which the outcome of a trial sign-in depends.
+fn tried_settings(row: &directory::Model) -> ([&str; 4], &[u8]) {
+    ([&row.issuer, &row.client_id, &row.authorities, &row.draft_domains], &row.client_secret)
+}
+
+fn origin(issuer: &str) -> Option<&str> {
+    issuer.split('/').nth(2)
+}

@@ -1,0 +1,293 @@
+//! The effect of a SCIM record on its account.
+//!
+//! | The account's address is | The record is active | The record is inactive |
+//! |---|---|---|
+//! | at the directory's domains | The name and the address follow | The name follows, and the account is suspended |
+//! | at a domain that was renamed | A linked account follows | The account is suspended |
+//! | elsewhere by now | The request is refused | The account is released, and suspended only if it has no way in |
+//!
+//! A phone number is never copied, because the account's number can be a second factor. No email is sent.
+
+use api::identity::v1::UserChange;
+use db::Transaction;
+use kernel::{DisplayName, EmailAddress, Locale, TimeZone, Uuid};
+use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
+
+use super::{Call, outcome::Refusal};
+use crate::{
+    accounts::users::suspension::{add_cause, lift_cause},
+    authentication::passwords::hashing::random_hash,
+    entity::{
+        directory_conflict, directory_domain, former_address,
+        scim_user::{self, external_id_hash},
+        ticket,
+        user::{self, Cause, Status},
+    },
+    error::Error,
+    foundation::{
+        email_addresses::{free_address, is_placeholder},
+        events::{Actor, publish_as},
+    },
+};
+
+/// A new or changed record.
+pub(super) struct Update<'a> {
+    pub call: &'a Call<'a>,
+    pub tx: &'a Transaction,
+    /// The domains of the directory.
+    pub domains: &'a [String],
+    /// `None` for a new record.
+    pub before: Option<&'a scim::User>,
+    pub after: &'a scim::User,
+    /// True if the record is about to be deleted. Then `after` is inactive.
+    pub deletes: bool,
+}
+
+/// The result of an [`Update`].
+#[derive(Default)]
+pub(super) struct Applied {
+    /// The sessions that have ended.
+    pub ended: Vec<Uuid>,
+    /// For the request log: what was left unchanged, or else what has happened to the account.
+    pub detail: &'static str,
+}
+
+/// Returns the address for the account of a record, or the refusal of a record without one.
+pub(super) fn address_of(record: &scim::User, domains: &[String]) -> Result<EmailAddress, Refusal> {
+    let found = scim_user::address_of(record, domains);
+    let detail = "Neither an email nor the userName is a valid address at one of the domains.";
+    Ok(found.ok_or(scim::Error::invalid_value(detail))?)
+}
+
+fn refuse_owner(account: &user::Model) -> Result<(), Refusal> {
+    if account.is_platform_owner {
+        let error = scim::Error::new(403, "SCIM cannot provision the platform owner.");
+        return Err(Refusal::because_of(account.id, error));
+    }
+    Ok(())
+}
+
+impl Update<'_> {
+    /// Changes a locked account as the record says. Each step publishes an event only if it changes something.
+    pub(super) async fn apply(&self, mut account: user::Model) -> Result<Applied, Refusal> {
+        let Call { identity, directory, .. } = *self.call;
+        let account = &mut account;
+        refuse_owner(account)?;
+        if !account.is_at(self.domains) && !self.brings_back(account).await? {
+            return self.release(account).await;
+        }
+        let is_adopted = self.before.is_none() && account.status != Status::Invited;
+        if account.provisioned_by != Some(directory) {
+            self.adopt(account).await?;
+        }
+        if let Some(name) = self.new_name().filter(|it| *it != account.display_name) {
+            self.rename(account, name).await?;
+            self.save(account, UserChange::Updated, "display_name").await?;
+        }
+        self.fill_preferences(account).await?;
+        let detail = match (self.after.active, account.has_cause(Cause::Directory)) {
+            _ if self.deletes => "The account is deactivated, and has no password.",
+            (true, _) if is_adopted => "An existing account was adopted.",
+            (false, _) if is_adopted => "An existing account was adopted and deactivated.",
+            (true, true) if account.has_password && account.directory_id != Some(directory) => {
+                "The account was reactivated without its password. The person signs in with SSO."
+            }
+            (true, true) => "The account was reactivated.",
+            (false, false) => "The account was deactivated.",
+            _ => "",
+        };
+        if !self.after.active {
+            if !account.has_cause(Cause::Directory) || self.before.is_none() {
+                self.note_leaver(account).await?;
+            }
+            let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
+            if self.deletes {
+                self.close(account).await?;
+            }
+            return Ok(Applied { ended, detail });
+        }
+        if account.has_cause(Cause::Directory) {
+            directory_conflict::settle_returned(self.tx, account.id).await?;
+            // Without a subject or a stable `externalId`, nothing tells a successor from the leaver.
+            if account.directory_id != Some(directory) {
+                self.close(account).await?;
+            }
+        }
+        let kept = self.follow_address(account).await?;
+        let detail = if kept.is_empty() { detail } else { kept };
+        lift_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
+        Ok(Applied { detail, ..Applied::default() })
+    }
+
+    /// Returns true if the record still reaches an account whose address is outside the domains.
+    async fn brings_back(&self, account: &user::Model) -> Result<bool, Refusal> {
+        let directory = self.call.directory;
+        let is_at_domains = |record| scim_user::address_of(record, self.domains).is_some();
+        let is_renamed = if account.directory_id == Some(directory) {
+            is_at_domains(self.after)
+        } else {
+            // A password has held the address back. The directory cannot move this account, but can still suspend it.
+            !self.after.active
+                && account.provisioned_by == Some(directory)
+                && self.before.is_some_and(is_at_domains)
+        };
+        Ok((is_renamed || is_placeholder(&account.email))
+            && directory_domain::is_unclaimed(self.tx, account, directory).await?)
+    }
+
+    /// Notes who is leaving, so that no successor gets their account.
+    async fn note_leaver(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        let sent = self.after.external_id.as_deref().unwrap_or_default();
+        // A deactivation is never refused, even if it already has the successor's identifier.
+        let names_other = self.before.is_some_and(|it| it.external_id != self.after.external_id)
+            && scim_user::is_linked_to_other(self.tx, account, self.call.directory, sent).await?;
+        account.leaver_external_id_hash = if names_other {
+            Some(scim_user::exact_hash(&account.directory_subject))
+        } else {
+            external_id_hash(self.after)
+        };
+        account.clone().into_active_model().reset_all().update(&**self.tx).await?;
+        Ok(())
+    }
+
+    /// Gives the account the record's language and time zone, unless it has its own.
+    async fn fill_preferences(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        let parse = |it: &str| Locale::parse(&it.replace('_', "-")).ok();
+        if account.locale.is_empty()
+            && let Some(locale) = self.after.languages().find_map(parse)
+        {
+            account.locale = locale.into();
+            self.save(account, UserChange::Updated, "locale").await?;
+        }
+        if account.time_zone.is_empty()
+            && let Some(Ok(zone)) = self.after.timezone.as_deref().map(TimeZone::parse)
+        {
+            zone.name().clone_into(&mut account.time_zone);
+            self.save(account, UserChange::Updated, "time_zone").await?;
+        }
+        Ok(())
+    }
+
+    /// Ends a leaver's own ways into their account.
+    async fn close(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        if account.has_password || !account.recovery_email.is_empty() {
+            account.remove_password(random_hash()?, self.call.identity.clock.now());
+            self.save(account, UserChange::Updated, "has_password").await?;
+        }
+        Ok(())
+    }
+
+    /// Ends the provisioning of an account that has left the domains, and with it the roles that groups gave.
+    async fn release(&self, account: &mut user::Model) -> Result<Applied, Refusal> {
+        if self.after.active {
+            let detail = "The account's email address is no longer at the directory's domains. \
+                The platform owner can add its domain again, or separate the account.";
+            return Err(scim::Error::new(403, detail).into());
+        }
+        let Call { identity, directory, .. } = *self.call;
+        let detail = "The account has left the directory's domains, so only its group roles end.";
+        let mut applied = Applied { detail, ..Applied::default() };
+        if account.provisioned_by != Some(directory) {
+            return Ok(applied);
+        }
+        // Otherwise the release would let its mailbox choose a first password.
+        if !account.has_password && account.directory_id.is_none() {
+            let by = Actor::Directory(directory);
+            applied.ended = add_cause(identity, self.tx, account, by).await?;
+            applied.detail = "The account has left the domains, and only staff can resume it.";
+        }
+        account.provisioned_by = None;
+        self.save(account, UserChange::Updated, "provisioned_by_id").await?;
+        Ok(applied)
+    }
+
+    /// Makes the directory the one that provisions the account. An invited account becomes active without a password.
+    async fn adopt(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        if account.status == Status::Invited {
+            let local_part = account.email.split('@').next().unwrap_or_default();
+            let present = Some(account.display_name.as_str()).filter(|it| !it.is_empty());
+            let name = self.new_name().unwrap_or_else(|| present.unwrap_or(local_part).to_owned());
+            self.rename(account, name).await?;
+            account.status = Status::Active;
+            account.has_password = false;
+            account.password_hash = Some(random_hash()?);
+            account.expiry_mailed_at = None;
+            // An enrolment may be waiting for its second factor.
+            ticket::end_all(self.tx, account.id, self.call.identity.clock.now()).await?;
+        } else if !account.has_password {
+            // An imported account may never have had a password. It must not count as new.
+            account.password_changed_at.get_or_insert(self.call.identity.clock.now());
+        }
+        // A suspension from before is not this directory's to lift. Without bits, it counts as an administrator's.
+        account.suspension_causes = 0;
+        account.given_up_email = None;
+        account.provisioned_by = Some(self.call.directory);
+        self.save(account, UserChange::Updated, "provisioned_by_id").await
+    }
+
+    /// Returns the record's name, if this request has changed it. Until then, a name that the person has edited stays.
+    fn new_name(&self) -> Option<String> {
+        let name = self.after.name();
+        let name = name.filter(|it| self.before.and_then(scim::User::name).as_ref() != Some(it))?;
+        DisplayName::parse(&name).ok().map(String::from)
+    }
+
+    async fn rename(&self, account: &mut user::Model, name: String) -> Result<(), Refusal> {
+        user::WORDS.replace(self.tx, account.id, &name).await?;
+        account.directory_name.clone_from(&name);
+        account.display_name = name;
+        Ok(())
+    }
+
+    /// Gives the account the record's address. Returns the reason if it keeps another one.
+    ///
+    /// An account in use keeps its address until it is linked. Otherwise the new mailbox could be used to reset its
+    /// password, or to link it to another person.
+    async fn follow_address(&self, account: &mut user::Model) -> Result<&'static str, Refusal> {
+        let wanted = address_of(self.after, self.domains);
+        // A user whom Entra ID has renamed for deletion may have no address at all.
+        if self.after.addresses().is_empty()
+            || wanted.as_ref().is_ok_and(|it| it.as_str() == account.email)
+        {
+            return Ok("");
+        }
+        if account.has_password {
+            return Ok("The account keeps its email address, because it has a password.");
+        }
+        // A new record has just been matched to the account with all its addresses.
+        let is_matched = self.before.is_none() || account.directory_id == Some(self.call.directory);
+        if !account.is_new() && !is_matched && !is_placeholder(&account.email) {
+            return Ok("The account keeps its email address until it is linked by an SSO sign-in.");
+        }
+        if account.is_disputed() {
+            return Ok("The account keeps its email address, because that is disputed.");
+        }
+        let email = wanted?;
+        let freed = free_address(self.call.identity, self.tx, &email, account.id).await;
+        if matches!(freed, Err(Error::EmailTaken)) {
+            let conflict = user::of_email(&email).one(&**self.tx).await?.map(|it| it.id);
+            return Err(Refusal { conflict, ..Refusal::from(Error::EmailTaken) });
+        }
+        freed?;
+        ticket::end_sent_to(self.tx, account.id, &account.email, self.call.identity.clock.now())
+            .await?;
+        account.email = email.into();
+        self.save(account, UserChange::Email, "email").await?;
+        Ok("")
+    }
+
+    /// Stores the account, and publishes the change of a field. Event: `identity.user.changed.v1`.
+    async fn save(
+        &self,
+        account: &mut user::Model,
+        change: UserChange,
+        field: &str,
+    ) -> Result<(), Refusal> {
+        let Call { identity, directory, .. } = *self.call;
+        account.updated_at = account.next_update(identity.clock.now());
+        former_address::record_lost(self.tx, account, identity.clock.now()).await?;
+        account.clone().into_active_model().reset_all().update(&**self.tx).await?;
+        let by = Some(Actor::Directory(directory));
+        Ok(publish_as(identity, self.tx, change, account.id, vec![field.to_owned()], by).await?)
+    }
+}

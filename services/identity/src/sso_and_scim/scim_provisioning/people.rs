@@ -1,0 +1,360 @@
+//! `/Users`: the records that a directory has sent. [`super::accounts`] applies them to accounts.
+//!
+//! A write locks the directory and then the account. So the requests for one user run one after another, and the
+//! domains cannot change in between.
+
+use db::Transaction;
+use kernel::{Duration, Uuid};
+use scim::{Page, UserChange, UserFilter};
+use sea_orm::{
+    ActiveModelTrait as _, ColumnTrait as _, Condition, EntityTrait as _, IntoActiveModel as _,
+    PaginatorTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _, sea_query::LockType,
+};
+use serde_json::Value;
+
+use super::{
+    Call,
+    accounts::{self, Applied, Update},
+    conflicts, groups,
+    outcome::{Refusal, Reply, UNAUTHENTICATED},
+};
+use crate::{
+    Identity,
+    accounts::users::{activation, removal::disposal},
+    domain::matching::{Identifier, State},
+    entity::{
+        directory, directory_conflict, directory_domain,
+        scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
+        user,
+    },
+    foundation::email_addresses::placeholder,
+    sso_and_scim::matching::Candidates,
+};
+
+/// Time for which the `DELETE` of a soft-deleted SCIM user is expected, after a new user has got their account.
+const LATE_DELETE_TIMEOUT: Duration = Duration::days(35);
+
+const USER_NAME_TAKEN: scim::Error = scim::Error::uniqueness("Another user has this userName.");
+
+pub(super) async fn list(
+    call: &Call<'_>,
+    filter: UserFilter,
+    page: Page,
+) -> Result<Reply, Refusal> {
+    let UserFilter { id, user_name, external_id, email, active, matches_nothing } = filter;
+    if matches_nothing {
+        return Ok(Reply::ok(page.response(0, Vec::new())));
+    }
+    let matches = Condition::all()
+        .add(Column::DirectoryId.eq(call.directory))
+        .add_option(id.map(|it| Column::UserId.eq(it)))
+        .add_option(user_name.map(|it| Column::UserNameHash.eq(caseless_hash(&it))))
+        .add_option(external_id.map(|it| Column::ExternalIdHash.eq(exact_hash(&it))))
+        .add_option(email.map(|it| Column::EmailHash.eq(caseless_hash(&it))))
+        .add_option(active.map(|it| Column::IsActive.eq(it)));
+    let database = call.identity.database.read();
+    let total = Entity::find().filter(matches.clone()).count(database).await?;
+    let rows = Entity::find()
+        .filter(matches)
+        .order_by_asc(Column::SortKey)
+        .offset(u64::from(page.offset))
+        .limit(u64::from(page.limit))
+        .all(database)
+        .await?;
+    let resources = rows.iter().map(|row| describe(call, row)).collect::<Result<Vec<_>, _>>()?;
+    Ok(Reply::ok(page.response(total, resources)))
+}
+
+pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
+    let row = Entity::find_by_id((id, call.directory)).one(call.identity.database.read()).await?;
+    Ok(Reply::ok(describe(call, &row.ok_or(scim::Error::not_found())?)?))
+}
+
+/// Creates a user. [`crate::domain::matching`] decides whether that adopts an account, or brings a leaver back.
+pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply, Refusal> {
+    let mut unused = None;
+    let mut ungrouped = None;
+    // Each round but the last learns something that it cannot act on inside its transaction.
+    for _ in 0..4 {
+        let tx = call.identity.database.begin().await?;
+        let domains = lock_domains(&tx, call.directory).await?;
+        let email = accounts::address_of(record, &domains)?;
+        let mut candidates =
+            Candidates::of_record(&tx, call.directory, &domains, record, true).await?;
+        let hash = caseless_hash(&record.user_name);
+        for found in &mut candidates.accounts {
+            let has_name = found.record.as_ref().is_some_and(|it| it.user_name_hash == hash);
+            if has_name && found.candidate.state == State::Provisioned {
+                return Err(Refusal::because_of(found.user.id, USER_NAME_TAKEN));
+            }
+            if found.candidate.state == State::Leaver
+                && found.user.is_new()
+                && unused == Some(Some(found.user.id))
+            {
+                found.candidate.state = State::UnusedLeaver;
+            }
+        }
+        let may_return = candidates.accounts.iter().find(|it| {
+            (it.candidate.identifier, it.candidate.state) == (Identifier::Alike, State::Leaver)
+                && it.user.is_new()
+        });
+        if let (Some(leaver), None) = (may_return, unused) {
+            tx.commit().await?;
+            let without_rights = disposal::find_unused(call.identity, [leaver.user.id]).await?;
+            unused = Some(without_rights.into_keys().next());
+            continue;
+        }
+        let account = match candidates.decide(&call.identity.clock) {
+            Ok(Some(found)) => found.user.clone(),
+            Ok(None) => {
+                let clock = &call.identity.clock;
+                let stays_with_successor = !record.active
+                    && candidates.accounts.iter().any(|it| it.user.email == email.as_str());
+                let email =
+                    if stays_with_successor { placeholder(clock.new_id()) } else { email.into() };
+                let new = activation::lock_or_create(&tx, &email, clock.now()).await?;
+                if new.status != user::Status::Invited {
+                    // Another request has created it just now.
+                    continue;
+                }
+                new
+            }
+            Err(conflict) => {
+                let mut refusal = conflicts::refusal(conflict);
+                if !record.active
+                    && let Some(ended) =
+                        conflicts::suspend_candidates(call, &tx, &candidates, &domains, None)
+                            .await?
+                {
+                    commit(call, tx, Applied { ended, detail: "" }).await?;
+                    refusal.error.detail = conflicts::SUSPENDED;
+                }
+                return Err(refusal);
+            }
+        };
+        // A new user is in no group, so the provider would never remove them from a leaver's.
+        if account.provisioned_by == Some(call.directory) && ungrouped != Some(account.id) {
+            tx.commit().await?;
+            groups::leave_groups(call.identity, call.directory, account.id).await?;
+            ungrouped = Some(account.id);
+            continue;
+        }
+        if candidates.has_history() {
+            directory_conflict::settle(&tx, call.directory, candidates.claimant.hash(), None)
+                .await?;
+        }
+        let mut row =
+            Model::new(&call.identity.clock, call.directory, account.id).with_record(record)?;
+        let adopted = candidates.accounts.iter().find(|it| it.user.id == account.id);
+        if let Some(earlier) = adopted.and_then(|it| it.record.as_ref()) {
+            row.replaces_soft_deleted = earlier.parse_record()?.is_soft_deleted();
+            Entity::delete_by_id((account.id, call.directory)).exec(&*tx).await?;
+        }
+        return insert(call, tx, &domains, record, row, account).await;
+    }
+    Err(scim::Error::new(503, "The account keeps changing. Try again later.").into())
+}
+
+async fn insert(
+    call: &Call<'_>,
+    tx: Transaction,
+    domains: &[String],
+    record: &scim::User,
+    row: Model,
+    account: user::Model,
+) -> Result<Reply, Refusal> {
+    Entity::insert(row.clone().into_active_model()).exec_without_returning(&*tx).await?;
+    let update = Update { call, tx: &tx, domains, before: None, after: record, deletes: false };
+    let applied = update.apply(account).await?;
+    let detail = commit(call, tx, applied).await?;
+    Ok(Reply::created(row.user_id, describe(call, &row)?).with_detail(detail))
+}
+
+/// Applies a PUT or a PATCH, all or nothing.
+pub(super) async fn change(
+    call: &Call<'_>,
+    id: Uuid,
+    change: &UserChange,
+) -> Result<Reply, Refusal> {
+    let tx = call.identity.database.begin().await?;
+    let (row, applied) = match write(call, &tx, id, Some(change), false).await {
+        Err(refusal) if refusal.deactivates => {
+            drop(tx);
+            deactivate(call.identity, call.directory, id).await?;
+            return Err(refusal);
+        }
+        written => written?,
+    };
+    let detail = commit(call, tx, applied).await?;
+    Ok(Reply::ok(describe(call, &row)?).with_detail(detail))
+}
+
+/// Deactivates a user, removes them from all groups, and deletes their record. The account is not erased.
+///
+/// The deactivation does not wait for the organisation service. The record goes last, so a failed call can be repeated.
+pub(super) async fn delete(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
+    let tx = call.identity.database.begin().await?;
+    if defer_late_delete(call, &tx, id).await? {
+        tx.commit().await?;
+        let detail = "This may mean an earlier user. The account stays active, with a conflict.";
+        return Ok(Reply::no_content().with_detail(detail));
+    }
+    let (_, applied) = write(call, &tx, id, None, true).await?;
+    commit(call, tx, applied).await?;
+
+    groups::leave_groups(call.identity, call.directory, id).await?;
+
+    let tx = call.identity.database.begin().await?;
+    // Another request may have reactivated the user in between.
+    let (_, applied) = write(call, &tx, id, None, true).await?;
+    Entity::delete_by_id((id, call.directory)).exec(&*tx).await?;
+    Ok(Reply::no_content().with_detail(commit(call, tx, applied).await?))
+}
+
+/// Lists a conflict and returns true, once, if a `DELETE` may mean the soft-deleted user who had this `id` before.
+///
+/// Entra ID usually deactivates a user before it deletes them, but only the employer knows who was meant.
+async fn defer_late_delete(call: &Call<'_>, tx: &Transaction, id: Uuid) -> Result<bool, Refusal> {
+    let clock = &call.identity.clock;
+    let expected = Entity::find_by_id((id, call.directory))
+        .filter(Column::ReplacesSoftDeleted.eq(true))
+        .filter(Column::IsActive.eq(true))
+        .filter(Column::CreatedAt.gt(clock.now() - LATE_DELETE_TIMEOUT));
+    lock_domains(tx, call.directory).await?;
+    let account = user::lock(tx, id).await?;
+    let Some((account, row)) = account.zip(expected.one(&**tx).await?) else { return Ok(false) };
+    let record = row.parse_record()?;
+    let conflict = directory_conflict::Model::late_delete(clock, call.directory, &account, &record);
+    directory_conflict::store(tx, conflict).await?;
+    let row = Model { replaces_soft_deleted: false, ..row };
+    row.into_active_model().reset_all().update(&**tx).await?;
+    Ok(true)
+}
+
+/// Deactivates a user as a request of their directory would.
+pub(crate) async fn deactivate(
+    identity: &Identity,
+    directory: Uuid,
+    id: Uuid,
+) -> Result<(), scim::Error> {
+    let call = &Call::internal(identity, directory);
+    let deactivation = async {
+        let tx = identity.database.begin().await?;
+        let (_, applied) = write(call, &tx, id, None, false).await?;
+        commit(call, tx, applied).await
+    };
+    deactivation.await.map(drop).map_err(|refusal| refusal.error)
+}
+
+/// Changes a record and its account. Without a `change`, it deactivates them, and `deletes` prepares a deletion.
+async fn write(
+    call: &Call<'_>,
+    tx: &Transaction,
+    id: Uuid,
+    change: Option<&UserChange>,
+    deletes: bool,
+) -> Result<(Model, Applied), Refusal> {
+    let domains = lock_domains(tx, call.directory).await?;
+    let account = user::lock(tx, id).await?;
+    let stored = Entity::find_by_id((id, call.directory)).one(&**tx).await?;
+    let (account, stored) = account.zip(stored).ok_or(scim::Error::not_found())?;
+    let before = stored.parse_record()?;
+    let mut after = change.map_or_else(|| Ok(before.clone()), |it| it.apply(&before))?;
+    if change.is_none() {
+        after.active = false;
+    }
+
+    let holder = user_name_holder(tx, &stored, &after).await?;
+    if holder.is_some() && !after.active {
+        // A refusal would discard the deactivation.
+        after.user_name.clone_from(&before.user_name);
+    }
+    // A provider may rename a leaver to free their addresses. Their twin has the earlier ones.
+    let person = if after.active { after.clone() } else { before.clone().with_original_name() };
+    let mut candidates =
+        Candidates::of_record(tx, call.directory, &domains, &person, false).await?;
+    candidates.claimant.is_active = after.active;
+    let deactivates = after.active && conflicts::is_successor(&candidates, &account, &before);
+    let is_successor = deactivates
+        || after.active && conflicts::changes_person(tx, &candidates, &account, &before).await?;
+    let conflict =
+        conflicts::of_existing(&call.identity.clock, &mut candidates, &account, is_successor);
+    if let Some(holder) = holder.filter(|_| after.active) {
+        let refusal = Refusal::because_of(holder, USER_NAME_TAKEN);
+        return Err(Refusal { listed: conflict, deactivates, ..refusal });
+    }
+    if let Some(conflict) = conflict.clone().filter(|_| is_successor) {
+        return Err(Refusal { deactivates, ..conflicts::refusal(conflict) });
+    }
+    let update =
+        Update { call, tx, domains: &domains, before: Some(&before), after: &after, deletes };
+    let applied = update.apply(account).await;
+    let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
+    if before.active && !after.active {
+        applied.ended.extend(
+            conflicts::suspend_candidates(call, tx, &candidates, &domains, Some(id))
+                .await?
+                .unwrap_or_default(),
+        );
+    }
+    // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.
+    if before.active || after.active {
+        if candidates.has_history() {
+            let open = conflict.as_ref().map(|it| it.account_id);
+            directory_conflict::settle(tx, call.directory, candidates.claimant.hash(), open)
+                .await?;
+        }
+        if (&after.user_name, &after.external_id) != (&before.user_name, &before.external_id) {
+            directory_conflict::settle_earlier(tx, id, candidates.claimant.hash()).await?;
+        }
+        if let Some(conflict) = conflict {
+            directory_conflict::store(tx, *conflict).await?;
+        }
+    }
+    if holder.is_some() {
+        applied.detail = "The user is inactive, and keeps their userName: the new one is taken.";
+    }
+    if after == before {
+        return Ok((stored, applied));
+    }
+    let row = Model { updated_at: call.identity.clock.now(), ..stored }.with_record(&after)?;
+    row.clone().into_active_model().reset_all().update(&**tx).await?;
+    Ok((row, applied))
+}
+
+/// Returns the other user of the directory who has the wanted `userName`.
+async fn user_name_holder(
+    tx: &Transaction,
+    stored: &Model,
+    wanted: &scim::User,
+) -> Result<Option<Uuid>, Refusal> {
+    let hash = caseless_hash(&wanted.user_name);
+    if hash == stored.user_name_hash {
+        return Ok(None);
+    }
+    let holder = scim_user::of(stored.directory_id).filter(Column::UserNameHash.eq(hash));
+    Ok(holder.one(&**tx).await?.map(|it| it.user_id))
+}
+
+/// Returns the domains of a directory. Until the end of the transaction, nobody changes or deletes it.
+async fn lock_domains(tx: &Transaction, id: Uuid) -> Result<Vec<String>, Refusal> {
+    let found = directory::Entity::find_by_id(id).lock(LockType::KeyShare).one(&**tx).await?;
+    found.ok_or(UNAUTHENTICATED)?;
+    Ok(directory_domain::of(tx, id).await?)
+}
+
+/// Commits a write, and returns its detail for the request log.
+async fn commit(
+    call: &Call<'_>,
+    tx: Transaction,
+    applied: Applied,
+) -> Result<&'static str, Refusal> {
+    tx.commit().await?;
+    call.identity.mark_ended(&applied.ended).await;
+    Ok(applied.detail)
+}
+
+fn describe(call: &Call<'_>, row: &Model) -> Result<Value, Refusal> {
+    let meta = call.meta(row.user_id, row.created_at, row.updated_at);
+    Ok(row.parse_record()?.to_json(&meta, &call.projection))
+}

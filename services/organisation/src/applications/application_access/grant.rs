@@ -1,0 +1,127 @@
+use api::organisation::v1::{GrantApplicationAccessRequest, GrantApplicationAccessResponse};
+use kernel::{Fields, parse_id};
+use sea_orm::EntityTrait as _;
+
+use super::invited;
+use crate::{
+    Organisations,
+    domain::{
+        permission::Permission,
+        role::{RoleKey, Roles},
+    },
+    entity::{application, application_access, former_subject, organisation, person, role},
+    error::Error,
+    foundation::{
+        call::Call,
+        change::Change,
+        grants::{Holding, Member},
+    },
+    invitations::edit,
+    shared_rules::consequences::{self, Cause, settlement},
+};
+
+/// Gives a member access to an application, or replaces their roles in it. Without roles they get the default
+/// role.
+///
+/// Needs `applications.grant` at the organisation of the membership, which must be able to use the application.
+/// [`crate::foundation::grants::Grantor::require`] has the rules for the roles that are added. Roles that the member
+/// has can stay, whoever gave them. If the organisation requires approvals, a person must request further roles
+/// instead.
+///
+/// For a person who is only invited, it changes the invitation ([`edit::apply`]), unless that is for another
+/// application.
+///
+/// The membership need not be active now: the access is active when the membership is. Event:
+/// `organisation.application_access.granted.v1`.
+pub(crate) async fn grant(
+    service: &Organisations,
+    call: &Call,
+    request: GrantApplicationAccessRequest,
+) -> Result<GrantApplicationAccessResponse, Error> {
+    let GrantApplicationAccessRequest {
+        application_id,
+        organisation_id,
+        user_id,
+        roles,
+        request_id: _,
+        etag,
+    } = request;
+    let mut fields = Fields::default();
+    let application = fields.read("application_id", parse_id(&application_id));
+    let organisation = fields.read("organisation_id", parse_id(&organisation_id));
+    let subject = fields.read("user_id", parse_id(&user_id));
+    let keys = RoleKey::read_all(&mut fields, "roles", &roles);
+    let (Some(application), Some(organisation), Some(subject), Some(keys)) =
+        (application, organisation, subject, keys)
+    else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let change = service.begin(call).await?;
+    let rights = service.rights(call, &change, organisation).await?;
+    rights.require(Permission::ApplicationsGrant)?;
+    let offered = settlement::lock_offered(&change, subject, organisation).await?;
+    let found = application::find_usable(&change, application, organisation).await?;
+    let found = found.ok_or(Error::ApplicationNotFound)?;
+    let roles = find_roles(&change, &found.application, &keys).await?;
+    let offer = offered.pending(change.now);
+    // Nobody changes the access of this member before the transaction ends.
+    let member = Member::lock(&change, subject, organisation).await?;
+    call.require_to_provision(member.as_ref().is_some_and(|it| it.row().is_service_account))?;
+    let held = member.as_ref().and_then(|it| it.holding().access.get(&application));
+    if !application_access::etag_matches(&etag, held.map(|held| &held.roles)) {
+        return Err(Error::EtagMismatch);
+    }
+    // The member with an unverified address may not be the person who is invited there.
+    let is_only_invited = member.is_none()
+        || offer.is_some_and(|it| held.is_none() && it.application_id == Some(application))
+            && person::is_unverified(&change, subject).await?;
+    if let Some(offer) =
+        offer.filter(|it| is_only_invited && it.application_id.is_none_or(|id| id == application))
+    {
+        let wanted = invited::offering(application, roles.keys());
+        let changed = edit::apply(service, &change, call, &rights, offer, wanted).await?;
+        let access = Some(invited::to_access(changed, "", change.now));
+        return change.commit(GrantApplicationAccessResponse { access }).await;
+    }
+    let grantor = call.grantor(&rights, subject);
+    let Some(member) = member else {
+        grantor.require(&Holding::default().with_access(&found, roles))?;
+        return Err(Error::MemberRequired);
+    };
+    let after = member.holding().clone().with_access(&found, roles.clone());
+    let grant = grantor.change(&member, after, change.now)?;
+    let held = member.holding().access.get(&application);
+    let gains = roles.iter().any(|role| held.is_none_or(|held| !held.roles.contains(role.id)));
+    if gains
+        && !member.row().is_service_account
+        && organisation::invitation_policy(&change, organisation).await?.approval_required()
+    {
+        return Err(Error::ApprovalRequired);
+    }
+    if !application::lock_against_removal(&change, application).await? {
+        return Err(Error::ApplicationNotFound);
+    }
+    let grant = grant.naming(Holding::default().with_access(&found, roles.clone()));
+    consequences::apply(&change, change.write(&grant).await?, Cause::Grant(offered)).await?;
+    let since = held.and_then(|held| held.since).unwrap_or(change.now);
+    let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
+    let key = (subject, organisation, application);
+    let source = &found.application.subject_source;
+    let sub = former_subject::subject_of(&change, subject, source).await?;
+    let access = application_access::to_proto(key, person, sub, roles.keys(), since);
+    change.commit(GrantApplicationAccessResponse { access: Some(access) }).await
+}
+
+/// Returns the requested roles of the application, or its default role.
+async fn find_roles(
+    change: &Change<'_>,
+    found: &application::Model,
+    keys: &[RoleKey],
+) -> Result<Roles, Error> {
+    if keys.is_empty() {
+        return Ok(role::by_id(change, [found.default_role_id]).await?);
+    }
+    let among = role::of_application(found.id);
+    role::find(change, among, "roles", keys).await?.map_err(Error::Invalid)
+}

@@ -1,0 +1,360 @@
+use std::{collections::HashMap, slice::from_ref};
+
+use api::organisation::v1::{
+    ApplicationAccess, ListApplicationAccessRequest, ListApplicationAccessResponse,
+};
+use db::PageRequest;
+use kernel::{Fields, Malformed, Time, Uuid, parse_id};
+use sea_orm::{
+    ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, SelectStatement},
+};
+
+use super::invited;
+use crate::{
+    Organisations,
+    applications::is_removed,
+    domain::{
+        permission::Permission,
+        role::{Role, RoleKey},
+    },
+    entity::{
+        ancestor, application,
+        application_access::{self, AccessKey, Column as Access},
+        former_subject::FormerSubjects,
+        invitation::{self, Column as Invitation},
+        invitation_word,
+        membership::{self, Column as Membership},
+        organisation, people_count, person, reach, role,
+    },
+    error::Error,
+    foundation::call::Call,
+    invitations::answers::acceptance,
+};
+
+/// Lists the members of an organisation who have access to an application, by name or as they joined.
+/// Filters: one user, a role, and words of a name or the beginning of an address. The list can include invited people, and
+/// those of the organisations below.
+///
+/// Without an application, it lists the access of one user to all applications that the organisation can use.
+///
+/// Needs `members.read` at the organisation, except for the caller's own access.
+pub(crate) async fn list(
+    service: &Organisations,
+    call: &Call,
+    request: ListApplicationAccessRequest,
+) -> Result<ListApplicationAccessResponse, Error> {
+    let ListApplicationAccessRequest {
+        application_id,
+        organisation_id,
+        page_size,
+        page_token,
+        user_id,
+        query,
+        include_invited,
+        recursive,
+        role,
+        order_by,
+        show_total,
+    } = request;
+    let mut fields = Fields::default();
+    let application = fields.read_optional("application_id", &application_id, parse_id);
+    let organisation = fields.read("organisation_id", parse_id(&organisation_id));
+    let keys = &["display_name"];
+    let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, keys);
+    let key = fields.read_optional("role", &role, RoleKey::parse).flatten();
+    let has_options =
+        include_invited || recursive || show_total || !role.is_empty() || !order_by.is_empty();
+    let user = fields.read_optional("user_id", &user_id, parse_id);
+    if application_id.is_empty() && user_id.is_empty() {
+        fields.reject("application_id", Malformed("an application, unless there is a user_id"));
+    } else if application_id.is_empty() && has_options {
+        fields.reject("application_id", Malformed("an application, for the options of its list"));
+    }
+    let (Some(application), Some(organisation), Some(page), Some(user), true) =
+        (application, organisation, page, user, fields.violations().is_empty())
+    else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let database = service.database.read();
+    let rights = service.rights(call, database, organisation).await?;
+    rights.require(match user == Some(call.subject) {
+        true => Permission::OrganisationsRead,
+        false => Permission::MembersRead,
+    })?;
+    let Some(application) = application else {
+        return applications_of(database, user.unwrap_or(call.subject), organisation, page).await;
+    };
+    let Some(application) =
+        find_application(database, application, organisation, recursive).await?
+    else {
+        return match is_removed(database, call, application, service.clock.now()).await? {
+            true => Ok(ListApplicationAccessResponse::default()),
+            false => Err(Error::ApplicationNotFound),
+        };
+    };
+    let mut role = None;
+    if let Some(key) = key {
+        let found = role::find_one(database, role::of_application(application.id), &key).await?;
+        let found = fields.read("role", found.ok_or(Malformed("a role of the application")));
+        role = Some(found.ok_or(Error::Invalid(fields))?);
+    }
+    let may_diagnose = rights.allow(Permission::InvitationsRead);
+    let people = People { application, organisation, recursive, user, role, query, may_diagnose };
+    let mut answer = people.page(service, page, include_invited, service.clock.now()).await?;
+    if show_total {
+        let invited = include_invited.then(|| people.invited());
+        (answer.total_size, answer.people) =
+            people_count::of(database, Some(people.members()), invited, recursive).await?;
+    }
+    if recursive {
+        let ids: Vec<_> =
+            answer.access.iter().filter_map(|it| parse_id(&it.organisation_id).ok()).collect();
+        let names = organisation::names(database, &ids).await?;
+        for (access, id) in answer.access.iter_mut().zip(ids) {
+            access.organisation_display_name = names.get(&id).cloned().unwrap_or_default();
+        }
+    }
+    Ok(answer)
+}
+
+/// Finds an application that the organisation can use. With `recursive`, it can also be one of an organisation below.
+async fn find_application(
+    connection: &db::Connection,
+    id: Uuid,
+    organisation: Uuid,
+    recursive: bool,
+) -> Result<Option<application::Model>, DbErr> {
+    if let Some(usable) = application::find_usable(connection, id, organisation).await? {
+        return Ok(Some(usable.application));
+    }
+    let below = application::Entity::find_by_id(id)
+        .filter(ancestor::is_within(application::Column::OrganisationId, organisation));
+    if recursive { below.one(connection).await } else { Ok(None) }
+}
+
+/// The people of one application.
+struct People {
+    application: application::Model,
+    organisation: Uuid,
+    recursive: bool,
+    user: Option<Uuid>,
+    role: Option<Role>,
+    query: String,
+    may_diagnose: bool,
+}
+
+/// An entry of the list.
+enum Row {
+    Member(AccessKey),
+    Invited(Box<invitation::Model>),
+}
+
+impl People {
+    async fn page(
+        &self,
+        service: &Organisations,
+        page: PageRequest,
+        include_invited: bool,
+        now: Time,
+    ) -> Result<ListApplicationAccessResponse, DbErr> {
+        let connection = service.database.read();
+        let by_name = page.key().map(|_| Membership::SearchName);
+        let members = match by_name.is_some() && !self.query.trim().is_empty() {
+            true => db::filter_first(connection, self.members()),
+            false => self.members(),
+        };
+        let members = page.apply(members, by_name, Membership::Id).all(connection).await?;
+        let place = |name: &[u8], id: Uuid| (page.key().map_or(Vec::new(), |_| name.to_vec()), id);
+        let row = |it: &membership::Model| {
+            let key = (it.subject_id, it.organisation_id, self.application.id);
+            (place(&it.search_name, it.id), Row::Member(key))
+        };
+        let mut rows: Vec<_> = members.iter().map(row).collect();
+        let mut assigned = String::new();
+        if include_invited {
+            let by_name = page.key().map(|_| Invitation::SearchName);
+            let offers =
+                page.apply(self.invited(), by_name, Invitation::Id).all(connection).await?;
+            if self.application.assign_on_invite && !offers.is_empty() {
+                assigned =
+                    role::by_id(connection, [self.application.default_role_id]).await?.to_string();
+            }
+            for it in offers {
+                rows.push((place(&it.search_name, it.id), Row::Invited(Box::new(it))));
+            }
+            rows.sort_by_cached_key(|(place, _)| place.clone());
+            if page.descending() {
+                rows.reverse();
+            }
+        }
+        let page = page.cut_ordered(rows, |(place, _)| place.clone());
+        let places = page.rows.iter().filter_map(|(_, row)| match row {
+            Row::Member(place) => Some(*place),
+            Row::Invited(_) => None,
+        });
+        let places = Vec::from_iter(places);
+        let mut held = build_protos(connection, from_ref(&self.application), &places).await?;
+        let offers = page.rows.iter().filter_map(|(_, row)| match row {
+            Row::Invited(offer) if self.may_diagnose => Some((**offer).clone()),
+            _ => None,
+        });
+        let offers = Vec::from_iter(offers);
+        let mut evaluated = match offers.is_empty() {
+            true => Vec::new().into_iter(),
+            false => {
+                acceptance::build_protos(service, connection, offers, None, now).await?.into_iter()
+            }
+        };
+        let access = page.rows.into_iter().filter_map(|(_, row)| match row {
+            Row::Member(place) => held.remove(&place),
+            Row::Invited(offer) => Some(ApplicationAccess {
+                invitation_diagnosis: evaluated.next().map_or(0, |it| it.diagnosis),
+                ..invited::to_access(*offer, &assigned, now)
+            }),
+        });
+        Ok(ListApplicationAccessResponse {
+            access: access.collect(),
+            next_page_token: page.next_page_token,
+            ..Default::default()
+        })
+    }
+
+    /// Returns the condition that a column names an organisation whose people are listed.
+    fn is_listed(&self, column: impl ColumnTrait) -> Expr {
+        if !self.recursive {
+            return column.eq(self.organisation);
+        }
+        let open = match self.organisation == organisation::PLATFORM {
+            true => reach::open_organisations(),
+            false => organisation::open_subtree(self.organisation),
+        };
+        column.in_subquery(open).and(application_access::can_use(column, Some(&self.application)))
+    }
+
+    /// Selects the access of the person and at the organisation that two columns name.
+    fn access_of(
+        &self,
+        subject: impl ColumnTrait,
+        organisation: impl ColumnTrait,
+    ) -> SelectStatement {
+        application_access::Entity::find()
+            .filter(Access::ApplicationId.eq(self.application.id))
+            .filter(Access::SubjectId.into_expr().eq(subject.into_expr()))
+            .filter(Access::OrganisationId.into_expr().eq(organisation.into_expr()))
+            .into_query()
+    }
+
+    fn members(&self) -> Select<membership::Entity> {
+        let with_access = application_access::Entity::find()
+            .select_only()
+            .columns([Access::SubjectId, Access::OrganisationId])
+            .filter(Access::ApplicationId.eq(self.application.id))
+            .filter(self.is_listed(Access::OrganisationId))
+            .apply_if(self.role.as_ref(), |rows, role| rows.filter(Access::RoleId.eq(role.id)));
+        let key = [Membership::SubjectId, Membership::OrganisationId].map(Membership::into_expr);
+        let query = Some(&self.query).filter(|it| !it.trim().is_empty());
+        membership::Entity::find()
+            .filter(self.is_listed(Membership::OrganisationId))
+            .filter(Expr::tuple(key).in_subquery(with_access.into_query()))
+            .apply_if(self.user, |rows, user| rows.filter(Membership::SubjectId.eq(user)))
+            .apply_if(query, |rows, query| {
+                rows.filter(
+                    Membership::SubjectId.in_subquery(person::named_for_applications(query)),
+                )
+            })
+    }
+
+    /// Selects the pending and expired invitations of people without access. An expired one counts only until the
+    /// person gets another invitation there.
+    fn invited(&self) -> Select<invitation::Entity> {
+        let is_expired =
+            Invitation::State.eq(invitation::State::Expired).and(invitation::is_latest());
+        let rows = invitation::Entity::find()
+            .filter(Invitation::ApplicationId.eq(self.application.id))
+            .filter(self.is_listed(Invitation::OrganisationId))
+            .filter(Invitation::State.eq(invitation::State::Pending).or(is_expired))
+            // The person's account was erased.
+            .filter(Invitation::Email.ne(""))
+            .filter(
+                Expr::exists(self.access_of(Invitation::InviteeId, Invitation::OrganisationId))
+                    .not(),
+            )
+            .apply_if(self.user, |rows, user| rows.filter(Invitation::InviteeId.eq(user)))
+            .apply_if(self.role.as_ref(), |rows, role| {
+                let is_assigned = self.application.assign_on_invite
+                    && self.application.default_role_id == role.id;
+                let is_named = invitation::offers_role(Invitation::ApplicationRoles, &role.key);
+                let names_none = is_assigned.then(|| Invitation::ApplicationRoles.eq(""));
+                rows.filter(is_named.add_option(names_none))
+            });
+        invitation_word::terms(&self.query).iter().fold(rows, |rows, term| {
+            let here = self.is_listed(invitation_word::Column::OrganisationId);
+            rows.filter(Invitation::Id.in_subquery(invitation_word::invitations_with(term, here)))
+        })
+    }
+}
+
+/// Returns a page of the applications to which a member has access.
+async fn applications_of(
+    connection: &db::Connection,
+    user: Uuid,
+    organisation: Uuid,
+    page: PageRequest,
+) -> Result<ListApplicationAccessResponse, Error> {
+    let held = application_access::Entity::find()
+        .select_only()
+        .column(Access::ApplicationId)
+        .filter(Access::SubjectId.eq(user))
+        .filter(Access::OrganisationId.eq(organisation))
+        .into_query();
+    let rows =
+        application::usable_at(organisation).filter(application::Column::Id.in_subquery(held));
+    let rows = page.apply(rows, None::<application::Column>, application::Column::Id);
+    let page = page.cut(rows.all(connection).await?, |row| row.id);
+    let places: Vec<_> = page.rows.iter().map(|row| (user, organisation, row.id)).collect();
+    let mut held = build_protos(connection, &page.rows, &places).await?;
+    let access = places.iter().filter_map(|place| held.remove(place)).collect();
+    Ok(ListApplicationAccessResponse {
+        access,
+        next_page_token: page.next_page_token,
+        ..Default::default()
+    })
+}
+
+/// Returns the access to these applications at these places, with two queries. Former subjects take a third.
+async fn build_protos(
+    connection: &db::Connection,
+    applications: &[application::Model],
+    places: &[AccessKey],
+) -> Result<HashMap<AccessKey, ApplicationAccess>, DbErr> {
+    let subjects: Vec<_> = places.iter().map(|(subject, ..)| *subject).collect();
+    let rows = application_access::Entity::find()
+        .find_also_related(role::Entity)
+        .filter(Access::SubjectId.is_in(subjects.iter().copied()))
+        .filter(Access::OrganisationId.is_in(places.iter().map(|(_, at, _)| *at)))
+        .filter(Access::ApplicationId.is_in(places.iter().map(|(.., application)| *application)))
+        .all(connection)
+        .await?;
+    let mut held = HashMap::<_, (Vec<String>, Time)>::new();
+    for (row, role) in rows {
+        let place = (row.subject_id, row.organisation_id, row.application_id);
+        let (roles, since) = held.entry(place).or_insert((Vec::new(), row.created_at));
+        roles.extend(role.map(|role| role.key));
+        *since = Ord::min(row.created_at, *since);
+    }
+    let people = person::of(connection, &subjects).await?;
+    let source_of =
+        |id: Uuid| applications.iter().find(|it| it.id == id).map_or("", |it| &it.subject_source);
+    let keys = Vec::from_iter(places.iter().map(|&(user, _, id)| (user, source_of(id))));
+    let former = FormerSubjects::read(connection, keys).await?;
+    let convert = |(place, (mut roles, since)): (AccessKey, (Vec<String>, Time))| {
+        roles.sort();
+        let person = people.get(&place.0).cloned();
+        let sub = former.subject(place.0, source_of(place.2));
+        (place, application_access::to_proto(place, person, sub, roles, since))
+    };
+    Ok(held.into_iter().map(convert).collect())
+}

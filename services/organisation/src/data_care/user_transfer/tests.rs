@@ -1,0 +1,115 @@
+use api::organisation::v1::CreateApplicationRequest;
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use testkit::TestInfra;
+use transfer::{Person, Secret};
+
+use super::exporter::Exporter;
+use crate::{
+    entity::{
+        membership::{self, Column},
+        root_deletion,
+    },
+    testing::TestService,
+    tree::organisations::tests::archive,
+};
+
+testkit::on_both_databases!(
+    an_export_takes_a_roots_name_unless_it_is_ambiguous,
+    a_root_takes_along_only_the_credentials_of_its_own_people
+);
+
+async fn an_export_takes_a_roots_name_unless_it_is_ambiguous(test_infra: TestInfra) {
+    use crate::entity::organisation::{Column, Entity};
+
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Acme").await;
+    fixture.organisation(&owner, "School", &root).await;
+    fixture.root("Other").await;
+    for (external_id, reference, is_found) in [
+        ("", "ACME", true),
+        ("", "School", false),
+        ("crm-7", "crm-7", true),
+        ("Other", "Other", false),
+    ] {
+        let update = Entity::update_many()
+            .col_expr(Column::ExternalId, Expr::value(external_id))
+            .filter(Column::Id.eq(root.parse::<Uuid>().unwrap()));
+        update.exec(fixture.service.database.write()).await.unwrap();
+        let opened = Exporter::open(&fixture.test_infra.infra, false, Some(reference)).await;
+        assert_eq!(opened.is_ok(), is_found, "{reference}");
+    }
+}
+
+async fn a_root_takes_along_only_the_credentials_of_its_own_people(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Acme").await;
+    let (rival, other) = fixture.root("Other").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let added = fixture.member("added@example.com", &root, &["user"]).await;
+    let ended = fixture.member("ended@example.com", &root, &["user"]).await;
+    let invited = fixture.member("invited@example.com", &root, &["user"]).await;
+    let shopper = fixture.member("shopper@example.com", &root, &["user"]).await;
+    let pupil = fixture.member("pupil@example.com", &school, &["user"]).await;
+    archive(&owner, &school).await.unwrap();
+    fixture.invite(&rival, &other, &invited.email).await;
+    let request = CreateApplicationRequest {
+        organisation_id: other,
+        display_name: "Shop".to_owned(),
+        ..Default::default()
+    };
+    let shop = rival.applications().create_application(request).await.unwrap().into_inner();
+    let sign_up = api::identity::v1::SignUp {
+        application_id: shop.application.unwrap().id,
+        created_at: None,
+    };
+    fixture.change_account(&shopper, |user| user.sign_up = Some(sign_up));
+    let usage = fixture.usage();
+    fixture.halt().await;
+    let database = fixture.service.database.write();
+    for (id, column, value) in [
+        (added.id, Column::LacksConsent, Expr::value(true)),
+        (ended.id, Column::ExpiresAt, Expr::value(fixture.now())),
+    ] {
+        let update = membership::Entity::update_many().col_expr(column, value);
+        update.filter(Column::SubjectId.eq(id)).exec(database).await.unwrap();
+    }
+
+    let shared = Person { lost_factors: vec!["passkey".to_owned()], ..Person::default() };
+    let whole = Person {
+        password_hash: Secret("hash".to_owned()),
+        phone: "+447700900123".to_owned(),
+        ..shared.clone()
+    };
+    let all = [&owner, &added, &ended, &invited, &shopper, &pupil, &rival];
+    let mut people = Vec::from(all.map(|it| (it.id, whole.clone())));
+    let open = || Exporter::open(&fixture.test_infra.infra, true, Some(root.as_str()));
+    let mut exporter = open().await.unwrap();
+    exporter.catalogue(|_| Ok(())).await.unwrap();
+    exporter.restrict_to_root(&mut people, &usage).await.unwrap();
+    let expected = [
+        (owner.id, whole),
+        (added.id, Person::default()),
+        (ended.id, Person::default()),
+        (invited.id, shared.clone()),
+        (shopper.id, shared),
+    ];
+    assert_eq!(people, expected);
+    assert_eq!((exporter.withheld_people, exporter.archived_memberships), (4, 1));
+
+    let deletion = root_deletion::Model {
+        organisation_id: root.parse().unwrap(),
+        root_version: 1,
+        erases_accounts: false,
+        created_at: fixture.now(),
+        due_at: fixture.now(),
+        check_attempted_at: None,
+        last_checked_id: None,
+        attempted_at: Some(fixture.now()),
+        finished_at: None,
+    };
+    deletion.into_active_model().insert(database).await.unwrap();
+    let overtaken = exporter.restrict_to_root(&mut people, &usage).await;
+    for refused in [overtaken, open().await.map(drop)] {
+        assert_eq!(refused.unwrap_err().to_string(), "the root is partly deleted");
+    }
+}

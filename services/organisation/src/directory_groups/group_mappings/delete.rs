@@ -1,0 +1,29 @@
+use api::organisation::v1::{DeleteGroupMappingRequest, DeleteGroupMappingResponse};
+use kernel::{Fields, parse_id};
+
+use super::store;
+use crate::{
+    Organisations,
+    error::Error,
+    foundation::{call::Call, resource_keys::require_operator},
+};
+
+/// Deletes a mapping. The members of its group lose what only it gave. Only the platform owner may do this.
+pub(crate) async fn delete(
+    service: &Organisations,
+    call: &Call,
+    request: DeleteGroupMappingRequest,
+) -> Result<DeleteGroupMappingResponse, Error> {
+    let DeleteGroupMappingRequest { id, etag, validate_only } = request;
+    let id = Fields::only("id", parse_id(&id))?;
+
+    let change = service.begin(call).await?;
+    require_operator(&change, call, change.now).await?;
+    let mut found = store::lock(&change, id).await?.ok_or(Error::GroupMappingNotFound)?;
+    if !db::etag_matches(&etag, found.row.version) {
+        return Err(Error::EtagMismatch);
+    }
+    let impact = store::remove(&change, &mut found).await?;
+    store::keep_for_undo(service, &change, found, true, impact).await?;
+    change.commit_unless(validate_only, DeleteGroupMappingResponse { impact: Some(impact) }).await
+}

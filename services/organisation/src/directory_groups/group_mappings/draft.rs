@@ -1,0 +1,113 @@
+//! A mapping as a request describes it, and the checks that every saved mapping has passed.
+
+use std::collections::BTreeMap;
+
+use api::organisation::v1::GroupMapping;
+use kernel::{Fields, Malformed, parse_id};
+use sea_orm::entity::prelude::*;
+
+use crate::{
+    directory_groups::groups::parse_name,
+    domain::{
+        permission::Permission,
+        role::{BuiltIn, RoleKey, Roles},
+        validity::Validity,
+    },
+    entity::{application, group, organisation, role},
+    error::Error,
+    foundation::{call::Call, change::Change, grants::Holding},
+};
+
+/// Applications in one group mapping.
+const MAX_MAPPED_APPLICATIONS: usize = 20;
+
+/// The fields of a mapping that a caller can set.
+pub(super) struct Draft {
+    pub group_name: String,
+    pub organisation: Uuid,
+    roles: Vec<RoleKey>,
+    /// The position in the request and the roles of each application.
+    applications: BTreeMap<Uuid, (usize, Vec<RoleKey>)>,
+}
+
+impl Draft {
+    pub(super) fn parse(fields: &mut Fields, wanted: &GroupMapping) -> Option<Self> {
+        let group_name = fields.read("group_mapping.group_name", parse_name(&wanted.group_name));
+        let organisation =
+            fields.read("group_mapping.organisation_id", parse_id(&wanted.organisation_id));
+        let roles = RoleKey::read_all(fields, "group_mapping.roles", &wanted.roles);
+        if wanted.roles.is_empty() {
+            fields.reject("group_mapping.roles", Malformed("at least one role"));
+        }
+        if wanted.applications.len() > MAX_MAPPED_APPLICATIONS {
+            fields.reject("group_mapping.applications", Malformed("at most 20 applications"));
+            return None;
+        }
+        let mut applications = BTreeMap::new();
+        for (index, mapped) in wanted.applications.iter().enumerate() {
+            let field = format!("group_mapping.applications[{index}].application_id");
+            let id = fields.read(field.clone(), parse_id(&mapped.application_id));
+            let keys = RoleKey::read_all(fields, &roles_field(index), &mapped.roles);
+            if let Some((id, keys)) = id.zip(keys)
+                && applications.insert(id, (index, keys)).is_some()
+            {
+                fields.reject(field, Malformed("each application only once"));
+            }
+        }
+        let draft = Self {
+            group_name: group_name?,
+            organisation: organisation?,
+            roles: roles?,
+            applications,
+        };
+        fields.violations().is_empty().then_some(draft)
+    }
+
+    /// Returns the group that has the draft's name now.
+    pub(super) async fn find_group(
+        &self,
+        connection: &db::Connection,
+        directory: Uuid,
+    ) -> Result<Option<Uuid>, DbErr> {
+        Ok(group::named(directory, &self.group_name).one(connection).await?.map(|it| it.id))
+    }
+
+    /// Returns what the mapping gives, if the caller may grant all of it without an end. It locks the roles.
+    pub(super) async fn check(&self, call: &Call, change: &Change<'_>) -> Result<Holding, Error> {
+        organisation::lock_roles(change, self.organisation, false).await?;
+        let rights = call.rights(change, self.organisation, change.now).await?;
+        rights.require(Permission::MembersUpdate)?;
+        let among = role::assignable_at(self.organisation);
+        let roles = role::find(change, among, "group_mapping.roles", &self.roles).await?;
+        let mut holding = Holding::new(roles.map_err(Error::Invalid)?, Validity::default());
+        for (id, (index, keys)) in &self.applications {
+            let found = application::find_usable(change, *id, self.organisation).await?;
+            let found = found.ok_or(Error::ApplicationNotFound)?;
+            if !application::lock_against_removal(change, *id).await? {
+                return Err(Error::ApplicationNotFound);
+            }
+            let roles: Roles = if keys.is_empty() {
+                role::by_id(change, [found.application.default_role_id]).await?
+            } else {
+                let among = role::of_application(*id);
+                role::find(change, among, &roles_field(*index), keys)
+                    .await?
+                    .map_err(Error::Invalid)?
+            };
+            holding = holding.with_access(&found, roles);
+        }
+        call.grantor(&rights, Uuid::nil()).require(&holding)?;
+        // Otherwise a SCIM token could make operators, who change the mappings.
+        if self.organisation == organisation::PLATFORM
+            && holding.roles.contains(BuiltIn::Owner.id())
+        {
+            let expected = Malformed("roles other than owner, at the platform");
+            return Err(Fields::rejected("group_mapping.roles", expected).into());
+        }
+        Ok(holding)
+    }
+}
+
+fn roles_field(index: usize) -> String {
+    format!("group_mapping.applications[{index}].roles")
+}

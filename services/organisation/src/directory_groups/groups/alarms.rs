@@ -1,0 +1,96 @@
+//! Notes what a directory has done that needs attention. Neither delays or prevents it.
+
+use kernel::AuditAction;
+use sea_orm::{
+    ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::OnConflict,
+};
+
+use crate::{
+    domain::role::BuiltIn,
+    entity::{
+        directory, directory_loss, membership, membership_role, organisation, ownerless_root,
+        person,
+    },
+    foundation::{audit::write::Record, change::Change},
+};
+
+/// People of one directory who can lose access within an hour without an alert. A fifth of its people always can.
+const MAX_QUIET_LOSSES: u64 = 20;
+
+/// Notes that these people have lost access, and whether that makes a mass removal.
+pub(super) async fn note_losses(
+    change: &Change<'_>,
+    directory: Uuid,
+    users: &[Uuid],
+) -> Result<(), DbErr> {
+    use directory_loss::Column;
+    if users.is_empty() {
+        return Ok(());
+    }
+    let connection = change.connection();
+    let row = |user: &Uuid| {
+        directory_loss::Model { directory_id: directory, user_id: *user, lost_at: change.now }
+            .into_active_model()
+    };
+    let renew = OnConflict::columns([Column::DirectoryId, Column::UserId])
+        .update_column(Column::LostAt)
+        .to_owned();
+    let insert = directory_loss::Entity::insert_many(users.iter().map(row)).on_conflict(renew);
+    insert.exec_without_returning(connection).await?;
+
+    let recent = directory_loss::recent(directory, change.now);
+    let lost = recent.clone().count(connection).await?;
+    if lost <= MAX_QUIET_LOSSES {
+        return Ok(());
+    }
+    // Earlier leavers are none of the directory's people any more.
+    let losers = recent.select_only().column(Column::UserId).into_query();
+    let people = person::Entity::find().filter(person::Column::ProvisionedBy.eq(directory)).filter(
+        person::Column::IsDeactivated.eq(false).or(person::Column::UserId.in_subquery(losers)),
+    );
+    if lost * 5 <= people.count(connection).await? {
+        return Ok(());
+    }
+    directory::Entity::update_many()
+        .col_expr(directory::Column::MassRemovalAt, Expr::value(change.now))
+        .col_expr(directory::Column::MassRemovalPeople, Expr::value(lost as i32))
+        .filter(directory::Column::Id.eq(directory))
+        .exec(connection)
+        .await
+        .map(drop)
+}
+
+/// Returns the organisations of which a deactivated person is still an owner, by a direct grant.
+pub(super) async fn owned_by(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uuid>, DbErr> {
+    use membership_role::Column;
+    let owned = membership_role::Entity::find()
+        .filter(Column::SubjectId.eq(subject))
+        .filter(Column::RoleId.eq(BuiltIn::Owner.id()))
+        .select_only()
+        .column(Column::OrganisationId);
+    owned.into_tuple().all(change.connection()).await
+}
+
+/// Notes it if an organisation that has lost an owner is a root, and has no other.
+pub(super) async fn check_owner(
+    change: &mut Change<'_>,
+    directory: Uuid,
+    id: Uuid,
+) -> Result<(), DbErr> {
+    use ownerless_root::Column;
+    let is_root =
+        organisation::lock_organisation(change, id).await?.is_some_and(|it| it.depth == 1);
+    if !is_root || membership::has_permanent_owner(change, id, change.now).await? {
+        return Ok(());
+    }
+    let row =
+        ownerless_root::Model { organisation_id: id, directory_id: directory, since: change.now };
+    let renew = OnConflict::column(Column::OrganisationId)
+        .update_columns([Column::DirectoryId, Column::Since])
+        .to_owned();
+    let insert = ownerless_root::Entity::insert(row.into_active_model()).on_conflict(renew);
+    insert.exec_without_returning(change.connection()).await?;
+    change.act_as(directory, AuditAction::OrganisationsLoseLastOwner);
+    change.record(Record::of("organisation", id, id)).await
+}

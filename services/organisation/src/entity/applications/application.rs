@@ -1,0 +1,430 @@
+use std::collections::HashMap;
+
+use api::organisation::v1 as proto;
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use db::Words;
+use kernel::{SealKey, Sealed, Time, Uuid};
+use sea_orm::{
+    ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _,
+    entity::prelude::*,
+    sea_query::{Func, LockType},
+};
+use url::Url;
+
+use crate::entity::{ancestor, organisation, role};
+
+/// An application that people sign in to. It belongs to an organisation, or to the platform.
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "applications")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: Uuid,
+    /// The client ID, unless it is `id`. [`kernel::parse_client_id`] derives `id` from it.
+    pub chosen_client_id: Option<String>,
+    pub organisation_id: Uuid,
+    pub display_name: String,
+    /// Absolute URLs, one on each line.
+    pub redirect_urls: String,
+    /// The hosts that callbacks may go to, one on each line.
+    pub callback_hosts: String,
+    pub default_role_id: Uuid,
+    pub assign_on_invite: bool,
+    /// The number of the current callback secret, from 1. The secret is derived from it and never stored.
+    pub secret_generation: i32,
+    /// The first callback secret, if the operator has chosen it. The derived one is its one-time pad.
+    pub chosen_callback_secret: Option<Vec<u8>>,
+    /// True if the application cannot keep a secret. Then it has no client secret.
+    pub is_public: bool,
+    /// True if everybody with an account can sign in.
+    pub is_open: bool,
+    /// True if people sign in on behalf of one organisation.
+    pub is_organisation_needed: bool,
+    /// The URLs that people may be sent to after they have signed out, one on each line.
+    pub logout_urls: String,
+    /// The URL at which the application starts a sign-in. It may be empty.
+    pub initiate_login_url: String,
+    /// The URL that learns when the session of a person has ended. It may be empty.
+    pub backchannel_logout_url: String,
+    /// The URL that learns when the access of people has changed. It may be empty.
+    pub access_url: String,
+    pub id_token_algorithm: IdTokenAlgorithm,
+    /// What the application may ask people for, one on each line. See [`crate::domain::client_scope`].
+    pub scopes: String,
+    /// SHA-256. The secret has 256 random bits, so no slower hash is needed. `None` for a public application.
+    pub client_secret_hash: Option<Vec<u8>>,
+    /// The hash of the earlier client secret, which is valid until `earlier_client_secret_expires_at`, too.
+    pub earlier_client_secret_hash: Option<Vec<u8>>,
+    pub earlier_client_secret_expires_at: Option<DateTimeUtc>,
+    /// True if the organisations below can see and use the application.
+    pub for_organisations_below: bool,
+    /// True if ID tokens also have the claims of their scopes.
+    pub has_id_token_claims: bool,
+    /// True if access tokens are JWTs.
+    pub has_jwt_access_tokens: bool,
+    pub has_organisations_claim: bool,
+    /// The application that JWT access tokens are for. `None` means this one.
+    pub api_application_id: Option<Uuid>,
+    /// The source whose [former subjects](crate::entity::former_subject) the application gets as `sub`, or empty.
+    pub subject_source: String,
+    /// True if everybody can create an account on its sign-in page. Only an open application allows that.
+    pub has_registration: bool,
+    /// True if people of a directory can create an account. It is false while everybody can.
+    pub has_directory_registration: bool,
+    /// The last time at which the registration was closed, or limited to people of a directory.
+    pub registration_closed_at: Option<DateTimeUtc>,
+    pub version: i32,
+    pub created_at: DateTimeUtc,
+    pub updated_at: DateTimeUtc,
+}
+
+/// The algorithm that signs the ID tokens of an application (RFC 7518, section 3.1).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
+#[sea_orm(rs_type = "String", db_type = "String(StringLen::N(8))")]
+pub(crate) enum IdTokenAlgorithm {
+    #[sea_orm(string_value = "RS256")]
+    #[default]
+    Rs256,
+    #[sea_orm(string_value = "ES256")]
+    Es256,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {
+    #[sea_orm(
+        belongs_to = "crate::entity::role::Entity",
+        from = "Column::DefaultRoleId",
+        to = "crate::entity::role::Column::Id"
+    )]
+    DefaultRole,
+    #[sea_orm(
+        belongs_to = "crate::entity::organisation::Entity",
+        from = "Column::OrganisationId",
+        to = "crate::entity::organisation::Column::Id"
+    )]
+    Organisation,
+}
+
+impl Related<role::Entity> for Entity {
+    fn to() -> RelationDef {
+        Relation::DefaultRole.def()
+    }
+}
+
+impl Related<organisation::Entity> for Entity {
+    fn to() -> RelationDef {
+        Relation::Organisation.def()
+    }
+}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// The words of the name in the column `indexed_name`, and of `chosen_client_id`.
+pub(crate) const WORDS: Words = Words { table: "application_words", owner: "application_id" };
+
+impl Model {
+    pub(crate) fn is_of_platform(&self) -> bool {
+        self.organisation_id == organisation::PLATFORM
+    }
+
+    /// Returns true if the settings differ from those before in who has access, or under which subject.
+    pub(crate) fn changes_access(&self, before: &Self) -> bool {
+        self.for_organisations_below != before.for_organisations_below
+            || self.subject_source != before.subject_source
+    }
+
+    /// Returns the people who can create an account.
+    pub(crate) fn registration(&self) -> proto::ApplicationRegistration {
+        // An organisation service before 0.2.0 closes an application without ending its registration.
+        if self.is_open && self.has_registration {
+            proto::ApplicationRegistration::Everybody
+        } else if self.is_open && self.has_directory_registration {
+            proto::ApplicationRegistration::Directory
+        } else {
+            proto::ApplicationRegistration::Nobody
+        }
+    }
+
+    /// Returns true if the registration has been open from this time until now.
+    pub(crate) fn has_registration_since(&self, time: Time) -> bool {
+        self.registration() != proto::ApplicationRegistration::Nobody
+            && self.registration_closed_at.is_none_or(|closed_at| closed_at < time)
+    }
+
+    /// The page at which people enter the application: where it starts a sign-in, or else the start page of its
+    /// site. `None` for an application on people's devices.
+    pub(crate) fn entrance_url(&self, issuer: &str) -> Option<String> {
+        let landing = self.landing_url(issuer)?;
+        if !self.initiate_login_url.is_empty() {
+            return Some(landing);
+        }
+        let site = Url::parse(&landing).ok().filter(|it| !self.is_public || it.scheme() == "https");
+        site.map(|it| it.origin().ascii_serialization())
+    }
+
+    /// The URL that a person is sent to after accepting an invitation. `None` if the application has no URLs.
+    ///
+    /// It is the URL at which the application starts a sign-in, with the parameter `iss` (OpenID Connect
+    /// Core, section 4). Without such a URL, it is the first redirect URL that a browser can open. `issuer`
+    /// is Usher's public URL.
+    pub(crate) fn landing_url(&self, issuer: &str) -> Option<String> {
+        match Url::parse(&self.initiate_login_url) {
+            Ok(mut url) => {
+                url.query_pairs_mut().append_pair("iss", issuer);
+                Some(url.into())
+            }
+            Err(_) => {
+                let mut urls = self.redirect_urls.lines();
+                let is_of_web = |url: &&str| url.starts_with("https:") || url.starts_with("http:");
+                urls.find(is_of_web).map(str::to_owned)
+            }
+        }
+    }
+
+    /// Returns true if this is the application's client secret, or the earlier one while it is still valid.
+    ///
+    /// A public application has none, so the text must be empty. The hashes are those of 256 random bits,
+    /// so the time of the comparison reveals nothing useful.
+    pub(crate) fn accepts_client_secret(&self, secret: &str, now: Time) -> bool {
+        if self.is_public {
+            return secret.is_empty();
+        }
+        let hash = hash_client_secret(secret);
+        let ends_at = self.earlier_client_secret_expires_at;
+        let earlier = self.earlier_client_secret_hash.as_ref();
+        let earlier = earlier.filter(|_| ends_at.is_some_and(|end| end > now));
+        self.client_secret_hash.as_ref() == Some(&hash) || earlier == Some(&hash)
+    }
+
+    /// Derives the key that a new callback secret contains. `key` is the service's callback key.
+    pub(crate) fn callback_key(&self, key: &SealKey) -> [u8; 32] {
+        let seed = self.callback_seed();
+        let chosen = self.chosen_callback_secret.as_deref().filter(|_| seed.generation == 1);
+        crate::entity::callback_rotation::xor(key.secret(seed), chosen.unwrap_or_default())
+    }
+
+    /// Returns the value from which the callback secret is derived.
+    pub(crate) fn callback_seed(&self) -> Sealed {
+        Sealed { id: self.id, generation: self.secret_generation }
+    }
+
+    /// Returns true if the application has registered this callback host. The host includes the port, unless
+    /// it is the scheme's default.
+    pub(crate) fn takes_callbacks_at(&self, host: &str) -> bool {
+        self.callback_hosts.lines().any(|registered| registered == host)
+    }
+
+    /// Returns a new signing key in the format of Standard Webhooks: `whsec_` and Base64.
+    pub(crate) fn callback_secret(&self, key: &SealKey) -> String {
+        format!("whsec_{}", STANDARD.encode(self.callback_key(key)))
+    }
+
+    /// Returns the application as a reader sees it. The URLs that only Usher calls may have a secret in their query.
+    /// Tenants see nothing of the back end of the platform's application.
+    pub(crate) fn for_reader(mut self, is_manager: bool) -> Self {
+        if !is_manager && self.is_of_platform() {
+            self.access_url.clear();
+            self.backchannel_logout_url.clear();
+            self.callback_hosts.clear();
+            self.subject_source.clear();
+            self.earlier_client_secret_expires_at = None;
+        } else if !is_manager {
+            for url in [&mut self.access_url, &mut self.backchannel_logout_url] {
+                url.truncate(url.find('?').unwrap_or(url.len()));
+            }
+        }
+        self
+    }
+
+    /// Converts the application to its protobuf form.
+    pub(crate) fn into_proto(self, default_role: String, now: Time) -> proto::Application {
+        let earlier_ends_at = self.earlier_client_secret_expires_at.filter(|end| *end > now);
+        let registration = self.registration();
+        proto::Application {
+            id: self.id.to_string(),
+            client_id: self.chosen_client_id.unwrap_or_else(|| self.id.to_string()),
+            organisation_id: self.organisation_id.to_string(),
+            display_name: self.display_name,
+            redirect_urls: self.redirect_urls.lines().map(str::to_owned).collect(),
+            callback_hosts: self.callback_hosts.lines().map(str::to_owned).collect(),
+            default_role,
+            assign_on_invite: self.assign_on_invite,
+            created_at: Some(api::timestamp(self.created_at)),
+            updated_at: Some(api::timestamp(self.updated_at)),
+            etag: db::etag(self.version),
+            removal_reserved: false,
+            public: self.is_public,
+            open: self.is_open,
+            organisation_needed: self.is_organisation_needed,
+            logout_urls: self.logout_urls.lines().map(str::to_owned).collect(),
+            initiate_login_url: self.initiate_login_url,
+            backchannel_logout_url: self.backchannel_logout_url,
+            access_url: self.access_url,
+            subject_source: self.subject_source,
+            id_token_algorithm: self.id_token_algorithm.to_value(),
+            scopes: self.scopes.lines().map(str::to_owned).collect(),
+            earlier_client_secret_expires_at: earlier_ends_at.map(api::timestamp),
+            for_organisations_below: Some(self.for_organisations_below),
+            id_token_claims: self.has_id_token_claims,
+            registration: registration.into(),
+            jwt_access_tokens: self.has_jwt_access_tokens,
+            organisations_claim: self.has_organisations_claim,
+            api_application_id: self
+                .api_application_id
+                .map(|id| id.to_string())
+                .unwrap_or_default(),
+        }
+    }
+}
+
+/// Returns true if an invitation for an application lets its invitee in. `usable` is `None` if the organisation can no
+/// longer use the application.
+///
+/// Access that the invitee already has is left out on purpose: inviters get this answer for any address.
+pub(crate) fn admits_invitee(usable: Option<&Model>, names_roles: bool) -> bool {
+    usable.is_some_and(|it| names_roles || it.assign_on_invite || it.is_open)
+}
+
+/// The hash of a client secret, which is stored in its place.
+pub(crate) fn hash_client_secret(secret: &str) -> Vec<u8> {
+    kernel::sha256(secret.as_bytes()).to_vec()
+}
+
+/// An application that an organisation can use.
+#[derive(Clone, Debug, FromQueryResult)]
+pub(crate) struct UsableApplication {
+    #[sea_orm(nested)]
+    pub application: Model,
+    /// The number of tiers between the organisation and the one that runs the application. 0 if it is the same.
+    pub distance: i32,
+    /// The name of the organisation that runs the application.
+    pub organisation_name: String,
+}
+
+/// Selects the applications that an organisation can use: its own, and those of the organisations above it that
+/// are for organisations below.
+pub(crate) fn usable_at(organisation: Uuid) -> Select<Entity> {
+    usable().filter(ancestor::Column::OrganisationId.eq(organisation))
+}
+
+/// Selects each application once for each organisation that can use it.
+pub(crate) fn usable() -> Select<Entity> {
+    at_or_above()
+        .filter(Column::ForOrganisationsBelow.eq(true).or(ancestor::Column::Distance.eq(0)))
+}
+
+fn at_or_above() -> Select<Entity> {
+    // `coalesce` hides the index of ancestors. By it, a platform application would read every organisation.
+    let above = ancestor::Column::AncestorId.into_expr();
+    let is_above = Column::OrganisationId.into_expr().eq(Func::coalesce([above.clone(), above]));
+    let mut rows = Entity::find();
+    sea_orm::QuerySelect::query(&mut rows).inner_join(ancestor::Entity, is_above);
+    rows
+}
+
+/// Adds the further columns of a [`UsableApplication`].
+pub(crate) fn with_organisation(usable: Select<Entity>) -> Select<Entity> {
+    usable
+        .join(JoinType::InnerJoin, Relation::Organisation.def())
+        .column(ancestor::Column::Distance)
+        .column_as(organisation::Column::DisplayName, "organisation_name")
+}
+
+/// Finds an application that an organisation can use.
+pub(crate) async fn find_usable(
+    connection: &db::Connection,
+    id: Uuid,
+    organisation: Uuid,
+) -> Result<Option<UsableApplication>, DbErr> {
+    let found = with_organisation(usable_at(organisation)).filter(Column::Id.eq(id));
+    found.into_model().one(connection).await
+}
+
+/// Finds an application of an organisation or of one above it, even while it is closed to those below.
+pub(crate) async fn find_at_or_above(
+    connection: &db::Connection,
+    id: Uuid,
+    organisation: Uuid,
+) -> Result<Option<UsableApplication>, DbErr> {
+    let near = at_or_above().filter(ancestor::Column::OrganisationId.eq(organisation));
+    with_organisation(near).filter(Column::Id.eq(id)).into_model().one(connection).await
+}
+
+/// Finds the applications that these organisations can use, with one query. The keys are an organisation and an
+/// application.
+pub(crate) async fn find_usable_at_each(
+    connection: &db::Connection,
+    places: &[(Uuid, Uuid)],
+) -> Result<HashMap<(Uuid, Uuid), UsableApplication>, DbErr> {
+    #[derive(FromQueryResult)]
+    struct Row {
+        used_at: Uuid,
+        #[sea_orm(nested)]
+        usable: UsableApplication,
+    }
+    if places.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let rows = with_organisation(usable())
+        .column_as(ancestor::Column::OrganisationId, "used_at")
+        .filter(ancestor::Column::OrganisationId.is_in(places.iter().map(|(at, _)| *at)))
+        .filter(Column::Id.is_in(places.iter().map(|(_, application)| *application)))
+        .into_model::<Row>()
+        .all(connection)
+        .await?;
+    Ok(rows.into_iter().map(|row| ((row.used_at, row.usable.application.id), row.usable)).collect())
+}
+
+/// Returns the names of applications.
+pub(crate) async fn names(
+    connection: &db::Connection,
+    ids: &[Uuid],
+) -> Result<HashMap<Uuid, String>, DbErr> {
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let found = Entity::find().filter(Column::Id.is_in(ids.iter().copied())).all(connection);
+    Ok(found.await?.into_iter().map(|it| (it.id, it.display_name)).collect())
+}
+
+/// Locks an application's row so that nobody removes it before the transaction ends. Returns false if it does
+/// not exist.
+pub(crate) async fn lock_against_removal(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
+    Ok(Entity::find_by_id(id).lock(LockType::KeyShare).one(&**tx).await?.is_some())
+}
+
+/// Locks an application's row to remove it. Waits for transactions that called [`lock_against_removal`].
+/// Returns false if it does not exist.
+pub(crate) async fn lock_for_removal(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
+    Ok(Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await?.is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::application_row;
+
+    #[test]
+    fn the_landing_url_is_the_login_url_or_the_first_redirect_url() {
+        let id = Uuid::from_u128(7);
+        for (login, expected) in [
+            ("", "https://shop.example/a"),
+            ("https://shop.example/in", "https://shop.example/in?iss=https%3A%2F%2Fusher.example"),
+            ("https://shop.example", "https://shop.example/?iss=https%3A%2F%2Fusher.example"),
+            (
+                "https://shop.example/in?a=%20b&c",
+                "https://shop.example/in?a=%20b&c&iss=https%3A%2F%2Fusher.example",
+            ),
+        ] {
+            let application = Model {
+                initiate_login_url: login.to_owned(),
+                redirect_urls: "example.shop:/a\nhttps://shop.example/a\nhttps://shop.example/b"
+                    .to_owned(),
+                ..application_row(id, id, id, Time::UNIX_EPOCH)
+            };
+            let landing = application.landing_url("https://usher.example");
+            assert_eq!(landing.as_deref(), Some(expected), "{login:?}");
+        }
+        let silent = application_row(id, id, id, Time::UNIX_EPOCH);
+        assert_eq!(silent.landing_url("https://usher.example"), None);
+    }
+}

@@ -1,0 +1,186 @@
+//! The questions that rules ask about the past.
+
+use std::{
+    collections::{BTreeMap, HashMap, HashSet},
+    ops::RangeInclusive,
+};
+
+use kernel::Time;
+use sea_orm::{
+    ExprTrait as _, QueryOrder as _, QueryTrait, entity::prelude::*, sea_query::UnionType,
+};
+
+use super::{Kind, Scope, released};
+use crate::{
+    entity::{
+        ancestor,
+        fact::{Column, Entity},
+        organisation,
+    },
+    foundation::grants::MemberKey,
+};
+
+/// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,
+/// or was suspended or removed there or above.
+pub(crate) async fn has_changed_member(
+    connection: &db::Connection,
+    person: Uuid,
+    organisation: Uuid,
+    since: Uuid,
+) -> Result<bool, DbErr> {
+    let chain = organisation::chain(connection, organisation).await?;
+    let is_excluded_above = Column::Kind
+        .eq(Kind::MemberExcluded.key())
+        .and(Column::OrganisationId.is_in(chain.iter().map(|it| it.id)));
+    let changes = about(connection, &[person], &[Kind::MemberSet, Kind::MemberExcluded])
+        .filter(Column::OrganisationId.eq(organisation).or(is_excluded_above))
+        .filter(Column::Id.gt(since));
+    Ok(changes.one(connection).await?.is_some())
+}
+
+/// Returns true if, after the identifier `since` was made, a member's access to an application was withdrawn.
+pub(crate) async fn has_withdrawn_access(
+    connection: &db::Connection,
+    person: Uuid,
+    organisation: Uuid,
+    application: Uuid,
+    since: Uuid,
+) -> Result<bool, DbErr> {
+    let withdrawals = about(connection, &[person], &[Kind::AccessWithdrawn(application)])
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::Id.gt(since));
+    Ok(withdrawals.one(connection).await?.is_some())
+}
+
+/// Returns true if, after the identifier `since` was made, a grant has taken a role in an application from a member.
+pub(crate) async fn has_reduced_access(
+    connection: &db::Connection,
+    person: Uuid,
+    organisation: Uuid,
+    application: Uuid,
+    since: Uuid,
+) -> Result<bool, DbErr> {
+    let reductions = about(connection, &[person], &[Kind::AccessReduced(application)])
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::Id.gt(since));
+    // In this order, a record that is pruned in between is not missed.
+    Ok(released::last_reduction(connection, person, organisation, application).await? > Some(since)
+        || reductions.one(connection).await?.is_some())
+}
+
+/// Returns true if a person has left an organisation, or one below it.
+pub(crate) async fn has_left(
+    connection: &db::Connection,
+    person: Uuid,
+    top: Uuid,
+) -> Result<bool, DbErr> {
+    let departures = about(connection, &[person], &[Kind::MemberLeft])
+        .filter(ancestor::is_within(Column::OrganisationId, top));
+    Ok(departures.one(connection).await?.is_some())
+}
+
+/// Returns the memberships of these subjects that have ended. It may also return some that exist now.
+pub(crate) async fn ended_memberships(
+    connection: &db::Connection,
+    subjects: &[Uuid],
+) -> Result<HashSet<MemberKey>, DbErr> {
+    let ends = about(connection, subjects, &[Kind::MembershipEnded]).all(connection).await?;
+    Ok(ends.iter().map(|it| (it.subject_id, it.organisation_id)).collect())
+}
+
+/// Returns those of the service accounts that are disabled or deleted.
+///
+/// The time of the event decides, because events can change places. A full sync adds the facts of lost events.
+pub(crate) async fn stopped_accounts(
+    connection: &db::Connection,
+    accounts: &[Uuid],
+) -> Result<Vec<Uuid>, DbErr> {
+    if accounts.is_empty() {
+        return Ok(Vec::new());
+    }
+    let changes = about(connection, accounts, &[Kind::AccountStopped, Kind::AccountEnabled]);
+    let changes = changes.order_by_asc(Column::At).order_by_asc(Column::Id).all(connection).await?;
+    let mut latest = BTreeMap::from_iter(changes.into_iter().map(|it| (it.subject_id, it.kind)));
+    latest.retain(|_, kind| *kind == Kind::AccountStopped.key());
+    Ok(latest.into_keys().collect())
+}
+
+/// Returns the earliest known time in a period by which a user had changed their email address.
+pub(crate) async fn email_changed_at(
+    connection: &db::Connection,
+    user: Uuid,
+    period: RangeInclusive<Time>,
+) -> Result<Option<Time>, DbErr> {
+    let (since, until) = period.into_inner();
+    let changes = about(connection, &[user], &[Kind::EmailChanged])
+        .filter(Column::At.between(since, until))
+        .order_by_asc(Column::At);
+    if let Some(first) = changes.one(connection).await? {
+        return Ok(Some(first.at));
+    }
+    let pruned_at = released::last_pruned_at(connection, user).await?;
+    Ok(pruned_at.filter(|at| *at >= since).map(|at| Ord::min(at, until)))
+}
+
+/// Returns the time at which an import from a source last recorded each of these users.
+pub(crate) async fn import_times(
+    connection: &db::Connection,
+    users: &[Uuid],
+    source: &str,
+) -> Result<HashMap<Uuid, Time>, DbErr> {
+    let imports = about(connection, users, &[Kind::UserImported(source)]).order_by_asc(Column::At);
+    Ok(imports.all(connection).await?.iter().map(|it| (it.subject_id, it.at)).collect())
+}
+
+/// Returns true if a full sync has repaired the copy of a user after this time.
+pub(crate) async fn is_repaired_since(
+    connection: &db::Connection,
+    user: Uuid,
+    since: Time,
+) -> Result<bool, DbErr> {
+    let repairs = about(connection, &[user], &[Kind::UserRepaired]).filter(Column::At.gt(since));
+    Ok(repairs.one(connection).await?.is_some())
+}
+
+pub(crate) async fn was_erased(connection: &db::Connection, user: Uuid) -> Result<bool, DbErr> {
+    Ok(about(connection, &[user], &[Kind::UserErased]).one(connection).await?.is_some())
+}
+
+/// Returns the applications that an organisation has removed.
+pub(crate) async fn removed_applications(
+    connection: &db::Connection,
+    organisation: Uuid,
+) -> Result<Vec<Uuid>, DbErr> {
+    let removals =
+        select(connection, Scope::Organisation(organisation), &[Kind::ApplicationRemoved]);
+    let removals = removals.order_by_asc(Column::SubjectId).all(connection).await?;
+    let mut applications = Vec::from_iter(removals.iter().map(|it| it.subject_id));
+    applications.dedup();
+    Ok(applications)
+}
+
+/// Returns true if an identifier is the subject of any fact.
+pub(crate) async fn is_used(connection: &db::Connection, id: Uuid) -> Result<bool, DbErr> {
+    Ok(Entity::find().filter(Column::SubjectId.eq(id)).one(connection).await?.is_some()
+        || about(connection, &[id], &[Kind::IdUsed]).one(connection).await?.is_some())
+}
+
+fn about(connection: &db::Connection, subjects: &[Uuid], kinds: &[Kind<'_>]) -> Select<Entity> {
+    select(connection, Scope::Subjects(subjects), kinds)
+}
+
+/// Selects the stored facts and those of earlier releases as one table, in which a key can have several rows.
+///
+/// It is one statement, so it misses no record that is being pruned.
+fn select(connection: &db::Connection, scope: Scope<'_>, kinds: &[Kind<'_>]) -> Select<Entity> {
+    let mut rows = scope
+        .rows::<Entity>(connection, Column::SubjectId, Column::OrganisationId)
+        .filter(Column::Kind.is_in(kinds.iter().map(|it| it.key())))
+        .into_query();
+    for part in kinds.iter().flat_map(|kind| released::select(connection, scope, *kind)) {
+        rows.union(UnionType::All, part);
+    }
+    let mut all = Entity::find();
+    QueryTrait::query(&mut all).from_clear().from_subquery(rows, Entity.table_name());
+    all
+}

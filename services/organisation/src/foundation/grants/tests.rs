@@ -1,0 +1,200 @@
+//! Searches for a sequence of calls that grants too much, or harms another tenant.
+//!
+//! Owners, administrators, approvers, members and service accounts of two roots make random changes with the real
+//! service, and so do a directory and the operator who maps its groups. The test does not predict which calls succeed.
+//! It compares the tables before and after each call:
+//!
+//! - `snapshot`: reads the rights and the sign-in policies.
+//! - `steps`: draws a step, and makes its call.
+//! - `invariants`: the three rules that must hold after each step.
+//! - `directory`: the steps of SCIM, and a model of what its groups give.
+//! - `origins`: the rules about the roles that groups give.
+//! - `links`: expired and renewed links, which must undo no later decision.
+//! - `reviews`: the decisions of access reviews, and their rules.
+//!
+//! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
+
+mod consequences;
+mod directory;
+mod invariants;
+mod links;
+mod origins;
+mod reviews;
+mod snapshot;
+mod steps;
+
+use std::{
+    collections::{BTreeMap, BTreeSet, HashSet},
+    ops::Range,
+};
+
+use api::organisation::v1::{CreateRoleRequest, Membership, SignInFactor, UpdateMembershipRequest};
+use kernel::{Duration, Uuid};
+use prost_types::FieldMask;
+use testkit::{TestInfra, size};
+
+use self::{directory::Directory, snapshot::Snapshot, steps::Kind};
+use crate::{
+    applications::tests::{add_role, create, grant},
+    entity::organisation::PLATFORM,
+    invitations::tests::policy,
+    testing::{Account, Dice, TestService},
+    tree::organisations::tests::sign_in::set_factor,
+};
+
+/// The number of steps for each seed.
+const STEPS: usize = 120;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
+    let requested = std::env::var("USHER_TEST_SEEDS").ok();
+    let seeds: Range<u64> = requested.as_deref().map_or(1..size(5, 13), crate::tests::range);
+    let mut done = BTreeMap::<Kind, usize>::new();
+    for seed in seeds.clone() {
+        let mut world = World::create(seed).await;
+        let mut before = Snapshot::read(&world, None).await;
+        let mut story = Vec::new();
+        for _ in 0..STEPS {
+            let step = world.draw(&before);
+            let answer = world.call(&step, &before).await;
+            world.fixture.follow_groups().await;
+            let after = Snapshot::read(&world, Some(&before)).await;
+            if answer == "OK" {
+                *done.entry(step.kind).or_default() += 1;
+                world.succeeded.insert(step.kind);
+                story.push(world.describe(&step));
+                world.directory.note_moves(&before, &after);
+                world.note_overruled(&step, &before, &after);
+                world.note_consent(&step, &before, &after);
+            }
+            if let Err(why) = world.check(&step, &answer, &before, &after).await {
+                let last = world.describe(&step);
+                panic!("seed {seed}: {why}\nafter {last} ({answer})\nand {story:#?}");
+            }
+            world.note_lapses(&step, &before, &after);
+            before = after;
+        }
+    }
+    let succeeded: usize = done.values().sum();
+    println!("{} steps, of which {succeeded} succeeded: {done:?}", seeds.count() * STEPS);
+    if requested.is_none() {
+        let never = Vec::from_iter(steps::kinds().filter(|kind| !done.contains_key(kind)));
+        assert!(never.is_empty(), "these steps never succeeded: {never:?}");
+    }
+}
+
+/// Two roots with two schools each, and their people. Each root has an application, and so has the platform.
+struct World {
+    fixture: TestService,
+    dice: Dice,
+    succeeded: BTreeSet<Kind>,
+    organisations: BTreeMap<Uuid, String>,
+    /// The people and the service accounts, with their names.
+    accounts: BTreeMap<Uuid, (String, Account)>,
+    /// The subject and the organisation of each membership that its person, or one of their managers, has wanted.
+    /// The directory counts as a manager.
+    consents: HashSet<(Uuid, Uuid)>,
+    /// The invitations that were open when a caller took from their invitee what they offer.
+    overruled: BTreeSet<Uuid>,
+    directory: Directory,
+    /// The open access reviews, each with true if it is about an application.
+    reviews: Vec<(String, bool)>,
+}
+
+impl World {
+    async fn create(seed: u64) -> Self {
+        let mut world = Self {
+            fixture: TestService::of_depth(TestInfra::postgres().await, 3).await,
+            dice: Dice(seed),
+            succeeded: BTreeSet::new(),
+            organisations: BTreeMap::new(),
+            accounts: BTreeMap::new(),
+            consents: HashSet::new(),
+            overruled: BTreeSet::new(),
+            directory: Directory::default(),
+            reviews: Vec::new(),
+        };
+        let shared = create(&world.fixture.platform_owner().await, &PLATFORM.to_string()).await.id;
+        add_role(&world.fixture, &shared, "chief", false).await;
+        for root in ["north", "south"] {
+            world.create_root(root, &shared).await;
+        }
+        world.create_directory().await;
+        world
+    }
+
+    async fn create_root(&mut self, name: &str, shared: &str) {
+        let (owner, root) = self.fixture.root(name).await;
+        self.join(&format!("{name}-owner"), &owner, name, &root);
+        policy(&self.fixture, &root, |it| it.life_hours = 1).await;
+        let request = CreateRoleRequest {
+            organisation_id: root.clone(),
+            key: "helper".to_owned(),
+            permissions: steps::HELPER.map(str::to_owned).into(),
+            invitable: true,
+            ..Default::default()
+        };
+        owner.roles().create_role(request).await.unwrap();
+        let application = create(&owner, &root).await.id;
+        add_role(&self.fixture, &application, "chief", false).await;
+        for (letter, colleague) in [("a", "approver"), ("b", "program")] {
+            let place = format!("{name}-{letter}");
+            let school = self.fixture.organisation(&owner, &place, &root).await;
+            for role in ["admin", colleague, "user"] {
+                let name = format!("{place}-{role}");
+                let (who, role) = match role {
+                    "program" => (self.fixture.account(&name, ""), "admin"),
+                    _ => (self.fixture.person(&format!("{name}@example.com")), role),
+                };
+                self.fixture.grant(&who, school.parse().unwrap(), &[role]).await;
+                self.join(&name, &who, &place, &school);
+                if role == "user" {
+                    self.make_chief(&owner, &application, &school, &who).await;
+                }
+                if name.ends_with("b-user") {
+                    self.make_chief(&self.fixture.platform_owner().await, shared, &school, &who)
+                        .await;
+                }
+                if name.ends_with("b-admin") && self.dice.roll(2) == 0 {
+                    assert_eq!(set_factor(&who, &school, SignInFactor::Code).await, "OK");
+                }
+            }
+        }
+        self.start_reviews(&owner, &root, &application).await;
+    }
+
+    /// Gives a member a role that their administrator may not grant, for a limited time.
+    async fn make_chief(&self, owner: &Account, application: &str, school: &str, who: &Account) {
+        let request = grant(application, school, who, &["chief"]);
+        owner.applications().grant_application_access(request).await.unwrap();
+        let membership = Membership {
+            organisation_id: school.to_owned(),
+            user_id: who.id.to_string(),
+            expires_at: Some(api::timestamp(self.fixture.now() + Duration::days(5))),
+            ..Default::default()
+        };
+        let request = UpdateMembershipRequest {
+            membership: Some(membership),
+            update_mask: Some(FieldMask { paths: vec!["expires_at".to_owned()] }),
+            request_id: String::new(),
+        };
+        owner.memberships().update_membership(request).await.unwrap();
+    }
+
+    fn join(&mut self, name: &str, who: &Account, place: &str, organisation: &str) {
+        let organisation = organisation.parse().unwrap();
+        self.organisations.insert(organisation, place.to_owned());
+        self.accounts.insert(who.id, (name.to_owned(), who.clone()));
+        self.consents.insert((who.id, organisation));
+    }
+
+    /// Returns an account with a new token.
+    fn account(&self, id: Uuid) -> Account {
+        self.fixture.renew(&self.accounts[&id].1)
+    }
+
+    fn is_person(&self, id: Uuid) -> bool {
+        !self.accounts[&id].1.email.is_empty()
+    }
+}

@@ -1,0 +1,375 @@
+//! Decides if an offer can be accepted now. The link's page, the lists and the acceptance itself all use this
+//! answer.
+
+use std::collections::{BTreeSet, HashMap};
+
+use api::organisation::v1::{self as proto, ErrorReason};
+use kernel::{Time, Uuid};
+use sea_orm::entity::prelude::*;
+
+use super::joining::is_first_approver;
+use crate::{
+    Organisations,
+    domain::{
+        invitation_policy::InvitationPolicy,
+        permission::Permission,
+        rights::{Denied, Rights},
+        role::{BuiltIn, Roles},
+    },
+    entity::{
+        application::{self, UsableApplication},
+        invitation::{self, InviterKind, Model, State, find_roles},
+        membership, onboarding,
+        organisation::{self, PLATFORM},
+        role,
+    },
+    error::Error,
+    foundation::{
+        call::Call,
+        facts,
+        grants::{Grantor, Holding, ResolvedOffer},
+    },
+    invitations::platform_callback,
+    members::roles::default_key,
+    shared_rules::offers::require_domain,
+};
+
+/// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
+/// inviter.
+const MAKE_INVITER: [Permission; 3] =
+    [Permission::InvitationsCreate, Permission::InvitationsUpdate, Permission::InvitationsReissue];
+
+/// The result of accepting an offer: the rights that it gives, and the organisation's invitation policy.
+pub(crate) struct Acceptance {
+    pub offer: Holding,
+    pub policy: InvitationPolicy,
+    /// True for the first owner of an onboarded root, who needs no inviter's rights and no approval.
+    pub is_first_owner: bool,
+    /// See [`Holding::is_privileged`].
+    pub is_privileged: bool,
+}
+
+/// The rights of inviters, by inviter and organisation.
+pub(crate) type InviterRights = HashMap<(Uuid, Uuid), Rights>;
+
+/// The data needed to evaluate all offers of a call. Loading it takes the same number of queries for one
+/// offer or a hundred.
+struct AcceptanceContext {
+    /// Each organisation with all organisations above it, the nearest first.
+    chains: HashMap<Uuid, Vec<organisation::Model>>,
+    /// The memberships of invitees, by invitee and organisation.
+    members: HashMap<(Uuid, Uuid), membership::Model>,
+    roles: Vec<role::Model>,
+    /// The applications that are offered, by organisation and application.
+    applications: HashMap<(Uuid, Uuid), UsableApplication>,
+    default_roles: HashMap<Uuid, role::Model>,
+    /// The roles in applications that the offers name.
+    application_roles: role::ByPlace,
+    /// The invitations of first owners.
+    first_owners: Vec<Uuid>,
+    /// The inviters that are disabled or deleted service accounts.
+    stopped_inviters: Vec<Uuid>,
+}
+
+/// Returns for each offer the rights that accepting it would give now, or the error that prevents it.
+///
+/// An offer can be accepted if all of this is true:
+///
+/// - The invitation is pending.
+/// - The organisation is not archived, and still allows the invited address.
+/// - The invitee is not a suspended member.
+/// - The roles exist.
+/// - The inviter is no disabled or deleted service account.
+/// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no such right,
+///   but their roles in an application must still be invitable.
+pub(crate) async fn evaluate(
+    connection: &db::Connection,
+    offers: &[Model],
+    inviters: &InviterRights,
+    now: Time,
+) -> Result<Vec<Result<Acceptance, Error>>, DbErr> {
+    let context = AcceptanceContext::read(connection, offers).await?;
+    let nothing = Rights::default();
+    let decide = |offer: &Model| {
+        let inviter = inviters.get(&(offer.inviter_id, offer.organisation_id));
+        context.evaluate(offer, inviter.unwrap_or(&nothing), now)
+    };
+    Ok(offers.iter().map(decide).collect())
+}
+
+/// Returns true if the inviter may not offer this now, whatever other obstacle it has.
+pub(crate) async fn is_orphan(
+    connection: &db::Connection,
+    offer: &Model,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let rights =
+        membership::rights(connection, offer.inviter_id, offer.organisation_id, now).await?;
+    let context = AcceptanceContext::read(connection, std::slice::from_ref(offer)).await?;
+    Ok(context.authorise(offer, &rights, now).is_none())
+}
+
+/// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
+pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
+    if offer.inviter_id == kernel::PROVISIONING_ID {
+        return Grantor::of_provisioning();
+    }
+    Grantor { kind: offer.inviter_kind.into(), rights, to_self: offer.is_to_inviter() }
+}
+
+/// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
+/// its acceptance, if there is one. With a call, each also says what its caller may do.
+pub(crate) async fn build_protos(
+    service: &Organisations,
+    connection: &db::Connection,
+    mut rows: Vec<Model>,
+    call: Option<&Call>,
+    now: Time,
+) -> Result<Vec<proto::Invitation>, DbErr> {
+    if let Some(call) = call
+        && rows.iter().any(|row| row.platform_callback_hash.is_some())
+        && platform_callback::may_read(connection, call, now).await?
+    {
+        rows = rows.into_iter().map(Model::showing_callback).collect();
+    }
+    let is_open = |row: &&Model| match row.state_at(now) {
+        State::Pending => true,
+        State::Expired => call.is_some(),
+        _ => false,
+    };
+    let open: Vec<_> = rows.iter().filter(is_open).cloned().collect();
+    let roles = find_roles(connection, &rows).await?;
+    let application_roles = invitation::find_application_roles(connection, &rows).await?;
+    let limit = service.mail_queue.delayed_before(now);
+    let delayed = crate::invitations::diagnosis::find_delayed(connection, &open, limit).await?;
+    let to_proto = |row: Model| proto::Invitation {
+        diagnosis: crate::invitations::diagnosis::of_state(&row, &delayed, now).into(),
+        application_role_display_names: application_roles.names(
+            row.application_id.unwrap_or_default(),
+            row.application_roles.split_whitespace(),
+        ),
+        role_display_names: roles.names(row.organisation_id, row.roles.split_whitespace()),
+        ..row.into_proto(now)
+    };
+    let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
+    let mut invitations: Vec<_> = rows.into_iter().map(to_proto).collect();
+    if open.is_empty() {
+        return Ok(invitations);
+    }
+    let mut pairs = BTreeSet::new();
+    for offer in &open {
+        pairs.insert((offer.inviter_id, offer.organisation_id));
+        pairs.extend(call.map(|call| (call.subject, offer.organisation_id)));
+    }
+    let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
+    let context = AcceptanceContext::read(connection, &open).await?;
+    for (id, invitation) in ids.iter().zip(&mut invitations) {
+        let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
+        let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
+        let inviter = rights_of(offer.inviter_id).unwrap_or_default();
+        if invitation.acceptable {
+            invitation.gives_no_access = context.gives_no_access(offer);
+            match context.evaluate(offer, &inviter, now) {
+                Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner, .. }) => {
+                    invitation.approval_required = policy.approval_required()
+                        && !is_first_owner
+                        && !is_first_approver(connection, offer, &roles, now).await?;
+                }
+                Err(error) => {
+                    invitation.acceptable = false;
+                    invitation.set_diagnosis(crate::invitations::diagnosis::of_obstacle(&error));
+                    invitation.obstacle =
+                        error.reason().unwrap_or(ErrorReason::InviterLostRight).to_string();
+                }
+            }
+        }
+        let stays_orphan = |call: &Call| {
+            offer.keeps_inviter(call.subject) && context.authorise(offer, &inviter, now).is_none()
+        };
+        if let Some(call) = call.filter(|call| !stays_orphan(call)) {
+            let rights = rights_of(call.subject).unwrap_or_default();
+            context.add_allowed(
+                invitation,
+                offer,
+                call,
+                &call.usable(rights, offer.organisation_id),
+            );
+        }
+    }
+    Ok(invitations)
+}
+
+/// Removes the callback URL and the source id, which are only for the inviting application.
+///
+/// Use it for answers to the invitee, and to anyone who has the link.
+pub(crate) fn for_invitee(invitation: proto::Invitation) -> proto::Invitation {
+    proto::Invitation { callback_url: String::new(), source_id: String::new(), ..invitation }
+}
+
+/// Converts one invitation to its API form. See [`build_protos`].
+pub(crate) async fn build_proto(
+    service: &Organisations,
+    connection: &db::Connection,
+    row: Model,
+    call: Option<&Call>,
+    now: Time,
+) -> Result<Option<proto::Invitation>, DbErr> {
+    Ok(build_protos(service, connection, vec![row], call, now).await?.pop())
+}
+
+impl AcceptanceContext {
+    async fn read(connection: &db::Connection, offers: &[Model]) -> Result<Self, DbErr> {
+        let chains =
+            organisation::chains(connection, offers.iter().map(|it| it.organisation_id)).await?;
+        let key = [membership::Column::SubjectId, membership::Column::OrganisationId];
+        let invitees = offers.iter().map(|it| (it.invitee_id, it.organisation_id));
+        let members = db::by_keys::<membership::Entity, _>(connection, &key, invitees);
+        let members = members.all(connection).await?;
+        let roots = chains.values().filter_map(|chain| chain.last()).map(|root| root.id);
+        let roots: BTreeSet<_> = roots.chain(BuiltIn::ALL.map(role::owner_of)).collect();
+        let keys = offers.iter().flat_map(|it| it.roles.split_whitespace());
+        let keys: BTreeSet<_> = keys.map(str::to_ascii_lowercase).collect();
+        let roles = role::Entity::find()
+            .filter(role::Column::OwnerId.is_in(roots))
+            .filter(role::Column::IsApplicationRole.eq(false))
+            .filter(role::Column::FoldedKey.is_in(keys))
+            .all(connection)
+            .await?;
+        let members = members.into_iter().map(|it| ((it.subject_id, it.organisation_id), it));
+        let by_accounts = offers.iter().filter(|it| it.inviter_kind == InviterKind::ServiceAccount);
+        let accounts = Vec::from_iter(by_accounts.map(|it| it.inviter_id));
+        let mut context = Self {
+            stopped_inviters: facts::stopped_accounts(connection, &accounts).await?,
+            chains,
+            members: members.collect(),
+            roles,
+            applications: HashMap::new(),
+            default_roles: HashMap::new(),
+            first_owners: onboarding::first_owners(connection, offers).await?,
+            application_roles: invitation::find_application_roles(connection, offers).await?,
+        };
+        context.read_applications(connection, offers).await?;
+        Ok(context)
+    }
+
+    /// Loads the applications, and the default roles of those that are assigned on invitation.
+    async fn read_applications(
+        &mut self,
+        connection: &db::Connection,
+        offers: &[Model],
+    ) -> Result<(), DbErr> {
+        let places = offers.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));
+        let found = application::find_usable_at_each(connection, &Vec::from_iter(places)).await?;
+        let assigned = found.values().filter(|it| it.application.assign_on_invite);
+        let defaults: Vec<_> = assigned.map(|it| it.application.default_role_id).collect();
+        if !defaults.is_empty() {
+            let defaults = role::Entity::find().filter(role::Column::Id.is_in(defaults));
+            let defaults = defaults.all(connection).await?;
+            self.default_roles = defaults.into_iter().map(|role| (role.id, role)).collect();
+        }
+        self.applications = found;
+        Ok(())
+    }
+
+    fn evaluate(&self, offer: &Model, inviter: &Rights, now: Time) -> Result<Acceptance, Error> {
+        let state = offer.state_at(now);
+        if state != State::Pending {
+            return Err(Error::NotPending(state));
+        }
+        let chain = self.chains.get(&offer.organisation_id).ok_or(Error::OrganisationNotFound)?;
+        if chain.first().is_none_or(|node| node.archived_by.is_some()) {
+            return Err(Denied::Archived.into());
+        }
+        let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
+        require_domain(&policy, &offer.email)?;
+        if self.member(offer, now).is_some_and(|it| it.state == membership::State::Suspended) {
+            return Err(Error::MembershipSuspended);
+        }
+        let is_first_owner = self.first_owners.contains(&offer.id);
+        let offer = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        let is_privileged = offer.is_privileged(default_key(chain));
+        Ok(Acceptance { offer, policy, is_first_owner, is_privileged })
+    }
+
+    /// Returns the invitee's membership, unless it has ended.
+    fn member(&self, offer: &Model, now: Time) -> Option<&membership::Model> {
+        let member = self.members.get(&(offer.invitee_id, offer.organisation_id));
+        member.filter(|it| it.expires_at.is_none_or(|end| end > now))
+    }
+
+    /// Returns all that an offer gives. `None` if its inviter may not offer it now.
+    fn authorise(&self, offer: &Model, inviter: &Rights, now: Time) -> Option<Holding> {
+        // An existing membership keeps its own end.
+        let until = self.member(offer, now).map_or(offer.membership_expires_at, |it| it.expires_at);
+        let resolved = self.resolve(offer, self.chains.get(&offer.organisation_id)?)?;
+        let is_first_owner = self.first_owners.contains(&offer.id);
+        let grantor =
+            if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
+        if self.stopped_inviters.contains(&offer.inviter_id)
+            || is_first_owner && resolved.access.iter().any(|role| !role.invitable)
+            || !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission))
+        {
+            return None;
+        }
+        resolved.authorise(&grantor, until).ok()
+    }
+
+    fn gives_no_access(&self, offer: &Model) -> bool {
+        let Some(id) = offer.application_id else { return false };
+        let usable = self.applications.get(&(offer.organisation_id, id)).map(|it| &it.application);
+        !application::admits_invitee(usable, !offer.application_roles.is_empty())
+    }
+
+    /// Sets `may_update` and `may_reissue` of a pending or expired invitation, for a caller with these rights.
+    fn add_allowed(
+        &self,
+        invitation: &mut proto::Invitation,
+        offer: &Model,
+        call: &Call,
+        rights: &Rights,
+    ) {
+        let chain = self.chains.get(&offer.organisation_id);
+        let Some(resolved) = chain.and_then(|chain| self.resolve(offer, chain)) else { return };
+        let until = offer.membership_expires_at;
+        // A change can remove the application, so only the roles count for it.
+        invitation.may_update = invitation.state() == proto::InvitationState::Pending
+            && rights.allow(Permission::InvitationsUpdate)
+            && rights.require_to_give(&resolved.roles, call.grantor_kind(), until).is_ok();
+        let is_onboarding = self.first_owners.contains(&offer.id)
+            && offer.inviter_id == call.subject
+            && call.has_scope(onboarding::SCOPE);
+        let may_offer = rights.allow(Permission::InvitationsReissue)
+            && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();
+        invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);
+    }
+
+    /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no
+    /// longer exists, or if the organisation can no longer use the application of named roles.
+    fn resolve(&self, offer: &Model, chain: &[organisation::Model]) -> Option<ResolvedOffer> {
+        let root = chain.last()?.id;
+        let role = |key: &str| {
+            let mut named = self.roles.iter().filter(|it| {
+                let built_in = BuiltIn::of(it.id);
+                it.folded_key.eq_ignore_ascii_case(key)
+                    && built_in.is_none_or(|role| role.can_be_given(root == PLATFORM))
+            });
+            // A role of the root takes the place of a built-in one.
+            let own = named.clone().find(|it| it.owner_id == root);
+            own.or_else(|| named.find(|it| BuiltIn::of(it.id).is_some())).map(|it| it.role())
+        };
+        let roles: Option<Roles> = offer.roles.split_whitespace().map(role).collect();
+        let place = (offer.organisation_id, offer.application_id.unwrap_or_default());
+        let application = self.applications.get(&place).cloned();
+        let default = application.as_ref().map(|it| it.application.default_role_id);
+        let default = default.and_then(|id| self.default_roles.get(&id));
+        let access = match offer.application_roles.as_str() {
+            "" => default.into_iter().map(|it| it.role()).collect(),
+            // An earlier version has removed the application, and left its roles.
+            _ if offer.application_id.is_none() => Roles::default(),
+            keys => self
+                .application_roles
+                .find(application.as_ref()?.application.id, keys.split_whitespace())?,
+        };
+        Some(ResolvedOffer { roles: roles?, application, access })
+    }
+}

@@ -1,0 +1,90 @@
+//! Imports: many people are invited from one file, in the background.
+
+pub(crate) mod create;
+pub(crate) mod delete;
+pub(crate) mod directory;
+pub(crate) mod expire;
+pub(crate) mod file;
+pub(crate) mod get;
+pub(crate) mod hidden;
+pub(crate) mod list;
+pub(crate) mod list_rows;
+pub(crate) mod roles;
+pub(crate) mod run;
+pub(crate) mod start;
+pub(crate) mod stop;
+#[cfg(test)]
+mod tests;
+
+use api::organisation::v1::InvitationImport;
+use kernel::Uuid;
+use prost::Message as _;
+use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
+
+use crate::{
+    Organisations,
+    domain::permission::Permission,
+    entity::{
+        invitation_import::{Entity, Model},
+        person,
+    },
+    error::Error,
+    foundation::call::Call,
+};
+
+/// The largest request: a file of 3 MiB, and the other fields.
+pub(crate) const REQUEST_BYTES: usize = file::MAX_BYTES + 64 * 1_024;
+
+/// Finds an import for a caller with `invitations.create` at its organisation.
+async fn find_visible_to(
+    service: &Organisations,
+    connection: &db::Connection,
+    id: Uuid,
+    call: &Call,
+) -> Result<Model, Error> {
+    visible(service, connection, Entity::find_by_id(id), call).await
+}
+
+/// Locks an import until the transaction ends, and finds it as [`find_visible_to`] does.
+///
+/// The batch that is being processed waits for the lock, too.
+async fn lock_visible_to(
+    service: &Organisations,
+    tx: &db::Transaction,
+    id: Uuid,
+    call: &Call,
+) -> Result<Model, Error> {
+    visible(service, tx, Entity::find_by_id(id).lock(LockType::NoKeyUpdate), call).await
+}
+
+async fn visible(
+    service: &Organisations,
+    connection: &db::Connection,
+    query: Select<Entity>,
+    call: &Call,
+) -> Result<Model, Error> {
+    let found = query.one(connection).await?.ok_or(Error::ImportNotFound)?;
+    let rights = service.rights(call, connection, found.organisation_id).await?;
+    rights.require(Permission::InvitationsCreate).map_err(|_| Error::ImportNotFound)?;
+    Ok(found)
+}
+
+/// Converts an import to its protobuf form, with the name of its inviter, its notices and the roles that it will give.
+async fn to_proto(
+    service: &Organisations,
+    connection: &db::Connection,
+    import: Model,
+) -> Result<Option<InvitationImport>, Error> {
+    let inviters = person::of(connection, &[import.inviter_id]).await?;
+    let inviter = inviters.get(&import.inviter_id);
+    let role_counts = roles::count(connection, import.id).await?;
+    let hidden_rows = hidden::count(connection, import.id).await?;
+    let stored = InvitationImport::decode(import.notices.as_deref().unwrap_or_default());
+    let notices = stored.map_err(|error| Error::Internal(error.to_string()))?.notices;
+    Ok(Some(InvitationImport {
+        role_counts,
+        notices,
+        hidden_rows,
+        ..import.into_proto(inviter, service.clock.now())
+    }))
+}

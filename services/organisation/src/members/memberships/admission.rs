@@ -1,0 +1,142 @@
+//! The two steps that add a member without an invitation.
+
+use api::organisation::v1::MembershipMailDue;
+use kernel::{Duration, Time, Uuid};
+
+use super::{
+    accounts::{Account, account_of, require_bound_above},
+    consent::Addition,
+};
+use crate::{
+    Organisations,
+    domain::{
+        permission::Permission,
+        rights::{Denied, Rights},
+    },
+    entity::{
+        membership,
+        organisation::{self, PLATFORM},
+    },
+    error::Error,
+    foundation::{
+        call::Call,
+        change::Change,
+        grants::{Holding, MemberKey, NewMember},
+    },
+    shared_rules::{
+        consequences::{self, Cause, settlement::Offered},
+        offers, people,
+    },
+};
+
+/// Time after self-registration in which a person is added as a member without an email about it.
+const MAX_SILENT_ADDITION_TIME: Duration = Duration::days(2);
+
+/// An account that is about to become a member.
+pub(super) struct Admission {
+    key: MemberKey,
+    is_service_account: bool,
+    account: Account,
+    read_at: Time,
+}
+
+impl Admission {
+    /// Checks the addition, reads the account and counts its email, before the transaction begins.
+    pub(super) async fn prepare(
+        service: &Organisations,
+        call: &Call,
+        rights: &Rights,
+        key: MemberKey,
+        is_service_account: bool,
+        offer: &Holding,
+    ) -> Result<Self, Error> {
+        let (subject, organisation) = key;
+        call.grantor(rights, subject).require(offer)?;
+        if subject == call.subject {
+            return Err(Denied::AboveCeiling(offer.roles.to_string()).into());
+        }
+        require_no_membership(service, call, subject, organisation).await?;
+        let read_at = service.clock.now();
+        let account = account_of(service, subject, is_service_account).await;
+        if is_service_account {
+            return Ok(Self { key, is_service_account, account: account?, read_at });
+        }
+        // Callers who may not add the person must not learn anything about the account.
+        let database = service.database.read();
+        let addition = Addition { call, rights, subject, organisation, now: service.clock.now() };
+        let terms = addition.require_no_invitation(database, account.as_ref().ok()).await?;
+        let account = account?;
+        offers::require_address(database, &terms.policy, &account.email).await?;
+        service.count_invitation(call, organisation, &account.email).await?;
+        Ok(Self { key, is_service_account, account, read_at })
+    }
+
+    /// Checks the addition again, and writes it with its consequences.
+    pub(super) async fn write(
+        self,
+        change: &Change<'_>,
+        call: &Call,
+        offer: Holding,
+        offered: Offered,
+    ) -> Result<(), Error> {
+        let Self { key: (subject, organisation), is_service_account, account, read_at } = self;
+        let rights = change.service.rights(call, change, organisation).await?;
+        rights.require(Permission::MembersCreate)?;
+        require_bound_above(change, &account, organisation).await?;
+        let mut lacks_consent = false;
+        if !is_service_account {
+            let addition =
+                Addition { call, rights: &rights, subject, organisation, now: change.now };
+            let terms = addition.require_no_invitation(change, Some(&account)).await?;
+            offers::require_address(change, &terms.policy, &account.email).await?;
+            lacks_consent = terms.lacks_consent;
+        }
+        let new = change.new_member(subject, organisation);
+        let new = NewMember { is_service_account, lacks_consent, ..new };
+        let grant = call.grantor(&rights, subject).admit(new, offer)?;
+        let is_registering = account
+            .signed_up_at()
+            .is_some_and(|at| change.now < at + MAX_SILENT_ADDITION_TIME)
+            && !membership::belongs_to_tree_of(change, subject, organisation, change.now).await?
+            && organisation != PLATFORM;
+        let email = &account.email;
+        let name = &account.display_name;
+        let as_of = account.as_of.unwrap_or(change.now);
+        let mut effect = people::remember(change, subject, email, name, as_of, change.now).await?;
+        if account.is_email_unverified {
+            effect = effect
+                .max(people::sign_in::store_verification(change, subject, true, read_at).await?);
+        }
+        effect.apply(change, subject).await?;
+        let difference = change.write(&grant).await?;
+        let mut mail = None;
+        if !is_service_account && !is_registering {
+            mail = Some(MembershipMailDue {
+                organisation_id: organisation.to_string(),
+                user_id: subject.to_string(),
+                added_by_id: call.subject.to_string(),
+                invitation_id: String::new(),
+                root_id: organisation::root(change, organisation).await?.to_string(),
+            });
+        }
+        consequences::apply(change, difference, Cause::Addition(mail, offered)).await?;
+        Ok(())
+    }
+}
+
+/// Refuses a subject who is a member already, before an email to them is counted. A repeated request gets its
+/// first answer.
+async fn require_no_membership(
+    service: &Organisations,
+    call: &Call,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), Error> {
+    let database = service.database.read();
+    let now = service.clock.now();
+    if membership::find_not_ended(database, subject, organisation, now).await?.is_none() {
+        return Ok(());
+    }
+    drop(service.begin(call).await?);
+    Err(Error::AlreadyMember { user: Some(subject) })
+}

@@ -1,0 +1,171 @@
+//! Ends or suspends a membership, or withdraws its access. An ended one is kept for an undo or a move.
+//!
+//! All checks come before the first write, so the transaction can continue after a refusal.
+
+use std::collections::BTreeMap;
+
+use kernel::{Time, parse_id};
+use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
+
+use super::rules::Rules;
+use crate::{
+    domain::{
+        rights::{Denied, Rights},
+        role::Role,
+        validity::Validity,
+    },
+    entity::{
+        application,
+        application_access::Column as Access,
+        group_queue,
+        membership::{self, Column, State},
+        removal, role,
+    },
+    error::Error,
+    foundation::{
+        call::Call,
+        change::Change,
+        grants::{Holding, Member, ownership, withdrawal},
+    },
+    shared_rules::consequences::{self, Cause, endings},
+};
+
+/// Removes a member from one organisation. Returns false if the subject is not a member of it.
+///
+/// `rights` are the caller's rights at that organisation.
+pub(crate) async fn end(
+    call: &Call,
+    change: &Change<'_>,
+    rights: &Rights,
+    subject: Uuid,
+    organisation: Uuid,
+    is_move: bool,
+) -> Result<bool, Error> {
+    let Some(member) = &Member::lock(change, subject, organisation).await? else {
+        return Ok(false);
+    };
+    Rules { call, rights, member, now: change.now }.remove()?;
+    let roles = &member.holding().roles;
+    require_other_owner(change, member).await?;
+    let cause = if is_move { Cause::MemberMove(roles) } else { Cause::Removal(roles) };
+    endings::end(change, member.row(), cause).await?;
+    if subject == call.subject {
+        removal::delete_after_leaving(change, member.row()).await?;
+    } else {
+        removal::Entity::insert(describe(call, member, change.now).into_active_model())
+            .exec_without_returning(change.connection())
+            .await?;
+    }
+    Ok(true)
+}
+
+/// Suspends a membership, unless it is suspended already.
+pub(crate) async fn suspend(
+    call: &Call,
+    change: &Change<'_>,
+    rights: &Rights,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), Error> {
+    let member = Member::lock(change, subject, organisation).await?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    Rules { call, rights, member, now: change.now }.suspend()?;
+    if !member.holding().is_suspended {
+        require_other_owner(change, member).await?;
+        let difference = withdrawal::suspend(change, member.row(), change.now).await?;
+        consequences::apply(change, difference, Cause::Suspension).await?;
+    }
+    Ok(())
+}
+
+/// Withdraws a locked member's access to an application. Returns false if there was none.
+///
+/// The caller has locked their open invitations, because those for the application end in either case.
+pub(crate) async fn withdraw_access(
+    change: &Change<'_>,
+    member: Option<&Member>,
+    application: Uuid,
+) -> Result<bool, Error> {
+    let Some(member) = member else { return Ok(false) };
+    if let Some(access) = member.holding().access.get(&application)
+        && access.roles.iter().any(|role| member.bound_roles().contains(&role.id))
+    {
+        return Err(Denied::FromGroup.into());
+    }
+    let subject = member.row().subject_id;
+    let organisation = member.row().organisation_id;
+    let held = Access::SubjectId
+        .eq(subject)
+        .and(Access::OrganisationId.eq(organisation))
+        .and(Access::ApplicationId.eq(application));
+    let difference = withdrawal::delete_access(change, held).await?;
+    let had_access = !difference.0.is_empty();
+    if had_access {
+        group_queue::add_if_provisioned(change, subject, change.now).await?;
+    }
+    let cause = Cause::Withdrawal((subject, organisation), application);
+    consequences::apply(change, difference, cause).await?;
+    Ok(had_access)
+}
+
+/// Refuses to remove the last permanent owner of a root.
+async fn require_other_owner(change: &Change<'_>, member: &Member) -> Result<(), Error> {
+    let row = member.row();
+    if ownership::lock_if_owner_is_needed(change, row, &member.holding().roles, change.now).await? {
+        let owners = membership::permanent_owners(change, row.organisation_id, change.now);
+        let others = owners.filter(Column::SubjectId.ne(row.subject_id));
+        others.one(change.connection()).await?.ok_or(Error::LastOwner)?;
+    }
+    Ok(())
+}
+
+/// Returns all that undoing the removal needs.
+pub(super) fn describe(call: &Call, member: &Member, now: Time) -> removal::Model {
+    let Holding { roles, access, .. } = member.holding();
+    let application_roles = access.values().flat_map(|access| access.roles.iter());
+    let application_roles: Vec<_> = application_roles.map(|role| role.id.to_string()).collect();
+    let member = member.row();
+    removal::Model {
+        subject_id: member.subject_id,
+        organisation_id: member.organisation_id,
+        state: member.state,
+        is_service_account: member.is_service_account,
+        lacks_consent: member.lacks_consent,
+        roles: roles.to_string(),
+        application_roles: application_roles.join(" "),
+        valid_from: member.valid_from,
+        expires_at: member.expires_at,
+        joined_at: member.created_at,
+        removed_by: call.subject,
+        removed_at: now,
+    }
+}
+
+/// Returns all that the member had, and locks its applications against removal.
+///
+/// Applications that the organisation cannot use are left out, and so are deleted roles.
+pub(super) async fn lock_holding(
+    change: &Change<'_>,
+    found: &removal::Model,
+) -> Result<Holding, Error> {
+    let organisation = found.organisation_id;
+    let roles = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
+    let validity = Validity { valid_from: found.valid_from, expires_at: found.expires_at };
+    let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, validity);
+    holding.is_suspended = found.state == State::Suspended;
+    let ids = found.application_roles.split_whitespace().filter_map(|id| parse_id(id).ok());
+    let mut by_application = BTreeMap::<Uuid, Vec<Role>>::new();
+    for row in
+        role::Entity::find().filter(role::Column::Id.is_in(ids)).all(change.connection()).await?
+    {
+        by_application.entry(row.owner_id).or_default().push(row.role());
+    }
+    for (id, roles) in by_application {
+        if let Some(usable) = application::find_usable(change, id, organisation).await?
+            && application::lock_against_removal(change, id).await?
+        {
+            holding = holding.with_access(&usable, roles.into_iter().collect());
+        }
+    }
+    Ok(holding)
+}

@@ -1,0 +1,74 @@
+use api::organisation::v1::{
+    AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
+};
+use kernel::Uuid;
+use sea_orm::{QueryOrder as _, QuerySelect as _};
+
+use super::{parse_own_or_other_key, rules::Rules, view};
+use crate::{
+    Organisations,
+    directory_groups::groups::origins,
+    domain::permission::Permission,
+    entity::{organisation, role},
+    error::Error,
+    foundation::{call::Call, grants::Member},
+};
+
+/// Returns one membership, and on request the changes that the caller may make.
+///
+/// Needs `members.read` at the organisation. Members can always read their own membership, even if it is
+/// suspended or has not begun.
+pub(crate) async fn get(
+    service: &Organisations,
+    call: &Call,
+    request: GetMembershipRequest,
+) -> Result<GetMembershipResponse, Error> {
+    let GetMembershipRequest { organisation_id, user_id, show_allowed_changes } = request;
+    let (organisation, subject) = parse_own_or_other_key(call, &organisation_id, &user_id)?;
+    let database = service.database.read();
+    let now = service.clock.now();
+    let found = view::find_proto(database, subject, organisation, now).await?;
+    let own = call.is_about_caller(subject);
+    if !own || found.is_none() {
+        let rights = service.rights(call, database, organisation).await?;
+        rights.require(if own {
+            Permission::OrganisationsRead
+        } else {
+            Permission::MembersRead
+        })?;
+    }
+    let mut membership = found.ok_or(Error::MembershipNotFound)?;
+    let origins = origins::of_all(database, vec![(subject, organisation)]).await?;
+    membership.role_origins = origins.into_values().flatten().collect();
+    let membership = Some(membership);
+    let allowed_changes = match show_allowed_changes {
+        true => Some(allowed_changes(service, call, subject, organisation).await?),
+        false => None,
+    };
+    Ok(GetMembershipResponse { membership, allowed_changes })
+}
+
+/// Internal: roles that are considered for the allowed changes of a membership.
+const MAX_ROLES: u64 = 1_000;
+
+async fn allowed_changes(
+    service: &Organisations,
+    call: &Call,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<AllowedMembershipChanges, Error> {
+    let database = service.database.read();
+    let (rights, member, assignable, policy) = tokio::try_join!(
+        service.rights(call, database, organisation),
+        Member::read(database, subject, organisation),
+        role::assignable_at(organisation)
+            .order_by_asc(role::Column::Id)
+            .limit(MAX_ROLES)
+            .all(database),
+        organisation::invitation_policy(database, organisation),
+    )?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    let rules = Rules { call, rights: &rights, member, now: service.clock.now() };
+    let assignable: Vec<_> = assignable.iter().map(role::Model::role).collect();
+    Ok(rules.allowed_changes(&assignable, policy.approval_required()))
+}

@@ -1,0 +1,152 @@
+//! Decides what a caller may do with a membership.
+
+use api::organisation::v1::{AllowedMembershipChanges, MembershipState};
+use kernel::Time;
+
+use crate::{
+    domain::{
+        permission::Permission,
+        rights::{Denied, Rights},
+        role::{Role, Roles},
+        validity::Validity,
+    },
+    foundation::{
+        call::Call,
+        grants::{Grant, Grantor, Holding, Member},
+    },
+};
+
+/// A caller with their rights at an organisation, and a member there.
+pub(super) struct Rules<'a> {
+    pub call: &'a Call,
+    pub rights: &'a Rights,
+    pub member: &'a Member,
+    pub now: Time,
+}
+
+impl Rules<'_> {
+    /// Grants other roles and another validity. The caller also needs every permission of the present roles.
+    pub fn update(&self, roles: &Roles, validity: Validity) -> Result<Grant, Denied> {
+        self.rights.require(Permission::MembersUpdate)?;
+        self.rights.require_to_hold(self.roles())?;
+        let after = Holding { roles: roles.clone(), validity, ..self.member.holding().clone() };
+        self.grantor().change(self.member, after, self.now)
+    }
+
+    /// Refuses a change that adds permissions or time to the caller's own membership.
+    pub fn require_no_own_gain(&self, after: &Roles, validity: Validity) -> Result<(), Denied> {
+        let is_longer = validity.exceeds(self.member.holding().validity, self.now);
+        if self.is_own() && (is_longer || self.raises(after)) {
+            return Err(Denied::AboveCeiling(after.to_string()));
+        }
+        Ok(())
+    }
+
+    /// Returns true if these roles need an approval, in an organisation that requires approvals.
+    pub fn needs_approval(&self, after: &Roles) -> bool {
+        self.raises(after) && !self.member.row().is_service_account
+    }
+
+    /// Checks that the caller may suspend the member.
+    pub fn suspend(&self) -> Result<(), Denied> {
+        self.rights.require(Permission::MembersSuspend)?;
+        self.rights.require_to_hold(self.roles())
+    }
+
+    /// Grants the membership again, with its roles and its access to applications.
+    pub fn resume(&self) -> Result<Grant, Denied> {
+        self.rights.require(Permission::MembersSuspend)?;
+        let held = self.member.holding();
+        // A repeated call changes nothing, but still needs the right to grant the roles.
+        self.rights.require_to_give(
+            &held.roles,
+            self.call.grantor_kind(),
+            held.validity.expires_at,
+        )?;
+        if self.is_own() && held.is_suspended {
+            return Err(Denied::AboveCeiling(held.roles.to_string()));
+        }
+        self.grantor().change(
+            self.member,
+            Holding { is_suspended: false, ..held.clone() },
+            self.now,
+        )
+    }
+
+    /// Checks that the caller may remove the member. Members can leave, unless a group gives them a role here.
+    pub fn remove(&self) -> Result<(), Denied> {
+        if !self.call.is_about_caller(self.member.row().subject_id) {
+            self.rights.require(Permission::MembersRemove)?;
+            self.rights.require_to_hold(self.roles())?;
+        }
+        if self.member.bound_roles().is_empty() { Ok(()) } else { Err(Denied::FromGroup) }
+    }
+
+    /// Returns all changes that the caller may make. `assignable` are the roles of the organisation.
+    pub fn allowed_changes(
+        &self,
+        assignable: &[Role],
+        approval_required: bool,
+    ) -> AllowedMembershipChanges {
+        let validity = self.member.holding().validity;
+        let endless = Validity { expires_at: None, ..validity };
+        let is_only_account_suspended =
+            self.member.row().is_account_suspended && !self.member.holding().is_suspended;
+        let mut allowed = AllowedMembershipChanges {
+            may_set_end: self.may_update(self.roles(), validity)
+                && (validity.expires_at.is_some() || self.member.bound_roles().is_empty()),
+            may_remove_end: validity.expires_at.is_some() && self.may_update(self.roles(), endless),
+            may_suspend: self.suspend().is_ok(),
+            may_resume: self.resume().is_ok() && !is_only_account_suspended,
+            may_remove: self.remove().is_ok(),
+            ..Default::default()
+        };
+        for role in self.roles().iter() {
+            let after: Roles = self.roles().iter().filter(|it| it.id != role.id).cloned().collect();
+            if !after.is_empty() && self.may_update(&after, validity) {
+                allowed.roles_to_take.push(role.key.clone());
+            }
+        }
+        for role in assignable.iter().filter(|role| !self.roles().contains(role.id)) {
+            let after: Roles = self.roles().iter().chain([role]).cloned().collect();
+            if approval_required && self.needs_approval(&after) {
+                allowed.roles_to_propose.extend(self.may_propose(role).then(|| role.key.clone()));
+            } else if self.may_update(&after, validity) {
+                allowed.roles_to_give.push(role.key.clone());
+            }
+        }
+        allowed
+    }
+
+    fn may_update(&self, after: &Roles, validity: Validity) -> bool {
+        self.update(after, validity).is_ok() && self.require_no_own_gain(after, validity).is_ok()
+    }
+
+    /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.
+    fn may_propose(&self, role: &Role) -> bool {
+        let role = Roles::from_iter([role.clone()]);
+        self.call.is_person()
+            && self.call.acts_only_in.is_none()
+            && !self.is_own()
+            && self.member.row().state_at(self.now) == MembershipState::Active
+            && self.rights.allow(Permission::MembersUpdate)
+            && self.grantor().require(&Holding::new(role, self.member.holding().validity)).is_ok()
+    }
+
+    fn grantor(&self) -> Grantor<'_> {
+        self.call.grantor(self.rights, self.member.row().subject_id)
+    }
+
+    fn roles(&self) -> &Roles {
+        &self.member.holding().roles
+    }
+
+    fn is_own(&self) -> bool {
+        self.member.row().subject_id == self.call.subject
+    }
+
+    /// Returns true if these roles have a permission that the member's roles lack.
+    fn raises(&self, after: &Roles) -> bool {
+        !self.rights.given_by_all(after).is_subset_of(self.rights.given_by_all(self.roles()))
+    }
+}

@@ -1,0 +1,144 @@
+//! The question of a permission check, and who may ask it.
+
+use std::collections::HashSet;
+
+use api::organisation::v1::CheckPermissionRequest;
+use kernel::{Fields, Malformed, Time, parse_id};
+use sea_orm::{
+    Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait, entity::prelude::*,
+};
+
+use super::SCOPE;
+use crate::{
+    domain::{application_permission, permission::Permission, rights::Rights},
+    entity::{
+        application_access::{self, AccessKey, Column as Access},
+        role,
+    },
+    error::Error,
+    foundation::call::Call,
+};
+
+/// The question whether a subject has a permission at an organisation.
+pub(super) struct Question {
+    pub subject: Uuid,
+    pub organisation: Uuid,
+    pub permission: AnyPermission,
+}
+
+/// A permission of Usher, or one that an application has defined.
+pub(super) enum AnyPermission {
+    Usher(Permission),
+    Application(Uuid, String),
+}
+
+/// The permissions that subjects have in applications.
+pub(super) type ApplicationPermissions = HashSet<(AccessKey, String)>;
+
+impl AnyPermission {
+    pub(super) fn parse(text: &str) -> Result<Self, Malformed> {
+        let Some((application, key)) = text.split_once(':') else {
+            let expected = Malformed(
+                "a permission of the catalogue, such as invitations.create, or APPLICATION_ID:payslips.read",
+            );
+            return Permission::parse(text).map(Self::Usher).map_err(|_| expected);
+        };
+        let application = parse_id(application)
+            .map_err(|_| Malformed("the ID of an application before the colon"))?;
+        Ok(Self::Application(application, application_permission::parse(key)?.to_owned()))
+    }
+}
+
+impl Question {
+    /// Reads a question. An empty subject means the caller. `prefix` stands before the names of wrong fields.
+    pub(super) fn read(
+        call: &Call,
+        fields: &mut Fields,
+        prefix: &str,
+        request: &CheckPermissionRequest,
+    ) -> Option<Self> {
+        let CheckPermissionRequest { subject_id, organisation_id, permission } = request;
+        let subject = fields.read_optional(format!("{prefix}subject_id"), subject_id, parse_id);
+        let organisation =
+            fields.read(format!("{prefix}organisation_id"), parse_id(organisation_id));
+        let permission =
+            fields.read(format!("{prefix}permission"), AnyPermission::parse(permission));
+        Some(Self {
+            subject: subject?.unwrap_or(call.subject),
+            organisation: organisation?,
+            permission: permission?,
+        })
+    }
+
+    /// Reads the only question of a request.
+    pub(super) fn parse(call: &Call, request: &CheckPermissionRequest) -> Result<Self, Error> {
+        let mut fields = Fields::default();
+        Self::read(call, &mut fields, "", request).ok_or(Error::Invalid(fields))
+    }
+
+    /// Returns true if the question is about somebody else, and the caller lacks the scope for that.
+    pub(super) fn needs_permission(&self, call: &Call) -> bool {
+        self.subject != call.subject && !call.has_scope(SCOPE)
+    }
+
+    /// Requires that the caller may ask about others, with these rights at the organisation.
+    ///
+    /// The refusal is the same if the organisation does not exist.
+    pub(super) fn require_permission(&self, call: &Call, held: Rights) -> Result<(), Error> {
+        if call.usable(held, self.organisation).allow(Permission::MembersRead) {
+            return Ok(());
+        }
+        call.set_organisation(self.organisation);
+        Err(Error::ScopeOrPermissionMissing(SCOPE, Permission::MembersRead))
+    }
+
+    /// Decides the question from the subject's rights. An application learns only what it can use itself.
+    pub(super) fn decide(
+        &self,
+        call: &Call,
+        held: Rights,
+        granted: &ApplicationPermissions,
+    ) -> bool {
+        match &self.permission {
+            AnyPermission::Usher(permission) => {
+                call.usable(held, self.organisation).allow(*permission)
+            }
+            AnyPermission::Application(application, key) => {
+                call.acts_only_in.is_none_or(|only| only == self.organisation)
+                    && call.application.is_none_or(|own| own == *application)
+                    && granted
+                        .contains(&((self.subject, self.organisation, *application), key.clone()))
+            }
+        }
+    }
+}
+
+/// Returns the permissions in the applications that the questions name, with at most one query.
+pub(super) async fn application_permissions(
+    connection: &db::Connection,
+    questions: &[Question],
+    now: Time,
+) -> Result<ApplicationPermissions, DbErr> {
+    let keys = questions.iter().filter_map(|it| match it.permission {
+        AnyPermission::Application(id, _) => Some((it.subject, it.organisation, id)),
+        AnyPermission::Usher(_) => None,
+    });
+    let Some(keys) = db::key_table(connection, keys) else { return Ok(HashSet::new()) };
+    let columns = [Access::SubjectId, Access::OrganisationId, Access::ApplicationId];
+    let mut rows = application_access::active(now)
+        .select_only()
+        .columns(columns)
+        .column(role::Column::ApplicationPermissions)
+        .join(JoinType::InnerJoin, application_access::Relation::Role.def());
+    let equal = (1..).zip(columns).map(|(number, column)| {
+        Expr::col(("keys", format!("column{number}"))).equals(column.as_column_ref())
+    });
+    QueryTrait::query(&mut rows).inner_join(keys, equal.fold(Condition::all(), Condition::add));
+    let mut granted = HashSet::new();
+    let rows: Vec<(Uuid, Uuid, Uuid, String)> = rows.into_tuple().all(connection).await?;
+    for (subject, organisation, application, keys) in rows {
+        let access = (subject, organisation, application);
+        granted.extend(keys.split_whitespace().map(|key| (access, key.to_owned())));
+    }
+    Ok(granted)
+}

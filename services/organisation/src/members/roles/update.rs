@@ -1,0 +1,132 @@
+use api::organisation::v1::{RoleChanged, UpdateRoleRequest, UpdateRoleResponse};
+use kernel::{AuditDetail, DisplayName, Fields, Mask, parse_id};
+use sea_orm::entity::prelude::*;
+use service::Event;
+
+use super::{VisibleRole, definition};
+use crate::{
+    Organisations,
+    domain::{
+        rights::{Denied, GrantorKind},
+        role::{BuiltIn, Roles},
+    },
+    entity::{
+        membership_role,
+        role::{self, Column},
+    },
+    error::Error,
+    foundation::{audit::write::Record, call::Call, writers::Update},
+    members::roles,
+    shared_rules::consequences,
+};
+
+/// The paths that the mask can contain.
+const PATHS: &[&str] = &["display_name", "permissions", "invitable", "given_below"];
+
+/// Changes the fields of a role that the mask names: its name, its permissions, and who can grant it.
+/// Its holders get the new permissions at once, without an approval.
+///
+/// Needs `roles.manage` at its root, or `applications.manage` at the application's organisation. The caller
+/// needs every permission that the role has before or after the change, except those of an application's own
+/// words. Only a person can mark a role as invitable, or add permissions to an invitable role. Built-in roles
+/// cannot be changed. Event: `organisation.role.updated.v1`.
+pub(crate) async fn update(
+    service: &Organisations,
+    call: &Call,
+    request: UpdateRoleRequest,
+) -> Result<UpdateRoleResponse, Error> {
+    let UpdateRoleRequest { role, update_mask, request_id: _, validate_only } = request;
+    let role = role.unwrap_or_default();
+    let mut fields = Fields::default();
+    let id = fields.read("role.id", parse_id(&role.id));
+    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, PATHS);
+    let name = mask
+        .has("display_name")
+        .then(|| fields.read("role.display_name", DisplayName::parse(&role.display_name)))
+        .flatten();
+    let Some(id) = id else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let change = service.begin(call).await?;
+    let found = roles::find_visible_to(&change, id, call, change.now).await?;
+    let found = found.ok_or(Error::RoleNotFound)?;
+    if BuiltIn::of(id).is_some() {
+        return Err(Error::RoleBuiltIn);
+    }
+    found.require_to_manage()?;
+    let mut requested = found.role.clone();
+    // Only the stored role says whether its permissions are those of Usher or of an application.
+    definition::read(&mut fields, "role.", &mask, &role, &mut requested);
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
+    found.rights.require_to_define(
+        Some(&found.role.role()),
+        &requested.role(),
+        call.grantor_kind(),
+    )?;
+    // Widening an own role is a grant to oneself. A root's `user` and `approver` are rules for all its members.
+    if !requested.role().permissions.is_subset_of(found.role.role().permissions)
+        && found.role.replaces().is_none()
+        && membership_role::is_direct(&change, call.subject, id).await?
+    {
+        found.rights.require_to_give_self(&Roles::from_iter([requested.role()]), None)?;
+    }
+    if call.grantor_kind() == GrantorKind::ServiceAccount
+        && requested.invitable
+        && gains(&found.role, &requested)
+    {
+        let application = requested.owner_id;
+        return Err(Denied::ApplicationRoleNotInvitable { key: requested.key, application }.into());
+    }
+    let before = found.role.version;
+    if !db::etag_matches(&role.etag, before) {
+        return Err(Error::EtagMismatch);
+    }
+    let changed = role::Model {
+        display_name: name.map_or(requested.display_name, String::from),
+        version: before + 1,
+        updated_at: change.now,
+        ..requested
+    };
+    let update = Update::new(role::Entity, Column::Id.eq(id), change.now)
+        .set(Column::DisplayName, changed.display_name.as_str())
+        .set(Column::Permissions, changed.permissions)
+        .set(Column::ApplicationPermissions, changed.application_permissions.as_str())
+        .set(Column::Invitable, changed.invitable)
+        .set(Column::GivenBelow, changed.given_below)
+        // The grant ceiling was checked for this version, even if the request has no etag.
+        .filter(Column::Version.eq(before));
+    let outdated = update.exec(&change, &changed).await?.ok_or(Error::EtagMismatch)?;
+    let event = RoleChanged { role_id: id.to_string() };
+    change.publish([Event::optional(api::events::ROLE_UPDATED, id, &event)]).await?;
+    consequences::notify(&change, outdated).await?;
+    change.record(record(&found, &changed)).await?;
+    let answer = VisibleRole { role: changed, ..found }.into_proto();
+    change.commit_unless(validate_only, UpdateRoleResponse { role: Some(answer) }).await
+}
+
+/// Returns true if an application's role gets a permission that it did not have.
+fn gains(before: &role::Model, after: &role::Model) -> bool {
+    let had: Vec<_> = before.application_permissions.split_whitespace().collect();
+    after.application_permissions.split_whitespace().any(|key| !had.contains(&key))
+}
+
+fn record(found: &VisibleRole, changed: &role::Model) -> Record {
+    let mut record = Record::of("role", changed.id, found.organisation);
+    if found.role.display_name != changed.display_name {
+        record = record.detail(AuditDetail::DisplayName);
+    }
+    let permissions = changed.permission_keys();
+    if found.role.permission_keys() != permissions {
+        record = record.detail(AuditDetail::Permissions(permissions));
+    }
+    if found.role.invitable != changed.invitable {
+        record = record.detail(AuditDetail::Invitable(changed.invitable));
+    }
+    if found.role.given_below != changed.given_below {
+        record = record.detail(AuditDetail::GivenBelow(changed.given_below));
+    }
+    record
+}

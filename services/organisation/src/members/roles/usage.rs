@@ -1,0 +1,319 @@
+//! Finds and replaces roles in use: those of members, invitations, access requests and group mappings, and defaults.
+//!
+//! Invitations and access requests store roles by key, and many rows contain the same text. The queries
+//! therefore read and change each distinct text once, instead of each row.
+
+use kernel::{Time, Uuid};
+use sea_orm::{
+    DbErr, EntityTrait as _, ExprTrait as _, IntoSimpleExpr, QueryFilter as _, QuerySelect as _,
+    QueryTrait as _, Select, entity::prelude::*, sea_query::Expr,
+};
+
+use crate::{
+    domain::role::Role,
+    entity::{
+        access_request, ancestor, application, application_access, group_mapping, invitation,
+        mapped_application, membership_role, organisation, role,
+    },
+    foundation::writers::Update,
+};
+
+/// Returns the key of one of these roles that is in use at an organisation or below it. `None` if none is.
+pub(crate) async fn in_use_below(
+    connection: &db::Connection,
+    roles: &[role::Model],
+    top: Uuid,
+) -> Result<Option<String>, DbErr> {
+    let held = membership_role::Entity::find()
+        .filter(membership_role::Column::RoleId.is_in(roles.iter().map(|role| role.id)))
+        .filter(membership_role::Column::OrganisationId.in_subquery(ancestor::subtree(top)))
+        .one(connection)
+        .await?;
+    if let Some(held) = held {
+        return Ok(roles.iter().find(|role| role.id == held.role_id).map(|role| role.key.clone()));
+    }
+    let mut texts = distinct(connection, defaults(top), organisation::Column::DefaultRole).await?;
+    texts.extend(distinct(connection, offered(top), invitation::Column::Roles).await?);
+    texts.extend(distinct(connection, requested(top), access_request::Column::Roles).await?);
+    texts.extend(
+        distinct(connection, group_mapping::below(top), group_mapping::Column::Roles).await?,
+    );
+    let is_named = |role: &&role::Model| texts.iter().any(|text| names(text, &role.key));
+    Ok(roles.iter().find(is_named).map(|role| role.key.clone()))
+}
+
+/// Returns true if a role of an application is in use. `organisation` is the one that the application belongs
+/// to.
+pub(crate) async fn application_role_in_use(
+    connection: &db::Connection,
+    role: &role::Model,
+    organisation: Uuid,
+) -> Result<bool, DbErr> {
+    let held = application_access::Entity::find()
+        .filter(application_access::Column::RoleId.eq(role.id))
+        .one(connection)
+        .await?;
+    let default = application::Entity::find_by_id(role.owner_id)
+        .filter(application::Column::DefaultRoleId.eq(role.id))
+        .one(connection)
+        .await?;
+    let pending = requested_of_application(role.owner_id, organisation);
+    let mut texts = distinct(connection, pending, access_request::Column::Roles).await?;
+    let offers = offered_of_application(role.owner_id);
+    texts.extend(distinct(connection, offers, invitation::Column::ApplicationRoles).await?);
+    let mappings = mapped_of_application(role.owner_id);
+    texts.extend(distinct(connection, mappings, mapped_application::Column::Roles).await?);
+    Ok(held.is_some() || default.is_some() || texts.iter().any(|text| names(text, &role.key)))
+}
+
+/// Replaces a custom role of a root in pending invitations and access requests, and as a default role.
+///
+/// Returns the pending requests that have become duplicates, because the same person has already requested
+/// the new role.
+pub(crate) async fn replace(
+    tx: &db::Transaction,
+    old: &role::Model,
+    new: &Role,
+    now: Time,
+) -> Result<Vec<access_request::Model>, DbErr> {
+    let root = old.owner_id;
+    let has_default = organisation::Column::Id
+        .in_subquery(ancestor::subtree(root))
+        .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
+    let update = Update::new(organisation::Entity, has_default, now);
+    update.set(organisation::Column::DefaultRole, &new.key).exec_without_webhook(tx).await?;
+    for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        let offers_them = invitation::Column::OrganisationId
+            .in_subquery(ancestor::subtree(root))
+            .and(invitation::Column::State.eq(invitation::State::Pending))
+            .and(invitation::Column::Roles.eq(text));
+        let update = Update::new(invitation::Entity, offers_them, now);
+        update.set(invitation::Column::Roles, instead).exec(tx).await?;
+    }
+    for text in distinct(tx, group_mapping::below(root), group_mapping::Column::Roles).await? {
+        use group_mapping::Column as Mapping;
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        group_mapping::Entity::update_many()
+            .col_expr(Mapping::Roles, Expr::value(instead))
+            .col_expr(Mapping::Version, Expr::col(Mapping::Version).add(1))
+            .filter(Mapping::OrganisationId.in_subquery(ancestor::subtree(root)))
+            .filter(Mapping::Roles.eq(text))
+            .exec(&**tx)
+            .await?;
+    }
+    let target = |key: &str| format!("role:{}", key.to_ascii_lowercase());
+    let (target_before, target_after) = (target(&old.key), target(&new.key));
+    let duplicates = find_duplicates(tx, root, &target_before, &target_after).await?;
+    rename_requested(tx, requested(root), old, new).await?;
+    // Duplicates keep the old target, because a person can have only one pending request with the same
+    // target.
+    access_request::Entity::update_many()
+        .col_expr(access_request::Column::Target, Expr::value(target_after))
+        .filter(access_request::Column::OrganisationId.in_subquery(ancestor::subtree(root)))
+        .filter(access_request::Column::State.eq(access_request::State::Pending))
+        .filter(access_request::Column::Target.eq(target_before))
+        .filter(access_request::Column::Id.is_not_in(duplicates.iter().map(|request| request.id)))
+        .exec(&**tx)
+        .await?;
+    Ok(duplicates)
+}
+
+/// Replaces a role of an application in open invitations and access requests, and as the default role.
+pub(crate) async fn replace_in_application(
+    tx: &db::Transaction,
+    old: &role::Model,
+    new: &Role,
+    organisation: Uuid,
+    now: Time,
+) -> Result<(), DbErr> {
+    // The deletion of the role calls the application.
+    Update::new(application::Entity, application::Column::Id.eq(old.owner_id), now)
+        .set(application::Column::DefaultRoleId, new.id)
+        .filter(application::Column::DefaultRoleId.eq(old.id))
+        .exec_without_webhook(tx)
+        .await?;
+    rename_offered(tx, offered_of_application(old.owner_id), old, new, now).await?;
+    let mappings = mapped_of_application(old.owner_id);
+    for text in distinct(tx, mappings, mapped_application::Column::Roles).await? {
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        mapped_application::Entity::update_many()
+            .col_expr(mapped_application::Column::Roles, Expr::value(instead))
+            .filter(mapped_application::Column::ApplicationId.eq(old.owner_id))
+            .filter(mapped_application::Column::Roles.eq(text))
+            .exec(&**tx)
+            .await?;
+    }
+    rename_requested(tx, requested_of_application(old.owner_id, organisation), old, new).await
+}
+
+/// Replaces a platform application's role in one batch of invitations or requests. Returns false if fewer are left.
+pub(crate) async fn replace_in_batch(
+    tx: &db::Transaction,
+    old: &role::Model,
+    new: &Role,
+    now: Time,
+) -> Result<bool, DbErr> {
+    use access_request::Column as Request;
+    use invitation::Column as Invitation;
+    let offers = offered_of_application(old.owner_id);
+    if let Some(batch) =
+        batch_naming(tx, offers, Invitation::Id, Invitation::ApplicationRoles, old).await?
+    {
+        return rename_offered(tx, batch, old, new, now).await.map(|()| true);
+    }
+    let requests = requested_of_application(old.owner_id, organisation::PLATFORM);
+    match batch_naming(tx, requests, Request::Id, Request::Roles, old).await? {
+        Some(batch) => rename_requested(tx, batch, old, new).await.map(|()| true),
+        None => Ok(false),
+    }
+}
+
+/// Narrows rows to one batch of those whose `keys` name a role. Returns `None` if they are less than a batch.
+async fn batch_naming<E: EntityTrait>(
+    tx: &db::Transaction,
+    rows: Select<E>,
+    id: E::Column,
+    keys: E::Column,
+    role: &role::Model,
+) -> Result<Option<Select<E>>, DbErr> {
+    let mut texts = distinct(tx, rows.clone(), keys).await?;
+    texts.retain(|text| names(text, &role.key));
+    let rows = rows.filter(ColumnTrait::is_in(&keys, texts));
+    let batch = application_access::batch_of(tx, rows.clone(), id).await?;
+    Ok(batch.map(|batch| rows.filter(batch)))
+}
+
+async fn rename_offered(
+    tx: &db::Transaction,
+    offers: Select<invitation::Entity>,
+    old: &role::Model,
+    new: &Role,
+    now: Time,
+) -> Result<(), DbErr> {
+    for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        let these = offers.clone().select_only().column(invitation::Column::Id);
+        let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
+        let offers_them = invitation::Column::Id.in_subquery(these.into_query());
+        let update = Update::new(invitation::Entity, offers_them, now);
+        update.set(invitation::Column::ApplicationRoles, instead).exec(tx).await?;
+    }
+    Ok(())
+}
+
+/// Returns the pending requests for the old role of people who have also requested the new one.
+async fn find_duplicates(
+    tx: &db::Transaction,
+    root: Uuid,
+    old: &str,
+    new: &str,
+) -> Result<Vec<access_request::Model>, DbErr> {
+    use access_request::Column as Request;
+    let pair = [Request::RequesterId, Request::OrganisationId];
+    let others =
+        requested(root).select_only().columns(pair).filter(Request::Target.eq(new)).into_query();
+    requested(root)
+        .filter(Request::Target.eq(old))
+        .filter(Expr::tuple(pair.map(Expr::col)).in_subquery(others))
+        .all(&**tx)
+        .await
+}
+
+async fn rename_requested(
+    tx: &db::Transaction,
+    pending: Select<access_request::Entity>,
+    old: &role::Model,
+    new: &Role,
+) -> Result<(), DbErr> {
+    use access_request::Column as Request;
+    for text in distinct(tx, pending.clone(), Request::Roles).await? {
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        let these =
+            pending.clone().select_only().column(Request::Id).filter(Request::Roles.eq(text));
+        access_request::Entity::update_many()
+            .col_expr(Request::Roles, Expr::value(instead))
+            .filter(Request::Id.in_subquery(these.into_query()))
+            .exec(&**tx)
+            .await?;
+    }
+    Ok(())
+}
+
+fn mapped_of_application(application: Uuid) -> Select<mapped_application::Entity> {
+    let is_for_it = mapped_application::Column::ApplicationId.eq(application);
+    mapped_application::Entity::find().filter(is_for_it)
+}
+
+fn defaults(top: Uuid) -> Select<organisation::Entity> {
+    organisation::Entity::find()
+        .filter(organisation::Column::Id.in_subquery(ancestor::subtree(top)))
+        .filter(organisation::Column::DefaultRole.ne(""))
+}
+
+fn offered(top: Uuid) -> Select<invitation::Entity> {
+    invitation::Entity::find()
+        .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(top)))
+        .filter(invitation::Column::State.eq(invitation::State::Pending))
+}
+
+/// Selects the invitations for an application that can still give their roles: those that are pending, expired, or
+/// wait for an approval.
+fn offered_of_application(application: Uuid) -> Select<invitation::Entity> {
+    use invitation::{Column, State};
+    let undecided = access_request::Entity::find()
+        .select_only()
+        .column(access_request::Column::Id)
+        .filter(access_request::Column::State.eq(access_request::State::Pending));
+    let is_open = Column::State
+        .is_in([State::Pending, State::Expired])
+        .or(Column::AccessRequestId.in_subquery(undecided.into_query()));
+    invitation::Entity::find().filter(Column::ApplicationId.eq(application)).filter(is_open)
+}
+
+fn requested(top: Uuid) -> Select<access_request::Entity> {
+    access_request::Entity::find()
+        .filter(access_request::Column::OrganisationId.in_subquery(ancestor::subtree(top)))
+        .filter(access_request::Column::State.eq(access_request::State::Pending))
+        .filter(access_request::Column::ApplicationId.is_null())
+}
+
+/// Selects the pending requests for an application. They are at its organisation or below it.
+fn requested_of_application(
+    application: Uuid,
+    organisation: Uuid,
+) -> Select<access_request::Entity> {
+    access_request::Entity::find()
+        .filter(ancestor::is_within(access_request::Column::OrganisationId, organisation))
+        .filter(access_request::Column::ApplicationId.eq(application))
+        .filter(access_request::Column::State.eq(access_request::State::Pending))
+}
+
+async fn distinct<E: EntityTrait>(
+    connection: &db::Connection,
+    rows: Select<E>,
+    column: impl IntoSimpleExpr,
+) -> Result<Vec<String>, DbErr> {
+    rows.select_only().expr(column.into_simple_expr()).distinct().into_tuple().all(connection).await
+}
+
+/// Returns true if a row's role keys contain this one, ignoring case.
+fn names(text: &str, key: &str) -> bool {
+    text.split_whitespace().any(|named| same(named, key))
+}
+
+/// Replaces a role key in a row's keys. The result is sorted and has no duplicates. `None` if the old key is
+/// not there.
+fn renamed(text: &str, old: &str, new: &str) -> Option<String> {
+    if !names(text, old) {
+        return None;
+    }
+    let others = text.split_whitespace().filter(|named| !same(named, old) && !same(named, new));
+    let mut keys: Vec<_> = others.chain([new]).collect();
+    keys.sort_unstable();
+    Some(keys.join(" "))
+}
+
+fn same(left: &str, right: &str) -> bool {
+    left.eq_ignore_ascii_case(right)
+}

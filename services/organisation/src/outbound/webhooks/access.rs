@@ -1,0 +1,163 @@
+//! Decides which applications get an access webhook. The events are part of the change that causes them.
+
+use api::organisation::v1::AccessChanged;
+use kernel::Uuid;
+use sea_orm::{
+    ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::Expr,
+};
+use service::Event;
+
+use crate::{
+    entity::{
+        ancestor,
+        application::{self, Column},
+        application_access::{self, Column as Access},
+        organisation::PLATFORM,
+        removed_application,
+    },
+    foundation::change::Change,
+};
+
+/// The `type` in the body of a call.
+pub(crate) const TYPE: &str = "access.changed";
+
+/// Calls an application about one person.
+pub(crate) async fn about_access(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+    application: &application::Model,
+) -> Result<(), DbErr> {
+    if application.access_url.is_empty() {
+        return Ok(());
+    }
+    let customer = application.is_of_platform().then_some(organisation);
+    change.publish([event(application.id, Some(subject), customer)]).await
+}
+
+/// Calls the applications to which a member has access at an organisation. Call it before the access is deleted.
+pub(crate) async fn about_member(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), DbErr> {
+    let held = Access::SubjectId.eq(subject).and(Access::OrganisationId.eq(organisation));
+    publish(change, with_access(held), Some(subject), Some(organisation)).await
+}
+
+/// Calls all applications to which a person has access.
+pub(crate) async fn about_person(change: &Change<'_>, subject: Uuid) -> Result<(), DbErr> {
+    publish(change, with_access(Access::SubjectId.eq(subject)), Some(subject), None).await
+}
+
+/// Tells an application to compare everybody.
+pub(crate) async fn about_application(change: &Change<'_>, application: Uuid) -> Result<(), DbErr> {
+    publish(change, Column::Id.eq(application), None, None).await
+}
+
+/// Tells an application that it is being removed, so that nobody has access. Its URL and secret are kept for this call.
+pub(crate) async fn about_removal(
+    change: &Change<'_>,
+    application: &application::Model,
+) -> Result<(), DbErr> {
+    if application.access_url.is_empty() {
+        return Ok(());
+    }
+    let id = application.id;
+    let row = removed_application::Model {
+        id,
+        organisation_id: application.organisation_id,
+        access_url: application.access_url.clone(),
+        subject_source: application.subject_source.clone(),
+        secret_generation: application.secret_generation,
+        chosen_callback_secret: application.chosen_callback_secret.clone(),
+        removed_at: change.now,
+    };
+    removed_application::Entity::insert(row.into_active_model())
+        .exec_without_returning(change.connection())
+        .await?;
+    let event =
+        AccessChanged { application_id: id.to_string(), is_removed: true, ..Default::default() };
+    change.publish([Event::required(api::events::APPLICATION_CALLBACK, id, &event)]).await
+}
+
+/// Tells the applications that people use at an organisation to compare everybody.
+pub(crate) async fn about_organisation(
+    change: &Change<'_>,
+    organisation: Uuid,
+) -> Result<(), DbErr> {
+    publish(change, with_access(Access::OrganisationId.eq(organisation)), None, Some(organisation))
+        .await
+}
+
+/// Tells the applications that people use at an organisation, or below it, to compare everybody.
+pub(crate) async fn about_subtree(change: &Change<'_>, organisation: Uuid) -> Result<(), DbErr> {
+    let inside = Access::OrganisationId.in_subquery(ancestor::subtree(organisation));
+    publish(change, with_access(inside), None, Some(organisation)).await
+}
+
+/// Tells the platform's applications for customers that a root was deleted.
+pub(crate) async fn about_deletion(change: &Change<'_>, root: Uuid) -> Result<(), DbErr> {
+    let called = application::Entity::find()
+        .filter(Column::OrganisationId.eq(PLATFORM))
+        .filter(Column::ForOrganisationsBelow.eq(true))
+        .filter(Column::AccessUrl.ne(""));
+    for application in called.all(change.connection()).await? {
+        let data = AccessChanged {
+            application_id: application.id.to_string(),
+            organisation_id: root.to_string(),
+            is_organisation_deleted: true,
+            ..Default::default()
+        };
+        change.publish([Event::required(api::events::APPLICATION_CALLBACK, root, &data)]).await?;
+    }
+    Ok(())
+}
+
+fn with_access(condition: Expr) -> Expr {
+    let held = application_access::Entity::find().select_only().column(Access::ApplicationId);
+    Column::Id.in_subquery(held.filter(condition).into_query())
+}
+
+/// Publishes an event for each of these applications that has an access URL.
+async fn publish(
+    change: &Change<'_>,
+    applications: Expr,
+    subject: Option<Uuid>,
+    organisation: Option<Uuid>,
+) -> Result<(), DbErr> {
+    let called = application::Entity::find()
+        .select_only()
+        .columns([Column::Id, Column::OrganisationId])
+        .filter(applications)
+        .filter(Column::AccessUrl.ne(""));
+    for (id, owner) in called.into_tuple::<(Uuid, Uuid)>().all(change.connection()).await? {
+        let customer = match (organisation, subject) {
+            _ if owner != PLATFORM => None,
+            // A tenant's directory can change thousands of accounts, so these count for a customer too.
+            (None, Some(subject)) => {
+                let held = Access::SubjectId.eq(subject).and(Access::ApplicationId.eq(id));
+                let access = application_access::Entity::find().filter(held);
+                access.one(change.connection()).await?.map(|it| it.organisation_id)
+            }
+            _ => organisation,
+        };
+        change.publish([event(id, subject, customer)]).await?;
+    }
+    Ok(())
+}
+
+fn event(application: Uuid, user: Option<Uuid>, customer: Option<Uuid>) -> Event {
+    let data = AccessChanged {
+        application_id: application.to_string(),
+        user_id: user.map(|id| id.to_string()).unwrap_or_default(),
+        is_removed: false,
+        is_organisation_deleted: false,
+        organisation_id: customer.map(|id| id.to_string()).unwrap_or_default(),
+    };
+    // The outbox sends the events of one subject one at a time, so each customer gets its own. Under the customer's
+    // identifier, a slow endpoint could hold up the events of its memberships.
+    let subject = Uuid::from_u128(application.as_u128() ^ customer.map_or(0, |id| id.as_u128()));
+    Event::required(api::events::APPLICATION_CALLBACK, subject, &data)
+}

@@ -1,0 +1,121 @@
+use api::organisation::v1::{ApproveAccessRequestRequest, ApproveAccessRequestResponse};
+use kernel::{Fields, parse_id};
+use sea_orm::EntityTrait as _;
+
+use super::{already_settled, reload, require_domain, require_pending, require_to_decide};
+use crate::{
+    Organisations,
+    domain::{access_request::Reason, rights::Rights},
+    entity::{
+        access_request::{Model, State},
+        application, invitation, membership,
+    },
+    error::Error,
+    foundation::{call::Call, change::Change, grants::Holding},
+    requests_and_reviews::access_requests,
+    shared_rules::{
+        approvals::lifecycle::{self, Decision},
+        consequences::{Cause, requests, settlement},
+        offers::recipient::{Recipient, fulfil_invitation},
+    },
+};
+
+/// Approves an access request and grants what it asks for.
+///
+/// Needs `requests.decide` at the organisation and, at this moment, the right to grant everything that the request
+/// asks for. Nobody decides on their own request, and no inviter decides on their invitation. Only the first
+/// decision counts.
+///
+/// The requester must still be a member, unless the request comes from an accepted invitation.
+///
+/// Event: `organisation.access_request.approved.v1`, and the events of what is granted. The requester and the
+/// other possible approvers get emails.
+pub(crate) async fn approve(
+    service: &Organisations,
+    call: &Call,
+    request: ApproveAccessRequestRequest,
+) -> Result<ApproveAccessRequestResponse, Error> {
+    let ApproveAccessRequestRequest { id, reason, request_id: _ } = request;
+    let mut fields = Fields::default();
+    let id = fields.read("id", parse_id(&id));
+    let reason = fields.read("reason", Reason::parse(&reason));
+    let (Some(id), Some(reason)) = (id, reason) else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let change = service.begin(call).await?;
+    let visible = access_requests::find_visible_to(&change, id, call, change.now).await?;
+    let found = visible.ok_or(Error::AccessRequestNotFound)?;
+    let offered =
+        settlement::lock_offered(&change, found.requester_id, found.organisation_id).await?;
+    let rights = lock_both(&change, call, &found).await?;
+    let offer = authorise(&change, call, &found, &rights).await?;
+    let grantor = call.grantor(&rights, found.requester_id);
+    let decision =
+        Decision { by: Some(call.subject), reason: reason.as_str(), ..Default::default() };
+    if !lifecycle::conclude(&change, &found, State::Approved, decision).await? {
+        return Err(already_settled(&change, &found).await?);
+    }
+    if let Some(id) = found.invitation_id {
+        let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
+        let invitation = invitation.ok_or(Error::InvitationNotFound)?;
+        fulfil_invitation(&change, &invitation, &grantor, offer, offered).await?;
+    } else {
+        let subject = found.requester_id;
+        let requester =
+            Recipient { subject, organisation: found.organisation_id, keeps_access: false };
+        requester.give(&change, &grantor, offer, Cause::Approval(id, offered)).await?;
+    }
+    let access_request = Some(reload(&change, &found).await?);
+    change.commit(ApproveAccessRequestResponse { access_request }).await
+}
+
+/// Locks the memberships of the caller and the requester, and returns the caller's rights.
+///
+/// A demotion and the end of a membership therefore happen before or after this transaction.
+async fn lock_both(change: &Change<'_>, call: &Call, found: &Model) -> Result<Rights, Error> {
+    let Model { requester_id, organisation_id, .. } = *found;
+    // The grant changes the requester's membership. If two people decide on each other's requests, both
+    // transactions must lock the two memberships in the same order.
+    if requester_id < call.subject {
+        membership::lock_membership(change, requester_id, organisation_id).await?;
+    }
+    let rights = membership::lock_rights(change, call.subject, organisation_id, change.now).await?;
+    membership::lock_membership(change, requester_id, organisation_id).await?;
+    Ok(rights)
+}
+
+/// Checks that the caller may grant the request and the requester may have it. Returns what it asks for, as it is now.
+///
+/// A requested application cannot be removed before the transaction ends.
+async fn authorise(
+    change: &Change<'_>,
+    call: &Call,
+    found: &Model,
+    rights: &Rights,
+) -> Result<Holding, Error> {
+    let Model { requester_id, organisation_id, .. } = *found;
+    let offer = require_to_decide(change, call, found, rights).await?;
+    require_pending(found, change.now)?;
+    if let Some(application) = found.requested_application() {
+        let usable = application::find_usable(change, application, organisation_id).await?;
+        if usable.is_none() || !application::lock_against_removal(change, application).await? {
+            return Err(Error::ApplicationNotFound);
+        }
+    } else {
+        require_domain(change, requester_id, organisation_id).await?;
+    }
+    let offer = offer.ok_or(Error::RoleNotFound)?;
+    if found.invitation_id.is_none() && !requests::lock_requester(change, found).await? {
+        return Err(Error::MemberRequired);
+    }
+    // A proposal is about one membership. The person has not asked for a new one.
+    if found.proposed_by.is_some()
+        && membership::find_not_ended(change, requester_id, organisation_id, change.now)
+            .await?
+            .is_none()
+    {
+        return Err(Error::MemberRequired);
+    }
+    Ok(offer)
+}

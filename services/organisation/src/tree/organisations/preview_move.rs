@@ -1,0 +1,107 @@
+use api::organisation::v1::{
+    AccessChange, Membership, PreviewOrganisationMoveRequest, PreviewOrganisationMoveResponse,
+};
+use db::PageRequest;
+use kernel::{Fields, Uuid, parse_id};
+use sea_orm::{QuerySelect as _, entity::prelude::*};
+
+use super::{
+    bindings::Bindings,
+    move_plan::{self, MovePlan},
+};
+use crate::{
+    Organisations,
+    directory_groups::group_mappings::{self, subtree},
+    domain::permission::Permission,
+    entity::{membership, organisation, reach},
+    error::Error,
+    foundation::call::Call,
+    members::memberships::view,
+};
+
+/// Lists who would gain and who would lose access by a move, without changing anything.
+///
+/// These are the active members of the organisations that are above the moved one only before or only after
+/// the move. The list contains only members that the caller may read. Members of the platform are not
+/// included, because their rights stay the same.
+///
+/// The first page also has the memberships that would end, and the group mappings that would be disabled.
+///
+/// Needs the same permissions as the move, and is refused in the same cases.
+pub(crate) async fn preview_move(
+    service: &Organisations,
+    call: &Call,
+    request: PreviewOrganisationMoveRequest,
+) -> Result<PreviewOrganisationMoveResponse, Error> {
+    let PreviewOrganisationMoveRequest { id, new_parent_id, page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let id = fields.read("id", parse_id(&id));
+    let new_parent = fields.read_optional("new_parent_id", &new_parent_id, parse_id);
+    let page = PageRequest::parse(&mut fields, page_size, &page_token);
+    let (Some(id), Some(new_parent), Some(page)) = (id, new_parent, page) else {
+        return Err(Error::Invalid(fields));
+    };
+    let database = service.database.read();
+    let bindings = Bindings::read(service, call, id).await?;
+    let plan = move_plan::plan(service, call, database, id, new_parent, &bindings).await?;
+    let mut ending = Vec::new();
+    let mut disabled_group_mappings = Vec::new();
+    if page.after.is_none() {
+        ending = view::build_protos(database, plan.ending.clone(), service.clock.now()).await?;
+        if plan.root_left().is_some() {
+            let mappings = subtree::enabled(database, id).await?;
+            disabled_group_mappings = group_mappings::view::all(database, mappings).await?;
+        }
+    }
+    let nodes = readable(service, call, &plan).await?;
+    let mut rows = Vec::new();
+    // One query for each organisation reads a range of `memberships_organisation`. A single query for all of
+    // them would sort all members for each page.
+    for node in &nodes {
+        let members = membership::Entity::find()
+            .filter(membership::Column::OrganisationId.eq(*node))
+            .filter(membership::is_active(service.clock.now()));
+        let members = page.apply(members, None::<membership::Column>, membership::Column::Id);
+        rows.extend(members.all(database).await?);
+    }
+    rows.sort_by_key(|row| row.id);
+    let page = page.cut(rows, |row| row.id);
+    let members = view::build_protos(database, page.rows, service.clock.now()).await?;
+    let joined: Vec<_> = plan.joined().iter().map(Uuid::to_string).collect();
+    let to_change = |it: Membership| AccessChange {
+        gains: joined.contains(&it.organisation_id),
+        subject_id: it.user_id,
+        email: it.email,
+        display_name: it.display_name,
+        organisation_id: it.organisation_id,
+        roles: it.roles,
+        role_display_names: it.role_display_names,
+    };
+    Ok(PreviewOrganisationMoveResponse {
+        changes: members.into_iter().map(to_change).collect(),
+        ending_memberships: ending.into_iter().map(to_change).collect(),
+        disabled_group_mappings,
+        next_page_token: page.next_page_token,
+        etag: plan.etag(),
+        organisations: i32::try_from(plan.nodes.len()).unwrap_or(i32::MAX),
+    })
+}
+
+/// Returns the organisations with changed access whose members the caller may read.
+async fn readable(
+    service: &Organisations,
+    call: &Call,
+    plan: &MovePlan,
+) -> Result<Vec<Uuid>, DbErr> {
+    let nodes = plan.left().into_iter().chain(plan.joined());
+    let (database, now) = (service.database.read(), service.clock.now());
+    let reads = reach::row(database, call.subject, Permission::MembersRead, now);
+    organisation::Entity::find()
+        .select_only()
+        .column(organisation::Column::Id)
+        .filter(organisation::Column::Id.is_in(nodes))
+        .filter(reads)
+        .into_tuple()
+        .all(database)
+        .await
+}

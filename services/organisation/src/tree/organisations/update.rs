@@ -1,0 +1,243 @@
+use api::organisation::v1::{
+    Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
+    UpdateOrganisationResponse,
+};
+use kernel::{AuditDetail, Colour, DisplayName, Fields, Mask, TimeZone, fold, parse_id};
+use sea_orm::{Value, entity::prelude::*};
+use service::Event;
+
+use super::{
+    external_id,
+    policy::{PolicyChange, add_unknown_role, default_role},
+    sign_in_change::SignInChange,
+    view::find_proto,
+};
+use crate::{
+    Organisations,
+    domain::{note::Note, permission::Permission},
+    entity::organisation::{self, Column, PLATFORM},
+    error::Error,
+    foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
+    shared_rules::consequences,
+};
+
+const POLICY: &str = "organisation.invitation_policy";
+
+/// The paths that the mask can contain.
+const PATHS: &[&str] = &[
+    "display_name",
+    "external_id",
+    "delegates_external_ids",
+    "invitation_policy",
+    "invitation_policy.allowed_domains",
+    "invitation_policy.approval_required",
+    "invitation_policy.default_role",
+    "invitation_policy.existing_account",
+    "invitation_policy.life_hours",
+    "invitation_policy.required_fields",
+    "invitation_policy.reply_to_inviter",
+    "help_text",
+    "sign_in_policy",
+    "sign_in_policy.sign_in_factor",
+    "sign_in_policy.phone_number",
+    "sign_in_policy.password_accounts",
+    "appearance",
+    "appearance.colour",
+    "appearance.time_zone",
+];
+
+/// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the name,
+/// the branding, the help text and the sign-in policies can be changed.
+/// A non-empty etag must be the current one (AIP-154).
+///
+/// Needs `organisations.update` at the organisation. The default role must be one that can be granted there. It
+/// does not weaken the grant ceiling: an inviter who names no role needs its permissions, too. Event:
+/// `organisation.organisation.updated.v1`.
+///
+/// Applications can choose by the external identifier which data they show. So nobody changes that of a
+/// sub-organisation without `organisations.update` at its root: a school cannot pass itself off as another. A root
+/// can delegate the first one to those who may create the organisation.
+pub(crate) async fn update(
+    service: &Organisations,
+    call: &Call,
+    request: UpdateOrganisationRequest,
+) -> Result<UpdateOrganisationResponse, Error> {
+    let UpdateOrganisationRequest { organisation, update_mask, request_id: _, validate_only } =
+        request;
+    // Callers cannot set the other fields.
+    let Organisation {
+        id,
+        display_name,
+        external_id,
+        delegates_external_ids,
+        etag: expected,
+        invitation_policy,
+        appearance,
+        help_text,
+        sign_in_policy,
+        ..
+    } = organisation.unwrap_or_default();
+    let mut fields = Fields::default();
+    let id = fields.read("organisation.id", parse_id(&id));
+    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, PATHS);
+    let name = mask
+        .has("display_name")
+        .then(|| fields.read("organisation.display_name", DisplayName::parse(&display_name)))
+        .flatten();
+    let external_id = mask
+        .has("external_id")
+        .then(|| fields.read("organisation.external_id", external_id::parse(&external_id)))
+        .flatten();
+    let policy =
+        PolicyChange::read(&mut fields, POLICY, invitation_policy.unwrap_or_default(), |field| {
+            mask.has("invitation_policy") || mask.has(&format!("invitation_policy.{field}"))
+        });
+    let mut columns = read_appearance(&mut fields, &mask, appearance.unwrap_or_default());
+    if mask.has("help_text") {
+        let text = fields.read("organisation.help_text", Note::parse(&help_text));
+        columns.push((Column::HelpText, String::from(text.unwrap_or_default()).into()));
+    }
+    if mask.has("delegates_external_ids") {
+        columns.push((Column::DelegatesExternalIds, delegates_external_ids.into()));
+    }
+    let sign_in = SignInChange::read(&mut fields, &mask, sign_in_policy.unwrap_or_default());
+    let Some(id) = id else { return Err(Error::Invalid(fields)) };
+    if !mask.has_only(&["display_name", "appearance", "help_text", "sign_in_policy"]) {
+        organisation::require_not_platform(id)?;
+    }
+    if !fields.violations().is_empty() {
+        add_unknown_role(service, call, &mut fields, id, &policy, POLICY).await?;
+        return Err(Error::Invalid(fields));
+    }
+
+    let change = service.begin(call).await?;
+    if policy.default_role.is_some() || external_id.is_some() {
+        service.rights(call, &change, id).await?.require(Permission::OrganisationsUpdate)?;
+        // Nobody can delete the role or move the organisation to another root before this is committed.
+        organisation::lock_trees_shared(&change, &[id]).await?;
+    }
+    let rights = service.rights(call, &change, id).await?;
+    rights.require(Permission::OrganisationsUpdate)?;
+    // The lock keeps the sign-in policy as it is checked below.
+    let found = organisation::lock_organisation(&change, id).await?;
+    let found = found.ok_or(Error::OrganisationNotFound)?;
+    if delegates_external_ids && mask.has("delegates_external_ids") && found.depth != 1 {
+        let field = "organisation.delegates_external_ids";
+        return Err(Fields::rejected(field, "only a root has this setting").into());
+    }
+    if let Some(external_id) = &external_id {
+        let is_delegated = found.external_id.is_empty()
+            && external_id::is_delegated(&change, found.root_id).await?;
+        rights.require_to_set_external_id(found.depth, is_delegated)?;
+        if *external_id != found.external_id {
+            external_id::require_free(&change, call, found.root_id, external_id).await?;
+        }
+    }
+    if !db::etag_matches(&expected, found.version) {
+        return Err(Error::EtagMismatch);
+    }
+    let sign_in = sign_in.plan(&change, call, &found, &rights).await?;
+    columns.extend(sign_in.columns);
+    let only_this = (!expected.is_empty()).then_some(found.version);
+    let changed = write(&change, &found, only_this, name, external_id, policy, columns).await?;
+    let event = OrganisationChanged { organisation_id: id.to_string() };
+    change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
+    let record = Record::of("organisation", id, id).detail(AuditDetail::UpdateMask(mask));
+    let record = record.settings(&found, &changed);
+    change.record(record.details(sign_in.details)).await?;
+    let answer = match id {
+        PLATFORM => organisation::platform(&change).await?,
+        _ => find_proto(&change, id, &rights).await?,
+    };
+    change
+        .commit_unless(validate_only, UpdateOrganisationResponse { organisation: Some(answer) })
+        .await
+}
+
+/// Reads the fields of the appearance that the mask names, each with its column.
+fn read_appearance(fields: &mut Fields, mask: &Mask, wanted: Appearance) -> Vec<(Column, Value)> {
+    let has = |field: &str| mask.has("appearance") || mask.has(&format!("appearance.{field}"));
+    let mut columns = Vec::new();
+    if has("colour") {
+        let parse = |text: &str| Colour::parse(text).map(|colour| colour.to_string());
+        let colour = fields.read_optional("organisation.appearance.colour", &wanted.colour, parse);
+        columns.push((Column::Colour, colour.flatten().unwrap_or_default().into()));
+    }
+    if has("time_zone") {
+        fields.read_optional(
+            "organisation.appearance.time_zone",
+            &wanted.time_zone,
+            TimeZone::parse,
+        );
+        columns.push((Column::TimeZone, wanted.time_zone.into()));
+    }
+    columns
+}
+
+async fn write(
+    change: &Change<'_>,
+    found: &organisation::Model,
+    only_this: Option<i32>,
+    name: Option<DisplayName>,
+    external_id: Option<String>,
+    policy: PolicyChange,
+    columns: Vec<(Column, Value)>,
+) -> Result<organisation::Model, Error> {
+    let id = found.id;
+    let mut update = Update::new(organisation::Entity, Column::Id.eq(id), change.now);
+    if let Some(version) = only_this {
+        update = update.filter(Column::Version.eq(version));
+    }
+    if let Some(name) = &name {
+        let folded = fold(name.as_str()).into_bytes();
+        update = update.set(Column::DisplayName, name.as_str()).set(Column::SearchName, folded);
+    }
+    if let Some(external_id) = &external_id {
+        update = update.set(Column::ExternalId, external_id.as_str());
+    }
+    if policy.default_role.is_some() {
+        let key = default_role(change, id, &policy, POLICY).await?.map_err(Error::Invalid)?;
+        update = update.set(Column::DefaultRole, key);
+    }
+    let PolicyChange {
+        allowed_domains,
+        approval_required,
+        default_role: _,
+        existing_account,
+        life_hours,
+        required_fields,
+        reply_to_inviter,
+    } = policy;
+    if let Some(domains) = allowed_domains {
+        update = update.set(Column::AllowedDomains, domains);
+    }
+    if let Some(required) = approval_required {
+        update = update.set(Column::ApprovalRequired, required);
+    }
+    if let Some(existing) = existing_account {
+        update = update.set(Column::ExistingAccount, existing);
+    }
+    if let Some(hours) = life_hours {
+        update = update.set(Column::LifeHours, hours);
+    }
+    if let Some(names) = required_fields {
+        update = update.set(Column::RequiredFields, names);
+    }
+    if let Some(to_inviter) = reply_to_inviter {
+        update = update.set(Column::ReplyToInviter, to_inviter);
+    }
+    for (column, value) in columns {
+        update = update.set(column, value);
+    }
+    let written = update.exec_settings(change, found).await;
+    let written = written.map_err(|error| {
+        external_id::write_error(error, external_id.as_deref().unwrap_or_default())
+    })?;
+    let (changed, outdated) = written.ok_or(Error::EtagMismatch)?;
+    consequences::notify(change, outdated).await?;
+    // No search finds the platform.
+    if id != PLATFORM && (name.is_some() || external_id.is_some()) {
+        changed.write_words(change).await?;
+    }
+    Ok(changed)
+}
