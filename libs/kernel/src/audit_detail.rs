@@ -188,9 +188,9 @@ impl AuditDetail {
         line.split([' ', '=', ':']).filter_map(|word| parse_id(word).ok())
     }
 
-    /// Returns true if a whole word of a line's value is an identifier.
+    /// Returns true if a line's value contains an identifier.
     pub fn has_id_value(line: &str) -> bool {
-        line.split([' ', '=']).any(|word| parse_id(word).is_ok())
+        line.split([' ', '=', ':']).any(|word| parse_id(word).is_ok())
     }
 }
 
@@ -389,6 +389,14 @@ mod tests {
         assert_eq!(DetailKind::Roles.find(lines), None);
         assert_eq!(AuditReason::find(lines), None);
         assert_eq!(AuditDetail::find_application(lines), Some("x"));
+    }
+
+    #[test]
+    fn an_identifier_is_found_beside_each_separator() {
+        for detail in [ByApplication(ID), RequestedInvitation(ID), Access(ID, "a".to_owned())] {
+            assert!(AuditDetail::has_id_value(&detail.to_string()), "{detail}");
+        }
+        assert!(!AuditDetail::has_id_value("roles=admin user"));
     }
 
     #[test]
