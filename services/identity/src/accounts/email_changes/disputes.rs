@@ -128,7 +128,7 @@ pub(crate) async fn end(
     .await?;
     tell(identity, tx, user, loser).await?;
     publish_fields(identity, tx, UserChange::Email, user, &after, by).await?;
-    Ok(user::Model { updated_at: now, ..after })
+    Ok(user::Model { updated_at: std::cmp::max(now, user.updated_at), ..after })
 }
 
 /// Emails the state of a dispute to one of its addresses. The email has no link, so its ticket is used already.

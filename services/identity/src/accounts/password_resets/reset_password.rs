@@ -74,7 +74,11 @@ pub(crate) async fn reset_password(
     identity.mark_ended(&ended).await;
     let tokens = identity.session_tokens(&user, &session)?;
     let device_token = identity.new_device(user.id, device.is_browser);
-    let user =
-        user::Model { updated_at: now, must_change_password: false, has_password: true, ..user };
+    let user = user::Model {
+        updated_at: std::cmp::max(now, user.updated_at),
+        must_change_password: false,
+        has_password: true,
+        ..user
+    };
     Ok(ResetPasswordResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
 }

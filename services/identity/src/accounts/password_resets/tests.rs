@@ -13,6 +13,7 @@ use crate::{
 
 testkit::on_both_databases!(
     a_reset_link_sets_a_new_password_and_ends_everything_else,
+    a_reset_returns_the_stored_etag_if_the_clock_is_behind,
     t01_a_forged_link_is_refused,
     t04_a_link_works_once_and_only_for_its_purpose,
     t14_only_a_link_that_works_sets_a_password,
@@ -110,6 +111,17 @@ async fn a_reset_link_sets_a_new_password_and_ends_everything_else(test_infra: T
     let notice = mail(&fixture, AccountMail::PasswordChanged, owner.id).await;
     assert_eq!((&*notice.template, &*notice.recipient_email), ("password-changed", OWNER.0));
     assert!(notice.variables["link"].ends_with("/forgotten-password"));
+}
+
+async fn a_reset_returns_the_stored_etag_if_the_clock_is_behind(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let database = fixture.database.write();
+    let stored = async || user::Entity::find().one(database).await.unwrap().unwrap();
+    let ahead = Expr::value(stored().await.updated_at + Duration::hours(1));
+    let update = user::Entity::update_many().col_expr(user::Column::UpdatedAt, ahead);
+    update.exec(database).await.unwrap();
+    let answer = reset(&fixture, &link(&fixture).await, NEW).await.unwrap();
+    assert_eq!(answer.user.unwrap().etag, stored().await.etag());
 }
 
 async fn t01_a_forged_link_is_refused(test_infra: TestInfra) {
