@@ -46,10 +46,19 @@ pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
     }
     if let Some(retention) = service.audit_retention {
         prune_reviews(database, now - retention).await?;
-        facts::keep_access_losses(database, now - retention).await?;
-        audit::prune::prune(service, now - retention).await?;
+        prune_audit_log(service, now - retention).await?;
     }
     Ok(())
+}
+
+/// Prunes behind each batch whose facts are kept, so that a run that reaches its time limit has made progress.
+async fn prune_audit_log(service: &Organisations, until: Time) -> Result<(), DbErr> {
+    let mut after = Uuid::nil();
+    while let Some((id, at)) = facts::keep_access_losses(&service.database, after, until).await? {
+        audit::prune::prune(service, Ord::min(at, until)).await?;
+        after = id;
+    }
+    audit::prune::prune(service, until).await
 }
 
 async fn prune_invitations(database: &Database, until: Time) -> Result<(), DbErr> {

@@ -147,25 +147,28 @@ pub(super) async fn last_reduction(
 }
 
 /// Stores the losses of access that pruning up to this time would hide, because `audit_facts` has no kind for them.
-pub(crate) async fn keep_access_losses(database: &db::Database, until: Time) -> Result<(), DbErr> {
+///
+/// It reads one batch of records. If more may follow, it returns the identifier and the time of its last one.
+pub(crate) async fn keep_access_losses(
+    database: &db::Database,
+    after: Uuid,
+    until: Time,
+) -> Result<Option<(Uuid, Time)>, DbErr> {
     let is_access = || Column::TargetKind.eq("application_access");
     let old = Entity::find()
         .filter(is_access())
+        .filter(Column::Id.gt(after))
         .filter(Column::Id.lt(first_id(until)))
-        .order_by_asc(Column::Id)
-        .limit(BATCH);
-    let mut after = Uuid::nil();
-    loop {
-        let page = old.clone().filter(Column::Id.gt(after)).all(database.read()).await?;
-        let Some(last) = page.last() else { return Ok(()) };
-        after = last.id;
-        let people = BTreeSet::from_iter(page.iter().filter_map(|it| it.target_id));
-        let theirs = db::by_keys::<Entity, _>(database.read(), &[Column::TargetId], people);
-        let theirs = theirs.filter(is_access()).all(database.read()).await?;
-        for upsert in fact::upserts(access_losses(theirs)) {
-            database.write().execute(&upsert).await?;
-        }
+        .order_by_asc(Column::Id);
+    let batch = old.limit(BATCH).all(database.read()).await?;
+    let Some(last) = batch.last() else { return Ok(None) };
+    let people = BTreeSet::from_iter(batch.iter().filter_map(|it| it.target_id));
+    let theirs = db::by_keys::<Entity, _>(database.read(), &[Column::TargetId], people);
+    let theirs = theirs.filter(is_access()).all(database.read()).await?;
+    for upsert in fact::upserts(access_losses(theirs)) {
+        database.write().execute(&upsert).await?;
     }
+    Ok((batch.len() as u64 == BATCH).then_some((last.id, last.at)))
 }
 
 fn begins_with(detail: &AuditDetail) -> Expr {

@@ -1,7 +1,7 @@
 //! `grants/tests/consequences/facts.rs` tests the facts of changes of rights.
 
 use api::identity::v1::{ServiceAccountChange, ServiceAccountChanged, UserChange};
-use kernel::{AuditAction, Duration};
+use kernel::{AuditAction, AuditDetail, Duration};
 use testkit::TestInfra;
 
 use super::*;
@@ -11,7 +11,7 @@ use crate::{
         copies::users::{self, Trigger},
         retention,
     },
-    foundation::audit::seal::seal,
+    foundation::audit::{seal::seal, write::Record},
     testing::TestService,
 };
 
@@ -19,6 +19,7 @@ testkit::on_both_databases!(
     a_late_fact_replaces_no_newer_one,
     changes_of_accounts_leave_facts,
     our_own_records_are_no_evidence,
+    pruning_keeps_the_withdrawals_of_several_batches,
 );
 
 /// Makes all changes so far look like those of release 0.4.0.
@@ -107,4 +108,24 @@ async fn our_own_records_are_no_evidence(test_infra: TestInfra) {
     let database = fixture.service.database.write();
     fact::Entity::delete_many().exec(database).await.unwrap();
     assert!(!is_used(database, root.parse().unwrap()).await.unwrap());
+}
+
+async fn pruning_keeps_the_withdrawals_of_several_batches(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    let service = &fixture.service;
+    let application = AuditDetail::Application(service.clock.new_id());
+    for _ in 0..3 {
+        fixture.pass(Duration::seconds(1));
+        let change = service.begin_as_usher(AuditAction::ApplicationsWithdrawAccess).await.unwrap();
+        for _ in 0..150 {
+            let record = Record::of("application_access", service.clock.new_id(), PLATFORM);
+            change.record(record.detail(application.clone())).await.unwrap();
+        }
+        change.commit_as_usher().await.unwrap();
+    }
+    let counts = ask_each_source(&fixture, async |connection| {
+        fact::Entity::find().count(connection).await.unwrap()
+    });
+    assert_eq!(counts.await[1..], [0, 450]);
 }
