@@ -165,7 +165,8 @@ pub(crate) async fn keep_access_losses(
     let people = BTreeSet::from_iter(batch.iter().filter_map(|it| it.target_id));
     let theirs = db::by_keys::<Entity, _>(database.read(), &[Column::TargetId], people);
     let theirs = theirs.filter(is_access()).all(database.read()).await?;
-    for upsert in fact::upserts(access_losses(theirs)) {
+    // No membership is locked, so a statement with several rows could deadlock with a change.
+    for upsert in access_losses(theirs).into_iter().flat_map(|it| fact::upserts(vec![it])) {
         database.write().execute(&upsert).await?;
     }
     Ok((batch.len() as u64 == BATCH).then_some((last.id, last.at)))
