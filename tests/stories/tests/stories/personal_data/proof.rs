@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The personal columns that cannot hold a marker. Each value that the story adds to them counts as one.
-const OPAQUE: [&str; 26] = [
+const OPAQUE: [&str; 27] = [
     "identity.challenges.state",
     "identity.device_logins.ip_address",
     "identity.directory_conflicts.claimant_hash",
@@ -44,6 +44,7 @@ const OPAQUE: [&str; 26] = [
     "organisation.audit_records.actor_id",
     "organisation.audit_records.details",
     "organisation.audit_records.target_id",
+    "organisation.facts.subject_id",
     "organisation.group_members.user_id",
     "organisation.invitation_import_rows.message",
     "organisation.memberships.subject_id",
