@@ -132,7 +132,7 @@ mod tests {
             out_of_order(&sources),
             [
                 "services/identity/src/accounts/users.rs:1: uses build",
-                "services/identity/src/entity.rs:1: uses Identity",
+                "services/identity/src/entity.rs:1: uses state",
                 "services/identity/src/foundation/keys.rs:1: uses clients::openid",
                 "services/identity/src/foundation/keys.rs:2: uses foundation::links",
                 "services/identity/src/foundation/keys.rs:3: uses clients",
