@@ -18,6 +18,7 @@ use std::{
 };
 
 use anyhow::Context as _;
+use sea_orm::{DbBackend, Statement};
 use testkit::TestInfra;
 
 use crate::testing::TestService;
@@ -33,7 +34,7 @@ const TABLE: &str =
 
 async fn every_path_has_the_consequences_in_the_table(test_infra: TestInfra) {
     let mut fixture = TestService::of_depth(test_infra, 3).await;
-    let statements = fixture.serve_only_rpcs().await;
+    let statements = fixture.serve_and_count(is_counted).await;
     fixture.platform_owner().await;
     let is_update = env::var_os("UPDATE_TABLE").is_some();
     let mut rows = Vec::from_iter(fs::read_to_string(TABLE).unwrap().split("\n\n").map(Row::parse));
@@ -59,6 +60,12 @@ async fn every_path_has_the_consequences_in_the_table(test_infra: TestInfra) {
         fs::write(TABLE, Vec::from_iter(rows.iter().map(Row::text)).join("\n")).unwrap();
     }
     assert!(failures.is_empty(), "{} rows differ:\n\n{}", failures.len(), failures.join("\n"));
+}
+
+/// PostgreSQL writes facts in the statement of the audit records. SQLite cannot, but it has no round trips.
+fn is_counted(statement: &Statement) -> bool {
+    statement.db_backend == DbBackend::Postgres
+        || !statement.sql.starts_with(r#"INSERT INTO "facts""#)
 }
 
 #[derive(Default)]
