@@ -3,7 +3,7 @@
 //! Those releases also run during an upgrade and after a rollback, so no date separates their records from ours. The
 //! column `has_facts` does. `audit_facts` has the remains of all pruned records, because 0.4.0 needs ours too.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 
 use kernel::{
     AuditAction, AuditAction::*, AuditDetail, AuditReason, DetailKind, Time, first_id, parse_id,
@@ -22,7 +22,7 @@ use crate::entity::{
 
 /// The newest records about one access in which a question looks for a lost role.
 const ACCESS_RECORDS: u64 = 1_000;
-/// The old records whose people [`keep_access_losses`] reads at once.
+/// The old records that [`keep_access_losses`] reads at once.
 const BATCH: u64 = 200;
 
 /// Selects the records and the pruned records that show a kind of fact, in the columns of [`fact::Model`].
@@ -135,15 +135,22 @@ pub(super) async fn last_reduction(
     organisation: Uuid,
     application: Uuid,
 ) -> Result<Option<Uuid>, DbErr> {
-    let latest = Entity::find()
-        .filter(Column::TargetId.eq(person))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(is_about_access(application))
-        .order_by_desc(Column::Id)
-        .limit(ACCESS_RECORDS);
-    let losses = access_losses(latest.all(connection).await?);
+    let losses = latest_losses(connection, Access { person, organisation, application }).await?;
     let kind = Kind::AccessReduced(application).key();
     Ok(losses.iter().rfind(|it| it.kind == kind).map(|it| it.id))
+}
+
+async fn latest_losses(
+    connection: &db::Connection,
+    access: Access,
+) -> Result<Vec<fact::Model>, DbErr> {
+    let latest = Entity::find()
+        .filter(Column::TargetId.eq(access.person))
+        .filter(Column::OrganisationId.eq(access.organisation))
+        .filter(is_about_access(access.application))
+        .order_by_desc(Column::Id)
+        .limit(ACCESS_RECORDS);
+    Ok(access_losses(latest.all(connection).await?))
 }
 
 /// Stores the losses of access that pruning up to this time would hide, because `audit_facts` has no kind for them.
@@ -154,22 +161,43 @@ pub(crate) async fn keep_access_losses(
     after: Uuid,
     until: Time,
 ) -> Result<Option<(Uuid, Time)>, DbErr> {
-    let is_access = || Column::TargetKind.eq("application_access");
     let old = Entity::find()
-        .filter(is_access())
+        .filter(Column::TargetKind.eq("application_access"))
         .filter(Column::Id.gt(after))
         .filter(Column::Id.lt(first_id(until)))
         .order_by_asc(Column::Id);
     let batch = old.limit(BATCH).all(database.read()).await?;
-    let Some(last) = batch.last() else { return Ok(None) };
-    let people = BTreeSet::from_iter(batch.iter().filter_map(|it| it.target_id));
-    let theirs = db::by_keys::<Entity, _>(database.read(), &[Column::TargetId], people);
-    let theirs = theirs.filter(is_access()).all(database.read()).await?;
+    let next = batch.get(BATCH as usize - 1).map(|last| (last.id, last.at));
+    let accesses = BTreeSet::from_iter(batch.iter().filter_map(Access::of));
+    let mut losses = access_losses(batch);
+    // A later record shows a lost role only beside the records of this batch.
+    for access in accesses {
+        losses.extend(latest_losses(database.read(), access).await?);
+    }
+    losses.sort_by_key(|it| it.id);
+    let newest = BTreeMap::from_iter(
+        losses.into_iter().map(|it| ((it.subject_id, it.organisation_id, it.kind.clone()), it)),
+    );
     // No membership is locked, so a statement with several rows could deadlock with a change.
-    for upsert in access_losses(theirs).into_iter().flat_map(|it| fact::upserts(vec![it])) {
+    for upsert in newest.into_values().flat_map(|it| fact::upserts(vec![it])) {
         database.write().execute(&upsert).await?;
     }
-    Ok((batch.len() as u64 == BATCH).then_some((last.id, last.at)))
+    Ok(next)
+}
+
+/// The access that a record is about.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Access {
+    person: Uuid,
+    organisation: Uuid,
+    application: Uuid,
+}
+
+impl Access {
+    fn of(record: &Model) -> Option<Self> {
+        let application = parse_id(DetailKind::Application.find(record.details.lines())?).ok()?;
+        Some(Self { person: record.target_id?, organisation: record.organisation_id?, application })
+    }
 }
 
 fn begins_with(detail: &AuditDetail) -> Expr {
@@ -186,18 +214,14 @@ fn is_about_access(application: Uuid) -> Expr {
 /// A record names only the new roles, so it is compared with the earlier ones, whichever release wrote those.
 fn access_losses(mut records: Vec<Model>) -> Vec<fact::Model> {
     records.sort_by_key(|it| it.id);
-    let mut holdings = HashMap::<_, BTreeSet<_>>::new();
+    let mut holdings = BTreeMap::<_, BTreeSet<_>>::new();
     let mut losses = Vec::new();
     for record in &records {
-        let detail = |kind: DetailKind| kind.find(record.details.lines()).unwrap_or_default();
-        let application = parse_id(detail(DetailKind::Application)).ok();
-        let roles = BTreeSet::from_iter(detail(DetailKind::Roles).split_whitespace());
-        let (Some(subject_id), Some(organisation_id), Some(application)) =
-            (record.target_id, record.organisation_id, application)
-        else {
-            continue;
-        };
-        let held = holdings.entry((subject_id, organisation_id, application)).or_default();
+        let Some(access) = Access::of(record) else { continue };
+        let Access { person: subject_id, organisation: organisation_id, application } = access;
+        let roles = DetailKind::Roles.find(record.details.lines()).unwrap_or_default();
+        let roles = BTreeSet::from_iter(roles.split_whitespace());
+        let held = holdings.entry(access).or_default();
         let loss = match AuditAction::parse(&record.action) {
             Some(ApplicationsWithdrawAccess) => Kind::AccessWithdrawn(application),
             Some(ApplicationsGrantAccess) if !held.is_subset(&roles) => {

@@ -124,8 +124,16 @@ async fn pruning_keeps_the_withdrawals_of_several_batches(test_infra: TestInfra)
         }
         change.commit_as_usher().await.unwrap();
     }
+    let (sender, statements) = std::sync::mpsc::channel();
+    let database = fixture.service.database.clone();
+    fixture.service.database =
+        database.observed(move |it| sender.send(it.statement.sql.clone()).unwrap());
     let counts = ask_each_source(&fixture, async |connection| {
         fact::Entity::find().count(connection).await.unwrap()
     });
     assert_eq!(counts.await[1..], [0, 450]);
+    // Records go before the last batch is read, so an interrupted run has made progress.
+    let mut later =
+        statements.try_iter().skip_while(|it| !it.starts_with(r#"DELETE FROM "audit_records""#));
+    assert!(later.any(|it| it.starts_with(r#"INSERT INTO "facts""#)));
 }
