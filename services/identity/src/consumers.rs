@@ -11,7 +11,7 @@ use prost::Message as _;
 use sea_orm::EntityTrait as _;
 use service::{Consumer, HandlerError, Message};
 
-use crate::{Identity, accounts::users::removal::disposal, entity::user};
+use crate::{Identity, accounts::users::removal::unused_accounts, entity::user};
 
 const QUEUE: Queue = Queue {
     name: "identity.deliveries",
@@ -63,7 +63,7 @@ async fn mark_handled(identity: &Identity, queue: &Queue, event: Uuid) -> Result
 pub(crate) async fn settle(identity: &Identity, id: Uuid) -> Result<(), DbErr> {
     let user = user::Entity::find_by_id(id).one(identity.database.read()).await?;
     if let Some(user) = user.filter(|user| user.expiry_mailed_at.is_some()) {
-        disposal::remove(identity, &user).await?;
+        unused_accounts::remove(identity, &user).await?;
     }
     Ok(())
 }

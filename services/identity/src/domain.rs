@@ -1,12 +1,12 @@
 //! Rules for account matching, MFA steps, passwords, scopes, etags and redirect URLs, without I/O.
 
+pub(crate) mod account_matching;
 pub(crate) mod client_scope;
 pub(crate) mod etag;
+pub(crate) mod exact_redirect_urls;
 pub(crate) mod issuer;
-pub(crate) mod matching;
-pub(crate) mod next_step;
-pub(crate) mod password;
-pub(crate) mod redirect;
-pub(crate) mod scope;
+pub(crate) mod password_policy;
+pub(crate) mod required_factors;
 pub(crate) mod search_query;
+pub(crate) mod service_account_scopes;
 pub(crate) mod user_code;

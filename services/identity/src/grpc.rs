@@ -177,7 +177,7 @@ service::rpcs! {
         erase_user => users::removal::erase::erase(network());
         erase_invitee => users::removal::erase_invitee::erase_invitee;
         decide_email_dispute => email_changes::decide_dispute::decide_dispute;
-        dispose_unused_users => users::removal::dispose_unused::dispose_unused;
+        dispose_unused_users => users::removal::unused_accounts::dispose_unused;
         #[public] enrol_user => users::enrol::enrol(Device::of(device));
     }
 

@@ -81,7 +81,7 @@ mod clients {
 // People who come from a directory.
 mod sso_and_scim {
     // The accounts that may be those of a directory's person.
-    pub(crate) mod matching;
+    pub(crate) mod candidates;
     // SSO and the LDAP search.
     pub(crate) mod directories;
     // The users and groups that directories send with SCIM.
@@ -119,7 +119,7 @@ mod testing;
 pub use accounts::{owner::create::Owner, password_resets::recover::recover};
 pub use authentication::{
     factors::{
-        check::{MfaHealth, check_mfa},
+        health::{MfaHealth, check_mfa},
         reset_at_once::reset_factors_at_once,
     },
     passwords::imported::{as_meteor, try_password},
@@ -174,7 +174,8 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     ];
     let signing = identity.clone();
     module.own_auth = Some(Arc::new(move || signing.own_auth("").ok()));
-    module.has_ended = Some(authentication::sessions::ended::check(database.clone()));
+    module.has_ended =
+        Some(authentication::sessions::ended_token_denylist::check(database.clone()));
     module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
     module.public = grpc::PUBLIC;
     module.database = Some(database);

@@ -24,7 +24,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
     let hourly = |name, work| Timer::hourly(name, identity.clone(), work);
     let prune = |name, work| Timer::prune(name, &identity.database, &identity.clock, work);
     vec![
-        sessions::ended::timer(identity.clone()),
+        sessions::ended_token_denylist::timer(identity.clone()),
         email_changes::end_due_disputes::timer(identity.clone()),
         email_changes::replace_due::timer(identity.clone()),
         factors::reset_due::timer(identity.clone()),
@@ -52,7 +52,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
         }),
         hourly("identity.sessions-prune", |it| Box::pin(prune_sessions(it))),
         prune("identity.client-sessions-prune", |it, now| Box::pin(client_session::prune(it, now))),
-        users::removal::disposal::timer(identity.clone()),
+        users::removal::unused_accounts::timer(identity.clone()),
         Timer::measurement("identity.erasures-check", identity.clone(), |it| {
             Box::pin(users::removal::erasure_queue::require_none_overdue(
                 &it.database,

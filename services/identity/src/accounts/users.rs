@@ -1,6 +1,7 @@
 //! Users: each is one account for one person.
 
 pub(crate) mod activation;
+mod blocked_devices;
 pub(crate) mod change_password;
 mod code_host;
 pub(crate) mod confirm_name;
@@ -11,7 +12,6 @@ pub(crate) mod get_current;
 pub(crate) mod get_mail;
 pub(crate) mod get_sign_in_status;
 pub(crate) mod list;
-mod lockouts;
 pub(crate) mod propose_name;
 pub(crate) mod propose_phone_update;
 pub(crate) mod reindex;
@@ -26,12 +26,11 @@ pub(crate) mod usage;
 
 /// Erasure, and the disposal of accounts that were never used.
 pub(crate) mod removal {
-    pub(crate) mod disposal;
-    pub(crate) mod dispose_unused;
     pub(crate) mod erase;
     pub(crate) mod erase_invitee;
     pub(crate) mod erasure;
     pub(crate) mod erasure_queue;
+    pub(crate) mod unused_accounts;
 }
 
 use api::organisation::v1::{

@@ -19,7 +19,7 @@ use crate::{
         session,
     },
     error::Error,
-    foundation::rate_limits::{DEVICE_CODES, backoff::Backoff},
+    foundation::rate_limits::{DEVICE_CODES, lockout_duration::Backoff},
 };
 
 /// Time between two polls of a device login.

@@ -1,11 +1,12 @@
-//! Sessions: their tokens, and sign-out. [`crate::authentication::sign_in`] creates them, and rotates their refresh
-//! tokens.
+//! Sessions: their tokens, lifetimes and sign-out. [`crate::authentication::sign_in`] creates and refreshes them.
 
 pub(crate) mod check;
-pub(crate) mod ended;
+pub(crate) mod ended_token_denylist;
 mod ending;
+pub(crate) mod lifetimes;
 pub(crate) mod list;
 pub(crate) mod methods;
+pub(crate) mod refresh_token_rotation;
 pub(crate) mod revoke;
 pub(crate) mod revoke_by_token;
 pub(crate) mod revoke_current;

@@ -12,7 +12,7 @@ use service::Infra;
 use crate::{
     Identity, TABLES,
     accounts::email_changes::disputes,
-    authentication::factors::resets,
+    authentication::factors::reset_state,
     clients::service_accounts::begin_session,
     entity::{
         client_session, device_login, former_user, remembered_browser, restore, service_account,
@@ -21,6 +21,7 @@ use crate::{
         user,
     },
     error::Error,
+    foundation::links::single_use,
 };
 
 #[derive(Clone, Copy)]
@@ -161,12 +162,12 @@ impl Kind {
             }
             // Not expired: that would replace the address.
             Self::Replacement => {
-                ticket::use_where(tx, is_listed, now).await?;
+                single_use::use_where(tx, is_listed, now).await?;
             }
             Self::FactorReset => {
                 for user in user::Entity::find().filter(is_listed).all(&**tx).await? {
-                    let after = resets::end(tx, &user, now).await?;
-                    resets::save(identity, tx, &user, &after, None).await?;
+                    let after = reset_state::end(tx, &user, now).await?;
+                    reset_state::save(identity, tx, &user, &after, None).await?;
                 }
             }
             Self::Dispute => {

@@ -138,7 +138,7 @@ mod tests {
 
     use super::*;
     use crate::{
-        domain::scope,
+        domain::service_account_scopes,
         testing::{TestService, reason},
     };
 
@@ -147,7 +147,9 @@ mod tests {
     async fn users_and_directories_are_exported_to_a_service(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let (_issuer, directory) = fixture.with_directory(false).await;
-        let client_of = |name| fixture.account(&scope::built_in(name).unwrap().join(" ")).copies();
+        let client_of = |name| {
+            fixture.account(&service_account_scopes::built_in(name).unwrap().join(" ")).copies()
+        };
         let mut client = client_of("organisation");
         let after = |id: &str| ExportUserIdsRequest { after_id: id.to_owned() };
         let all = client.export_user_ids(after(&Uuid::nil().to_string())).await;

@@ -63,14 +63,14 @@ pub(crate) async fn purge_account(
     let id = Fields::only("user_id", parse_id(&user_id))?;
     require_organisation_service(caller)?;
 
-    if users::removal::disposal::find_unused(identity, [id]).await?.is_empty() {
+    if users::removal::unused_accounts::find_unused(identity, [id]).await?.is_empty() {
         return Ok(PurgeAccountResponse {});
     }
     if is_invitee {
-        let due = users::removal::disposal::candidates(identity.clock.now())
+        let due = users::removal::unused_accounts::candidates(identity.clock.now())
             .filter(user::Column::Id.eq(id));
         if let Some(user) = due.one(identity.database.read()).await? {
-            users::removal::disposal::remove(identity, &user).await?;
+            users::removal::unused_accounts::remove(identity, &user).await?;
         }
         return Ok(PurgeAccountResponse {});
     }

@@ -5,7 +5,7 @@ pub(crate) mod exporter;
 pub(crate) mod importer;
 pub(crate) mod key;
 mod known;
-mod matching;
+mod line_outcome;
 mod row;
 #[cfg(test)]
 mod tests;

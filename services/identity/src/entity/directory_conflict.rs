@@ -7,7 +7,7 @@ use sea_orm::{
 };
 
 use crate::{
-    domain::matching::Doubt,
+    domain::account_matching::Doubt,
     entity::{
         directory_domain,
         scim_user::{self, exact_hash, is_address_given_up, is_linked_to_other},

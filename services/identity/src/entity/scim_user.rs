@@ -5,7 +5,7 @@ use kernel::{Clock, EmailAddress};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
-    domain::{issuer::IssuerKind, matching::IdentifierPair},
+    domain::{account_matching::IdentifierPair, issuer::IssuerKind},
     entity::{directory, directory_domain, user},
 };
 

@@ -66,7 +66,8 @@ pub(crate) fn of_name(name: &str) -> Select<Entity> {
 
 /// Selects the account with this identifier or name.
 pub(crate) fn of_id_or_name(text: &str) -> Result<Select<Entity>, kernel::Malformed> {
-    match (kernel::parse_id(text), crate::domain::scope::parse_account_name(text)) {
+    match (kernel::parse_id(text), crate::domain::service_account_scopes::parse_account_name(text))
+    {
         (Ok(id), _) => Ok(Entity::find_by_id(id)),
         (_, Ok(name)) => Ok(of_name(&name)),
         (Err(expected), _) => Err(expected),

@@ -1,26 +1,9 @@
+mod link_and_code_lifetimes;
+
 use api::identity::v1 as proto;
-use db::{Database, Transaction};
+use db::Database;
 use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
-
-/// Lifetime of an emailed password reset link.
-const PASSWORD_RESET_LIFETIME: Duration = Duration::hours(1);
-/// Lifetime of a link that confirms a new email address.
-const EMAIL_CONFIRMATION_LIFETIME: Duration = Duration::days(1);
-/// Lifetime of a link that undoes an email change.
-const UNDO_LINK_LIFETIME: Duration = Duration::days(7);
-/// Lifetime of an MFA or verification code sent by email or SMS.
-const CODE_LIFETIME: Duration = Duration::minutes(10);
-/// Lifetime of an MFA challenge.
-const CHALLENGE_LIFETIME: Duration = Duration::minutes(30);
-/// Lifetime of an SSO sign-in while the browser is at the identity provider.
-const PENDING_SSO_LIFETIME: Duration = Duration::minutes(15);
-/// Lifetime of the link that stops an MFA reset, which takes effect when the link expires.
-const KEEP_FACTORS_LIFETIME: Duration = Duration::days(1);
-/// Lifetime of an emailed sign-up or registration link.
-const SIGN_UP_LINK_LIFETIME: Duration = Duration::hours(48);
-/// Lifetime of a link that confirms a proposed name.
-const NAME_LINK_LIFETIME: Duration = Duration::days(7);
 
 /// Internal: retention of an expired link or code. Until then, the link says that it has expired.
 const EXPIRED_LINK_RETENTION: Duration = Duration::days(7);
@@ -94,23 +77,6 @@ pub(crate) enum Purpose {
     KeepFactors,
     /// An SSO sign-in, until the browser comes back.
     Directory,
-}
-
-impl Purpose {
-    /// Returns the lifetime of the link or code.
-    pub(crate) fn lifetime(self) -> Duration {
-        match self {
-            Self::Password => PASSWORD_RESET_LIFETIME,
-            Self::Email | Self::RecoveryEmail => EMAIL_CONFIRMATION_LIFETIME,
-            Self::UndoEmail => UNDO_LINK_LIFETIME,
-            Self::Name => NAME_LINK_LIFETIME,
-            Self::Code | Self::SignInCode => CODE_LIFETIME,
-            Self::SecondFactor => CHALLENGE_LIFETIME,
-            Self::Directory => PENDING_SSO_LIFETIME,
-            Self::FactorNotice | Self::KeepFactors => KEEP_FACTORS_LIFETIME,
-            Self::Registration | Self::SignUp => SIGN_UP_LINK_LIFETIME,
-        }
-    }
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -218,69 +184,6 @@ pub(crate) async fn email_changes(
         .and(Column::ExpiresAt.gt(now));
     let waiting = Entity::find().filter(Column::UserId.eq(user)).filter(Column::UsedAt.is_null());
     waiting.filter(is_open.or(Column::Replacement.ne(""))).all(connection).await
-}
-
-/// Ends the open tickets of a user for one purpose.
-pub(crate) async fn end_purpose(
-    tx: &Transaction,
-    user: Uuid,
-    purpose: Purpose,
-    now: Time,
-) -> Result<(), DbErr> {
-    let of_user = Column::UserId.eq(user).and(Column::Purpose.eq(purpose));
-    use_where(tx, of_user, now).await.map(|_| ())
-}
-
-/// Ends the open tickets of a user, but for those that undo a change of the address or keep the factors. A replacement
-/// of the address that still waits ends too.
-///
-/// Call it when somebody else may know the password. Otherwise an address that they have asked for could
-/// still be confirmed later.
-pub(crate) async fn end_all(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
-    let ends = Column::Purpose
-        .is_not_in([Purpose::UndoEmail, Purpose::KeepFactors])
-        .or(Column::Replacement.ne(""));
-    let of_user = Column::UserId.eq(user).and(ends);
-    use_where(tx, of_user, now).await.map(|_| ())
-}
-
-/// Ends the password links that were sent to an address which the account no longer has.
-pub(crate) async fn end_elsewhere(
-    tx: &Transaction,
-    account: &crate::entity::user::Model,
-    now: Time,
-) -> Result<(), DbErr> {
-    let elsewhere = Column::UserId
-        .eq(account.id)
-        .and(Column::Purpose.eq(Purpose::Password))
-        .and(Column::Address.is_not_in([&account.email, &account.recovery_email]));
-    use_where(tx, elsewhere, now).await.map(|_| ())
-}
-
-/// Ends all links and codes that were sent to an address which has left the account, and may pass to somebody else.
-pub(crate) async fn end_sent_to(
-    tx: &Transaction,
-    user: Uuid,
-    address: &str,
-    now: Time,
-) -> Result<(), DbErr> {
-    use_where(tx, Column::UserId.eq(user).and(Column::Address.eq(address)), now).await.map(drop)
-}
-
-/// Marks one ticket as used. Returns false if another call has done it before.
-pub(crate) async fn use_one(tx: &Transaction, id: Uuid, now: Time) -> Result<bool, DbErr> {
-    Ok(use_where(tx, Column::Id.eq(id), now).await? == 1)
-}
-
-/// Marks the open tickets with this property as used. Returns how many there were.
-pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Result<u64, DbErr> {
-    let used = Entity::update_many()
-        .col_expr(Column::UsedAt, Expr::value(now))
-        .filter(property)
-        .filter(Column::UsedAt.is_null())
-        .exec(&**tx)
-        .await?;
-    Ok(used.rows_affected)
 }
 
 /// Deletes tickets a week after they have expired.

@@ -2,12 +2,14 @@
 
 pub(crate) mod codes;
 pub(crate) mod inspect;
+pub(crate) mod revocation;
+pub(crate) mod single_use;
 
 use std::{net::IpAddr, time::Duration};
 
-use api::identity::v1::{AccountMail, ChallengeState};
+use api::identity::v1::AccountMail;
 use db::{DbErr, Transaction};
-use kernel::{Malformed, Sealed, Time, Uuid};
+use kernel::{Malformed, Sealed, Uuid};
 use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 
 use crate::{
@@ -22,7 +24,7 @@ use crate::{
         device::network::ClientNetwork,
         rate_limits::{
             MESSAGES_PER_ADDRESS, MESSAGES_PER_REQUESTER, MESSAGES_PER_SHARED_NETWORK,
-            backoff::Backoff,
+            lockout_duration::Backoff,
         },
     },
 };
@@ -55,26 +57,6 @@ pub(crate) fn parse_return_path(text: String) -> Result<String, Malformed> {
     if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
 }
 
-/// Returns the ticket that a link belongs to. A link for another purpose is invalid.
-pub(crate) async fn find_by_token(
-    identity: &Identity,
-    token: &str,
-    purposes: &[Purpose],
-) -> Result<ticket::Model, Error> {
-    let sealed = identity.link_key.open(token).ok_or(Error::LinkInvalid)?;
-    let found = ticket::Entity::find_by_id(sealed.id).one(identity.database.read()).await?;
-    found.filter(|found| purposes.contains(&found.purpose)).ok_or(Error::LinkInvalid)
-}
-
-/// Refuses a link that was used or has expired.
-pub(crate) fn require_pending(ticket: &ticket::Model, now: Time) -> Result<(), Error> {
-    match ticket.state_at(now) {
-        ChallengeState::Pending => Ok(()),
-        ChallengeState::Expired => Err(Error::LinkExpired),
-        ChallengeState::Used | ChallengeState::Unspecified => Err(Error::LinkUsed),
-    }
-}
-
 /// Returns true if an undo link has nothing left to undo, or may be in a successor's mailbox.
 ///
 /// The link to SSO has removed the password and the recovery address, and rests on the address that stays.
@@ -87,18 +69,6 @@ pub(crate) async fn is_undo_obsolete(
         && link.replacement.is_empty()
         && !user.is_disputed()
         && (user.needs_directory() || scim_user::is_address_given_up(connection, user).await?))
-}
-
-/// Locks the active user of a ticket, and uses the ticket up. Of several simultaneous calls, one succeeds.
-pub(crate) async fn use_link(
-    tx: &Transaction,
-    ticket: &ticket::Model,
-    now: Time,
-) -> Result<user::Model, Error> {
-    let user = user::lock(tx, ticket.user_id.ok_or(Error::LinkInvalid)?).await?;
-    let user = user.filter(|user| user.status == user::Status::Active);
-    let user = user.ok_or(Error::LinkInvalid)?;
-    if ticket::use_one(tx, ticket.id, now).await? { Ok(user) } else { Err(Error::LinkUsed) }
 }
 
 /// Stores a ticket, and asks the mailer to send its message.

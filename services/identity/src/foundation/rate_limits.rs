@@ -2,7 +2,7 @@
 //!
 //! Wrong MFA codes are not counted here but in the user's row, so that their lockout holds without Redis.
 
-pub(crate) mod backoff;
+pub(crate) mod lockout_duration;
 
 use cache::{
     Outage::{CountLocally, Refuse},

@@ -4,14 +4,13 @@
 //! |---|---|
 //! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
 //! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
-//! | `account_match` | which account an SSO user gets; [`crate::authentication::sign_in::linking`] then links it |
+//! | `sign_in_account` | which account an SSO user gets; [`crate::authentication::sign_in::sso_linking`] then links it |
 //! | `trial` | a trial sign-in, which changes no account |
 //! | `ldap` | the search |
 //! | `index` | the words by which the list finds a directory |
 //! | `health`, `metrics` | periodic health checks, and the count of sign-ins |
 //! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
 
-mod account_match;
 pub(crate) mod activate;
 pub(crate) mod begin_sign_in;
 pub(crate) mod check;
@@ -36,6 +35,7 @@ pub(crate) mod remove_identity;
 pub(crate) mod search;
 pub(crate) mod secrets;
 mod settings;
+mod sign_in_account;
 mod trial;
 pub(crate) mod update;
 

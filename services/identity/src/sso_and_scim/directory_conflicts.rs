@@ -1,4 +1,4 @@
-//! The conflicts of [account matching](crate::domain::matching), which the platform owner resolves.
+//! The conflicts of [account matching](crate::domain::account_matching), which the platform owner resolves.
 
 pub(crate) mod list;
 pub(crate) mod resolve;

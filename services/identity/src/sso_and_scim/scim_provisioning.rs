@@ -4,21 +4,25 @@
 //! |---|---|
 //! | `tokens` | the bearer tokens of directories |
 //! | `people` | `/Users`: the records, as they were sent |
-//! | `accounts` | the effect of a record on its account |
+//! | `account_updates` | the effect of a record on its account |
+//! | `reachable_accounts` | the accounts that a directory may change |
+//! | `deactivation` | the suspension of leavers |
 //! | `conflicts` | the accounts that may or may not be a record's |
 //! | `groups` | `/Groups`, which the organisation service stores |
 //! | `outcome`, `metrics` | replies and refusals, and their count |
 
-mod accounts;
+mod account_updates;
 pub(crate) mod answer_request;
 pub(crate) mod check_token;
 mod conflicts;
+mod deactivation;
 pub(crate) mod find_twins;
 pub(crate) mod get_status;
 mod groups;
 pub(crate) mod metrics;
 mod outcome;
 pub(crate) mod people;
+mod reachable_accounts;
 pub(crate) mod revoke_tokens;
 pub(crate) mod rotate_token;
 mod tokens;

@@ -2,7 +2,12 @@ use api::identity::v1::{CancelEmailChangeRequest, CancelEmailChangeResponse, Cha
 use kernel::{Fields, Malformed};
 use service::Caller;
 
-use crate::{Identity, entity::ticket, error::Error, foundation::permissions::own_or_managed};
+use crate::{
+    Identity,
+    entity::ticket,
+    error::Error,
+    foundation::{links::single_use, permissions::own_or_managed},
+};
 
 /// Ends a change of an address that waits, so that its link no longer works. For others it needs `users.manage` at
 /// the platform.
@@ -23,7 +28,7 @@ pub(crate) async fn cancel(
     let tx = identity.database.begin().await?;
     for waiting in ticket::email_changes(&tx, user, now).await? {
         if waiting.api_purpose() == purpose {
-            ticket::use_one(&tx, waiting.id, now).await?;
+            single_use::use_one(&tx, waiting.id, now).await?;
         }
     }
     tx.commit().await?;

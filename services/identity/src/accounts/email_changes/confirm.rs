@@ -11,7 +11,10 @@ use crate::{
     foundation::{
         email_addresses::{free_address, set_addresses},
         events::publish_fields,
-        links::{find_by_token, parse_token, require_pending, send, use_link},
+        links::{
+            parse_token, revocation, send,
+            single_use::{self, find_by_token, require_pending, use_link},
+        },
     },
 };
 
@@ -58,7 +61,7 @@ pub(crate) async fn confirm(
         after.recovery_email = email.into();
     }
     set_addresses(&tx, &user, &after, now).await?;
-    ticket::end_elsewhere(&tx, &after, now).await?;
+    revocation::end_elsewhere(&tx, &after, now).await?;
     publish_fields(identity, &tx, UserChange::Email, &user, &after, Some(caller)).await?;
     if is_back {
         tx.commit().await?;
@@ -93,6 +96,6 @@ async fn end_undo_links_since(
         .order_by_asc(Column::Id);
     let Some(earlier) = earlier.one(&**tx).await? else { return Ok(false) };
     let later = undoing.and(Column::CreatedAt.gt(earlier.created_at));
-    ticket::use_where(tx, later, now).await?;
+    single_use::use_where(tx, later, now).await?;
     Ok(true)
 }

@@ -27,7 +27,7 @@ use crate::{
     foundation::{
         email_addresses::{find_invited_holder, free_address, set_addresses},
         events::publish_fields,
-        links::send,
+        links::{send, single_use},
     },
 };
 
@@ -120,7 +120,7 @@ pub(crate) async fn end(
     let is_settled = Column::Purpose
         .ne(Purpose::UndoEmail)
         .or(Column::Address.is_in([&user.email, &user.former_email]));
-    ticket::use_where(
+    single_use::use_where(
         tx,
         Column::UserId.eq(user.id).and(is_settled).and(Column::Purpose.ne(Purpose::KeepFactors)),
         now,

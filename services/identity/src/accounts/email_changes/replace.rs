@@ -12,8 +12,11 @@ use crate::{
     },
     error::Error,
     foundation::{
-        device::network::ClientNetwork, email_addresses::find_invited_holder,
-        events::publish_names, links::send, permissions::require_owner,
+        device::network::ClientNetwork,
+        email_addresses::find_invited_holder,
+        events::publish_names,
+        links::{send, single_use},
+        permissions::require_owner,
     },
 };
 
@@ -67,7 +70,7 @@ pub(crate) async fn replace(
     }
     find_invited_holder(&tx, &email, id).await?;
 
-    ticket::use_where(&tx, Column::UserId.eq(id).and(Column::Replacement.ne("")), now).await?;
+    single_use::use_where(&tx, Column::UserId.eq(id).and(Column::Replacement.ne("")), now).await?;
     let objection = ticket::Model {
         user_id: Some(id),
         replacement: email.into(),

@@ -14,7 +14,7 @@ use crate::{
     foundation::{
         email_addresses::{free_address, set_addresses},
         events::publish_names,
-        links::{send, send_password_link},
+        links::{revocation, send, send_password_link, single_use},
     },
 };
 
@@ -44,7 +44,7 @@ async fn finish_one(identity: &Identity) -> Result<bool, Error> {
     });
     let user = user.filter(|it| it.provisioned_by.is_none());
     let mut ended = Vec::new();
-    if ticket::use_one(&tx, link.id, now).await?
+    if single_use::use_one(&tx, link.id, now).await?
         && let (Some(user), Ok(email)) = (user, EmailAddress::parse(&link.replacement))
     {
         match free_address(identity, &tx, &email, user.id).await {
@@ -74,7 +74,7 @@ async fn change(
         ..user.clone()
     };
     set_addresses(tx, &user, &after, now).await?;
-    ticket::end_all(tx, user.id, now).await?;
+    revocation::end_all(tx, user.id, now).await?;
     send_password_link(identity, tx, &after).await?;
     let mut fields = vec!["email".to_owned(), "email_replacement".to_owned()];
     if user.is_email_unverified {

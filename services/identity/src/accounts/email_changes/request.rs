@@ -6,13 +6,13 @@ use crate::{
     Identity,
     authentication::{
         passwords::current::{lock_own, parse_current},
-        sign_in::step_up::require_recent_factor,
+        sign_in::recent_factor_step_up::require_recent_factor,
     },
     entity::ticket::{self, Purpose},
     error::Error,
     foundation::{
         device::network::ClientNetwork,
-        links::{admit, send},
+        links::{admit, revocation, send},
     },
 };
 
@@ -60,7 +60,7 @@ pub(crate) async fn request(
     }
     let link = ticket::Model { locale: user.locale, ..link };
     // Only the newest new address can be confirmed.
-    ticket::end_purpose(&tx, caller.subject, purpose, now).await?;
+    revocation::end_purpose(&tx, caller.subject, purpose, now).await?;
     send(identity, &tx, link, AccountMail::EmailConfirmation).await?;
     tx.commit().await?;
     Ok(RequestEmailChangeResponse {})

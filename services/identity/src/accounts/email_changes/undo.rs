@@ -5,7 +5,7 @@ use sea_orm::{ExprTrait as _, entity::prelude::*};
 use super::disputes;
 use crate::{
     Identity,
-    authentication::factors::resets,
+    authentication::factors::reset_state,
     entity::{
         ticket::{self, Purpose},
         user,
@@ -15,8 +15,8 @@ use crate::{
         email_addresses::set_addresses,
         events::publish_fields,
         links::{
-            find_by_token, is_undo_obsolete, parse_token, require_pending, send_password_link,
-            use_link,
+            is_undo_obsolete, parse_token, send_password_link,
+            single_use::{self, find_by_token, require_pending, use_link},
         },
     },
 };
@@ -61,11 +61,12 @@ pub(crate) async fn undo(
             .ne(Purpose::UndoEmail)
             .or(ticket::Column::CreatedAt.gte(found.created_at)),
     );
-    ticket::use_where(&tx, later.and(ticket::Column::Purpose.ne(Purpose::KeepFactors)), now)
+    single_use::use_where(&tx, later.and(ticket::Column::Purpose.ne(Purpose::KeepFactors)), now)
         .await?;
     let ended = if email.as_str() != user.email {
         // Only this branch: a recovery address gets no codes, and the mailbox alone must not remove a factor.
-        let mut ended = resets::remove_all_since(identity, &tx, &user, found.created_at).await?;
+        let mut ended =
+            reset_state::remove_all_since(identity, &tx, &user, found.created_at).await?;
         ended.extend(disputes::begin(identity, &tx, &user, email).await?);
         ended
     } else if user.is_disputed() {

@@ -6,7 +6,7 @@ use service::{Event, Settings};
 
 use crate::{
     Identity,
-    domain::password::{NewPassword, PasswordError},
+    domain::password_policy::{NewPassword, PasswordError},
     entity::user,
     error::Error,
     foundation::device::network::ClientNetwork,

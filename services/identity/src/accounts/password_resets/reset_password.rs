@@ -5,16 +5,16 @@ use sea_orm::EntityTrait as _;
 use crate::{
     Identity,
     authentication::sign_in::{self, Authenticated, Policy, reset_link},
-    domain::password::{NewPassword, PasswordError},
-    entity::{
-        ticket::{self, Purpose},
-        user,
-    },
+    domain::password_policy::{NewPassword, PasswordError},
+    entity::{ticket::Purpose, user},
     error::Error,
     foundation::{
         device::Device,
         events::publish_change,
-        links::{find_by_token, parse_token, require_pending},
+        links::{
+            parse_token, revocation,
+            single_use::{find_by_token, require_pending},
+        },
     },
 };
 
@@ -62,7 +62,7 @@ pub(crate) async fn reset_password(
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
     let Authenticated { tx, user, proof, mut ended, .. } =
         sign_in::authenticate(identity, tx, challenge).await?;
-    ticket::end_all(&tx, user.id, now).await?;
+    revocation::end_all(&tx, user.id, now).await?;
     user::set_password(&tx, &user, hash, now).await?;
     ended.extend(identity.end_sessions(&tx, user.id, None).await?);
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;

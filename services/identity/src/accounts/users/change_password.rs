@@ -7,12 +7,12 @@ use crate::{
     authentication::{
         passwords::current::{lock_own, parse_current},
         sessions::own_session,
-        sign_in::step_up::require_recent_factor,
+        sign_in::recent_factor_step_up::require_recent_factor,
     },
-    domain::password::{NewPassword, PasswordError},
-    entity::{ticket, user},
+    domain::password_policy::{NewPassword, PasswordError},
+    entity::user,
     error::Error,
-    foundation::{device::network::ClientNetwork, events::publish_change},
+    foundation::{device::network::ClientNetwork, events::publish_change, links::revocation},
 };
 
 /// Changes the caller's own password. A person with a second factor needs a recent proof of it.
@@ -49,7 +49,7 @@ pub(crate) async fn change_password(
     let tx = identity.database.begin().await?;
     let user = lock_own(&tx, caller, verified, now).await?;
     user::set_password(&tx, &user, hash, now).await?;
-    ticket::end_all(&tx, user.id, now).await?;
+    revocation::end_all(&tx, user.id, now).await?;
     let ended = identity.end_sessions(&tx, user.id, Some(current)).await?;
     publish_change(identity, &tx, user.id, UserChange::Password, Some(caller), None).await?;
     identity.publish_email(&tx, AccountMail::PasswordChanged, user.id).await?;

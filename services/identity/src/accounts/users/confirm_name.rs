@@ -11,7 +11,10 @@ use crate::{
     error::Error,
     foundation::{
         events::publish_names,
-        links::{find_by_token, parse_token, require_pending, use_link},
+        links::{
+            parse_token,
+            single_use::{find_by_token, require_pending, use_link},
+        },
     },
 };
 

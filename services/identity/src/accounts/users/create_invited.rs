@@ -17,7 +17,7 @@ use service::{Caller, RequestKey, batch};
 use super::activation::new_row;
 use crate::{
     Identity,
-    domain::password,
+    domain::password_policy,
     entity::{scim_user, user},
     error::Error,
     foundation::{device::network::ClientNetwork, idempotency::request_key},
@@ -167,7 +167,7 @@ async fn find_or_create(
 }
 
 /// How old the time of the newest invitation may be. It is much less than the time for which
-/// [`super::removal::disposal`] leaves new invitations alone.
+/// [`super::removal::unused_accounts`] leaves new invitations alone.
 const RENEWED_AFTER: Duration = Duration::minutes(10);
 
 /// Notes the new invitation of people who have not enrolled, so that their accounts are not removed as
@@ -222,7 +222,7 @@ fn new_password() -> Result<SecretString, Error> {
     // On average, 2 of the 64 bytes cannot be used. The password needs 32, so in practice there are enough.
     let mut bytes = [0; 64];
     let filled = SystemRandom::new().fill(&mut bytes);
-    let password = filled.ok().and_then(|()| password::letters_and_digits(&bytes));
+    let password = filled.ok().and_then(|()| password_policy::letters_and_digits(&bytes));
     password
         .map(SecretString::from)
         .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))

@@ -5,7 +5,7 @@ use super::activation::activate;
 use crate::{
     Identity,
     authentication::sign_in::{self, Authenticated, invitee},
-    domain::password::NewPassword,
+    domain::password_policy::NewPassword,
     error::Error,
     foundation::{device::Device, links::parse_token},
 };

@@ -7,7 +7,7 @@ use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
 
-use super::{code_host, organisation_path, removal::disposal};
+use super::{code_host, organisation_path, removal::unused_accounts};
 use crate::{
     Identity,
     entity::{
@@ -258,7 +258,7 @@ async fn sign_up(identity: &Identity, id: Uuid) -> Contents {
 async fn registration_expired(identity: &Identity, id: Uuid) -> Contents {
     let found = user::Entity::find_by_id(id).one(identity.database.read()).await?;
     let Some(user) = found.filter(|user| user.expiry_mailed_at.is_some()) else { return Ok(None) };
-    let mut unused = disposal::find_unused(identity, [id]).await?;
+    let mut unused = unused_accounts::find_unused(identity, [id]).await?;
     let Some(unused) = unused.remove(&id) else { return Ok(None) };
     let organisation = match unused.organisation_display_name {
         name if name.is_empty() => appearance(identity, "").await.platform_name,

@@ -8,7 +8,7 @@ use sea_orm::{
 };
 use service::Caller;
 
-use super::lockouts::next_attempts;
+use super::blocked_devices::next_attempts;
 use crate::{
     Identity,
     authentication::sign_in::Policy,

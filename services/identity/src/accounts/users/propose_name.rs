@@ -10,7 +10,10 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
-    foundation::{links, rate_limits::NAME_PROPOSALS_PER_PERSON},
+    foundation::{
+        links::{self, single_use},
+        rate_limits::NAME_PROPOSALS_PER_PERSON,
+    },
 };
 
 const SCOPE: &str = "names.propose";
@@ -47,7 +50,7 @@ pub(crate) async fn propose_name(
             .eq(id)
             .and(Column::Purpose.eq(Purpose::Name))
             .and(Column::OrganisationId.eq(organisation));
-        ticket::use_where(&tx, earlier, now).await?;
+        single_use::use_where(&tx, earlier, now).await?;
         let link = ticket::Model {
             user_id: Some(id),
             display_name: name.into(),

@@ -6,11 +6,11 @@ use kernel::Uuid;
 
 use crate::{
     Identity,
-    entity::{
-        ticket,
-        user::{self, Cause},
+    entity::user::{self, Cause},
+    foundation::{
+        events::{Actor, publish_as},
+        links::revocation,
     },
-    foundation::events::{Actor, publish_as},
 };
 
 /// Suspends a locked user for the actor's cause, unless they have it. Returns the sessions that have ended.
@@ -30,7 +30,7 @@ pub(crate) async fn add_cause(
     let now = identity.clock.now();
     let causes = user.causes() | cause_of(by) as i32;
     user::set_causes(tx, user, causes, now).await?;
-    ticket::end_all(tx, user.id, now).await?;
+    revocation::end_all(tx, user.id, now).await?;
     let ended = identity.end_sessions(tx, user.id, None).await?;
     publish_as(identity, tx, UserChange::Suspended, user.id, Vec::new(), Some(by)).await?;
     Ok(ended)

@@ -4,7 +4,7 @@ use kernel::{Fields, Time, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
 use service::Caller;
 
-use super::lockouts::next_attempts;
+use super::blocked_devices::next_attempts;
 use crate::{
     Identity,
     entity::user::{self, Column},

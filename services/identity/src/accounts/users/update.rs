@@ -9,13 +9,14 @@ use crate::{
     authentication::{
         authenticators::changes::{self, Change},
         passwords::current::lock_own,
-        sign_in::{PHONE_REQUIRED, step_up::require_recent_factor},
+        sign_in::{PHONE_REQUIRED, recent_factor_step_up::require_recent_factor},
     },
     domain::etag,
-    entity::{former_address, ticket, user},
+    entity::{former_address, user},
     error::Error,
     foundation::{
-        device::network::ClientNetwork, events::publish_fields, permissions::require_manager,
+        device::network::ClientNetwork, events::publish_fields, links::revocation,
+        permissions::require_manager,
     },
 };
 
@@ -124,7 +125,7 @@ pub(crate) async fn update(
     }
     if has_recovery_email {
         after.recovery_email.clear();
-        ticket::end_elsewhere(&tx, &after, now).await?;
+        revocation::end_elsewhere(&tx, &after, now).await?;
     }
     if has_must_change_password {
         if wanted.must_change_password && before.needs_directory() {
@@ -135,7 +136,7 @@ pub(crate) async fn update(
     let mut ended = Vec::new();
     if after.must_change_password && !before.must_change_password {
         // Somebody who knows the password may be signed in.
-        ticket::end_all(&tx, id, now).await?;
+        revocation::end_all(&tx, id, now).await?;
         ended = identity.end_sessions(&tx, id, None).await?;
     }
     if after != before {

@@ -10,9 +10,9 @@ use service::Caller;
 use super::{pending_codes, read_address, require_guesses_left, require_scope};
 use crate::{
     Identity,
-    entity::ticket::{self, Column, Entity},
+    entity::ticket::{Column, Entity},
     error::Error,
-    foundation::links::codes::is_code_of,
+    foundation::links::{codes::is_code_of, single_use},
 };
 
 /// Checks a code that a person has typed.
@@ -43,7 +43,7 @@ pub(crate) async fn check_code(
     let is_right = sent.iter().any(|it| is_code_of(identity, it.id, &code));
     if is_right {
         let ids = sent.iter().map(|it| it.id);
-        ticket::use_where(&tx, Column::Id.is_in(ids), now).await?;
+        single_use::use_where(&tx, Column::Id.is_in(ids), now).await?;
     } else {
         Entity::update_many()
             .col_expr(Column::WrongCodes, Expr::col(Column::WrongCodes).add(1))

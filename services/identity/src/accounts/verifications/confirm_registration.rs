@@ -4,9 +4,12 @@ use url::Url;
 
 use crate::{
     Identity,
-    entity::ticket::{self, Purpose},
+    entity::ticket::Purpose,
     error::Error,
-    foundation::links::{find_by_token, parse_token, require_pending},
+    foundation::links::{
+        parse_token,
+        single_use::{self, find_by_token, require_pending},
+    },
 };
 
 /// Confirms a registration, and returns the URL of the application that the person goes back to.
@@ -23,7 +26,7 @@ pub(crate) async fn confirm_registration(
         let now = identity.clock.now();
         require_pending(&found, now)?;
         let tx = identity.database.begin().await?;
-        ticket::use_one(&tx, found.id, now).await?;
+        single_use::use_one(&tx, found.id, now).await?;
         tx.commit().await?;
     }
     let mut url = Url::parse(&found.return_to)

@@ -12,7 +12,10 @@ use crate::{
         ticket::{self, Purpose},
         user,
     },
-    foundation::{events::publish_names, links},
+    foundation::{
+        events::publish_names,
+        links::{self, revocation},
+    },
 };
 
 /// A change of a person's second factors.
@@ -45,7 +48,7 @@ pub(crate) async fn announce(
     by: Option<&Caller>,
 ) -> Result<(), DbErr> {
     remembered_browser::delete_all(tx, user.id).await?;
-    ticket::end_purpose(tx, user.id, Purpose::SecondFactor, identity.clock.now()).await?;
+    revocation::end_purpose(tx, user.id, Purpose::SecondFactor, identity.clock.now()).await?;
     if user.status == user::Status::Invited {
         return Ok(());
     }

@@ -12,7 +12,7 @@ use crate::{
     error::Error,
     foundation::{
         device::network::ClientNetwork,
-        rate_limits::{DEVICE_LOGINS, backoff::Backoff},
+        rate_limits::{DEVICE_LOGINS, lockout_duration::Backoff},
     },
 };
 

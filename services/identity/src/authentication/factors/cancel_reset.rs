@@ -2,7 +2,7 @@ use api::identity::v1::{CancelFactorResetRequest, CancelFactorResetResponse};
 use sea_orm::EntityTrait;
 use service::Caller;
 
-use super::resets;
+use super::reset_state;
 use crate::{
     Identity,
     entity::{
@@ -11,7 +11,7 @@ use crate::{
     },
     error::Error,
     foundation::{
-        links::{find_by_token, require_pending},
+        links::single_use::{find_by_token, require_pending},
         permissions::own_or_managed,
     },
 };
@@ -44,9 +44,9 @@ pub(crate) async fn cancel_reset(
         let link = ticket::Entity::find_by_id(link).one(&*tx).await?;
         require_pending(&link.ok_or(Error::LinkInvalid)?, now)?;
     }
-    if resets::of(&user, now).is_some() {
-        let after = resets::end(&tx, &user, now).await?;
-        resets::save(identity, &tx, &user, &after, caller.as_ref()).await?;
+    if reset_state::of(&user, now).is_some() {
+        let after = reset_state::end(&tx, &user, now).await?;
+        reset_state::save(identity, &tx, &user, &after, caller.as_ref()).await?;
     }
     tx.commit().await?;
     Ok(CancelFactorResetResponse {})

@@ -2,7 +2,7 @@ use api::identity::v1::{Factor, ListFactorsRequest, ListFactorsResponse};
 use sea_orm::{EntityTrait, PaginatorTrait};
 use service::Caller;
 
-use super::resets;
+use super::reset_state;
 use crate::{
     Identity,
     authentication::sign_in::Policy,
@@ -36,14 +36,14 @@ pub(crate) async fn list(
     };
     let factors: Vec<_> = rows.iter().filter_map(convert).collect();
     let reset_needs_operator = id != caller.subject
-        && resets::can_begin(&user, now)
-        && resets::needs_operator(identity, id).await?;
+        && reset_state::can_begin(&user, now)
+        && reset_state::needs_operator(identity, id).await?;
     Ok(ListFactorsResponse {
         recovery_codes: i32::try_from(rows.len() - factors.len()).unwrap_or(i32::MAX),
         factors,
         remembered_browsers: i32::try_from(browsers).unwrap_or(i32::MAX),
         sign_in_policy: Some(Policy::fetch_proto(identity, id, None).await?),
-        reset: resets::of(&user, now),
+        reset: reset_state::of(&user, now),
         reset_needs_operator,
     })
 }

@@ -8,7 +8,7 @@ use crate::{
     authentication::{
         authenticators::changes::{self, Change},
         sessions::own_session,
-        sign_in::step_up::{self, require_recent_factor},
+        sign_in::recent_factor_step_up::{self, require_recent_factor},
     },
     entity::{
         factor::{self, Column},
@@ -46,7 +46,7 @@ pub(crate) async fn remove(
         let before = user.clone();
         user.first_factor_at = None;
         user::save(&tx, &before, &user).await?;
-        step_up::clear_factors(&tx, current).await?;
+        recent_factor_step_up::clear_factors(&tx, current).await?;
     }
     changes::announce(identity, &tx, &user, Change::Removed(&removed.display_name), Some(caller))
         .await?;

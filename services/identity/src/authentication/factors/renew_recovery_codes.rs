@@ -10,7 +10,7 @@ use crate::{
             changes::{self, Change},
             recovery_codes,
         },
-        sign_in::step_up::require_recent_factor,
+        sign_in::recent_factor_step_up::require_recent_factor,
     },
     entity::{
         factor::{self, Column, Kind},

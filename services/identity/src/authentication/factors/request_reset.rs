@@ -2,7 +2,7 @@ use api::identity::v1::{AccountMail, RequestFactorResetRequest, RequestFactorRes
 use kernel::{Fields, Malformed, parse_id};
 use service::Caller;
 
-use super::resets;
+use super::reset_state;
 use crate::{
     Identity,
     authentication::{authenticators::changes, sessions::own_session},
@@ -30,18 +30,18 @@ pub(crate) async fn request_reset(
     if id == caller.subject {
         return Err(Fields::rejected("user_id", Malformed("another person than you")).into());
     }
-    let needs_operator = resets::needs_operator(identity, id).await?;
+    let needs_operator = reset_state::needs_operator(identity, id).await?;
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let mut user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
-    if !resets::has_factors(&user) {
+    if !reset_state::has_factors(&user) {
         return Err(Error::FactorNotFound);
     }
-    if needs_operator && resets::can_begin(&user, now) {
+    if needs_operator && reset_state::can_begin(&user, now) {
         return Err(Error::NoSecondAdministrator);
     }
-    let requester = resets::requester(&user, now);
+    let requester = reset_state::requester(&user, now);
     if user.reset_due_at.is_none() && requester != Some(caller.subject) {
         let before = user.clone();
         user.reset_requester_id = requester.is_none().then_some(caller.subject);
@@ -52,8 +52,8 @@ pub(crate) async fn request_reset(
                 links::send(identity, &tx, link, AccountMail::FactorReset).await?;
             }
         }
-        resets::save(identity, &tx, &before, &user, Some(caller)).await?;
+        reset_state::save(identity, &tx, &before, &user, Some(caller)).await?;
     }
     tx.commit().await?;
-    Ok(RequestFactorResetResponse { reset: resets::of(&user, now) })
+    Ok(RequestFactorResetResponse { reset: reset_state::of(&user, now) })
 }

@@ -2,7 +2,7 @@ use anyhow::Context;
 use kernel::EmailAddress;
 use service::Infra;
 
-use super::resets;
+use super::reset_state;
 use crate::{Identity, NAME, entity::user};
 
 /// Removes all factors of a person at once, for an operator who has access to the database.
@@ -23,6 +23,6 @@ pub async fn reset_factors_at_once(infra: &Infra, email: &str) -> anyhow::Result
         "this person has no second factor"
     );
     // The running service tells the cache which sessions have ended.
-    resets::remove_all(&identity, &tx, user).await?;
+    reset_state::remove_all(&identity, &tx, user).await?;
     Ok(tx.commit().await?)
 }

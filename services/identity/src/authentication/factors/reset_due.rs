@@ -1,7 +1,7 @@
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Timer;
 
-use super::resets;
+use super::reset_state;
 use crate::{Identity, entity::user, error::Error};
 
 /// Returns the timer that removes all factors of a person, 24 hours after two administrators have asked for it.
@@ -24,10 +24,10 @@ async fn finish_one(identity: &Identity) -> Result<bool, Error> {
     let Some(user) = user.filter(|it| it.reset_due_at == due.reset_due_at) else { return Ok(true) };
     let mut ended = Vec::new();
     if user.status == user::Status::Active {
-        ended = resets::remove_all(identity, &tx, user).await?;
+        ended = reset_state::remove_all(identity, &tx, user).await?;
     } else {
         // A suspended person may have got no email, so their silence means nothing.
-        user::save(&tx, &user, &resets::end(&tx, &user, now).await?).await?;
+        user::save(&tx, &user, &reset_state::end(&tx, &user, now).await?).await?;
     }
     tx.commit().await?;
     identity.mark_ended(&ended).await;

@@ -33,7 +33,7 @@ use tokio::sync::{Semaphore, oneshot};
 
 use super::imported::ImportedHash;
 use crate::{
-    domain::password::{NewPassword, PasswordError},
+    domain::password_policy::{NewPassword, PasswordError},
     error::Error,
     foundation::device::network::ClientNetwork,
 };

@@ -20,7 +20,7 @@ use crate::{
         device::network::ClientNetwork,
         rate_limits::{
             ACCOUNTS_PER_NETWORK, PASSWORDS_PER_ACCOUNT, PASSWORDS_PER_ACCOUNT_AND_NETWORK,
-            PASSWORDS_PER_DEVICE, backoff::Backoff,
+            PASSWORDS_PER_DEVICE, lockout_duration::Backoff,
         },
     },
 };

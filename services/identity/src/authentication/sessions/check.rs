@@ -1,7 +1,7 @@
 use api::identity::v1::{CheckSessionRequest, CheckSessionResponse};
 use service::Caller;
 
-use super::ended::has_ended;
+use super::ended_token_denylist::has_ended;
 use crate::{Identity, error::Error};
 
 /// Checks that the session of a token has not ended. It asks the database, because the caller of this RPC

@@ -1,24 +1,15 @@
 use api::identity::v1::SessionTokens;
 use db::DbErr;
-use kernel::{Duration, SealKey, Sealed, Time, Uuid};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, JoinType, QueryFilter as _, QuerySelect as _,
-    sea_query::Expr,
-};
+use kernel::{Duration, SealKey, Sealed, Uuid};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, JoinType, QueryFilter as _, QuerySelect as _};
 use service::{ACCESS_TOKEN_SECONDS, Claims};
 
-use super::{ended, methods::Methods};
+use super::{ended_token_denylist, methods::Methods};
 use crate::{
     Identity,
     entity::{session, user},
     error::Error,
 };
-
-/// Idle timeout of the session of a command line or API client.
-pub(crate) const CLIENT_IDLE_TIMEOUT: Duration = Duration::days(14);
-
-/// How often the last use of a browser's session is written at most. Every page refreshes the session.
-const USE_INTERVAL: Duration = Duration::minutes(5);
 
 impl Identity {
     /// Returns a session that has not ended, with its active user.
@@ -79,37 +70,11 @@ impl Identity {
         self.device_key(is_browser).seal(Sealed { id: user, generation })
     }
 
-    /// Returns the time at which a browser's session ends if it is not used again.
-    pub(crate) fn browser_expiry(&self, created_at: Time, now: Time) -> Time {
-        std::cmp::min(now + self.session_idle, created_at + self.session_life)
-    }
-
-    /// Returns true if the last recorded use of a session is old enough to record another.
-    pub(crate) fn is_due_to_prolong(&self, last_used_at: Time) -> bool {
-        self.clock.now() >= last_used_at + std::cmp::min(USE_INTERVAL, self.session_idle / 10)
-    }
-
-    /// Prolongs the session of a browser, because the person has used it or an application that they signed in to.
-    pub(crate) async fn prolong(&self, session: &session::Model) -> Result<(), DbErr> {
-        let now = self.clock.now();
-        if session.generation != session::BROWSER || !self.is_due_to_prolong(session.last_used_at) {
-            return Ok(());
-        }
-        let until = session.limit(self.browser_expiry(session.created_at, now));
-        session::Entity::update_many()
-            .col_expr(session::Column::LastUsedAt, Expr::value(now))
-            .col_expr(session::Column::ExpiresAt, Expr::value(until))
-            .filter(session::Column::Id.eq(session.id))
-            .exec(self.database.write())
-            .await?;
-        Ok(())
-    }
-
     /// Tells every service that the access tokens of these sessions are invalid.
     ///
-    /// If the cache is down, the services ask this service instead ([`crate::authentication::sessions::ended`]).
+    /// If the cache is down, the services ask this service instead ([`crate::authentication::sessions::ended_token_denylist`]).
     pub(crate) async fn mark_ended(&self, sessions: &[Uuid]) {
-        if let Err(error) = ended::mark(&self.cache, sessions).await {
+        if let Err(error) = ended_token_denylist::mark(&self.cache, sessions).await {
             tracing::warn!(%error, "the end of a session is not in the cache yet");
         }
     }

@@ -8,7 +8,9 @@ use sea_orm::{
     ActiveModelTrait, ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr,
 };
 
-use super::{Challenge, PHONE_REQUIRED, Policy, codes, unverified, view::describe};
+use super::{
+    Challenge, PHONE_REQUIRED, Policy, mfa_codes_and_lockout, unverified_addresses, view::describe,
+};
 use crate::{
     Identity,
     authentication::{
@@ -16,7 +18,7 @@ use crate::{
         passwords::current::parse_current,
         sessions::methods::Method,
     },
-    domain::next_step::Step,
+    domain::required_factors::Step,
     entity::{
         factor,
         ticket::{self, Column},
@@ -43,7 +45,9 @@ pub(crate) async fn answer_challenge(
     let mut fields = Fields::default();
     let name = fields.read("display_name", DisplayName::parse_optional(&display_name));
     let answer = match answer {
-        Some(Answer::Code(code)) => fields.read("code", codes::parse(&code)).map(Answer::Code),
+        Some(Answer::Code(code)) => {
+            fields.read("code", mfa_codes_and_lockout::parse(&code)).map(Answer::Code)
+        }
         Some(Answer::Phone(phone)) => fields
             .read_optional("phone", &phone, parse_phone)
             .map(|it| Answer::Phone(it.unwrap_or_default())),
@@ -109,7 +113,9 @@ async fn apply(
     match (challenge.step(identity), answer) {
         (Step::Password, Answer::Password(_)) => challenge.progress.methods.add(Method::Password),
         (step @ (Step::Code(_) | Step::ConfirmPhone | Step::Strong), Answer::Code(code)) => {
-            let Some(method) = codes::use_code(identity, tx, challenge, step, &code).await? else {
+            let Some(method) =
+                mfa_codes_and_lockout::use_code(identity, tx, challenge, step, &code).await?
+            else {
                 return Ok(false);
             };
             if method == Method::RecoveryCode {
@@ -132,8 +138,10 @@ async fn apply(
             used.into_active_model().reset_all().update(&**tx).await?;
             challenge.progress.prove(Method::Passkey, now);
         }
-        (step, Answer::NewAccount(true)) if unverified::offers_new_account(challenge, step) => {
-            unverified::continue_with_new_account(identity, tx, challenge).await?;
+        (step, Answer::NewAccount(true))
+            if unverified_addresses::offers_new_account(challenge, step) =>
+        {
+            unverified_addresses::continue_with_new_account(identity, tx, challenge).await?;
         }
         (Step::Phone | Step::ConfirmPhone, Answer::Phone(phone)) => {
             if phone.is_empty() && challenge.progress.policy.requires_phone {

@@ -5,8 +5,8 @@ use api::{
 use kernel::{Fields, Malformed};
 use service::Caller;
 
-use super::{step_up, view::describe};
-use crate::{Identity, domain::next_step::Goal, entity::factor, error::Error};
+use super::{recent_factor_step_up, view::describe};
+use crate::{Identity, domain::required_factors::Goal, entity::factor, error::Error};
 
 /// Begins a challenge for the caller's session: to strengthen it, to add a factor or to change the phone number.
 ///
@@ -30,7 +30,7 @@ pub(crate) async fn begin_challenge(
     let (Some(goal), Some(factor)) = (goal, factor) else { return Err(Error::Invalid(fields)) };
 
     let more = SignInPolicy { sign_in_factor: factor.into(), ..Default::default() };
-    let challenge = step_up::begin_own(identity, caller, goal, more.into()).await?;
+    let challenge = recent_factor_step_up::begin_own(identity, caller, goal, more.into()).await?;
     if goal == Goal::AddFactor {
         // A new factor ends all other challenges, so no race can exceed the limit.
         let present = factor::of_user(identity.database.read(), caller.subject).await?;
@@ -38,6 +38,6 @@ pub(crate) async fn begin_challenge(
             return Err(Error::TooManyFactors);
         }
     }
-    let challenge = step_up::store(identity, challenge).await?;
+    let challenge = recent_factor_step_up::store(identity, challenge).await?;
     Ok(BeginFactorChallengeResponse { challenge: Some(describe(identity, &challenge).await?) })
 }

@@ -4,10 +4,10 @@ use kernel::{Fields, Locale, parse_phone};
 use super::{Policy, invitee, reset_link, view::describe};
 use crate::{
     Identity,
-    domain::next_step::Step,
+    domain::required_factors::Step,
     entity::ticket::Purpose,
     error::Error,
-    foundation::links::{find_by_token, parse_token},
+    foundation::links::{parse_token, single_use::find_by_token},
 };
 
 /// Begins the challenge that comes before an enrolment or a new password. The link is not used up, and no code is sent.

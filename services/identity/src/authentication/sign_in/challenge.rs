@@ -3,10 +3,10 @@ use db::Transaction;
 use kernel::{Sealed, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr};
 
-use super::ChallengeProgress;
+use super::{ChallengeProgress, only_active_users::can_sign_in};
 use crate::{
     Identity,
-    domain::next_step::{Goal, Step, next_step},
+    domain::required_factors::{Goal, Step, next_step},
     entity::{
         session,
         ticket::{self, Column, Entity, Purpose},
@@ -102,14 +102,8 @@ impl Challenge {
         user: Option<user::Model>,
     ) -> Result<Self, Error> {
         let progress = Self::progress_of(&row)?;
-        let can_sign_in = |user: &user::Model| match user.status {
-            user::Status::Active => true,
-            user::Status::Invited => {
-                progress.goal == Goal::UseLink || progress.federated_login.is_some()
-            }
-            user::Status::Suspended => false,
-        };
-        let user = user.filter(can_sign_in).ok_or(Error::ChallengeInvalid)?;
+        let user =
+            user.filter(|user| can_sign_in(user, &progress)).ok_or(Error::ChallengeInvalid)?;
         if let Some(id) = row.session_id {
             let open = session::open(identity.clock.now()).filter(session::Column::Id.eq(id));
             open.one(connection).await?.ok_or(Error::ChallengeInvalid)?;

@@ -3,12 +3,12 @@ use service::Caller;
 
 use super::{
     Policy,
-    step_up::{begin_own, store},
+    recent_factor_step_up::{begin_own, store},
 };
 use crate::{
     Identity,
     authentication::sessions::methods::Methods,
-    domain::next_step::{Goal, Step},
+    domain::required_factors::{Goal, Step},
     entity::{former_address, former_user, scim_user},
     error::Error,
 };

@@ -3,13 +3,14 @@ use api::identity::v1::{
 };
 
 use super::{
-    Authenticated, Challenge,
-    admission::{admit, may_email_link, require_usable},
-    authenticate, remembered_browsers, step_up,
+    Authenticated, Challenge, authenticate,
+    new_session::admit,
+    only_active_users::{may_email_link, require_usable},
+    recent_factor_step_up, remembered_browsers,
 };
 use crate::{
     Identity,
-    domain::next_step::{Goal, Step},
+    domain::required_factors::{Goal, Step},
     error::Error,
     foundation::device::Device,
 };
@@ -67,7 +68,7 @@ pub(crate) async fn complete_challenge(
         });
     };
     let Authenticated { tx, user, proof, ended, .. } = authenticated;
-    step_up::add_proof(&tx, session, &proof).await?;
+    recent_factor_step_up::add_proof(&tx, session, &proof).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(CompleteFactorChallengeResponse {

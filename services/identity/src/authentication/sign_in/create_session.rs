@@ -1,16 +1,13 @@
 use api::identity::v1::{CreateSessionRequest, CreateSessionResponse};
 use kernel::{EmailAddress, Fields};
-use sea_orm::{
-    QuerySelect as _,
-    entity::prelude::*,
-    sea_query::{Expr, LockType},
-};
+use sea_orm::{entity::prelude::*, sea_query::Expr};
 use secrecy::SecretString;
 
 use super::{
-    Challenge, ChallengeProgress, Policy,
-    admission::{admit, may_email_link, require_usable},
-    authenticate, remembered_browsers,
+    Challenge, ChallengeProgress, Policy, authenticate,
+    new_session::admit,
+    only_active_users::{lock_active, may_email_link, require_usable},
+    remembered_browsers,
 };
 use crate::{
     Identity,
@@ -19,7 +16,7 @@ use crate::{
         sessions::methods::Method,
         sign_in_history::entries::outcome_of,
     },
-    domain::next_step::Goal,
+    domain::required_factors::Goal,
     entity::user,
     error::Error,
     foundation::device::Device,
@@ -100,13 +97,7 @@ async fn sign_in(
 
     let tx = identity.database.begin().await?;
     // The account may have been suspended, or got another password, while this one was hashed.
-    let current = user::Entity::find_by_id(user.id)
-        .filter(user::Column::Status.eq(user::Status::Active))
-        .filter(user::Column::PasswordChangedAt.eq(user.password_changed_at))
-        .lock(LockType::Share)
-        .one(&*tx)
-        .await?;
-    let user = current.ok_or(Error::CredentialsInvalid)?;
+    let user = lock_active(&tx, user).await?;
     let tx = require_usable(identity, tx, &user, may_email).await?;
     let progress =
         ChallengeProgress::new(Goal::SignIn, policy, &[Method::Password], identity.clock.now());

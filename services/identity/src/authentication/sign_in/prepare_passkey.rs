@@ -4,12 +4,12 @@ use super::{Challenge, ChallengeProgress};
 use crate::{
     Identity,
     authentication::authenticators::passkey,
-    domain::next_step::Step,
+    domain::required_factors::Step,
     entity::factor,
     error::Error,
     foundation::{
         device::Device,
-        rate_limits::{PASSKEY_SIGN_INS, backoff::count_anonymous},
+        rate_limits::{PASSKEY_SIGN_INS, lockout_duration::count_anonymous},
     },
 };
 

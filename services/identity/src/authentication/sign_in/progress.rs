@@ -3,14 +3,14 @@
 use kernel::{Strength, Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Policy, linking::FederatedLogin};
+use super::{Policy, sso_linking::FederatedLogin};
 use crate::{
     Identity,
     authentication::{
         authenticators::passkey::Ceremony,
         sessions::methods::{Method, Methods},
     },
-    domain::next_step::{Goal, StepFacts},
+    domain::required_factors::{Goal, StepFacts},
     entity::{factor, user},
 };
 

@@ -1,17 +1,15 @@
 use api::identity::v1::{RefreshSessionRequest, RefreshSessionResponse};
 
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
-
-use super::step_up::require_strength;
+use super::recent_factor_step_up::require_strength;
 use crate::{
-    Identity, authentication::sessions::tokens::CLIENT_IDLE_TIMEOUT, entity::session, error::Error,
+    Identity, authentication::sessions::refresh_token_rotation::rotate, entity::session,
+    error::Error,
 };
 
 /// Exchanges a refresh token for new tokens.
 ///
-/// Each refresh token can be used once. A second use means that somebody has a copy, and nobody can tell who
-/// is the right user. So the session ends for both. The refresh token of a browser can be used again and
-/// again. The session of a suspended user is not refreshed.
+/// A client's refresh token can be used once ([`rotate`]), and that of a browser again and again. The session of a
+/// suspended user is not refreshed.
 ///
 /// If the person needs more than the session has proved, they get a challenge. The refresh token stays valid.
 pub(crate) async fn refresh_session(
@@ -33,35 +31,7 @@ pub(crate) async fn refresh_session(
         return Ok(RefreshSessionResponse { tokens, user: Some(user.into()) });
     }
 
-    let now = identity.clock.now();
-    let until =
-        signed_in.as_ref().map_or(now, |(session, _)| session.limit(now + CLIENT_IDLE_TIMEOUT));
-    let tx = identity.database.begin().await?;
-    let rotated = session::Entity::update_many()
-        .col_expr(session::Column::Generation, Expr::col(session::Column::Generation).add(1))
-        .col_expr(session::Column::LastUsedAt, Expr::value(now))
-        .col_expr(session::Column::ExpiresAt, Expr::value(until))
-        .filter(session::Column::Id.eq(sealed.id))
-        .filter(session::Column::Generation.eq(sealed.generation))
-        .filter(session::Column::RevokedAt.is_null())
-        .filter(session::Column::ExpiresAt.gt(now))
-        .exec(&*tx)
-        .await?;
-    if rotated.rows_affected == 0 {
-        let session = session::Entity::find_by_id(sealed.id).one(&*tx).await?;
-        let session = session.ok_or(Error::RefreshTokenInvalid)?;
-        if session.generation <= sealed.generation || session.revoked_at.is_some() {
-            return Err(Error::RefreshTokenInvalid);
-        }
-        identity.end_session(&tx, session.id).await?;
-        tx.commit().await?;
-        identity.mark_ended(&[session.id]).await;
-        return Err(Error::RefreshTokenReused);
-    }
-    // A suspension since the read above has ended the session, and so has prevented the update.
-    let (session, user) = signed_in.ok_or(Error::RefreshTokenInvalid)?;
-    let session = session::Model { generation: sealed.generation + 1, ..session };
-    tx.commit().await?;
+    let (session, user) = rotate(identity, sealed, signed_in).await?;
     let tokens = Some(identity.session_tokens(&user, &session)?);
     Ok(RefreshSessionResponse { tokens, user: Some(user.into()) })
 }

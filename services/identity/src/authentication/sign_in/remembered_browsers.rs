@@ -8,7 +8,7 @@ use super::{Challenge, Proof};
 use crate::{
     Identity,
     authentication::sessions::methods::Method,
-    domain::next_step::{Step, next_step},
+    domain::required_factors::{Step, next_step},
     entity::remembered_browser::{self, Column, Entity},
     foundation::device::Device,
 };

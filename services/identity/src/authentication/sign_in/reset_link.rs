@@ -7,7 +7,7 @@ use crate::{
     authentication::sessions::methods::Method,
     entity::{scim_user, ticket, user},
     error::Error,
-    foundation::links::require_pending,
+    foundation::links::single_use::require_pending,
 };
 
 /// The `state` of a link that the operator has printed. It was not emailed, so it verifies no address.

@@ -2,15 +2,15 @@ use api::identity::v1::{AccountMail, SendFactorCodeRequest, SendFactorCodeRespon
 use kernel::Duration;
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder};
 
-use super::{Challenge, codes, view::describe};
+use super::{Challenge, mfa_codes_and_lockout, view::describe};
 use crate::{
     Identity,
-    domain::next_step::Step,
+    domain::required_factors::Step,
     entity::ticket::{self, Column, Purpose},
     error::Error,
     foundation::{
         links,
-        rate_limits::{CODES_PER_NEW_NUMBER, backoff::Backoff},
+        rate_limits::{CODES_PER_NEW_NUMBER, lockout_duration::Backoff},
     },
 };
 
@@ -31,8 +31,8 @@ pub(crate) async fn send_code(
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let mut challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
-    let recipient =
-        codes::recipient(&challenge, challenge.step(identity)).ok_or(Error::StepWrong)?;
+    let recipient = mfa_codes_and_lockout::recipient(&challenge, challenge.step(identity))
+        .ok_or(Error::StepWrong)?;
     links::codes::require_allowed_country(identity, recipient)?;
 
     let recent = ticket::Entity::find()

@@ -1,11 +1,11 @@
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 use kernel::Strength;
 
-use super::{Challenge, Policy, codes, unverified};
+use super::{Challenge, Policy, mfa_codes_and_lockout, unverified_addresses};
 use crate::{
     Identity,
     authentication::authenticators::{recovery_codes, totp},
-    domain::next_step::{Goal, Step},
+    domain::required_factors::{Goal, Step},
     entity::factor,
     error::Error,
     foundation::{appearance::appearance, links::codes::is_phone},
@@ -28,18 +28,20 @@ pub(super) async fn describe(
         used_recovery_code: progress.recovery_codes_left.is_some(),
         recovery_codes_left: progress.recovery_codes_left.unwrap_or_default(),
         email_unverified: user.is_email_unverified,
-        offers_new_account: unverified::offers_new_account(challenge, step),
+        offers_new_account: unverified_addresses::offers_new_account(challenge, step),
         demanded_by: demanded_by(identity, challenge, step).await.unwrap_or_default(),
         ..Default::default()
     };
-    if let Some(recipient) = codes::recipient(challenge, step) {
+    if let Some(recipient) = mfa_codes_and_lockout::recipient(challenge, step) {
         answer.by_phone = is_phone(recipient);
         // A thief of the password must not learn the number.
         answer.code_recipient = match answer.by_phone && step != Step::ConfirmPhone {
             true => format!("…{}", &recipient[recipient.len() - 3..]),
             false => recipient.to_owned(),
         };
-        let sent = codes::find_sent(database, challenge, step, identity.clock.now()).await?;
+        let sent =
+            mfa_codes_and_lockout::find_sent(database, challenge, step, identity.clock.now())
+                .await?;
         let newest = progress.codes.iter().rfind(|id| sent.iter().any(|it| it.id == **id));
         answer.code_sent = newest.is_some();
         if let Some(id) = newest.filter(|_| answer.by_phone) {

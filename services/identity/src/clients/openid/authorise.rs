@@ -1,7 +1,7 @@
 use api::{
     identity::v1::{
-        AccessNeeded, AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, OrganisationNeeded,
-        SignInNeeded, SignInOutcome, authorise_response::Next,
+        AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, OrganisationNeeded, SignInNeeded,
+        SignInOutcome, authorise_response::Next,
     },
     organisation::v1::GetClientRequest,
 };
@@ -13,18 +13,19 @@ use service::Caller;
 use super::{
     client::{self, Client},
     id_token,
+    only_users_with_access::refuse_access,
     parameters::{Parameters, refusal},
 };
 use crate::{
     Identity,
     authentication::{
         sessions::methods::Methods,
-        sign_in::{Policy, linking::MAX_CLOCK_SKEW, step_up},
+        sign_in::{Policy, recent_factor_step_up, sso_linking::MAX_CLOCK_SKEW},
     },
     domain::{
         client_scope::{API, OFFLINE, has, without},
-        next_step::Goal,
-        redirect,
+        exact_redirect_urls,
+        required_factors::Goal,
     },
     entity::{client_session, session},
     error::Error,
@@ -56,7 +57,7 @@ pub(crate) async fn authorise(
         .await?
         .ok_or(Error::ApplicationNotFound)?;
     let (registered, is_public) = (&client.application.redirect_urls, client.application.public);
-    if !redirect::is_registered(registered, &request.redirect_uri, is_public) {
+    if !exact_redirect_urls::is_registered(registered, &request.redirect_uri, is_public) {
         return Err(Error::RedirectNotRegistered);
     }
     let next = match Parameters::parse(request, &client.application) {
@@ -93,9 +94,10 @@ async fn next_step(
         if wanted.is_silent {
             return Ok(wanted.refuse("login_required", "the person must prove a second factor"));
         }
-        let challenge = step_up::begin_own(identity, person, Goal::Strengthen, policy).await?;
+        let challenge =
+            recent_factor_step_up::begin_own(identity, person, Goal::Strengthen, policy).await?;
         return Ok(Next::ChallengeToken(
-            step_up::store(identity, challenge).await?.token(identity),
+            recent_factor_step_up::store(identity, challenge).await?.token(identity),
         ));
     }
     Ok(admit(identity, client, session, wanted).await?)
@@ -167,29 +169,6 @@ async fn is_expected(
     Ok(hint.map_or(!wanted.is_silent, |hint| {
         hint.subject == user.to_string()
             || hint.subject == subject && hint.client_id == client.effective_client_id()
-    }))
-}
-
-/// Returns the answer for a person who has no access to the application, on behalf of the organisation that the
-/// request names if there is one.
-async fn refuse_access(
-    identity: &Identity,
-    client: &Client,
-    client_request: GetClientRequest,
-    wanted: &Parameters,
-) -> Result<Option<Next>, Error> {
-    let is_open = client.application.open;
-    if !client.access.is_empty() || is_open && !wanted.names_organisation {
-        return Ok(None);
-    }
-    let anywhere = GetClientRequest { organisation_id: String::new(), ..client_request };
-    let has_other = wanted.names_organisation
-        && (is_open
-            || client::find(identity, anywhere).await?.is_some_and(|it| !it.access.is_empty()));
-    let (error, description) = ("access_denied", "the person has no access");
-    Ok(Some(match has_other {
-        true => wanted.refuse(error, description),
-        false => wanted.ask(Next::Access(AccessNeeded {}), error, description),
     }))
 }
 

@@ -9,7 +9,7 @@ use service::Caller;
 use super::{client, id_token};
 use crate::{
     Identity,
-    domain::redirect,
+    domain::exact_redirect_urls,
     entity::{
         client_session::{self, Column},
         session, user,
@@ -53,7 +53,7 @@ pub(crate) async fn check_logout(
         .ok_or(Error::ApplicationNotFound)?;
     let (registered, is_public) = (&client.application.logout_urls, client.application.public);
     if !post_logout_redirect_uri.is_empty()
-        && !redirect::is_registered(registered, &post_logout_redirect_uri, is_public)
+        && !exact_redirect_urls::is_registered(registered, &post_logout_redirect_uri, is_public)
     {
         return Err(Error::RedirectNotRegistered);
     }

@@ -2,17 +2,15 @@ use api::{
     identity::v1::SignInOrganisation,
     organisation::v1::{
         Application, ApplicationRegistration, ClientAccess, GetClientRequest, GetClientResponse,
-        SignInPolicy,
     },
 };
 use kernel::{Uuid, parse_id};
 use tonic::Code;
 
-use super::{claims, client_query::ClientQuery, terms::GrantTerms};
+use super::{client_query::ClientQuery, terms::GrantTerms};
 use crate::{
     Identity,
-    authentication::{sessions::methods::Methods, sign_in::Policy},
-    domain::client_scope,
+    authentication::sign_in::Policy,
     entity::{client_session, id_token_key::Algorithm},
     error::Error,
 };
@@ -160,34 +158,6 @@ impl Client {
     /// Returns the `sub` that a new sign-in would have. `user` must be the person whose access was read.
     pub(super) fn subject(&self, user: Uuid) -> String {
         client_session::subject(user, &self.former_subject)
-    }
-
-    /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
-    ///
-    /// `access` must be that of the sign-in, as [`find_of`] returns it.
-    pub(super) fn admits(&self, session: &client_session::Model) -> bool {
-        let is_open = self.application.open && session.organisation_id.is_none();
-        let has_access = !self.access.is_empty() || is_open;
-        let allowed = &self.application.scopes;
-        has_access
-            && Methods::read(&session.methods).strength() >= self.policy.strength
-            && client_scope::are_allowed(&session.scope, allowed)
-            && claims::are_allowed(&session.claims, allowed)
-            && claims::are_allowed(&session.id_token_claims, allowed)
-    }
-
-    /// Leaves out the access and the roles for which a sign-in is too weak.
-    pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
-        let strength = Methods::read(&session.methods).strength();
-        if strength < self.policy.strength {
-            self.access.clear();
-            self.roles.clear();
-        }
-        self.access.retain(|access| {
-            let demanded =
-                SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() };
-            strength >= Policy::from(demanded).strength
-        });
     }
 
     /// Leaves out the flat roles that are not held in `access`, for a service account's token for one organisation.

@@ -3,7 +3,7 @@ use api::identity::v1::{
 };
 use service::Caller;
 
-use super::{access_token, batch::answer_all, claims};
+use super::{access_token, batch::answer_all, claims_by_scope};
 use crate::{Identity, error::Error};
 
 /// Returns what an application may know about a person (OpenID Connect Core, 5.3 to 5.5).
@@ -18,7 +18,7 @@ pub(crate) async fn get_user_info(
     let GetUserInfoRequest { access_token } = request;
     let (session, user, client) =
         access_token::find_valid(identity, &access_token, |terms| terms.has_roles).await?;
-    let mut known = claims::of_person(user, &session, &session.scope, &session.claims);
+    let mut known = claims_by_scope::of_person(user, &session, &session.scope, &session.claims);
     if let Some(mut client) = client {
         client.retain_access_of(&session);
         known.roles = client.roles.clone();

@@ -2,7 +2,7 @@ use api::identity::v1::GetUserInfoResponse;
 use kernel::{Uuid, parse_id};
 use serde_json::{Value, json};
 
-use super::{claims, client::Client, jwt, keys::Key};
+use super::{claims_by_scope, client::Client, jwt, keys::Key};
 use crate::{
     Identity,
     entity::{client_session, profile::Profile},
@@ -32,8 +32,11 @@ pub(super) fn write(
     }
     let has_all = client.application.id_token_claims;
     let scope = if has_all { &*session.scope } else { "" };
-    add_person(&mut token, claims::of_person(user, session, scope, &session.id_token_claims));
-    if has_all || claims::contain(scope, &session.id_token_claims, "roles") {
+    add_person(
+        &mut token,
+        claims_by_scope::of_person(user, session, scope, &session.id_token_claims),
+    );
+    if has_all || claims_by_scope::contain(scope, &session.id_token_claims, "roles") {
         token["roles"] = json!(client.roles);
     }
     jwt::sign(key, TYPE, token)

@@ -2,28 +2,22 @@ use api::{
     identity::v1::{IssueTokensRequest, IssueTokensResponse},
     organisation::v1::GetClientRequest,
 };
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use kernel::{Duration, Fields, Malformed, Sealed, parse_client_id, sha256};
+use kernel::{Fields, Malformed, Sealed, parse_client_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _};
 
 use super::{
     access_token, client, client_credentials, grant::Grant, id_token, keys,
-    organisations_claim::OrganisationsClaim, terms::GrantTerms,
+    organisations_claim::OrganisationsClaim, pkce::is_of_request,
+    single_use_codes_and_tokens::replace, terms::GrantTerms,
 };
 use crate::{
     Identity,
-    domain::client_scope::OFFLINE,
     entity::{
-        client_session::{self, Column, Model},
+        client_session::{self, Column},
         session,
     },
     error::Error,
 };
-
-/// Grace period in which an application's used refresh token returns the same successor. Tabs may refresh at once.
-const REFRESH_REUSE_TIMEOUT: Duration = Duration::minutes(1);
-/// Lifetime of a refresh token with the scope `offline_access`.
-const OFFLINE_TOKEN_LIFETIME: Duration = Duration::days(90);
 
 /// Exchanges a code or a refresh token for tokens (RFC 6749, 4.1.3 and 6). For service accounts, see
 /// [`client_credentials`].
@@ -111,45 +105,4 @@ pub(crate) async fn issue_tokens(
         sid: session.sid.to_string(),
         scope: session.scope,
     })
-}
-
-/// Returns true if a code was issued for this redirect URL and this PKCE verifier.
-///
-/// A request without a challenge allows no verifier. Otherwise somebody could remove the challenge from the
-/// request, and with it the protection (RFC 9700, 2.1.1).
-fn is_of_request(session: &Model, redirect_url: &str, verifier: &str) -> bool {
-    let challenge = match verifier {
-        "" => String::new(),
-        verifier => URL_SAFE_NO_PAD.encode(sha256(verifier.as_bytes())),
-    };
-    session.redirect_url == redirect_url && session.code_challenge == challenge
-}
-
-/// Replaces a code or refresh token by the next refresh token. `None` if it was used before.
-async fn replace(
-    identity: &Identity,
-    generation: i32,
-    session: Model,
-) -> Result<Option<Model>, Error> {
-    let now = identity.clock.now();
-    let expires_at = match session.ends_at {
-        Some(end) => end,
-        None if session.has_scope(OFFLINE) => now + OFFLINE_TOKEN_LIFETIME,
-        None => session.signed_in_at + identity.session_life,
-    };
-    let generation = generation + 1;
-    let next = Model { generation, refreshed_at: Some(now), expires_at, ..session };
-    if client_session::advance(&identity.database, &next).await? {
-        return Ok(Some(next));
-    }
-    // A code has no second use. For a refresh token, another call may have been faster.
-    if generation == 1 {
-        return Ok(None);
-    }
-    let current = Grant::find(identity, Some(Sealed { id: next.id, generation })).await?;
-    let current = current.filter(|it| it.user.is_some()).map(|it| it.session);
-    Ok(current.filter(|it| {
-        it.generation == generation
-            && it.refreshed_at.is_some_and(|at| now < at + REFRESH_REUSE_TIMEOUT)
-    }))
 }

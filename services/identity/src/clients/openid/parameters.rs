@@ -4,7 +4,7 @@ use api::{
 };
 use kernel::{Duration, Strength, Time};
 
-use super::claims::ClaimsRequest;
+use super::{claims_by_scope::ClaimsRequest, pkce};
 use crate::domain::client_scope::{has, select};
 
 /// Size of an OpenID Connect `nonce`.
@@ -120,12 +120,8 @@ fn find_violation(
     request: &AuthoriseRequest,
     is_public: bool,
 ) -> Option<(&'static str, &'static str)> {
-    let AuthoriseRequest { response_type, nonce, code_challenge, .. } = request;
-    let (method, has_challenge) = (&request.code_challenge_method, !code_challenge.is_empty());
-    // Without a method, the challenge would be the verifier itself (RFC 7636, 4.3).
-    let is_plain = (has_challenge || !method.is_empty()) && method != "S256";
-    let is_hash = code_challenge.len() == 43
-        && code_challenge.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_".contains(&b));
+    let AuthoriseRequest { response_type, nonce, .. } = request;
+    let pkce_violation = pkce::find_violation(request, is_public);
     let is_contradictory = has(&request.prompt, "none") && request.prompt.trim() != "none";
     let is_wrong_nonce = nonce.len() > MAX_NONCE_BYTES || nonce.chars().any(char::is_control);
 
@@ -140,9 +136,7 @@ fn find_violation(
         (response_type.is_empty(), invalid, "response_type is missing"),
         (response_type != "code", "unsupported_response_type", "response_type must be code"),
         (!has(&request.scope, "openid"), "invalid_scope", "the scope openid is missing"),
-        (is_plain, invalid, "code_challenge_method must be S256"),
-        (is_public && !has_challenge, invalid, "a public application needs a code_challenge"),
-        (has_challenge && !is_hash, invalid, "code_challenge must have 43 characters of base64url"),
+        (pkce_violation.is_some(), invalid, pkce_violation.unwrap_or_default()),
         (is_contradictory, invalid, "prompt=none excludes other values"),
         (is_wrong_nonce, invalid, "nonce must have at most 500 visible characters"),
     ];

@@ -7,7 +7,7 @@ use std::{collections::HashMap, sync::RwLock};
 use api::organisation::v1::GetClientRequest;
 use kernel::{Sealed, Uuid};
 
-use super::claims;
+use super::claims_by_scope;
 use crate::entity::client_session;
 
 /// The number of sign-ins at which the cache is cleared. They take about 4 MB.
@@ -29,7 +29,7 @@ impl GrantTerms {
             application: session.application_id,
             user: session.user_id,
             organisation: session.organisation_id,
-            has_roles: claims::contain(&session.scope, &session.claims, "roles"),
+            has_roles: claims_by_scope::contain(&session.scope, &session.claims, "roles"),
         }
     }
 

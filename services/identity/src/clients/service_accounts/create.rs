@@ -13,7 +13,7 @@ use super::{
 use crate::{
     Identity,
     accounts::users::organisation_path,
-    domain::scope,
+    domain::service_account_scopes,
     entity::{client_id, resource_key, service_account},
     error::Error,
 };
@@ -39,9 +39,10 @@ pub(crate) async fn create(
         workload_subject,
     } = request;
     let mut fields = Fields::default();
-    let name = fields.read("name", scope::parse_account_name(&name));
+    let name = fields.read("name", service_account_scopes::parse_account_name(&name));
     let organisation = fields.read_optional("organisation_id", &organisation_id, parse_id);
-    let scopes = scope::read_all(&mut fields, &scopes, !organisation_id.is_empty());
+    let scopes =
+        service_account_scopes::read_all(&mut fields, &scopes, !organisation_id.is_empty());
     let key = fields.read_optional("resource_key", &resource_key, parse_key).flatten();
     let secret = fields.read_optional("secret", &secret, parse_chosen_secret).flatten();
     workload::check_binding(identity, &mut fields, &workload_issuer, &workload_subject);
@@ -99,7 +100,7 @@ pub(crate) async fn create(
         return Err(Error::ServiceAccountExists(existing.map(|it| it.id)));
     }
     let event = ServiceAccountChanged {
-        added_scopes: scope::difference(&account.scopes, ""),
+        added_scopes: service_account_scopes::difference(&account.scopes, ""),
         workload_issuer: account.workload_issuer.clone(),
         workload_subject: account.workload_subject.clone(),
         ..change_event(&account, ServiceAccountChange::Created, caller)

@@ -2,7 +2,7 @@ use api::identity::v1::{IssueServiceTokenRequest, IssueServiceTokenResponse};
 use service::{ACCESS_TOKEN_SECONDS, Claims};
 
 use super::{hash, workload};
-use crate::{Identity, domain::scope, entity::service_account, error::Error};
+use crate::{Identity, domain::service_account_scopes, entity::service_account, error::Error};
 
 /// Authenticates a service account, and issues an access token.
 ///
@@ -13,7 +13,8 @@ pub(crate) async fn issue_token(
     request: IssueServiceTokenRequest,
 ) -> Result<IssueServiceTokenResponse, Error> {
     let IssueServiceTokenRequest { name, secret, assertion } = request;
-    let name = scope::parse_account_name(&name).map_err(|_| Error::ServiceCredentialsInvalid)?;
+    let name = service_account_scopes::parse_account_name(&name)
+        .map_err(|_| Error::ServiceCredentialsInvalid)?;
     let now = identity.clock.now();
     let jti = identity.clock.new_id();
     let provisioning = identity.provisioning.as_ref();

@@ -2,17 +2,17 @@ use sea_orm::{ActiveValue::Set, entity::prelude::*, sea_query::OnConflict};
 use secrecy::{ExposeSecret as _, SecretString};
 
 use super::hash;
-use crate::{Identity, domain::scope, entity::service_account};
+use crate::{Identity, domain::service_account_scopes, entity::service_account};
 
 /// Creates the accounts of the other services, or updates their secrets and scopes.
 ///
-/// The secrets come from the settings, the scopes from [`scope::built_in`].
+/// The secrets come from the settings, the scopes from [`service_account_scopes::built_in`].
 pub(crate) async fn seed(
     identity: &Identity,
     secrets: &[(String, SecretString)],
 ) -> anyhow::Result<()> {
     for (name, secret) in secrets {
-        let Some(scopes) = scope::built_in(name) else {
+        let Some(scopes) = service_account_scopes::built_in(name) else {
             anyhow::bail!(
                 "USHER_SERVICE_SECRETS names {name}, which is no service; \
                  use organisation, notification, mailer or gateway"
@@ -60,7 +60,7 @@ mod tests {
         fixture.start_again().await;
         let after = mailer.one(database.read()).await.unwrap().unwrap();
         assert_eq!(before.scopes, "invitations.mail users.read");
-        let scopes = scope::built_in("mailer").unwrap().join(" ");
+        let scopes = service_account_scopes::built_in("mailer").unwrap().join(" ");
         assert!(scopes.contains("access_requests.mail"));
         assert_eq!(after, service_account::Model { scopes, ..before });
     }

@@ -9,7 +9,7 @@ use service::Caller;
 use super::{begin_session, change_event, lock_unchanged, publish_event, require_operator};
 use crate::{
     Identity,
-    domain::scope,
+    domain::service_account_scopes,
     entity::{
         service_account::{self, Entity},
         session,
@@ -35,7 +35,8 @@ pub(crate) async fn set_scopes(
     let tx = identity.database.begin().await?;
     let (before, session) = lock_unchanged(&tx, id, &etag).await?;
     let mut fields = Fields::default();
-    let scopes = scope::read_all(&mut fields, &scopes, before.organisation_id.is_some());
+    let scopes =
+        service_account_scopes::read_all(&mut fields, &scopes, before.organisation_id.is_some());
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
@@ -43,8 +44,8 @@ pub(crate) async fn set_scopes(
         return Ok(SetServiceAccountScopesResponse { service_account: Some(before.into()) });
     }
     let event = ServiceAccountChanged {
-        added_scopes: scope::difference(&scopes, &before.scopes),
-        removed_scopes: scope::difference(&before.scopes, &scopes),
+        added_scopes: service_account_scopes::difference(&scopes, &before.scopes),
+        removed_scopes: service_account_scopes::difference(&before.scopes, &scopes),
         ..change_event(&before, ServiceAccountChange::Scopes, caller)
     };
     let mut after = service_account::Model { scopes, ..before };

@@ -1,5 +1,4 @@
 use api::identity::v1::{CompleteSignUpRequest, CompleteSignUpResponse};
-
 use kernel::{DisplayName, Fields, Locale};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
@@ -11,7 +10,7 @@ use crate::{
         sign_in::{self, Authenticated, Challenge, ChallengeProgress, Policy},
     },
     clients::openid::client,
-    domain::{next_step::Goal, password::NewPassword},
+    domain::{password_policy::NewPassword, required_factors::Goal},
     entity::{
         ticket::{self, Purpose},
         user,
@@ -19,7 +18,10 @@ use crate::{
     error::Error,
     foundation::{
         device::Device,
-        links::{find_by_token, parse_token, require_pending},
+        links::{
+            parse_token,
+            single_use::{self, find_by_token, require_pending},
+        },
     },
 };
 
@@ -62,7 +64,7 @@ pub(crate) async fn complete(
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
-    if !ticket::use_one(&tx, link.id, now).await? {
+    if !single_use::use_one(&tx, link.id, now).await? {
         return Err(Error::LinkUsed);
     }
     let id = activation::lock_or_create(&tx, &link.address, now).await?.id;

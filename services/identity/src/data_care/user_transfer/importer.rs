@@ -7,7 +7,7 @@ use transfer::{Account, Entry, Outcome, subject_as_id};
 use super::{
     key::ImportKey,
     known::Known,
-    matching::{Action, Matcher, Planned},
+    line_outcome::{Action, Matcher, Planned},
     row::Row,
     writes::{Writes, blank_user},
 };

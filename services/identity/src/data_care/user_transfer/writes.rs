@@ -12,11 +12,11 @@ use crate::{
     authentication::passwords::hashing::random_hash,
     entity::{
         factor::{self, Kind},
-        imported_person, ticket,
+        imported_person,
         user::{self, Status},
     },
     error::Error,
-    foundation::{email_addresses::free_address, keys::encryption},
+    foundation::{email_addresses::free_address, keys::encryption, links::revocation},
 };
 
 #[derive(Default)]
@@ -134,7 +134,7 @@ impl Writes {
                 factor::Entity::delete_many().filter(replaced).exec(&**tx).await?;
             }
             // A first sign-in may be under way. The running service tells the cache which sessions have ended.
-            ticket::end_all(tx, after.id, after.updated_at).await?;
+            revocation::end_all(tx, after.id, after.updated_at).await?;
             identity.end_sessions(tx, after.id, None).await?;
             user::WORDS.replace(tx, after.id, &after.display_name).await?;
             let earlier = self.imported.iter().filter(|it| it.user_id == after.id);

@@ -4,7 +4,7 @@ use api::identity::v1::{
 use kernel::Fields;
 use sea_orm::EntityTrait as _;
 
-use super::{find_by_token, is_undo_obsolete, parse_token};
+use super::{is_undo_obsolete, parse_token, single_use::find_by_token};
 use crate::{
     Identity,
     entity::{ticket::Purpose, user},

@@ -10,14 +10,14 @@ use crate::{
     Identity,
     authentication::{
         sessions::own_session,
-        sign_in::{invitee, step_up::require_recent_factor},
+        sign_in::{invitee, recent_factor_step_up::require_recent_factor},
     },
     entity::directory,
     error::Error,
     foundation::{
         device::Device,
         links::parse_token,
-        rate_limits::{SSO_SIGN_INS, backoff::count_anonymous},
+        rate_limits::{SSO_SIGN_INS, lockout_duration::count_anonymous},
     },
 };
 

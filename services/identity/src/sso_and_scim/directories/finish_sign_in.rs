@@ -3,39 +3,35 @@ use api::identity::v1::{
     DirectoryFailure::{AnswerInvalid, Denied},
     FinishDirectorySignInRequest, FinishDirectorySignInResponse, SignInOutcome,
 };
-use kernel::Duration;
 use sea_orm::EntityTrait;
 
 use super::{
-    account_match::{self, AccountMatch},
     claims::Claims,
     failure::{Failure, Mismatch},
     pending_authorisation::PendingAuthorisation,
     provider::Provider,
+    sign_in_account::{self, AccountMatch},
     trial,
 };
 use crate::{
     Identity,
     accounts::users::activation,
     authentication::{
-        sessions::methods::Method,
+        sessions::{lifetimes::SSO_SESSION_LIFETIME, methods::Method},
         sign_in::{
             self, Challenge, ChallengeProgress, UpstreamSession,
-            admission::admit,
-            linking::{FederatedLogin, MAX_CLOCK_SKEW},
+            new_session::admit,
             remembered_browsers,
+            sso_linking::{FederatedLogin, MAX_CLOCK_SKEW},
         },
     },
-    domain::next_step::Goal,
+    domain::required_factors::Goal,
     entity::{directory, directory_conflict, user},
     error::Error,
     foundation::device::Device,
 };
 
-/// Lifetime of a session that began with SSO. Leavers are locked out at the identity provider, not here.
-const SSO_SESSION_LIFETIME: Duration = Duration::hours(12);
-
-/// Checks the response of an identity provider, and signs the person in. [`account_match`] picks the account.
+/// Checks the response of an identity provider, and signs the person in. [`sign_in_account`] picks the account.
 ///
 /// A failure is part of the answer, so that the page can still lead on. The operator gets its exact reason. If the
 /// person needs a second factor, no account changes before its challenge is done.
@@ -175,7 +171,7 @@ async fn sign_in(
         needs_code,
         invited_phone,
         signed_up_with,
-    } = match account_match::find_account(identity, row, pending, &claims).await? {
+    } = match sign_in_account::find_account(identity, row, pending, &claims).await? {
         Ok(matched) => matched,
         Err(failure) => return Ok(Err(failure)),
     };
@@ -190,7 +186,7 @@ async fn sign_in(
         (None, None) => None,
     };
     let user = user.ok_or(Error::ChallengeInvalid)?;
-    if let Err(failure) = account_match::check_usable(row, &claims, &user) {
+    if let Err(failure) = sign_in_account::check_usable(row, &claims, &user) {
         return Ok(Err(failure));
     }
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));

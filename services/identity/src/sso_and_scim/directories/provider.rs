@@ -26,7 +26,7 @@ use super::{
     redirect_url, secrets,
 };
 use crate::{
-    Identity, authentication::sign_in::linking::MAX_CLOCK_SKEW, domain::issuer::IssuerKind,
+    Identity, authentication::sign_in::sso_linking::MAX_CLOCK_SKEW, domain::issuer::IssuerKind,
     entity::directory,
 };
 

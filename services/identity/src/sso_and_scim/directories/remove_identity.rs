@@ -9,7 +9,7 @@ use crate::{
     Identity,
     entity::{directory_domain, ticket, user},
     error::Error,
-    foundation::{events::publish_names, permissions::require_manager},
+    foundation::{events::publish_names, links::revocation, permissions::require_manager},
 };
 
 /// Separates an account from its directory, and ends the sessions that began there. The person can ask for a password.
@@ -47,7 +47,7 @@ pub(crate) async fn remove_identity(
         return Ok(RemoveDirectoryIdentityResponse {});
     }
     // A sign-in that waits for its second factor would link the account again.
-    ticket::end_purpose(&tx, id, ticket::Purpose::SecondFactor, now).await?;
+    revocation::end_purpose(&tx, id, ticket::Purpose::SecondFactor, now).await?;
     let ended = identity.end_directory_sessions(&tx, &[id]).await?;
     publish_names(
         identity,

@@ -7,15 +7,15 @@ use api::identity::v1::{
 use kernel::Uuid;
 
 use super::{
-    account_match::{check_usable, find_account, unverified},
     claims::Claims,
     failure::Failure,
     findings::{address_hint, bad, failed_trial, good, missing_amr, warning},
     pending_authorisation::PendingAuthorisation,
+    sign_in_account::{check_usable, find_account, unverified},
 };
 use crate::{
     Identity,
-    authentication::sign_in::linking::name_after_sso,
+    authentication::sign_in::sso_linking::name_after_sso,
     entity::{directory, user},
     error::Error,
 };

@@ -10,16 +10,17 @@ use service::Caller;
 use crate::{
     Identity,
     accounts::users::suspension::add_cause,
-    authentication::{factors::resets, passwords::hashing::random_hash},
+    authentication::{factors::reset_state, passwords::hashing::random_hash},
     entity::{
         directory_conflict::{Entity, Model},
-        former_address, scim_user, ticket,
+        former_address, scim_user,
         user::{self, Cause, Status},
     },
     error::Error,
     foundation::{
         email_addresses::{free_address, placeholder},
         events::{Actor, publish_names},
+        links::revocation,
         permissions::require_owner,
     },
     sso_and_scim::scim_provisioning,
@@ -163,8 +164,8 @@ impl Change<'_> {
             self.save(UserChange::Updated, "has_password").await?;
             self.account.is_email_unverified = false;
             self.save(UserChange::Updated, "email_verified").await?;
-            ticket::end_all(tx, id, identity.clock.now()).await?;
-            self.ended.extend(resets::remove_all(identity, tx, self.account.clone()).await?);
+            revocation::end_all(tx, id, identity.clock.now()).await?;
+            self.ended.extend(reset_state::remove_all(identity, tx, self.account.clone()).await?);
             self.account = user::lock(tx, id).await?.ok_or(Error::UserNotFound)?;
         }
         // The person may have a new subject. Their next sign-in links them again.
@@ -250,7 +251,7 @@ impl Change<'_> {
 
     async fn set_address(&mut self, email: String) -> Result<(), Error> {
         let now = self.identity.clock.now();
-        ticket::end_sent_to(self.tx, self.account.id, &self.account.email, now).await?;
+        revocation::end_sent_to(self.tx, self.account.id, &self.account.email, now).await?;
         self.account.email = email;
         self.save(UserChange::Email, "email").await
     }

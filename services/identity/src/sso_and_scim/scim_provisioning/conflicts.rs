@@ -1,20 +1,18 @@
-//! The conflicts of a SCIM record, and the accounts that its deactivation reaches.
+//! The conflicts of a SCIM record.
 
 use api::identity::v1::DirectoryConflictKind as Kind;
 use db::Transaction;
-use kernel::{Clock, Uuid};
+use kernel::Clock;
 
-use super::{Call, outcome::Refusal};
+use super::outcome::Refusal;
 use crate::{
-    accounts::users::suspension::add_cause,
-    domain::matching::{Address, Identifier, State, is_stable, may_be_leaver},
+    domain::account_matching::{Address, Identifier, State, is_stable},
     entity::{
         directory_conflict::{Claimant, Model},
         scim_user::{exact_hash, external_id_hash, is_linked_to_other},
-        user::{self, Status},
+        user,
     },
-    foundation::events::Actor,
-    sso_and_scim::matching::{Account, Candidates},
+    sso_and_scim::candidates::{Account, Candidates},
 };
 
 /// The detail of a refusal that has suspended an account.
@@ -71,33 +69,6 @@ pub(super) fn of_existing(
     let own = Account::new(account.clone(), identifier, Address::Main, state);
     candidates.accounts.insert(0, own);
     candidates.decide(clock).err()
-}
-
-/// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended, or `None`
-/// if it suspends nobody.
-///
-/// Nobody provisions them, so an administrator can resume them.
-pub(super) async fn suspend_candidates(
-    call: &Call<'_>,
-    tx: &Transaction,
-    candidates: &Candidates,
-    domains: &[String],
-    except: Option<Uuid>,
-) -> Result<Option<Vec<Uuid>>, Refusal> {
-    let mut ended: Option<Vec<Uuid>> = None;
-    let accounts = candidates.accounts.iter().map(|it| it.candidate);
-    for candidate in accounts.filter(|it| Some(it.id) != except && may_be_leaver(it)) {
-        if let Some(mut user) = user::lock(tx, candidate.id).await?
-            && user.status == Status::Active
-            && user.is_at(domains)
-            && !user.is_platform_owner
-        {
-            ended.get_or_insert_default().extend(
-                add_cause(call.identity, tx, &mut user, Actor::Directory(call.directory)).await?,
-            );
-        }
-    }
-    Ok(ended)
 }
 
 /// Returns the refusal that lists a conflict.

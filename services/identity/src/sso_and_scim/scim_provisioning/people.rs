@@ -1,4 +1,4 @@
-//! `/Users`: the records that a directory has sent. [`super::accounts`] applies them to accounts.
+//! `/Users`: the records that a directory has sent. [`super::account_updates`] applies them to accounts.
 //!
 //! A write locks the directory and then the account. So the requests for one user run one after another, and the
 //! domains cannot change in between.
@@ -14,21 +14,22 @@ use serde_json::Value;
 
 use super::{
     Call,
-    accounts::{self, Applied, Update},
-    conflicts, groups,
+    account_updates::{Applied, Update},
+    conflicts, deactivation, groups,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
+    reachable_accounts,
 };
 use crate::{
     Identity,
-    accounts::users::{activation, removal::disposal},
-    domain::matching::{Identifier, State},
+    accounts::users::{activation, removal::unused_accounts},
+    domain::account_matching::{Identifier, State},
     entity::{
         directory, directory_conflict, directory_domain,
         scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
         user,
     },
     foundation::email_addresses::placeholder,
-    sso_and_scim::matching::Candidates,
+    sso_and_scim::candidates::Candidates,
 };
 
 /// Time for which the `DELETE` of a soft-deleted SCIM user is expected, after a new user has got their account.
@@ -70,7 +71,7 @@ pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
     Ok(Reply::ok(describe(call, &row.ok_or(scim::Error::not_found())?)?))
 }
 
-/// Creates a user. [`crate::domain::matching`] decides whether that adopts an account, or brings a leaver back.
+/// Creates a user. [`crate::domain::account_matching`] decides whether that adopts an account, or brings a leaver back.
 pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply, Refusal> {
     let mut unused = None;
     let mut ungrouped = None;
@@ -78,7 +79,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
     for _ in 0..4 {
         let tx = call.identity.database.begin().await?;
         let domains = lock_domains(&tx, call.directory).await?;
-        let email = accounts::address_of(record, &domains)?;
+        let email = reachable_accounts::address_of(record, &domains)?;
         let mut candidates =
             Candidates::of_record(&tx, call.directory, &domains, record, true).await?;
         let hash = caseless_hash(&record.user_name);
@@ -100,7 +101,8 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
         });
         if let (Some(leaver), None) = (may_return, unused) {
             tx.commit().await?;
-            let without_rights = disposal::find_unused(call.identity, [leaver.user.id]).await?;
+            let without_rights =
+                unused_accounts::find_unused(call.identity, [leaver.user.id]).await?;
             unused = Some(without_rights.into_keys().next());
             continue;
         }
@@ -123,7 +125,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 let mut refusal = conflicts::refusal(conflict);
                 if !record.active
                     && let Some(ended) =
-                        conflicts::suspend_candidates(call, &tx, &candidates, &domains, None)
+                        deactivation::suspend_candidates(call, &tx, &candidates, &domains, None)
                             .await?
                 {
                     commit(call, tx, Applied { ended, detail: "" }).await?;
@@ -292,7 +294,7 @@ async fn write(
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
     if before.active && !after.active {
         applied.ended.extend(
-            conflicts::suspend_candidates(call, tx, &candidates, &domains, Some(id))
+            deactivation::suspend_candidates(call, tx, &candidates, &domains, Some(id))
                 .await?
                 .unwrap_or_default(),
         );

@@ -6,7 +6,9 @@ use service::Caller;
 use super::erasure::{erase_account, erase_removed, remove_memberships};
 use crate::{
     Identity,
-    authentication::{passwords::current::lock_own, sign_in::step_up::require_recent_factor},
+    authentication::{
+        passwords::current::lock_own, sign_in::recent_factor_step_up::require_recent_factor,
+    },
     entity::{former_user, user},
     error::Error,
     foundation::{device::network::ClientNetwork, permissions::require_manager},

@@ -4,7 +4,7 @@ use sea_orm::{ConnectionTrait as _, IntoActiveModel as _};
 
 use super::*;
 use crate::{
-    domain::matching::Doubt,
+    domain::account_matching::Doubt,
     entity::directory_conflict::{self, Claimant},
     sso_and_scim::{directories::index, scim_provisioning::find_twins},
     testing::Caller,

@@ -339,7 +339,7 @@ async fn a_reactivation_revives_no_password_and_serves_no_successor(test_infra: 
 
 async fn only_a_lost_suspension_is_repeated_and_with_its_cause(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let scopes = crate::domain::scope::built_in("organisation").unwrap().join(" ");
+    let scopes = crate::domain::service_account_scopes::built_in("organisation").unwrap().join(" ");
     let repeat = async |user_id: &str, suspended_at, directory_id: &str| {
         let request = RepeatSuspensionRequest {
             user_id: user_id.to_owned(),

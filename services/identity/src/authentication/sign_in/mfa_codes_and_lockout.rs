@@ -15,7 +15,7 @@ use crate::{
         },
         sessions::methods::Method,
     },
-    domain::next_step::{Channel, Step},
+    domain::required_factors::{Channel, Step},
     entity::{
         factor::{self, Kind},
         ticket::{self, Purpose},
@@ -24,7 +24,7 @@ use crate::{
     error::Error,
     foundation::{
         events::publish_used_code,
-        links::{self, codes::is_code_of},
+        links::{self, codes::is_code_of, single_use},
     },
 };
 
@@ -138,7 +138,7 @@ async fn use_sent_code(
     if !sent.iter().any(|it| is_code_of(identity, it.id, code)) {
         return Ok(None);
     }
-    ticket::use_where(tx, ticket::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
+    single_use::use_where(tx, ticket::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
     Ok(Some(if step == Step::Code(Channel::Email) { Method::Email } else { Method::Sms }))
 }
 

@@ -12,12 +12,13 @@ use super::{Challenge, Policy};
 use crate::{
     Identity,
     authentication::passwords::hashing::random_hash,
-    domain::next_step::{Goal, Step},
+    domain::required_factors::{Goal, Step},
     entity::{ticket, user},
     error::Error,
     foundation::{
         email_addresses::{placeholder, set_addresses},
         events::{publish_change, publish_names},
+        links::single_use,
     },
 };
 
@@ -86,7 +87,7 @@ pub(super) async fn continue_with_new_account(
         .filter(ticket::Column::Id.is_in(continued))
         .exec(&**tx)
         .await?;
-    ticket::use_where(tx, ticket::Column::UserId.eq(old), now).await?;
+    single_use::use_where(tx, ticket::Column::UserId.eq(old), now).await?;
     Ok(publish_change(identity, tx, old, UserChange::Email, None, Some(new)).await?)
 }
 

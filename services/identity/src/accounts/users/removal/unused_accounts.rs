@@ -13,7 +13,9 @@
 use std::collections::HashMap;
 
 use api::{
-    identity::v1::{AccountMail, UserChange},
+    identity::v1::{
+        AccountMail, DisposeUnusedUsersRequest, DisposeUnusedUsersResponse, UserChange,
+    },
     organisation::v1::{
         FindUnusedUsersRequest, UnusedUser, membership_service_client::MembershipServiceClient,
     },
@@ -21,7 +23,7 @@ use api::{
 use db::DbErr;
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
-use service::Timer;
+use service::{Caller, Timer};
 use tokio::{sync::Mutex, time::Instant};
 
 use crate::{
@@ -31,7 +33,7 @@ use crate::{
         user::{self, Column, Entity, Model, Status},
     },
     error::Error,
-    foundation::events::publish_change,
+    foundation::{events::publish_change, permissions::require_manager},
 };
 
 /// The most accounts that are looked at or removed in one step.
@@ -52,6 +54,23 @@ pub(crate) struct Disposal {
     pub removed: Vec<Model>,
     /// The accounts whose person is told first.
     pub mailed: Vec<Model>,
+}
+
+/// Removes the accounts that were never used, or only lists them.
+///
+/// Needs `users.manage` at the platform. Events: `identity.account.mail.v1`, `identity.user.changed.v1`.
+pub(crate) async fn dispose_unused(
+    identity: &Identity,
+    caller: &Caller,
+    request: DisposeUnusedUsersRequest,
+) -> Result<DisposeUnusedUsersResponse, Error> {
+    let DisposeUnusedUsersRequest { dry_run } = request;
+    require_manager(identity, caller).await?;
+    let done = run(identity, dry_run).await?;
+    Ok(DisposeUnusedUsersResponse {
+        disposed: done.removed.into_iter().map(Into::into).collect(),
+        mailed: done.mailed.into_iter().map(Into::into).collect(),
+    })
 }
 
 #[cfg(test)]

@@ -1,19 +1,21 @@
+//! The MFA check that every route to a session passes.
+
 use api::identity::v1::UserChange;
 use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, ChallengeProgress, Policy, unverified};
+use super::{Challenge, ChallengeProgress, Policy, unverified_addresses};
 use crate::{
     Identity,
     authentication::{
         authenticators::changes::{self, Change},
         sessions::methods::{Method, Methods},
     },
-    domain::next_step::{Goal, Step},
-    entity::{session, ticket, user},
+    domain::required_factors::{Goal, Step},
+    entity::{session, user},
     error::Error,
-    foundation::events::publish_names,
+    foundation::{events::publish_names, links::single_use},
 };
 
 /// The evidence that a person has proved all that their policy requires. Only this file can make one.
@@ -84,12 +86,12 @@ pub(crate) async fn authenticate(
         return Err(Error::SecondFactorRequired(challenge.token(identity)));
     }
     if challenge.is_stored()
-        && !ticket::use_one(&tx, challenge.row.id, identity.clock.now()).await?
+        && !single_use::use_one(&tx, challenge.row.id, identity.clock.now()).await?
     {
         return Err(Error::ChallengeInvalid);
     }
     let is_new = challenge.user.is_new();
-    unverified::verify(identity, &tx, &mut challenge).await?;
+    unverified_addresses::verify(identity, &tx, &mut challenge).await?;
     let mut ended = store_factors(identity, &tx, &mut challenge).await?;
     let ChallengeProgress {
         goal, mut methods, is_by_reset_link, proved_at, federated_login, ..

@@ -1,4 +1,4 @@
-//! Reads the accounts that may be those of a directory's person. [`crate::domain::matching`] decides among them.
+//! Reads the accounts that may be those of a directory's person. [`crate::domain::account_matching`] decides among them.
 //!
 //! Each key has a `SELECT` of its own. For keys that are joined by `OR`, SQLite reads all users.
 
@@ -12,7 +12,9 @@ use sea_orm::{
 };
 
 use crate::{
-    domain::matching::{self, Address, Candidate, Identifier, Match, Source, State, is_stable},
+    domain::account_matching::{
+        self, Address, Candidate, Identifier, Match, Source, State, is_stable,
+    },
     entity::{
         directory_conflict::{self, Claimant},
         scim_user::{
@@ -293,7 +295,7 @@ impl Candidates {
         let source = if self.claimant.user_name.is_some() { Source::Scim } else { Source::Sso };
         let find = |id| self.accounts.iter().find(|it| it.user.id == id);
         let candidates = Vec::from_iter(self.accounts.iter().map(|it| it.candidate));
-        match matching::decide(source, &candidates) {
+        match account_matching::decide(source, &candidates) {
             Match::Account(id) => Ok(find(id)),
             Match::Conflict { doubt, account, own } => find(account).map_or(Ok(None), |it| {
                 Err(Box::new(self.claimant.conflict(clock, doubt, &it.user, own)))

@@ -3,7 +3,7 @@
 //! | Usher has | The line |
 //! |---|---|
 //! | its subject from an earlier run | updates the account, if that run created it and nobody has used it |
-//! | an account with its address | joins that account, if its own address is verified and [`matching`] sees no conflict |
+//! | an account with its address | joins that account, if its own address is verified and [`account_matching`] sees no conflict |
 //! | only an invitation to its address | creates an account, which takes the invitation over, if it is verified |
 //! | neither | creates an account |
 //!
@@ -17,12 +17,12 @@ use transfer::{Entry, subject_as_id};
 
 use super::{known::Known, row::Row};
 use crate::{
-    domain::matching::{self, Address, Candidate, Doubt, Identifier, Match, Source, State},
+    domain::account_matching::{self, Address, Candidate, Doubt, Identifier, Match, Source, State},
     entity::{
         imported_person,
         user::{self, Status},
     },
-    sso_and_scim::matching::state_of,
+    sso_and_scim::candidates::state_of,
 };
 
 /// What happens to the account of a line.
@@ -197,7 +197,8 @@ impl<'a> Matcher<'a> {
                 state => state,
             },
         };
-        let Match::Conflict { doubt, .. } = matching::decide(Source::Import, &[candidate]) else {
+        let Match::Conflict { doubt, .. } = account_matching::decide(Source::Import, &[candidate])
+        else {
             return None;
         };
         Some(match doubt {

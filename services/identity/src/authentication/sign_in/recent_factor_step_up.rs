@@ -13,7 +13,7 @@ use crate::{
         methods::{Method, Methods},
         own_session,
     },
-    domain::next_step::{Goal, Step, needs_set_up},
+    domain::required_factors::{Goal, Step, needs_set_up},
     entity::{session, ticket, user},
     error::Error,
 };

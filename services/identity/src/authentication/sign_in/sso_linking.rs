@@ -10,13 +10,12 @@ use super::UpstreamSession;
 use crate::{
     Identity,
     authentication::passwords::hashing::random_hash,
-    entity::{
-        directory, directory_conflict, directory_domain, former_address, scim_user, ticket, user,
-    },
+    entity::{directory, directory_conflict, directory_domain, former_address, scim_user, user},
     error::Error,
     foundation::{
         email_addresses::{free_address, set_addresses},
         events::{publish_fields, publish_names},
+        links::revocation,
     },
 };
 
@@ -122,7 +121,7 @@ impl FederatedLogin {
             return Err(Error::ChallengeInvalid);
         }
         saved?;
-        ticket::end_all(tx, user.id, now).await?;
+        revocation::end_all(tx, user.id, now).await?;
         publish_names(
             identity,
             tx,
@@ -186,7 +185,7 @@ impl FederatedLogin {
             Err(Error::EmailTaken) => return Ok(()),
             freed => freed?,
         }
-        ticket::end_sent_to(tx, user.id, &user.email, identity.clock.now()).await?;
+        revocation::end_sent_to(tx, user.id, &user.email, identity.clock.now()).await?;
         let before = user.clone();
         user.email = email.into();
         user.updated_at = user.updated_at.max(identity.clock.now());

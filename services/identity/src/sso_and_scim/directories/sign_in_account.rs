@@ -4,7 +4,7 @@
 //! |---|---|
 //! | on the page of an account | that one, if the token has its subject or claims its address |
 //! | with the link of an invitation | the invitee's, if the token has its subject or claims the invited address, also as a user name |
-//! | with an address | the one with the token's subject, or else the one that [`crate::domain::matching`] finds |
+//! | with an address | the one with the token's subject, or else the one that [`crate::domain::account_matching`] finds |
 //!
 //! An account in use that only its SCIM `externalId` finds needs an emailed code, because a directory can give any
 //! `externalId` to any address.
@@ -26,12 +26,12 @@ use super::{
 };
 use crate::{
     Identity,
-    accounts::users::removal::disposal,
-    authentication::sign_in::{Policy, invitee, linking},
+    accounts::users::removal::unused_accounts,
+    authentication::sign_in::{Policy, invitee, sso_linking},
     clients::openid::client,
     domain::{
+        account_matching::{Address, Doubt, Identifier},
         issuer::IssuerKind,
-        matching::{Address, Doubt, Identifier},
     },
     entity::{
         directory,
@@ -39,7 +39,7 @@ use crate::{
         scim_user, user,
     },
     error::Error,
-    sso_and_scim::matching::Candidates,
+    sso_and_scim::candidates::Candidates,
 };
 
 /// The account that a person of a directory gets.
@@ -98,7 +98,7 @@ pub(super) async fn find_account(
     let vouched = vouched_email.as_ref().map(EmailAddress::as_str);
     // `check_usable` has the better reason for a suspended account.
     if let Some(user) = known.as_ref().filter(|it| it.status != user::Status::Suspended)
-        && !linking::reaches(database, row.id, &domains, user, vouched).await?
+        && !sso_linking::reaches(database, row.id, &domains, user, vouched).await?
     {
         let reason = format!(
             "the account {} is outside the directory's domains, and cannot move to the token's address: \
@@ -295,7 +295,7 @@ async fn find_invitee(
 async fn is_expected(identity: &Identity, account: Option<&user::Model>) -> Result<bool, Error> {
     Ok(match account {
         Some(user) if user.status == user::Status::Invited => {
-            disposal::find_unused(identity, [user.id]).await?.is_empty()
+            unused_accounts::find_unused(identity, [user.id]).await?.is_empty()
         }
         account => account.is_some(),
     })

@@ -15,13 +15,9 @@ use tonic::Code;
 use crate::{
     Identity,
     authentication::authenticators::changes::{self, Change},
-    entity::{
-        factor,
-        ticket::{self, Purpose},
-        user,
-    },
+    entity::{factor, ticket::Purpose, user},
     error::Error,
-    foundation::events::publish_names,
+    foundation::{events::publish_names, links::revocation},
 };
 
 /// Lifetime of an MFA reset request that waits for a second administrator.
@@ -87,7 +83,7 @@ pub(crate) async fn end(
     user: &user::Model,
     now: Time,
 ) -> Result<user::Model, DbErr> {
-    ticket::end_purpose(tx, user.id, Purpose::KeepFactors, now).await?;
+    revocation::end_purpose(tx, user.id, Purpose::KeepFactors, now).await?;
     Ok(user::Model {
         reset_requester_id: None,
         reset_requested_at: None,

@@ -7,47 +7,9 @@ use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 
 use super::{Authenticated, Proof};
 use crate::{
-    Identity,
-    authentication::sessions::tokens::CLIENT_IDLE_TIMEOUT,
-    entity::{session, ticket::Purpose, user},
-    error::Error,
-    foundation::{device::Device, links},
+    Identity, authentication::sessions::lifetimes::CLIENT_IDLE_TIMEOUT, entity::session,
+    error::Error, foundation::device::Device,
 };
-
-/// Returns true if a person who must change their password gets a link for that. It counts like one that they have
-/// asked for. Call this before the transaction.
-pub(crate) async fn may_email_link(
-    identity: &Identity,
-    user: &user::Model,
-    device: &Device,
-) -> bool {
-    if !user.must_change_password || user.is_disputed() {
-        return true;
-    }
-    let by = device.from.to_string();
-    let wait = links::admit(identity, Purpose::Password, &user.email, &by).await;
-    wait.is_ok_and(|wait| wait.is_zero())
-}
-
-/// Refuses a locked user whom two addresses want, or who must change their password. Otherwise returns the transaction.
-pub(crate) async fn require_usable(
-    identity: &Identity,
-    tx: Transaction,
-    user: &user::Model,
-    may_email: bool,
-) -> Result<Transaction, Error> {
-    if user.is_disputed() {
-        return Err(Error::EmailDisputed);
-    }
-    if !user.must_change_password {
-        return Ok(tx);
-    }
-    if may_email {
-        links::send_password_link(identity, &tx, user).await?;
-    }
-    tx.commit().await?;
-    Err(Error::PasswordChangeRequired)
-}
 
 /// Begins the session of a person who has been authenticated, and commits.
 ///

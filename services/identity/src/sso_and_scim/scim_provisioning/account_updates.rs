@@ -10,23 +10,26 @@
 
 use api::identity::v1::UserChange;
 use db::Transaction;
-use kernel::{DisplayName, EmailAddress, Locale, TimeZone, Uuid};
+use kernel::{DisplayName, Locale, TimeZone, Uuid};
 use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 
-use super::{Call, outcome::Refusal};
+use super::{
+    Call,
+    outcome::Refusal,
+    reachable_accounts::{address_of, refuse_owner},
+};
 use crate::{
-    accounts::users::suspension::{add_cause, lift_cause},
+    accounts::users::suspension::lift_cause,
     authentication::passwords::hashing::random_hash,
     entity::{
-        directory_conflict, directory_domain, former_address,
-        scim_user::{self, external_id_hash},
-        ticket,
+        directory_conflict, former_address,
         user::{self, Cause, Status},
     },
     error::Error,
     foundation::{
         email_addresses::{free_address, is_placeholder},
         events::{Actor, publish_as},
+        links::revocation,
     },
 };
 
@@ -50,21 +53,6 @@ pub(super) struct Applied {
     pub ended: Vec<Uuid>,
     /// For the request log: what was left unchanged, or else what has happened to the account.
     pub detail: &'static str,
-}
-
-/// Returns the address for the account of a record, or the refusal of a record without one.
-pub(super) fn address_of(record: &scim::User, domains: &[String]) -> Result<EmailAddress, Refusal> {
-    let found = scim_user::address_of(record, domains);
-    let detail = "Neither an email nor the userName is a valid address at one of the domains.";
-    Ok(found.ok_or(scim::Error::invalid_value(detail))?)
-}
-
-fn refuse_owner(account: &user::Model) -> Result<(), Refusal> {
-    if account.is_platform_owner {
-        let error = scim::Error::new(403, "SCIM cannot provision the platform owner.");
-        return Err(Refusal::because_of(account.id, error));
-    }
-    Ok(())
 }
 
 impl Update<'_> {
@@ -97,13 +85,7 @@ impl Update<'_> {
             _ => "",
         };
         if !self.after.active {
-            if !account.has_cause(Cause::Directory) || self.before.is_none() {
-                self.note_leaver(account).await?;
-            }
-            let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
-            if self.deletes {
-                self.close(account).await?;
-            }
+            let ended = self.deactivate(account).await?;
             return Ok(Applied { ended, detail });
         }
         if account.has_cause(Cause::Directory) {
@@ -117,37 +99,6 @@ impl Update<'_> {
         let detail = if kept.is_empty() { detail } else { kept };
         lift_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
         Ok(Applied { detail, ..Applied::default() })
-    }
-
-    /// Returns true if the record still reaches an account whose address is outside the domains.
-    async fn brings_back(&self, account: &user::Model) -> Result<bool, Refusal> {
-        let directory = self.call.directory;
-        let is_at_domains = |record| scim_user::address_of(record, self.domains).is_some();
-        let is_renamed = if account.directory_id == Some(directory) {
-            is_at_domains(self.after)
-        } else {
-            // A password has held the address back. The directory cannot move this account, but can still suspend it.
-            !self.after.active
-                && account.provisioned_by == Some(directory)
-                && self.before.is_some_and(is_at_domains)
-        };
-        Ok((is_renamed || is_placeholder(&account.email))
-            && directory_domain::is_unclaimed(self.tx, account, directory).await?)
-    }
-
-    /// Notes who is leaving, so that no successor gets their account.
-    async fn note_leaver(&self, account: &mut user::Model) -> Result<(), Refusal> {
-        let sent = self.after.external_id.as_deref().unwrap_or_default();
-        // A deactivation is never refused, even if it already has the successor's identifier.
-        let names_other = self.before.is_some_and(|it| it.external_id != self.after.external_id)
-            && scim_user::is_linked_to_other(self.tx, account, self.call.directory, sent).await?;
-        account.leaver_external_id_hash = if names_other {
-            Some(scim_user::exact_hash(&account.directory_subject))
-        } else {
-            external_id_hash(self.after)
-        };
-        account.clone().into_active_model().reset_all().update(&**self.tx).await?;
-        Ok(())
     }
 
     /// Gives the account the record's language and time zone, unless it has its own.
@@ -168,39 +119,6 @@ impl Update<'_> {
         Ok(())
     }
 
-    /// Ends a leaver's own ways into their account.
-    async fn close(&self, account: &mut user::Model) -> Result<(), Refusal> {
-        if account.has_password || !account.recovery_email.is_empty() {
-            account.remove_password(random_hash()?, self.call.identity.clock.now());
-            self.save(account, UserChange::Updated, "has_password").await?;
-        }
-        Ok(())
-    }
-
-    /// Ends the provisioning of an account that has left the domains, and with it the roles that groups gave.
-    async fn release(&self, account: &mut user::Model) -> Result<Applied, Refusal> {
-        if self.after.active {
-            let detail = "The account's email address is no longer at the directory's domains. \
-                The platform owner can add its domain again, or separate the account.";
-            return Err(scim::Error::new(403, detail).into());
-        }
-        let Call { identity, directory, .. } = *self.call;
-        let detail = "The account has left the directory's domains, so only its group roles end.";
-        let mut applied = Applied { detail, ..Applied::default() };
-        if account.provisioned_by != Some(directory) {
-            return Ok(applied);
-        }
-        // Otherwise the release would let its mailbox choose a first password.
-        if !account.has_password && account.directory_id.is_none() {
-            let by = Actor::Directory(directory);
-            applied.ended = add_cause(identity, self.tx, account, by).await?;
-            applied.detail = "The account has left the domains, and only staff can resume it.";
-        }
-        account.provisioned_by = None;
-        self.save(account, UserChange::Updated, "provisioned_by_id").await?;
-        Ok(applied)
-    }
-
     /// Makes the directory the one that provisions the account. An invited account becomes active without a password.
     async fn adopt(&self, account: &mut user::Model) -> Result<(), Refusal> {
         if account.status == Status::Invited {
@@ -213,7 +131,7 @@ impl Update<'_> {
             account.password_hash = Some(random_hash()?);
             account.expiry_mailed_at = None;
             // An enrolment may be waiting for its second factor.
-            ticket::end_all(self.tx, account.id, self.call.identity.clock.now()).await?;
+            revocation::end_all(self.tx, account.id, self.call.identity.clock.now()).await?;
         } else if !account.has_password {
             // An imported account may never have had a password. It must not count as new.
             account.password_changed_at.get_or_insert(self.call.identity.clock.now());
@@ -269,15 +187,20 @@ impl Update<'_> {
             return Err(Refusal { conflict, ..Refusal::from(Error::EmailTaken) });
         }
         freed?;
-        ticket::end_sent_to(self.tx, account.id, &account.email, self.call.identity.clock.now())
-            .await?;
+        revocation::end_sent_to(
+            self.tx,
+            account.id,
+            &account.email,
+            self.call.identity.clock.now(),
+        )
+        .await?;
         account.email = email.into();
         self.save(account, UserChange::Email, "email").await?;
         Ok("")
     }
 
     /// Stores the account, and publishes the change of a field. Event: `identity.user.changed.v1`.
-    async fn save(
+    pub(super) async fn save(
         &self,
         account: &mut user::Model,
         change: UserChange,

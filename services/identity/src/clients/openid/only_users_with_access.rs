@@ -1,0 +1,72 @@
+//! Only users with access sign in to an application, unless it is open. Each use of a code or token checks again.
+
+use api::{
+    identity::v1::{AccessNeeded, authorise_response::Next},
+    organisation::v1::{GetClientRequest, SignInPolicy},
+};
+
+use super::{
+    claims_by_scope,
+    client::{self, Client},
+    parameters::Parameters,
+};
+use crate::{
+    Identity,
+    authentication::{sessions::methods::Methods, sign_in::Policy},
+    domain::client_scope,
+    entity::client_session,
+    error::Error,
+};
+
+/// Returns the answer for a person who has no access to the application, on behalf of the organisation that the
+/// request names if there is one.
+pub(super) async fn refuse_access(
+    identity: &Identity,
+    client: &Client,
+    client_request: GetClientRequest,
+    wanted: &Parameters,
+) -> Result<Option<Next>, Error> {
+    let is_open = client.application.open;
+    if !client.access.is_empty() || is_open && !wanted.names_organisation {
+        return Ok(None);
+    }
+    let anywhere = GetClientRequest { organisation_id: String::new(), ..client_request };
+    let has_other = wanted.names_organisation
+        && (is_open
+            || client::find(identity, anywhere).await?.is_some_and(|it| !it.access.is_empty()));
+    let (error, description) = ("access_denied", "the person has no access");
+    Ok(Some(match has_other {
+        true => wanted.refuse(error, description),
+        false => wanted.ask(Next::Access(AccessNeeded {}), error, description),
+    }))
+}
+
+impl Client {
+    /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
+    ///
+    /// `access` must be that of the sign-in, as [`find_of`] returns it.
+    pub(super) fn admits(&self, session: &client_session::Model) -> bool {
+        let is_open = self.application.open && session.organisation_id.is_none();
+        let has_access = !self.access.is_empty() || is_open;
+        let allowed = &self.application.scopes;
+        has_access
+            && Methods::read(&session.methods).strength() >= self.policy.strength
+            && client_scope::are_allowed(&session.scope, allowed)
+            && claims_by_scope::are_allowed(&session.claims, allowed)
+            && claims_by_scope::are_allowed(&session.id_token_claims, allowed)
+    }
+
+    /// Leaves out the access and the roles for which a sign-in is too weak.
+    pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
+        let strength = Methods::read(&session.methods).strength();
+        if strength < self.policy.strength {
+            self.access.clear();
+            self.roles.clear();
+        }
+        self.access.retain(|access| {
+            let demanded =
+                SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() };
+            strength >= Policy::from(demanded).strength
+        });
+    }
+}

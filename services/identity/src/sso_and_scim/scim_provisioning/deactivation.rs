@@ -1,0 +1,85 @@
+//! A deactivation or deletion suspends the leaver's account, which ends its sessions in the same transaction.
+
+use api::identity::v1::UserChange;
+use db::Transaction;
+use kernel::Uuid;
+use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
+
+use super::{Call, account_updates::Update, outcome::Refusal};
+use crate::{
+    accounts::users::suspension::add_cause,
+    authentication::passwords::hashing::random_hash,
+    domain::account_matching::may_be_leaver,
+    entity::{
+        scim_user::{self, external_id_hash},
+        user::{self, Cause, Status},
+    },
+    foundation::events::Actor,
+    sso_and_scim::candidates::Candidates,
+};
+
+impl Update<'_> {
+    /// Suspends the account of an inactive record. Returns the sessions that have ended.
+    pub(super) async fn deactivate(&self, account: &mut user::Model) -> Result<Vec<Uuid>, Refusal> {
+        let Call { identity, directory, .. } = *self.call;
+        if !account.has_cause(Cause::Directory) || self.before.is_none() {
+            self.note_leaver(account).await?;
+        }
+        let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
+        if self.deletes {
+            self.close(account).await?;
+        }
+        Ok(ended)
+    }
+
+    /// Notes who is leaving, so that no successor gets their account.
+    async fn note_leaver(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        let sent = self.after.external_id.as_deref().unwrap_or_default();
+        // A deactivation is never refused, even if it already has the successor's identifier.
+        let names_other = self.before.is_some_and(|it| it.external_id != self.after.external_id)
+            && scim_user::is_linked_to_other(self.tx, account, self.call.directory, sent).await?;
+        account.leaver_external_id_hash = if names_other {
+            Some(scim_user::exact_hash(&account.directory_subject))
+        } else {
+            external_id_hash(self.after)
+        };
+        account.clone().into_active_model().reset_all().update(&**self.tx).await?;
+        Ok(())
+    }
+
+    /// Ends a leaver's own ways into their account.
+    pub(super) async fn close(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        if account.has_password || !account.recovery_email.is_empty() {
+            account.remove_password(random_hash()?, self.call.identity.clock.now());
+            self.save(account, UserChange::Updated, "has_password").await?;
+        }
+        Ok(())
+    }
+}
+
+/// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended, or `None`
+/// if it suspends nobody.
+///
+/// Nobody provisions them, so an administrator can resume them.
+pub(super) async fn suspend_candidates(
+    call: &Call<'_>,
+    tx: &Transaction,
+    candidates: &Candidates,
+    domains: &[String],
+    except: Option<Uuid>,
+) -> Result<Option<Vec<Uuid>>, Refusal> {
+    let mut ended: Option<Vec<Uuid>> = None;
+    let accounts = candidates.accounts.iter().map(|it| it.candidate);
+    for candidate in accounts.filter(|it| Some(it.id) != except && may_be_leaver(it)) {
+        if let Some(mut user) = user::lock(tx, candidate.id).await?
+            && user.status == Status::Active
+            && user.is_at(domains)
+            && !user.is_platform_owner
+        {
+            ended.get_or_insert_default().extend(
+                add_cause(call.identity, tx, &mut user, Actor::Directory(call.directory)).await?,
+            );
+        }
+    }
+    Ok(ended)
+}
