@@ -12,7 +12,7 @@ use axum::{
 };
 use gateway_web::{
     Pages,
-    http::{bounds::Bounds, headers},
+    http::{bounds::Bounds, security_headers},
 };
 use kernel::Clock;
 use service::{HttpMiddleware, Peers, Settings};
@@ -36,5 +36,5 @@ async fn pass(State(state): State<Arc<(Pages, Bounds)>>, request: Request, next:
         if is_scim { scim::replace_problem(response) } else { response }
     };
     let rendered = async move |request| pages.serve(request, bounded).await;
-    headers::add_missing(openid::allow_every_site(request, rendered).await)
+    security_headers::add_missing(openid::allow_every_site(request, rendered).await)
 }

@@ -29,8 +29,8 @@ use axum::{
 use gateway_web::{
     FormErrors, SignedIn,
     http::{
-        clients::Gateway, headers::allow_redirects, input::Query, problem::Problem,
-        routing::get_post,
+        clients::Gateway, input::Query, problem::Problem, routing::get_post,
+        security_headers::allow_redirects,
     },
     offer::Offer,
     page, request_context, time, translate, translate_count,

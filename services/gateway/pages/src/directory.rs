@@ -19,8 +19,8 @@ use axum::{
 };
 use gateway_web::{
     http::{
-        clients::Gateway, cookies, headers::allow_redirects, input::Query, problem::Problem,
-        routing::get, visitor::Visitor,
+        clients::Gateway, cookies, input::Query, problem::Problem, routing::get,
+        security_headers::allow_redirects, visitor::Visitor,
     },
     language,
     notice::notice,

@@ -9,7 +9,8 @@ use askama::Template;
 use axum::{Extension, Router, extract::State, http::StatusCode, response::Response};
 use gateway_web::{
     http::{
-        clients::Gateway, headers::allow_redirects, input::Query, problem::Problem, routing::get,
+        clients::Gateway, input::Query, problem::Problem, routing::get,
+        security_headers::allow_redirects,
     },
     offer::Offer,
     page,

@@ -10,7 +10,9 @@ use axum::{
 };
 use gateway_web::{
     Form,
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem, routing::get_post},
+    http::{
+        clients::Gateway, problem::Problem, routing::get_post, security_headers::allow_redirects,
+    },
     markup_with, page,
 };
 use service::Auth;

@@ -1,7 +1,7 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use gateway_web::{
-    http::{headers::allow_inline_styles, input::Id, problem::Problem},
+    http::{input::Id, problem::Problem, security_headers::allow_inline_styles},
     page,
 };
 use kernel::parse_id;

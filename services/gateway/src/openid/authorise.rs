@@ -8,7 +8,7 @@ use api::{
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use gateway_web::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    http::{clients::Gateway, problem::Problem, security_headers::allow_redirects},
     language,
     offer::Offer,
     openid::{

@@ -4,8 +4,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    form::is_foreign,
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, csrf::is_foreign, problem::Problem},
     openid::parameters::Parameters,
     session::Session,
 };

@@ -6,7 +6,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    http::{clients::Gateway, problem::Problem, security_headers::allow_redirects},
     language,
     notice::notice,
     openid::parameters::{Parameters, with_query},

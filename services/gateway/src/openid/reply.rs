@@ -9,7 +9,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use gateway_web::{
-    http::headers::{allow_redirects, allow_script},
+    http::security_headers::{allow_redirects, allow_script},
     openid::{error::printable, parameters::with_query},
     page,
     session::set_user,

@@ -307,7 +307,7 @@ async fn a_person_chooses_an_organisation_or_asks_for_access() {
     page.says("You are signed in as");
     page.says("href=\"/sign-in?next=/oauth2/authorize%3F");
     page.says("error=access_denied");
-    assert_eq!(page.header("content-security-policy"), gateway_web::http::headers::POLICY);
+    assert_eq!(page.header("content-security-policy"), gateway_web::http::security_headers::POLICY);
     let page = browse_signed_in(&double.gateway, &format!("{path}&response_mode=form_post")).await;
     page.says("name=\"error\" value=\"access_denied\"");
     assert!(!page.header("content-security-policy").contains("form-action"));

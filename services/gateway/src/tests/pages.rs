@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use api::{identity::v1::UserStatus, organisation::v1::InvitationState};
-use gateway_web::http::headers::POLICY;
+use gateway_web::http::security_headers::POLICY;
 use tonic::{Code, Status};
 
 use super::{

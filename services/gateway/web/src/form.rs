@@ -3,10 +3,7 @@ mod upload;
 use api::{Reason, organisation::v1::Appearance};
 use axum::{
     extract::{Form as Pairs, FromRequest, FromRequestParts as _, Request},
-    http::{
-        HeaderMap, HeaderValue, StatusCode,
-        header::{HOST, ORIGIN},
-    },
+    http::StatusCode,
     response::{IntoResponse as _, Response},
 };
 use kernel::Uuid;
@@ -14,7 +11,7 @@ use service::Auth;
 
 use crate::{
     form_rejection::FormRejection,
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, csrf::require_own_site, problem::Problem},
     request_context,
     session::{Session, local_path},
     sign_in_form::SignInForm,
@@ -103,33 +100,6 @@ pub fn request_id_for(form: &str, item: &str) -> String {
     Uuid::from_slice(&hash[..16]).map(|id| id.to_string()).unwrap_or_default()
 }
 
-/// Returns true if a page of another site has sent the form.
-///
-/// Such a form is refused, because it could sign people in or out, or invite in their name.
-///
-/// Browsers report the sender in the header `Sec-Fetch-Site`. Older browsers send `Origin`, which must match
-/// the requested host. A client that sends neither is not a browser, so no page can misuse its cookies.
-pub fn is_foreign(headers: &HeaderMap) -> bool {
-    if let Some(site) = headers.get("sec-fetch-site") {
-        return ![b"same-origin".as_slice(), b"none"].contains(&site.as_bytes());
-    }
-    let Some(origin) = headers.get(ORIGIN) else { return false };
-    let host = headers.get(HOST).map(HeaderValue::as_bytes);
-    let origin = origin.to_str().unwrap_or_default();
-    let named = origin.split_once("://").map(|(_, authority)| authority.as_bytes());
-    named.is_none() || named != host
-}
-
-/// Refuses a form that a page of another site has sent.
-fn require_own_site(headers: &HeaderMap) -> Result<(), Problem> {
-    if is_foreign(headers) {
-        let detail = "This form was sent from another site. Open the page on this site and \
-                      fill in the form there.";
-        return Err(Problem::new(StatusCode::FORBIDDEN, Reason::FormForeign, detail));
-    }
-    Ok(())
-}
-
 impl<S: Send + Sync> FromRequest<S> for Form {
     type Rejection = Problem;
 
@@ -184,39 +154,5 @@ impl FromRequest<Gateway> for Submitted {
         let time_zone = form.text("shown_time_zone").to_owned();
         request_context::set_appearance(Some(Appearance { time_zone, ..Default::default() }));
         Ok(Self { person, form })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_form_of_another_site_is_recognised_by_its_headers() {
-        let foreign = |headers: &[(&'static str, &str)]| {
-            let headers = headers.iter().map(|(name, value)| {
-                (axum::http::HeaderName::from_static(name), HeaderValue::from_str(value).unwrap())
-            });
-            is_foreign(&headers.collect())
-        };
-        let host = ("host", "usher.example:8080");
-        for ours in [
-            &[host][..],
-            &[host, ("sec-fetch-site", "same-origin")],
-            &[host, ("sec-fetch-site", "none"), ("origin", "null")],
-            &[host, ("origin", "http://usher.example:8080")],
-        ] {
-            assert!(!foreign(ours), "{ours:?}");
-        }
-        for other in [
-            &[host, ("sec-fetch-site", "cross-site"), ("origin", "http://usher.example:8080")][..],
-            &[host, ("sec-fetch-site", "same-site")],
-            &[host, ("origin", "https://evil.example")],
-            &[host, ("origin", "http://usher.example")],
-            &[host, ("origin", "null")],
-            &[("origin", "null")],
-        ] {
-            assert!(foreign(other), "{other:?}");
-        }
     }
 }

@@ -11,8 +11,8 @@ use crate::{
     http::{
         clients::Gateway,
         cookies,
-        headers::{allow_calls, allow_script},
         problem::Problem,
+        security_headers::{allow_calls, allow_script},
     },
     language::translate_count,
     session::path_with_next,

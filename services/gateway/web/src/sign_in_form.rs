@@ -2,7 +2,7 @@ use askama::Template;
 use axum::{http::StatusCode, response::Response};
 
 use crate::{
-    form_errors::FormErrors, http::headers::allow_redirects, layout::page,
+    form_errors::FormErrors, http::security_headers::allow_redirects, layout::page,
     second_factor::allow_passkeys,
 };
 

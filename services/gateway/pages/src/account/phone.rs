@@ -7,7 +7,7 @@ use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use gateway_web::{
     FormErrors, SignedIn, Submitted,
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    http::{clients::Gateway, problem::Problem, security_headers::allow_redirects},
     page,
 };
 use prost_types::FieldMask;

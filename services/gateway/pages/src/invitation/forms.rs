@@ -3,7 +3,9 @@
 use api::organisation::v1::Invitation;
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
-use gateway_web::{FormErrors, http::headers::allow_redirects, page, translate, translate_with};
+use gateway_web::{
+    FormErrors, http::security_headers::allow_redirects, page, translate, translate_with,
+};
 
 use super::link::Link;
 

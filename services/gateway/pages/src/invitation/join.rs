@@ -7,7 +7,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    http::{clients::Gateway, headers::allow_redirects, timestamp::moment},
+    http::{clients::Gateway, security_headers::allow_redirects, timestamp::moment},
     language, markup_with,
     offer::{Offer, terms},
     page,

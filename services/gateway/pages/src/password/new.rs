@@ -10,7 +10,9 @@ use axum::{
 };
 use gateway_web::{
     Form, FormErrors,
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
+    http::{
+        clients::Gateway, problem::Problem, security_headers::allow_redirects, visitor::Visitor,
+    },
     openid::{Application, application_of},
     page,
     second_factor::{challenge_of, redirect},

@@ -16,7 +16,9 @@ use axum::{
 use futures::future::join_all;
 use gateway_web::{
     Form, FormErrors, FormRejection, SignedIn, Submitted,
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
+    http::{
+        clients::Gateway, problem::Problem, security_headers::allow_redirects, visitor::Visitor,
+    },
     page, translate,
 };
 use prost_types::FieldMask;

@@ -11,7 +11,7 @@ use axum::{
 };
 use gateway_web::{
     FormErrors, FormRejection, Submitted,
-    http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
+    http::{clients::Gateway, input::Query, problem::Problem, security_headers::allow_redirects},
     offer::Offer,
     openid::{Application, Refusal, application_of, invitations_for},
     page,

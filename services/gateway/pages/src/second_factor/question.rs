@@ -7,7 +7,7 @@ use gateway_web::{
     FormErrors,
     http::{
         clients::Gateway,
-        headers::{allow_calls, allow_redirects, allow_script},
+        security_headers::{allow_calls, allow_redirects, allow_script},
     },
     page, request_context,
     second_factor::{PATH, allow_passkeys},

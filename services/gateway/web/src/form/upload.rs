@@ -11,9 +11,9 @@ use futures::{StreamExt as _, stream};
 use multer::{Multipart, parse_boundary};
 use service::Auth;
 
-use super::{Form, require_own_site};
+use super::Form;
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, csrf::require_own_site, problem::Problem},
     session::{Session, redirect_to_sign_in},
 };
 

@@ -17,9 +17,9 @@ use gateway_web::{
     Form, FormErrors, SignedIn, Submitted,
     http::{
         clients::Gateway,
-        headers::{allow_inline_styles, allow_script},
         input::{Query, ensure_valid},
         problem::Problem,
+        security_headers::{allow_inline_styles, allow_script},
     },
     language, page, translate_with,
 };
