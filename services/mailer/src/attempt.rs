@@ -1,6 +1,6 @@
 //! One attempt to send one email: claim the delivery, fill the template, send, record.
 
-mod claim;
+mod claim_renewal;
 
 use std::{collections::HashMap, time::Duration};
 
@@ -22,7 +22,7 @@ use crate::{
     transmit::{Failure, transmit},
     turns::Turn,
 };
-use claim::{hold_claim, record};
+use claim_renewal::{hold_claim, record};
 
 /// An email that an event asks for.
 pub(crate) struct MailRequest<'a> {

@@ -16,8 +16,8 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 
 use crate::{
     Mailer,
-    class::Flow,
     peers::{token_error, withdraw},
+    priority::Flow,
     turns::{self, Capacity, Turn},
 };
 

@@ -1,7 +1,7 @@
 //! The mailer: it sends the emails about invitations, access requests and new members, each exactly once.
 //!
 //! - [`consumers`]: the events that ask for emails, with one file for each kind of email.
-//! - [`turns`]: lets each email wait for its turn, by its [`class`] and at the [`pace`] that all mailers share.
+//! - [`turns`]: lets each email wait for its turn, by its [`priority`] and at the [`send_rate`] that all mailers share.
 //! - [`attempt`]: one attempt to send an email: claim the delivery, fill the template, send, record.
 //! - [`calls`]: the calls for an email, which emails that go out together share.
 //! - [`groups`]: lets invitation emails make those calls together.
@@ -16,13 +16,13 @@
 mod attempt;
 mod calls;
 mod circuit_breaker;
-mod class;
 mod consumers;
 mod groups;
 mod message;
 mod outage;
-mod pace;
 mod peers;
+mod priority;
+mod send_rate;
 mod sms_gateway;
 #[cfg(test)]
 mod testing;

@@ -4,7 +4,7 @@ use kernel::EmailAddress;
 use mail::{Blame, MailError, MailReply};
 use tracing::Instrument as _;
 
-use crate::{Mailer, pace::Outcome, turns::Turn};
+use crate::{Mailer, send_rate::Outcome, turns::Turn};
 
 /// The reason why an email was not sent. The reply may hold an address, so it is stored in the delivery and
 /// nowhere else.

@@ -16,7 +16,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use crate::{class::Flow, pace::Outcome};
+use crate::{priority::Flow, send_rate::Outcome};
 use scheduler::Scheduler;
 pub(crate) use waiting::Capacity;
 

@@ -12,8 +12,8 @@ use tonic::Code;
 use super::DueMail;
 use crate::{
     Mailer,
-    class::{Class, Flow},
     peers::{call_error, incomplete, token_error},
+    priority::{Class, Flow},
 };
 
 /// The routing keys of these events.

@@ -15,8 +15,8 @@ use super::{
     waiting::{Capacity, WaitingMails},
 };
 use crate::{
-    class::Class,
-    pace::{
+    priority::Class,
+    send_rate::{
         Outcome,
         shared::{self, SharedPace},
     },

@@ -7,8 +7,8 @@ use tokio::time::Instant;
 
 use super::Waiter;
 use crate::{
-    class::{Class, Flow},
-    pace::Demand,
+    priority::{Class, Flow},
+    send_rate::Demand,
 };
 
 /// The number of turns after which a flow's last turn may be forgotten. It exceeds the number of waiting emails.

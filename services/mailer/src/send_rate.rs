@@ -14,7 +14,7 @@
 
 pub(crate) mod shared;
 
-use crate::class::Class;
+use crate::priority::Class;
 
 const MILLISECOND: u64 = 1_000;
 const SECOND: u64 = 1_000_000;
