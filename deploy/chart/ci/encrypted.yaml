@@ -16,6 +16,7 @@ apply:
     display_name = "Shop"
     client_secret = { env = "SHOP_SECRET" }
     redirect_urls = ["${SHOP_URL}/callback"]
+    id_token_claims = true
 
     [organisations.acme]
     display_name = "Acme"

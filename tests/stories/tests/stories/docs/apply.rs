@@ -42,6 +42,7 @@ async fn invite_and_enrol(visitor: &Client, application_id: &str, email: &str) {
     let owner = visitor.sign_in(OWNER, PASSWORD).await;
     let path = format!("/api/applications/{application_id}");
     let application = owner.get(&path).await.expect(200);
+    assert_eq!(application["id_token_claims"], true, "{application}");
     let invitation = json!({
         "organisation_id": application["organisation_id"],
         "email": email,

@@ -65,6 +65,8 @@ pub(super) async fn show(
     let typed = ApplicationForm {
         // People who are invited "to use" an application expect that they can.
         assign_on_invite: true,
+        // Many sign-in libraries read only the ID token.
+        id_token_claims: true,
         for_organisations_below: Some(tabs.is_platform),
         ..ApplicationForm::default()
     };
