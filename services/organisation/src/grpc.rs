@@ -130,8 +130,8 @@ service::rpcs! {
         list_invitations => invitations::lists::list::list, InvitationsList, [Applications];
         list_own_invitations => invitations::lists::list_own::list_own, InvitationsListOwn;
         update_invitation => invitations::update::update, InvitationsUpdate, [Applications];
-        reissue_invitation => invitations::links::reissue::reissue, InvitationsReissue, [Applications];
-        resend_invitation => invitations::links::resend::resend, InvitationsResend;
+        reissue_invitation => invitations::links::reissue_by_administrator::reissue, InvitationsReissue, [Applications];
+        resend_invitation => invitations::links::resend_by_help_desk::resend, InvitationsResend;
         revoke_invitation => invitations::revoke::revoke, InvitationsRevoke, [Applications];
         correct_invitation_email => invitations::correct_email::correct_email, InvitationsCorrectEmail;
         decline_invitation => invitations::answers::decline::decline, InvitationsDecline;
@@ -146,7 +146,7 @@ service::rpcs! {
         count_invitations => invitations::lists::count::count, InvitationsList, [Applications];
         #[public] decline_invitation_link => invitations::answers::decline_link::decline_link;
         #[public] inspect_invitation_link => invitations::links::inspect_link::inspect_link;
-        #[public] renew_invitation_link => invitations::links::renew_link::renew_link;
+        #[public] renew_invitation_link => invitations::links::renew_by_invitee::renew_link;
     }
 
     MembershipService {

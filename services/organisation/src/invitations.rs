@@ -1,5 +1,5 @@
-//! Invitations: from their creation to their answer or their end. [`crate::shared_rules::offers`] enforces their rate
-//! limits.
+//! Invitations: from their creation to their answer or their end. Their rate limits are in
+//! [`crate::shared_rules::offers::invitation_rate_limits`].
 
 pub(crate) mod correct_email;
 pub(crate) mod count_orphaned;
@@ -13,6 +13,7 @@ pub(crate) mod import;
 pub(crate) mod invitation_imports;
 pub(crate) mod invitee;
 pub(crate) mod offer;
+mod one_pending_per_address;
 mod orphans;
 mod platform_callback;
 pub(crate) mod revoke;
@@ -27,9 +28,10 @@ pub(crate) mod update;
 pub(crate) mod answers {
     pub(crate) mod accept;
     pub(crate) mod acceptance;
+    pub(crate) mod approval_required;
     pub(crate) mod decline;
     pub(crate) mod decline_link;
-    pub(crate) mod joining;
+    mod invitee_only;
 }
 
 /// The contents of the emails, reminders, and emails that have not left.
@@ -44,10 +46,10 @@ pub(crate) mod emails {
 pub(crate) mod links {
     pub(crate) mod find_link;
     pub(crate) mod inspect_link;
-    pub(crate) mod reissue;
-    pub(crate) mod renew_link;
-    pub(crate) mod resend;
-    pub(super) mod rotate_link;
+    pub(crate) mod reissue_by_administrator;
+    pub(crate) mod renew_by_invitee;
+    pub(super) mod replace_old_link;
+    pub(crate) mod resend_by_help_desk;
 }
 
 /// Lists and counts.

@@ -97,7 +97,7 @@ impl Organisations {
 
     /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
     pub(crate) fn remind_at(&self, now: Time, expires_at: Time) -> Option<Time> {
-        domain::invitation::remind_at(now, expires_at, self.reminder)
+        domain::invitation_lifetime::remind_at(now, expires_at, self.reminder)
     }
 
     /// Returns the caller's current rights at an organisation.

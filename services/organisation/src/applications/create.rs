@@ -7,12 +7,13 @@ use sea_orm::{ActiveValue::Set, DbErr, TryIntoModel as _};
 use service::Event;
 
 use super::{
-    OWN_API,
-    chosen::{Chosen, NEVER_USED},
-    lock_api, new_client_secret, require_api, require_callable, require_claim_support,
-    require_subject_source, require_upgrade,
+    api_of_same_organisation::{OWN_API, lock_api},
+    chosen_credentials::{Chosen, NEVER_USED},
+    new_client_secret,
+    platform_only_settings::{require_api, require_subject_source, settle_registration},
+    public_webhook_addresses::require_callable,
+    require_claim_support, require_upgrade,
     settings::{FIELDS, Settings, check_access_host},
-    settle_registration,
 };
 use crate::{
     Organisations,

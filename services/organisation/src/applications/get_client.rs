@@ -16,7 +16,8 @@ use service::batch;
 
 use super::{
     SCOPE,
-    effective_access::{self, AccessByPair, flat_roles},
+    effective_access::{self, AccessByPair},
+    roles_claim::flat_roles,
 };
 use crate::{
     Organisations,

@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{effective_access, is_removed};
+use super::{effective_access, is_removed, roles_claim::flat_roles};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Denied},
@@ -85,7 +85,7 @@ pub(crate) async fn get_person_access(
         subject: former_subject::subject_of(database, user, source).await?,
         email,
         display_name,
-        roles: effective_access::flat_roles(&found, &own, default.as_ref()),
+        roles: flat_roles(&found, &own, default.as_ref()),
         organisations: page.rows,
         next_page_token: page.next_page_token,
     })

@@ -6,7 +6,7 @@ use db::{
 use kernel::{AuditAction, Duration, Fields, parse_chosen_secret};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
-use super::{chosen::parse_callback_secret, client_secret};
+use super::{chosen_credentials::parse_callback_secret, client_secret};
 use crate::{
     Organisations,
     entity::{

@@ -8,7 +8,7 @@ use url::{Host, Url};
 use crate::{
     domain::{client_scope, role::RoleKey},
     entity::application::{ActiveModel, IdTokenAlgorithm, Model},
-    outbound::webhooks::callback_url::{CallbackUrl, parse_exact_url, parse_plain_url},
+    outbound::webhooks::url_syntax::{CallbackUrl, parse_exact_url, parse_plain_url},
 };
 
 /// The fields of an application that callers set.

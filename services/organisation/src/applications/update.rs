@@ -6,10 +6,11 @@ use sea_orm::{ActiveValue::Set, QuerySelect as _, entity::prelude::*, sea_query:
 use service::Event;
 
 use super::{
-    OWN_API, lock_api, require_api, require_callable, require_claim_support,
-    require_subject_source, require_upgrade,
+    api_of_same_organisation::{OWN_API, lock_api},
+    platform_only_settings::{require_api, require_subject_source, settle_registration},
+    public_webhook_addresses::require_callable,
+    require_claim_support, require_upgrade,
     settings::{FIELDS, Settings, check_access_host},
-    settle_registration,
 };
 use crate::{
     Organisations,

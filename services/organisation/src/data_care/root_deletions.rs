@@ -4,9 +4,9 @@
 
 pub(crate) mod cancel;
 pub(crate) mod create;
+pub(crate) mod exclusive_accounts;
 pub(crate) mod get;
 mod orphans;
-pub(crate) mod ownership;
 pub(crate) mod preview;
 pub(crate) mod run;
 mod tables;

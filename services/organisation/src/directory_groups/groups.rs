@@ -6,26 +6,27 @@
 //! | File | Content |
 //! |---|---|
 //! | `members` | adds and removes members, and queues them |
-//! | `reconciler`, `rights` | work through the queue, and change one membership |
-//! | `alarms`, `metrics` | mass removals and roots without an owner |
+//! | `reconciler`, `mapped_roles` | work through the queue, and change one membership |
+//! | `mass_removal_alert`, `ownerless_root_alert`, `metrics` | mass removals and roots without an owner |
 //! | `origins` | the groups from which a member's roles come |
 //! | `provisioned` | people with the names of their groups |
 //! | `cleanup` | follows the end of a directory or an account |
 
-mod alarms;
 pub(crate) mod cleanup;
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod find;
 pub(crate) mod list;
 pub(crate) mod list_people;
+mod mapped_roles;
+mod mass_removal_alert;
 mod members;
 pub(crate) mod metrics;
 pub(crate) mod origins;
+mod ownerless_root_alert;
 pub(crate) mod provisioned;
 pub(crate) mod reconciler;
 pub(crate) mod remove_member;
-mod rights;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;

@@ -9,7 +9,7 @@
 //! needs no proof ([`withdrawal`]). `tests/architecture` fails if other code writes the three tables. Each write
 //! also adds its rows to the change feed. Its argument `directory` is the actor there, if a directory makes the change.
 //!
-//! Each role remembers whether a directory's group has given it ([`origin`]). Nobody can take a role away while a
+//! Each role remembers whether a directory's group has given it ([`roles_from_groups`]). Nobody can take a role away while a
 //! group gives it ([`entitlements`]).
 //!
 //! `docs/concepts.md#grant-ceiling` has the main rules and the exceptions. These cases are rarer:
@@ -23,25 +23,26 @@
 //! root. Grants to other accounts, application access, and changes of other roles or of a root's `user` and
 //! `approver` outlive the grantor's group.
 
+mod application_roles;
 pub(crate) mod bookkeeping;
-mod check;
 mod difference;
 pub(crate) mod entitlements;
 mod holding;
+pub(crate) mod last_owner;
 mod member;
 mod offer;
-pub(crate) mod origin;
-pub(crate) mod ownership;
+mod proofs;
 mod replacement;
+pub(crate) mod roles_from_groups;
 #[cfg(test)]
 mod tests;
 pub(crate) mod withdrawal;
 mod write;
 
 pub(crate) use self::{
-    check::{Grant, Grantor, Replacement},
     difference::{Difference, Effect, MemberKey},
     holding::Holding,
     member::{Member, NewMember},
     offer::{ResolvedOffer, find_access},
+    proofs::{Grant, Grantor, Replacement},
 };

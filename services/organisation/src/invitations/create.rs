@@ -14,7 +14,7 @@ use crate::{
     Organisations,
     error::Error,
     foundation::{call::Call, resource_keys},
-    shared_rules::offers::limits::ExceededLimit,
+    shared_rules::offers::invitation_rate_limits::ExceededLimit,
 };
 
 /// Invites an address into an organisation.

@@ -5,7 +5,7 @@ use kernel::{AuditDetail, Fields, Mask, Time};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
-use super::{answers::acceptance::is_orphan, offer::Offer, platform_callback};
+use super::{answers::acceptance::inviter_recheck::is_orphan, offer::Offer, platform_callback};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Rights},

@@ -2,11 +2,11 @@
 
 pub(crate) mod create;
 pub(crate) mod delete;
-pub(crate) mod directory;
 pub(crate) mod expire;
 pub(crate) mod file;
 pub(crate) mod get;
 pub(crate) mod hidden;
+pub(crate) mod known_names;
 pub(crate) mod list;
 pub(crate) mod list_rows;
 pub(crate) mod roles;

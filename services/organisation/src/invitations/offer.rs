@@ -4,9 +4,9 @@ use sea_orm::DbErr;
 
 use crate::{
     domain::{
-        invitation::parse_source_id,
         note::Note,
         role::{RoleKey, Roles},
+        source_id::parse_source_id,
         validity::Validity,
     },
     entity::{
@@ -16,10 +16,10 @@ use crate::{
     error::Error,
     foundation::grants::{ResolvedOffer, find_access},
     members::{
-        memberships::validity::{AFTER_BEGINNING, read_moment},
+        memberships::validity_fields::{AFTER_BEGINNING, read_moment},
         roles,
     },
-    outbound::webhooks::callback_url::CallbackUrl,
+    outbound::webhooks::url_syntax::CallbackUrl,
 };
 
 /// The contents of an invitation: the fields that `CreateInvitation` sets and `UpdateInvitation` changes.

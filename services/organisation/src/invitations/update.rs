@@ -9,11 +9,11 @@ use super::{
 };
 use crate::{
     Organisations,
-    domain::invitation::parse_lifetime,
+    domain::invitation_lifetime::parse_lifetime,
     error::Error,
     foundation::call::Call,
     invitations::{self, answers::acceptance},
-    members::memberships::validity::read_moment,
+    members::memberships::validity_fields::read_moment,
 };
 
 /// Changes the fields of a pending invitation that the mask names (AIP-134).

@@ -24,13 +24,13 @@ pub(crate) mod remove_all;
 pub(crate) mod request_phone;
 pub(crate) mod restore;
 pub(crate) mod resume;
-mod rules;
 pub(crate) mod suspend;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
-pub(crate) mod validity;
+pub(crate) mod validity_fields;
 pub(crate) mod view;
+mod who_may_change;
 
 use kernel::{Fields, Uuid, parse_id};
 

@@ -4,10 +4,10 @@
 pub(crate) mod approve;
 pub(crate) mod count;
 pub(crate) mod create;
-mod decider;
 pub(crate) mod get;
 pub(crate) mod get_mail;
 pub(crate) mod list;
+mod list_filter;
 pub(crate) mod list_own;
 pub(crate) mod reject;
 pub(crate) mod remind_and_expire;
@@ -30,7 +30,7 @@ use crate::{
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::Holding},
-    shared_rules::{approvals::facts::RequestFacts, offers},
+    shared_rules::{approvals::who_may_decide::RequestFacts, offers::allowed_domains},
 };
 
 /// Checks that the caller may decide on the request: see [`RequestFacts::require`].
@@ -58,7 +58,8 @@ async fn require_domain(
     }
     let policy = organisation::invitation_policy(change, organisation).await?;
     let person = person::Entity::find_by_id(requester).one(change.connection()).await?;
-    offers::require_address(change, &policy, &person.ok_or(Error::UserNotFound)?.email).await
+    allowed_domains::require_address(change, &policy, &person.ok_or(Error::UserNotFound)?.email)
+        .await
 }
 
 /// Refuses requests that are settled or expired.

@@ -4,6 +4,7 @@
 
 pub(crate) mod close;
 pub(crate) mod create;
+mod current_rights;
 pub(crate) mod decide;
 pub(crate) mod get;
 pub(crate) mod get_mail;
@@ -12,15 +13,14 @@ pub(crate) mod list_items;
 pub(crate) mod list_progress;
 mod moves;
 mod omissions;
-mod present;
 pub(crate) mod remind;
-mod reviewers;
 mod scan;
 pub(crate) mod schedule;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
 mod view;
+mod who_may_review;
 
 use kernel::{AuditDetail, Duration, Fields, Malformed, Time};
 use prost_types::Timestamp;
@@ -42,7 +42,7 @@ use crate::{
     },
     error::Error,
     foundation::{audit::write::Record, call::Call, change::Change},
-    members::memberships::validity::read_moment,
+    members::memberships::validity_fields::read_moment,
 };
 
 /// Time until the due date of an access review.

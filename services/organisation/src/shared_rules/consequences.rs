@@ -41,7 +41,7 @@ mod accounts;
 pub(crate) mod deferred;
 pub(crate) mod endings;
 pub(crate) mod erasure;
-mod facts;
+mod new_facts;
 mod reports;
 pub(crate) mod requests;
 pub(crate) mod settlement;
@@ -192,7 +192,7 @@ async fn derive(
         // The outbox sends the events of one organisation one after another, so an event for each person would hold
         // up invitations. The timer of access requests closes those that are granted.
         Cause::Import(accounts, effects) => {
-            facts::write(change, difference, cause).await?;
+            new_facts::write(change, difference, cause).await?;
             change.record_each([&records(difference, cause), *accounts].concat()).await?;
             let key = [Invitation::InviteeId, Invitation::OrganisationId];
             deferred::queue(change, db::by_keys(change, &key, members)).await?;
@@ -244,7 +244,7 @@ async fn derive(
         // The person is a member again at once, so their requests stay.
         Cause::Renewal => {
             announce(change, difference, cause).await?;
-            facts::write(change, difference, cause).await?;
+            new_facts::write(change, difference, cause).await?;
             for record in records(difference, cause) {
                 change.record_as_usher(kernel::AuditAction::MembersEnd, record).await?;
             }

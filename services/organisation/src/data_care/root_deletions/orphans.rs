@@ -14,7 +14,7 @@ use sea_orm::{
 use service::batch;
 use tonic::Code;
 
-use super::ownership::{Ownership, has_place_elsewhere};
+use super::exclusive_accounts::{Ownership, has_place_elsewhere};
 use crate::{
     Organisations,
     entity::{

@@ -18,7 +18,7 @@ use sea_orm::{
 use service::Timer;
 use tonic::Status;
 
-use super::{orphans, ownership::Ownership, tables};
+use super::{exclusive_accounts::Ownership, orphans, tables};
 use crate::{
     Organisations,
     entity::{

@@ -13,7 +13,7 @@ use transfer::{Membership, Organisation, Person, Record, Role};
 
 use crate::{
     Organisations, TABLES,
-    data_care::root_deletions::ownership::Ownership,
+    data_care::root_deletions::exclusive_accounts::Ownership,
     domain::role::BuiltIn,
     entity::{
         ancestor, application, application_access, former_subject, lapsed_membership,

@@ -11,7 +11,7 @@ use crate::{
     entity::organisation::{self, Model, PLATFORM},
     error::Error,
     foundation::{audit::write::Record, change::Change, resource_keys::ORGANISATION},
-    tree::organisations::{external_id, require_depth, store},
+    tree::organisations::{depth_limit::require_depth, external_id, store},
 };
 
 /// Creates the organisation, unless its key or its identifier exists. A dry run adds it to `planned` instead.

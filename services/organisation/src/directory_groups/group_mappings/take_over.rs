@@ -14,7 +14,7 @@ use crate::{
     error::Error,
     foundation::{
         call::Call,
-        grants::{entitlements, origin},
+        grants::{entitlements, roles_from_groups},
         resource_keys::require_operator,
     },
     shared_rules::consequences::{self, Cause},
@@ -53,7 +53,7 @@ pub(crate) async fn take_over(
         .filter(Column::UserId.in_subquery(group_member::users_of([given.group])))
         .filter(Column::ProvisionedBy.eq(directory))
         .filter(Column::IsDeactivated.eq(false));
-    let holders = active.clone().filter(origin::holds_directly(place, &roles));
+    let holders = active.clone().filter(roles_from_groups::holds_directly(place, &roles));
     let total_size = holders.clone().count(connection).await? as i32;
     let first = holders.order_by_asc(Column::SearchEmail).limit(MAX_TAKEOVER_NAMES);
     let people = provisioned::describe(connection, directory, first.all(connection).await?).await?;
@@ -63,7 +63,7 @@ pub(crate) async fn take_over(
     }
 
     let subjects = active.select_only().column(Column::UserId).into_query();
-    let difference = origin::attach(connection, subjects, place, &roles).await?;
+    let difference = roles_from_groups::attach(connection, subjects, place, &roles).await?;
     consequences::apply(&change, difference, Cause::TakeOver).await?;
     let details = [AuditDetail::Roles(found.row.roles.clone()), AuditDetail::TakenOver(total_size)];
     change.record(store::record_of(&found.row, &found.shown).details(details)).await?;

@@ -12,7 +12,7 @@ use crate::{
         directory, group, group_mapping, group_mapping_change, group_member, group_queue,
         lapsed_membership, person,
     },
-    foundation::{change::Change, grants::origin},
+    foundation::{change::Change, grants::roles_from_groups},
     shared_rules::consequences::{self, Cause},
 };
 
@@ -32,7 +32,7 @@ pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(),
     let is_provisioned = person::Column::ProvisionedBy.eq(id);
     let people = person::Entity::find().select_only().column(person::Column::UserId);
     let people = people.filter(is_provisioned.clone()).into_query();
-    let difference = origin::detach(connection, people.clone()).await?;
+    let difference = roles_from_groups::detach(connection, people.clone()).await?;
     consequences::apply(change, difference, Cause::DirectoryRemoval(&people)).await?;
     person::Entity::update_many()
         .col_expr(person::Column::ProvisionedBy, Expr::value(None::<Uuid>))

@@ -10,7 +10,7 @@ use crate::{
         application_access, directory, group, group_mapping, group_member, membership_role, person,
         role,
     },
-    foundation::grants::{MemberKey, entitlements, origin::is_bound},
+    foundation::grants::{MemberKey, entitlements, roles_from_groups::is_bound},
 };
 
 /// Returns the origin of each role that a group grants. It costs one query for people without a directory.

@@ -9,8 +9,9 @@ use sea_orm::{
 use service::Timer;
 
 use super::{
-    alarms, cleanup,
-    rights::{Loss, Place},
+    cleanup,
+    mapped_roles::{Loss, Place},
+    mass_removal_alert, ownerless_root_alert,
 };
 use crate::{
     Organisations,
@@ -129,7 +130,7 @@ async fn run(
                 losers.push(*id);
             }
         }
-        alarms::note_losses(&change, directory, &losers).await?;
+        mass_removal_alert::note_losses(&change, directory, &losers).await?;
     }
     let done = Entity::delete_many().filter(Column::Id.is_in(queued.iter().map(|it| it.id)));
     done.exec(change.connection()).await?;
@@ -138,7 +139,7 @@ async fn run(
     }
     // This locks the organisations, so it comes after all memberships.
     for organisation in owned {
-        alarms::check_owner(&mut change, directory, organisation).await?;
+        ownerless_root_alert::check_owner(&mut change, directory, organisation).await?;
     }
     Ok(change.commit_as_usher().await?)
 }
@@ -277,7 +278,7 @@ impl Person {
             }
         }
         if self.is_deactivation {
-            owned.extend(alarms::owned_by(change, subject).await?);
+            owned.extend(ownerless_root_alert::owned_by(change, subject).await?);
         }
         Ok(has_lost)
     }

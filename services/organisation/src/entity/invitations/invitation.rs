@@ -2,7 +2,7 @@ mod cover;
 mod delivery;
 mod details;
 mod filters;
-mod pending;
+mod lookup;
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid, fold};
@@ -23,7 +23,7 @@ pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{
     in_delivery_states, in_state, is_in_state, is_latest, is_unexpired, of_source, offers_role,
 };
-pub(crate) use pending::{PendingInvitation, find_all_pending, find_pending, of_recipients};
+pub(crate) use lookup::{PendingInvitation, find_all_pending, find_pending, of_recipients};
 
 /// The events that ask for the email with a new link.
 pub(crate) const MAIL_EVENTS: [&str; 2] =

@@ -17,13 +17,13 @@ use crate::{
 };
 
 mod batch;
-mod rights;
+mod inherited_permissions;
 mod sign_in;
 
 pub(crate) use batch::{
     lock_invitees_and_read_roles, read_rights_of_all, rights_of_all, roles_not_ended,
 };
-pub(crate) use rights::{
+pub(crate) use inherited_permissions::{
     join_held_roles, join_membership, lock_rights, read_rights, rights, rights_and_chain,
 };
 pub(crate) use sign_in::{is_inactive, lacks_mfa};

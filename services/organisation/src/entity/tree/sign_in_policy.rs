@@ -1,6 +1,6 @@
 //! The sign-in policies in the table of organisations.
 
-mod person;
+mod strictest_for_person;
 
 use api::organisation::v1 as proto;
 use kernel::Uuid;
@@ -9,7 +9,9 @@ use sea_orm::{
     QuerySelect, Select, sea_query::Expr,
 };
 
-pub(crate) use self::person::{Demands, of_person, of_rows, select_demands, strictest_of};
+pub(crate) use self::strictest_for_person::{
+    Demands, of_person, of_rows, select_demands, strictest_of,
+};
 use crate::{
     domain::sign_in_policy::{INHERIT, Setting, Settings, SignInPolicy},
     entity::{

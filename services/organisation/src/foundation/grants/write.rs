@@ -9,7 +9,7 @@ use sea_orm::{
 
 use super::{
     Difference, Effect, Grant, Holding, Member, MemberKey, NewMember, bookkeeping::update,
-    check::Target,
+    proofs::Target,
 };
 use crate::{
     domain::role::{BuiltIn, Roles},

@@ -11,7 +11,7 @@ use tonic::Status;
 
 use crate::{
     entity::{application, organisation::PLATFORM},
-    outbound::webhooks::callback::sign,
+    outbound::webhooks::signed_delivery::sign,
     testing::{Account, TestService, reason, violations},
 };
 

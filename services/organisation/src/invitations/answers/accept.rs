@@ -4,8 +4,9 @@ use sea_orm::entity::prelude::*;
 use service::CallerKind;
 
 use super::{
-    acceptance::{self, Acceptance, InviterRights, for_invitee},
-    joining,
+    acceptance::{self, Acceptance, InviterRights, for_invitee, inviter_recheck::grantor_of},
+    approval_required,
+    invitee_only::require_invitee,
 };
 use crate::{
     Organisations,
@@ -20,7 +21,7 @@ use crate::{
     members::memberships::accounts::account_of,
     shared_rules::{
         consequences::settlement::{self, Settlement, lock_offered},
-        offers::{self, recipient::fulfil_invitation},
+        offers::{allowed_domains, recipient::fulfil_invitation},
         people,
     },
 };
@@ -62,7 +63,7 @@ pub(crate) async fn accept(
     let Some(mut found) = accepted else {
         let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let found = found.ok_or(Error::InvitationNotFound)?;
-        joining::require_invitee(service, &change, call, &found).await?;
+        require_invitee(service, &change, call, &found).await?;
         let state = found.state_at(change.now);
         if state != State::Accepted {
             return Err(Error::NotPending(state));
@@ -81,7 +82,7 @@ pub(crate) async fn accept(
     let Acceptance { offer, policy, is_first_owner, .. } =
         evaluate(&change, &found, &inviter).await?;
     // The person's address may have changed since the invitation.
-    offers::require_domain(&policy, email.as_str())?;
+    allowed_domains::require_domain(&policy, email.as_str())?;
     if needs_directory {
         return Err(Error::DirectoryRequired);
     }
@@ -89,12 +90,12 @@ pub(crate) async fn accept(
     people::remember_caller(&change, call).await?;
     if policy.approval_required() && !is_first_owner {
         found.access_request_id =
-            joining::request_approval(service, &change, &found, &offer.roles).await?;
+            approval_required::request_approval(service, &change, &found, &offer.roles).await?;
     }
     if found.access_request_id.is_none() {
         let grantor = match is_first_owner {
             true => Grantor::of_first_owner(),
-            false => acceptance::grantor_of(&found, &inviter),
+            false => grantor_of(&found, &inviter),
         };
         fulfil_invitation(&change, &found, &grantor, offer, locked).await?;
     }

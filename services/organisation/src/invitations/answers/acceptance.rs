@@ -1,13 +1,15 @@
 //! Decides if an offer can be accepted now. The link's page, the lists and the acceptance itself all use this
 //! answer.
 
+pub(crate) mod inviter_recheck;
+
 use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1::{self as proto, ErrorReason};
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
-use super::joining::is_first_approver;
+use super::approval_required::is_first_approver;
 use crate::{
     Organisations,
     domain::{
@@ -27,17 +29,12 @@ use crate::{
     foundation::{
         call::Call,
         facts,
-        grants::{Grantor, Holding, ResolvedOffer},
+        grants::{Holding, ResolvedOffer},
     },
     invitations::platform_callback,
     members::roles::default_key,
-    shared_rules::offers::require_domain,
+    shared_rules::offers::allowed_domains::require_domain,
 };
-
-/// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
-/// inviter.
-const MAKE_INVITER: [Permission; 3] =
-    [Permission::InvitationsCreate, Permission::InvitationsUpdate, Permission::InvitationsReissue];
 
 /// The result of accepting an offer: the rights that it gives, and the organisation's invitation policy.
 pub(crate) struct Acceptance {
@@ -95,26 +92,6 @@ pub(crate) async fn evaluate(
         context.evaluate(offer, inviter.unwrap_or(&nothing), now)
     };
     Ok(offers.iter().map(decide).collect())
-}
-
-/// Returns true if the inviter may not offer this now, whatever other obstacle it has.
-pub(crate) async fn is_orphan(
-    connection: &db::Connection,
-    offer: &Model,
-    now: Time,
-) -> Result<bool, DbErr> {
-    let rights =
-        membership::rights(connection, offer.inviter_id, offer.organisation_id, now).await?;
-    let context = AcceptanceContext::read(connection, std::slice::from_ref(offer)).await?;
-    Ok(context.authorise(offer, &rights, now).is_none())
-}
-
-/// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
-pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
-    if offer.inviter_id == kernel::PROVISIONING_ID {
-        return Grantor::of_provisioning();
-    }
-    Grantor { kind: offer.inviter_kind.into(), rights, to_self: offer.is_to_inviter() }
 }
 
 /// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
@@ -295,23 +272,6 @@ impl AcceptanceContext {
     fn member(&self, offer: &Model, now: Time) -> Option<&membership::Model> {
         let member = self.members.get(&(offer.invitee_id, offer.organisation_id));
         member.filter(|it| it.expires_at.is_none_or(|end| end > now))
-    }
-
-    /// Returns all that an offer gives. `None` if its inviter may not offer it now.
-    fn authorise(&self, offer: &Model, inviter: &Rights, now: Time) -> Option<Holding> {
-        // An existing membership keeps its own end.
-        let until = self.member(offer, now).map_or(offer.membership_expires_at, |it| it.expires_at);
-        let resolved = self.resolve(offer, self.chains.get(&offer.organisation_id)?)?;
-        let is_first_owner = self.first_owners.contains(&offer.id);
-        let grantor =
-            if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
-        if self.stopped_inviters.contains(&offer.inviter_id)
-            || is_first_owner && resolved.access.iter().any(|role| !role.invitable)
-            || !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission))
-        {
-            return None;
-        }
-        resolved.authorise(&grantor, until).ok()
     }
 
     fn gives_no_access(&self, offer: &Model) -> bool {

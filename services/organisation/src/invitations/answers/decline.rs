@@ -2,7 +2,7 @@ use api::organisation::v1::{DeclineInvitationRequest, DeclineInvitationResponse}
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{acceptance::for_invitee, joining};
+use super::{acceptance::for_invitee, invitee_only::require_invitee};
 use crate::{
     Organisations,
     entity::invitation::{self, State},
@@ -31,7 +31,7 @@ pub(crate) async fn decline(
     let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
     if declined.is_none() {
-        joining::require_invitee(service, &change, call, &found).await?;
+        require_invitee(service, &change, call, &found).await?;
         let state = found.state_at(now);
         if state != State::Declined {
             return Err(Error::NotPending(state));

@@ -5,7 +5,7 @@ use sea_orm::{
 };
 use sheet::{Content, Encoding, Sheet};
 
-use super::{directory, file, to_proto};
+use super::{file, known_names, to_proto};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -92,7 +92,7 @@ pub(crate) async fn create(
     let database = service.database.read();
     let application = parse_id(&defaults.application_id).ok();
     sheet.directory =
-        directory::load(database, organisation, application, with_organisations).await?.into();
+        known_names::load(database, organisation, application, with_organisations).await?.into();
     let id = service.clock.new_id();
     let file = file::read(service.clock.clone(), id, sheet, defaults).await?;
 

@@ -12,7 +12,7 @@ use sea_orm::{
 
 use crate::{
     Organisations,
-    domain::{invitation::parse_source_id, permission::Permission},
+    domain::{permission::Permission, source_id::parse_source_id},
     entity::{
         ancestor,
         invitation::{self, Column},

@@ -21,7 +21,7 @@ use crate::{
     foundation::call::Call,
     invitations::{
         answers::acceptance::{self, for_invitee},
-        links::rotate_link,
+        links::replace_old_link,
     },
 };
 
@@ -89,7 +89,7 @@ pub(crate) async fn list_own(
 }
 
 async fn can_be_resent(service: &Organisations, row: &invitation::Model) -> Result<bool, Error> {
-    match rotate_link::keep_inviter(service, service.database.read(), row).await {
+    match replace_old_link::keep_inviter(service, service.database.read(), row).await {
         Err(error @ Error::Database(_)) => Err(error),
         checked => Ok(checked.is_ok()),
     }

@@ -25,7 +25,8 @@ use crate::{
     },
     shared_rules::{
         consequences::{self, Cause, settlement::Offered},
-        offers, people,
+        offers::allowed_domains,
+        people,
     },
 };
 
@@ -66,7 +67,7 @@ impl Admission {
         let addition = Addition { call, rights, subject, organisation, now: service.clock.now() };
         let terms = addition.require_no_invitation(database, account.as_ref().ok()).await?;
         let account = account?;
-        offers::require_address(database, &terms.policy, &account.email).await?;
+        allowed_domains::require_address(database, &terms.policy, &account.email).await?;
         service.count_invitation(call, organisation, &account.email).await?;
         Ok(Self { key, is_service_account, account, read_at })
     }
@@ -88,7 +89,7 @@ impl Admission {
             let addition =
                 Addition { call, rights: &rights, subject, organisation, now: change.now };
             let terms = addition.require_no_invitation(change, Some(&account)).await?;
-            offers::require_address(change, &terms.policy, &account.email).await?;
+            allowed_domains::require_address(change, &terms.policy, &account.email).await?;
             lacks_consent = terms.lacks_consent;
         }
         let new = change.new_member(subject, organisation);

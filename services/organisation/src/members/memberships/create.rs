@@ -1,7 +1,7 @@
 use api::organisation::v1::{CreateMembershipRequest, CreateMembershipResponse};
 use kernel::{Fields, Uuid, parse_id};
 
-use super::{admission::Admission, validity::read_validity, view};
+use super::{admission::Admission, validity_fields::read_validity, view};
 use crate::{
     Organisations,
     domain::{

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use kernel::{Time, parse_id};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
 
-use super::rules::Rules;
+use super::who_may_change::Rules;
 use crate::{
     domain::{
         rights::{Denied, Rights},
@@ -15,17 +15,14 @@ use crate::{
         validity::Validity,
     },
     entity::{
-        application,
-        application_access::Column as Access,
-        group_queue,
-        membership::{self, Column, State},
-        removal, role,
+        application, application_access::Column as Access, group_queue, membership::State, removal,
+        role,
     },
     error::Error,
     foundation::{
         call::Call,
         change::Change,
-        grants::{Holding, Member, ownership, withdrawal},
+        grants::{Holding, Member, last_owner::require_other_owner, withdrawal},
     },
     shared_rules::consequences::{self, Cause, endings},
 };
@@ -46,7 +43,7 @@ pub(crate) async fn end(
     };
     Rules { call, rights, member, now: change.now }.remove()?;
     let roles = &member.holding().roles;
-    require_other_owner(change, member).await?;
+    require_other_owner(change, member, change.now).await?;
     let cause = if is_move { Cause::MemberMove(roles) } else { Cause::Removal(roles) };
     endings::end(change, member.row(), cause).await?;
     if subject == call.subject {
@@ -71,7 +68,7 @@ pub(crate) async fn suspend(
     let member = &member.ok_or(Error::MembershipNotFound)?;
     Rules { call, rights, member, now: change.now }.suspend()?;
     if !member.holding().is_suspended {
-        require_other_owner(change, member).await?;
+        require_other_owner(change, member, change.now).await?;
         let difference = withdrawal::suspend(change, member.row(), change.now).await?;
         consequences::apply(change, difference, Cause::Suspension).await?;
     }
@@ -106,17 +103,6 @@ pub(crate) async fn withdraw_access(
     let cause = Cause::Withdrawal((subject, organisation), application);
     consequences::apply(change, difference, cause).await?;
     Ok(had_access)
-}
-
-/// Refuses to remove the last permanent owner of a root.
-async fn require_other_owner(change: &Change<'_>, member: &Member) -> Result<(), Error> {
-    let row = member.row();
-    if ownership::lock_if_owner_is_needed(change, row, &member.holding().roles, change.now).await? {
-        let owners = membership::permanent_owners(change, row.organisation_id, change.now);
-        let others = owners.filter(Column::SubjectId.ne(row.subject_id));
-        others.one(change.connection()).await?.ok_or(Error::LastOwner)?;
-    }
-    Ok(())
 }
 
 /// Returns all that undoing the removal needs.

@@ -4,7 +4,7 @@ use api::organisation::v1::{
 use kernel::Uuid;
 use sea_orm::{QueryOrder as _, QuerySelect as _};
 
-use super::{parse_own_or_other_key, rules::Rules, view};
+use super::{parse_own_or_other_key, view, who_may_change::Rules};
 use crate::{
     Organisations,
     directory_groups::groups::origins,

@@ -1,7 +1,7 @@
 use api::organisation::v1::{MoveMembershipRequest, MoveMembershipResponse};
 use kernel::{AuditAction, Fields, Malformed, parse_id};
 
-use super::{admission::Admission, departure, rules::Rules, view};
+use super::{admission::Admission, departure, view, who_may_change::Rules};
 use crate::{
     Organisations,
     domain::permission::Permission,

@@ -14,7 +14,7 @@ use crate::{
     foundation::{call::Call, grants::NewMember},
     shared_rules::{
         consequences::{self, Cause, settlement},
-        offers,
+        offers::allowed_domains,
     },
 };
 
@@ -72,7 +72,7 @@ pub(crate) async fn restore(
     }
     if !found.is_service_account {
         let policy = organisation::invitation_policy(&change, organisation).await?;
-        offers::require_address(&change, &policy, &account.email).await?;
+        allowed_domains::require_address(&change, &policy, &account.email).await?;
         if policy.approval_required() && found.removed_by != call.subject {
             return Err(Error::ApprovalRequired);
         }

@@ -1,6 +1,6 @@
 use api::organisation::v1::{ResumeMembershipRequest, ResumeMembershipResponse};
 
-use super::{parse_key, rules::Rules, view};
+use super::{parse_key, view, who_may_change::Rules};
 use crate::{
     Organisations,
     domain::permission::Permission,

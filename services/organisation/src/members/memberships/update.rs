@@ -3,9 +3,9 @@ use kernel::{Fields, Malformed, Mask, Time, Uuid, parse_id};
 use prost_types::Timestamp;
 
 use super::{
-    rules::Rules,
-    validity::{AFTER_BEGINNING, read_moment},
+    validity_fields::{AFTER_BEGINNING, read_moment},
     view,
+    who_may_change::Rules,
 };
 use crate::{
     Organisations,
@@ -14,7 +14,7 @@ use crate::{
     error::Error,
     foundation::{
         call::Call,
-        grants::{Holding, Member, ownership},
+        grants::{Holding, Member, last_owner},
     },
     shared_rules::consequences::{self, Cause, settlement},
 };
@@ -92,7 +92,7 @@ pub(crate) async fn update(
         }
     }
     let difference = change.write(&grant.naming(Holding::new(after, validity))).await?;
-    if !ownership::lock_and_check_owner(&change, found, before, change.now).await? {
+    if !last_owner::lock_and_check_owner(&change, found, before, change.now).await? {
         return Err(Error::LastOwner);
     }
     consequences::apply(&change, difference, Cause::Update(&mask, validity, offered)).await?;

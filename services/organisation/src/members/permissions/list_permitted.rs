@@ -16,7 +16,7 @@ use crate::{
     Organisations,
     domain::{
         permission::{Permission, Permissions},
-        rights::WHEN_ARCHIVED,
+        rights::archived_read_only::WHEN_ARCHIVED,
         role::BuiltIn,
     },
     entity::{

@@ -8,7 +8,7 @@ use service::{Consumer, HandlerError, Message, RootSlots};
 
 use super::{
     access,
-    callback::{self, Endpoint, Summary, retry},
+    signed_delivery::{self, Endpoint, Summary, retry},
 };
 use crate::{
     Organisations,
@@ -52,7 +52,7 @@ async fn handle(
             user_id: parse_id(&event.user_id).ok(),
             invitation_id: None,
         };
-        return callback::track(service, &QUEUE, &message, summary, outcome).await;
+        return signed_delivery::track(service, &QUEUE, &message, summary, outcome).await;
     }
     if is_final(service, &message, &outcome) {
         let removed = removed_application::Entity::delete_by_id(id);
@@ -75,7 +75,7 @@ async fn deliver(
             ));
         }
         // The application or its URL was removed, so nobody waits for the call.
-        return callback::mark_handled(service, &QUEUE, message.id).await.map_err(retry);
+        return signed_delivery::mark_handled(service, &QUEUE, message.id).await.map_err(retry);
     };
     let mut data = json!({ "application_id": event.application_id });
     if !event.user_id.is_empty() {
@@ -99,7 +99,7 @@ async fn deliver(
     let timestamp = api::timestamp(message.time).to_string();
     let body = json!({ "type": access::TYPE, "timestamp": timestamp, "data": data });
     let customer = parse_id(&event.organisation_id).ok();
-    callback::send(service, slots, message, &endpoint, customer, body.to_string()).await
+    signed_delivery::send(service, slots, message, &endpoint, customer, body.to_string()).await
 }
 
 /// Returns the receiver of an application's access webhooks, and its `subject_source`.

@@ -6,8 +6,8 @@ use sea_orm::EntityTrait as _;
 use service::{Consumer, HandlerError, Message, RootSlots};
 
 use super::{
-    callback::{self, Endpoint, Summary, retry},
     failed_callback,
+    signed_delivery::{self, Endpoint, Summary, retry},
 };
 use crate::{
     Organisations,
@@ -48,7 +48,7 @@ async fn handle(
         failed.await.map_err(retry)?.is_some_and(|it| it.application_id != application.id);
     let is_erased = invitation.email.is_empty() && invitation.callback_url.is_empty();
     if has_moved || is_erased {
-        callback::mark_handled(service, &QUEUE, message.id).await.map_err(retry)?;
+        signed_delivery::mark_handled(service, &QUEUE, message.id).await.map_err(retry)?;
         return failed_callback::delete(service.database.write(), message.id).await.map_err(retry);
     }
 
@@ -80,12 +80,14 @@ async fn handle(
             let why = "the callback was set or changed through Usher 0.3.0, perhaps by a tenant";
             Err(HandlerError::Reject(why.to_owned()))
         }
-        Ok(endpoint) => callback::send(service, slots, &message, &endpoint, customer, body).await,
+        Ok(endpoint) => {
+            signed_delivery::send(service, slots, &message, &endpoint, customer, body).await
+        }
         Err(refusal) => Err(refusal),
     };
     let summary =
         Summary { application_id: application.id, kind, user_id: None, invitation_id: Some(id) };
-    callback::track(service, &QUEUE, &message, summary, outcome).await
+    signed_delivery::track(service, &QUEUE, &message, summary, outcome).await
 }
 
 async fn find_invitation(

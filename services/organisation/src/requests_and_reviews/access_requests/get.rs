@@ -1,10 +1,11 @@
 use api::organisation::v1::{GetAccessRequestRequest, GetAccessRequestResponse};
 use kernel::{Fields, parse_id};
 
-use super::decider;
+use super::list_filter;
 use crate::{
     Organisations, entity::access_request::State, error::Error, foundation::call::Call,
-    requests_and_reviews::access_requests, shared_rules::approvals::approvers::find_approvers,
+    requests_and_reviews::access_requests,
+    shared_rules::approvals::approver_search::find_approvers,
 };
 
 /// Returns one access request, and the reason if the caller may not decide on it.
@@ -22,7 +23,7 @@ pub(crate) async fn get(
     let visible = access_requests::find_visible_to(database, id, call, now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let mut access_request =
-        decider::build_protos(database, call, vec![found.clone()], now).await?.pop();
+        list_filter::build_protos(database, call, vec![found.clone()], now).await?.pop();
     if let Some(request) = &mut access_request
         && found.state_at(now) == State::Pending
     {

@@ -19,7 +19,7 @@ use crate::{
     error::Error,
     foundation::call::Call,
     shared_rules::{
-        approvals::{approvers::find_approvers, facts::RequestFacts},
+        approvals::{approver_search::find_approvers, who_may_decide::RequestFacts},
         offers::target_application::find_enterable,
     },
 };

@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, Time, Uuid, parse_id};
 use sea_orm::{Condition, entity::prelude::*};
 
-use super::decider::{build_protos, count_decidable, filter_decidable};
+use super::list_filter::{build_protos, count_decidable, filter_decidable};
 use crate::{
     Organisations,
     domain::permission::Permission,

@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 
-use super::decider;
+use super::list_filter;
 use crate::{
     Organisations,
     entity::access_request::{self, Column},
@@ -38,7 +38,7 @@ pub(crate) async fn list_own(
     let own = page.apply(own, None::<Column>, Column::Id).all(database).await?;
     let page = page.cut(own, |row| row.id);
     Ok(ListOwnAccessRequestsResponse {
-        access_requests: decider::build_protos(database, call, page.rows, now).await?,
+        access_requests: list_filter::build_protos(database, call, page.rows, now).await?,
         next_page_token: page.next_page_token,
     })
 }

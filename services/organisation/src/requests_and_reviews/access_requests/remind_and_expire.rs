@@ -15,7 +15,7 @@ use crate::{
     foundation::change::Change,
     shared_rules::{
         approvals::{
-            approvers::find_approvers,
+            approver_search::find_approvers,
             lifecycle::{Decision, announce, conclude, publish_shared_mails, record_of},
         },
         consequences::requests,

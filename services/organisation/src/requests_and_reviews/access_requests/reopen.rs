@@ -16,7 +16,7 @@ use crate::{
     foundation::{call::Call, facts},
     requests_and_reviews::access_requests,
     shared_rules::{
-        approvals::{approvers::find_approvers, lifecycle},
+        approvals::{approver_search::find_approvers, lifecycle},
         consequences::requests,
     },
 };

@@ -7,7 +7,7 @@ use api::organisation::v1::{
 use kernel::{AuditAction, AuditDetail, Fields, Malformed, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{hide, lock, present, require_open, reviewers, save_item};
+use super::{current_rights, hide, lock, require_open, save_item, who_may_review};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Rights},
@@ -56,7 +56,7 @@ pub(crate) async fn decide(
     let rows = item::of(id).filter(item::Column::Id.is_in(choices.keys().copied()));
     let mut rows = rows.all(change.connection()).await?;
     let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
-    let rights = reviewers::rights_at_each(&change, call, &places, now).await?;
+    let rights = who_may_review::rights_at_each(&change, call, &places, now).await?;
     rows.retain(|it| rights[&it.organisation_id].require(Permission::MembersRead).is_ok());
     rows.sort_by_key(item::Model::member);
     // All invitations come before the first membership in the lock order.
@@ -68,7 +68,7 @@ pub(crate) async fn decide(
     for row in &rows {
         membership::lock_membership(&change, row.subject_id, row.organisation_id).await?;
     }
-    let present = present::Present::read(&change, &review, &rows, now).await?;
+    let present = current_rights::Present::read(&change, &review, &rows, now).await?;
 
     let mut errors = Vec::new();
     for row in rows {
@@ -128,14 +128,14 @@ async fn execute(
     change: &Change<'_>,
     review: &Model,
     rights: &Rights,
-    present: &present::Present,
+    present: &current_rights::Present,
     mut row: item::Model,
     choice: Choice,
 ) -> Result<(), Error> {
     let (subject, place) = row.member();
     let held = present.held(&row).ok_or(Error::MembershipNotFound)?;
-    reviewers::require(review, call.subject, rights, held)?;
-    if choice.etag != present::etag(&held.membership) {
+    who_may_review::require(review, call.subject, rights, held)?;
+    if choice.etag != current_rights::etag(&held.membership) {
         return Err(Error::EtagMismatch);
     }
     match (choice.decision, review.application_id) {

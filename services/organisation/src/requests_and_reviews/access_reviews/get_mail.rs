@@ -4,7 +4,7 @@ use api::organisation::v1::{
 use kernel::{Fields, in_language, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{require_to_manage, reviewers, scan, schedule, view};
+use super::{require_to_manage, scan, schedule, view, who_may_review};
 use crate::{
     Organisations,
     entity::{
@@ -51,7 +51,7 @@ pub(crate) async fn get_mail(
     let mut rights = membership::rights_of_all(database, &pairs, now).await?;
     rights.retain(|_, it| match is_report {
         true => review.due_at <= now && require_to_manage(it).is_ok(),
-        false => reviewers::require_permissions(&review, it).is_ok(),
+        false => who_may_review::require_permissions(&review, it).is_ok(),
     });
     let (_, place) = loop {
         let Some(key) = rights.keys().min().copied() else { return Ok(superseded) };

@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{involves, related, require_to_read, reviewers, scan, view};
+use super::{involves, related, require_to_read, scan, view, who_may_review};
 use crate::{
     Organisations,
     entity::access_review::{Column, State},
@@ -38,7 +38,7 @@ pub(crate) async fn list(
     let db::Page { rows, next_page_token } = page.cut(rows, |it| it.id);
     let mut access_reviews = view::build_protos(database, call, &rows, service.clock.now()).await?;
     for (row, shown) in rows.iter().zip(&mut access_reviews) {
-        if row.state == State::Open && reviewers::require_permissions(row, &rights).is_ok() {
+        if row.state == State::Open && who_may_review::require_permissions(row, &rights).is_ok() {
             shown.pending_count =
                 view::count_pending(service, row, (call.subject, place), &rights).await?;
         }

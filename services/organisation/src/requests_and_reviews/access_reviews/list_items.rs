@@ -5,7 +5,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
-use super::{find_readable, present, reviewers, view};
+use super::{current_rights, find_readable, view, who_may_review};
 use crate::{
     Organisations,
     directory_groups::groups::origins,
@@ -44,10 +44,10 @@ pub(crate) async fn list_items(
     let db::Page { rows, next_page_token } = page;
     let now = service.clock.now();
     let is_open = review.state == State::Open;
-    let present = present::Present::read(database, &review, &rows, now).await?;
+    let present = current_rights::Present::read(database, &review, &rows, now).await?;
     let top = review.organisation_id;
     let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id).chain([top]));
-    let rights = reviewers::rights_at_each(database, call, &places, now).await?;
+    let rights = who_may_review::rights_at_each(database, call, &places, now).await?;
     let mut people = Vec::from_iter(rows.iter().map(|it| it.subject_id));
     people.extend(rows.iter().filter_map(|it| it.decider_id));
     let people = person::of(database, &people).await?;
@@ -81,7 +81,7 @@ pub(crate) async fn list_items(
             membership.clone_from(&held.membership);
             let mut bound = origins.remove(&row.member()).unwrap_or_default();
             bound.retain(|it| application.as_ref().is_none_or(|id| *id == it.application_id));
-            shown.may_keep = reviewers::require(&review, call.subject, rights, held).is_ok();
+            shown.may_keep = who_may_review::require(&review, call.subject, rights, held).is_ok();
             shown.may_remove = shown.may_keep && bound.is_empty();
             shown.may_suspend = shown.may_keep
                 && !bound.is_empty()
@@ -99,7 +99,7 @@ pub(crate) async fn list_items(
                 membership.display_name = view::name_of(person);
             }
         }
-        shown.etag = present::etag(&membership);
+        shown.etag = current_rights::etag(&membership);
         items.push(AccessReviewItem { membership: Some(membership), ..shown });
     }
     Ok(ListAccessReviewItemsResponse { items, next_page_token })

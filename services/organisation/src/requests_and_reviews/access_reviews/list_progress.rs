@@ -5,7 +5,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
-use super::{find_readable, present::covered, view};
+use super::{current_rights::covered, find_readable, view};
 use crate::{
     Organisations,
     entity::access_review_item::{self as item, Column},

@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 
 use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{present::Present, save_item};
+use super::{current_rights::Present, save_item};
 use crate::{
     entity::{
         access_review::Model,

@@ -11,7 +11,8 @@ use sea_orm::{
 };
 
 use super::{
-    lock, moves, omissions, present::Present, record, reviewers, save, save_item, schedule,
+    current_rights::Present, lock, moves, omissions, record, save, save_item, schedule,
+    who_may_review,
 };
 use crate::{
     Organisations,
@@ -184,11 +185,11 @@ async fn insert_items(
     if chain.is_empty() {
         return Ok(());
     }
-    let people = reviewers::at(change, review, &chain).await?;
+    let people = who_may_review::at(change, review, &chain).await?;
     let mut rows = Vec::new();
     for mut row in present.describe(change, items, change.now).await? {
         let Some(held) = present.held(&row) else { continue };
-        reviewers::assign(&people, review, held, &mut row);
+        who_may_review::assign(&people, review, held, &mut row);
         present.compare(&mut row)?;
         rows.push(row.into_active_model());
     }
@@ -230,19 +231,21 @@ async fn update_items(
     let mut unchanged = Vec::new();
     for part in items.chunk_by(|a, b| a.organisation_id == b.organisation_id) {
         let chain = present.open_chain(part[0].organisation_id);
-        let people = reviewers::at(change, review, &chain).await?;
+        let people = who_may_review::at(change, review, &chain).await?;
         for stored in part {
             let mut row = stored.clone();
             present.compare(&mut row)?;
             if let Some(held) = present.held(&row)
                 && (row.decided_at.is_none() || row.is_outdated)
             {
-                reviewers::assign(&people, review, held, &mut row);
+                who_may_review::assign(&people, review, held, &mut row);
                 present.compare(&mut row)?;
                 let to = row.reviewer_organisation_id;
                 if to != stored.reviewer_organisation_id {
                     let mut new = Vec::from_iter(people.iter().filter(|it| Some(it.place) == to));
-                    new.retain(|it| reviewers::may_decide(review, it, held) && asked.insert(it.id));
+                    new.retain(|it| {
+                        who_may_review::may_decide(review, it, held) && asked.insert(it.id)
+                    });
                     schedule::ask_late(change, review, new).await?;
                 }
             }

@@ -11,7 +11,7 @@ use sea_orm::{
 };
 use service::{Event, Timer};
 
-use super::{lock, present::Present, record, require_to_manage, reviewers, save, scan};
+use super::{current_rights::Present, lock, record, require_to_manage, save, scan, who_may_review};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -165,7 +165,7 @@ async fn email_batch(
 pub(super) async fn ask_late(
     change: &Change<'_>,
     review: &Model,
-    mut people: Vec<&reviewers::Reviewer>,
+    mut people: Vec<&who_may_review::Reviewer>,
 ) -> Result<(), DbErr> {
     // The first round of emails will still reach the others.
     people.retain(|it| review.ask_after.is_none_or(|last| it.id <= last));
@@ -176,7 +176,7 @@ pub(super) async fn ask_late(
         return Ok(());
     }
     for member in Present::read(change, review, &pending, change.now).await?.members.values() {
-        people.retain(|who| !member.iter().any(|it| reviewers::may_decide(review, who, it)));
+        people.retain(|who| !member.iter().any(|it| who_may_review::may_decide(review, who, it)));
     }
     publish(change, review, &Vec::from_iter(people.iter().map(|it| it.id)), Mail::Asked).await
 }
@@ -188,7 +188,8 @@ async fn report(change: &Change<'_>, review: &Model) -> Result<(), DbErr> {
     let starter = person::Entity::find_by_id(starter_id).one(change.connection()).await?;
     let mut people = vec![starter_id];
     if require_to_manage(&rights).is_err() || starter.is_none_or(|it| it.email.is_empty()) {
-        people = reviewers::at(change, review, &[place]).await?.iter().map(|it| it.id).collect();
+        people =
+            who_may_review::at(change, review, &[place]).await?.iter().map(|it| it.id).collect();
     }
     publish(change, review, &people, Mail::Ended).await
 }

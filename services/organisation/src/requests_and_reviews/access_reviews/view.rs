@@ -4,7 +4,9 @@ use api::organisation::v1::{AccessReview, AccessReviewCounts, AccessReviewState}
 use kernel::Time;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{present::Present, require_to_manage, require_to_read, reviewers, scan::BATCH_ITEMS};
+use super::{
+    current_rights::Present, require_to_manage, require_to_read, scan::BATCH_ITEMS, who_may_review,
+};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Rights},
@@ -27,7 +29,7 @@ pub(super) async fn build_protos(
         return Ok(Vec::new());
     }
     let places = Vec::from_iter(rows.iter().map(|it| it.organisation_id));
-    let rights = reviewers::rights_at_each(connection, call, &places, now).await?;
+    let rights = who_may_review::rights_at_each(connection, call, &places, now).await?;
     let names = organisation::names(connection, &places).await?;
     let starters = Vec::from_iter(rows.iter().map(|it| it.starter_id));
     let starters = person::of(connection, &starters).await?;
@@ -121,7 +123,7 @@ pub(super) async fn count_pending(
     let first = first.limit(BATCH_ITEMS as u64).all(database).await?;
     let present = Present::read(database, review, &first, service.clock.now()).await?;
     let members = present.members.values().flatten();
-    let higher = members.filter(|it| reviewers::require(review, subject, rights, it).is_err());
+    let higher = members.filter(|it| who_may_review::require(review, subject, rights, it).is_err());
     let higher = i32::try_from(higher.count()).unwrap_or_default();
     let all = count(database, items, Column::ReviewId).await?;
     Ok(all.get(&review.id).map_or(0, |it| Ord::max(it.total - higher, 0)))

@@ -11,7 +11,7 @@ use sea_orm::{
 };
 use service::Event;
 
-use super::approvers::{Approvers, find_approvers};
+use super::approver_search::{Approvers, find_approvers};
 use crate::{
     domain::{
         access_request::{Deadlines, Reason, Target},

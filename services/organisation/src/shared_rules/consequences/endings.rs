@@ -16,7 +16,7 @@ use crate::{
     },
     foundation::{
         change::Change,
-        grants::{MemberKey, ownership, withdrawal},
+        grants::{MemberKey, last_owner, withdrawal},
     },
     outbound::webhooks,
 };
@@ -85,7 +85,7 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
     for found in held.all(change.connection()).await? {
         let roles = membership::roles(change, subject, found.organisation_id).await?;
         end(change, &found, Cause::Erasure(&roles)).await?;
-        if !ownership::lock_and_check_owner(change, &found, &roles, change.now).await? {
+        if !last_owner::lock_and_check_owner(change, &found, &roles, change.now).await? {
             ownerless.push(found.organisation_id);
         }
     }

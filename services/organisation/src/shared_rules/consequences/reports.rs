@@ -6,7 +6,7 @@ use kernel::{AuditAction, AuditDetail, AuditReason, Mask};
 use sea_orm::EntityTrait as _;
 use service::Event;
 
-use super::{Cause, facts};
+use super::{Cause, new_facts};
 use crate::{
     domain::role::Roles,
     entity::application,
@@ -25,7 +25,7 @@ pub(super) async fn report(
     cause: &Cause<'_>,
 ) -> Result<(), DbErr> {
     announce(change, difference, cause).await?;
-    facts::write(change, difference, cause).await?;
+    new_facts::write(change, difference, cause).await?;
     change.record_each(records(difference, cause)).await
 }
 

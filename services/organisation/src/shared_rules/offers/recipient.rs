@@ -8,7 +8,7 @@ use crate::{
     error::Error,
     foundation::{
         change::Change,
-        grants::{Grantor, Holding, Member, bookkeeping, ownership},
+        grants::{Grantor, Holding, Member, bookkeeping, last_owner},
     },
     shared_rules::consequences::{self, Cause, endings, settlement::Offered},
 };
@@ -74,7 +74,7 @@ impl Recipient {
         // Only such a membership takes the offer's end.
         if before.rests_on_groups()
             && offer.validity.expires_at.is_some()
-            && !ownership::lock_and_check_owner(change, member.row(), &before.roles, change.now)
+            && !last_owner::lock_and_check_owner(change, member.row(), &before.roles, change.now)
                 .await?
         {
             return Err(Error::LastOwner);

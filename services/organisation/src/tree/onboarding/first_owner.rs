@@ -13,7 +13,7 @@ use crate::{
     error::Error,
     foundation::{call::Call, change::Change},
     invitations::{draft::Draft, store::create_one},
-    shared_rules::offers,
+    shared_rules::offers::allowed_domains,
 };
 
 const FIELD: &str = "owner.";
@@ -70,7 +70,7 @@ pub(super) async fn invite(
         return Err(Error::Invalid(fields));
     }
     add_access(change, &mut draft).await?;
-    offers::require_address(change, &policy, draft.email.as_str()).await?;
+    allowed_domains::require_address(change, &policy, draft.email.as_str()).await?;
     draft.root = policy.root();
     draft.life = policy.life().unwrap_or(draft.life);
     let mut inviting = call.for_row();

@@ -2,7 +2,7 @@ use api::organisation::v1::{CreateOrganisationRequest, CreateOrganisationRespons
 use kernel::{Fields, Uuid, parse_id};
 
 use super::{
-    policy::add_unknown_role,
+    invitation_policy_fields::add_unknown_role,
     store::{NewOrganisation, POLICY},
     view::find_proto,
 };

@@ -8,7 +8,7 @@ use sea_orm::{
     sea_query::Expr,
 };
 
-use super::view::build_proto;
+use super::{depth_limit::require_depth, view::build_proto};
 use crate::{
     Organisations,
     domain::{
@@ -67,7 +67,7 @@ pub(crate) async fn get(
         organisation.may_delete = call.is_person() && is_platform_owner(call, &rights, depth);
     }
     organisation.may_choose_client_id = is_platform_owner(call, &rights, depth);
-    organisation.can_have_sub_organisations = super::require_depth(service, depth + 1).is_ok();
+    organisation.can_have_sub_organisations = require_depth(service, depth + 1).is_ok();
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
     add_subtree(database, &mut organisation, &chain[0], &rights).await?;
     let is_delegated = organisation.external_id.is_empty()

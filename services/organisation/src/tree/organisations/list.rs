@@ -8,7 +8,7 @@ use crate::{
     Organisations,
     domain::{
         permission::Permission,
-        rights::{Rights, WHEN_ARCHIVED},
+        rights::{Rights, archived_read_only::WHEN_ARCHIVED},
     },
     entity::{
         ancestor, membership,

@@ -7,7 +7,7 @@ use sea_orm::{
     entity::prelude::*,
 };
 
-use super::{bindings::Bindings, external_id::taken_by};
+use super::{bound_service_accounts::Bindings, depth_limit::require_depth, external_id::taken_by};
 use crate::{
     Organisations,
     directory_groups::group_mappings::subtree,
@@ -231,7 +231,7 @@ async fn refuse(
         .one(connection)
         .await?;
     let height = deepest.map_or(0, |row| row.distance);
-    super::require_depth(service, moved.depth + plan.depth_change() + height)?;
+    require_depth(service, moved.depth + plan.depth_change() + height)?;
     if let Some(root) = plan.root_left() {
         let mut roles = role::of_root(root).all(connection).await?;
         // Every root has these, with its own permissions or the usual ones.

@@ -8,7 +8,7 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    bindings::Bindings,
+    bound_service_accounts::Bindings,
     move_plan::{self, MovePlan},
     view::find_proto,
 };

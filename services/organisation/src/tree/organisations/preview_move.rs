@@ -6,7 +6,7 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
 use super::{
-    bindings::Bindings,
+    bound_service_accounts::Bindings,
     move_plan::{self, MovePlan},
 };
 use crate::{

@@ -6,9 +6,10 @@ use sea_orm::entity::prelude::*;
 use service::Event;
 
 use super::{
+    depth_limit::require_depth,
     external_id,
-    policy::{PolicyChange, default_role},
-    sign_in_change::SignInChange,
+    invitation_policy_fields::{PolicyChange, default_role},
+    sign_in_policy_change::SignInChange,
 };
 use crate::{
     Organisations,
@@ -81,7 +82,7 @@ impl NewOrganisation {
             rights.require_to_set_external_id(depth, is_delegated)?;
             external_id::require_free(change, call, above.root_id, &external_id).await?;
         }
-        super::require_depth(service, depth)?;
+        require_depth(service, depth)?;
         let default_role = default_role(change, parent, &policy, POLICY).await?;
         let default_role = default_role.map_err(Error::Invalid)?;
         let created = organisation::Model {

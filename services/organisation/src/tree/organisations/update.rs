@@ -8,8 +8,8 @@ use service::Event;
 
 use super::{
     external_id,
-    policy::{PolicyChange, add_unknown_role, default_role},
-    sign_in_change::SignInChange,
+    invitation_policy_fields::{PolicyChange, add_unknown_role, default_role},
+    sign_in_policy_change::SignInChange,
     view::find_proto,
 };
 use crate::{

@@ -5,7 +5,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::E
 use testkit::TestInfra;
 
 use super::Trust;
-use crate::{directory_groups::groups::alarms, entity::person, shared_rules::people};
+use crate::{directory_groups::groups::mass_removal_alert, entity::person, shared_rules::people};
 
 testkit::on_both_databases!(
     the_21st_loss_is_a_mass_removal_and_is_not_delayed,
@@ -44,7 +44,7 @@ async fn mass_removal(trust: &Trust) -> Option<i32> {
 async fn lose(trust: &Trust, users: &[Uuid]) -> Option<i32> {
     let change =
         trust.fixture.service.begin_as_usher(kernel::AuditAction::MembersUpdate).await.unwrap();
-    alarms::note_losses(&change, trust.directory, users).await.unwrap();
+    mass_removal_alert::note_losses(&change, trust.directory, users).await.unwrap();
     change.commit_as_usher().await.unwrap();
     mass_removal(trust).await
 }

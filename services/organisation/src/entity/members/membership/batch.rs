@@ -9,7 +9,7 @@ use sea_orm::{
 
 use super::{
     Column,
-    rights::{HeldRoleRow, collect, columns, join_held_roles, join_membership},
+    inherited_permissions::{HeldRoleRow, collect, columns, join_held_roles, join_membership},
 };
 use crate::{
     domain::rights::Rights,

@@ -13,7 +13,7 @@ use super::{adopt, create, shop};
 use crate::{
     applications::tests::is_authenticated,
     entity::{application, callback_rotation, organisation::PLATFORM, removed_application},
-    outbound::webhooks::callback::sign,
+    outbound::webhooks::signed_delivery::sign,
     testing::{Account, TestService, reason, violations},
     tree::organisations::tests::{
         locks::{RELEASED, hold},

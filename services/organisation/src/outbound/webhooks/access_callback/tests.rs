@@ -12,7 +12,7 @@ use testkit::{DeadLetters, HttpRequest, HttpSink, TestInfra, eventually};
 
 use crate::{
     data_care::root_deletions::tests::{finish, schedule},
-    outbound::webhooks::callback,
+    outbound::webhooks::signed_delivery,
     testing::{Account, TestService, reason, violations},
 };
 
@@ -149,7 +149,7 @@ async fn a_removed_application_learns_that_nobody_has_access(test_infra: TestInf
     let seed = kernel::Sealed { id: scene.application.id.parse().unwrap(), generation: 1 };
     let signed = [call.header("webhook-id"), call.header("webhook-timestamp"), call.body.clone()];
     let signature =
-        callback::sign(&scene.fixture.service.callback_key.secret(seed), &signed.join("."));
+        signed_delivery::sign(&scene.fixture.service.callback_key.secret(seed), &signed.join("."));
     assert_eq!(call.header("webhook-signature"), signature);
 
     assert_eq!(scene.ask_about_ada(&scene.owner).await, "ACCESS_NOT_FOUND");

@@ -15,7 +15,7 @@ use testkit::{HttpSink, TestInfra, eventually};
 use super::*;
 use crate::{
     domain::role::BuiltIn,
-    outbound::webhooks::callback::sign,
+    outbound::webhooks::signed_delivery::sign,
     testing::{Account, TestService, application_row},
 };
 

@@ -5,8 +5,8 @@ use sea_orm::DbErr;
 use crate::{
     Organisations,
     domain::{
-        invitation::parse_lifetime, invitation_policy::REQUIRABLE_FIELDS, permission::Permission,
-        role::RoleKey,
+        invitation_lifetime::parse_lifetime, invitation_policy::REQUIRABLE_FIELDS,
+        permission::Permission, role::RoleKey,
     },
     entity::{organisation::ExistingAccount, role},
     foundation::call::Call,

@@ -24,7 +24,7 @@ use crate::{
         invitee::Invitee,
     },
     outbound::mail_queue,
-    shared_rules::{consequences::settlement, offers},
+    shared_rules::{consequences::settlement, offers::allowed_domains},
 };
 
 /// The inviter of the new link, with their rights at the organisation.
@@ -164,7 +164,7 @@ pub(crate) async fn begin<'a>(
         return Err(error);
     }
     if has_expired {
-        offers::require_address(&change, &policy, &found.email).await?;
+        allowed_domains::require_address(&change, &policy, &found.email).await?;
     }
     mail_queue::supersede(&change, id).await?;
     mail_queue::add(&change, vec![queued_mail::Model::link(&found, policy.root(), now)]).await?;

@@ -1,3 +1,5 @@
+//! Who may approve or reject an access request. Nobody decides on their own.
+
 use std::collections::HashMap;
 
 use api::organisation::v1::AccessRequest;

@@ -8,8 +8,8 @@ use sea_orm::{DbErr, EntityTrait as _};
 use service::{HandlerError, HttpError, Message, RootSlots, WebhookResponse};
 
 use super::{
-    callback_url::CallbackUrl,
     failed_callback,
+    url_syntax::CallbackUrl,
     webhook_endpoint::{self, WebhookAttempt},
 };
 use crate::{

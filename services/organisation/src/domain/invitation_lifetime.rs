@@ -1,13 +1,12 @@
-use kernel::{Duration, Malformed, Time, misleads};
+//! How long the link of an invitation may work, and when its invitee is reminded.
+
+use kernel::{Duration, Malformed, Time};
 
 /// Shortest lifetime of an invitation link.
 const MIN_LINK_LIFETIME: Duration = Duration::hours(1);
 
 /// Longest lifetime of an invitation link.
 const MAX_LINK_LIFETIME: Duration = Duration::days(90);
-
-/// Characters of an invitation's source ID.
-const MAX_SOURCE_ID_LENGTH: usize = 200;
 
 /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
 ///
@@ -22,15 +21,6 @@ pub(crate) fn remind_at(now: Time, expires_at: Time, before: Duration) -> Option
 pub(crate) fn parse_lifetime(life: Duration) -> Result<Duration, Malformed> {
     let fits = MIN_LINK_LIFETIME <= life && life <= MAX_LINK_LIFETIME;
     if fits { Ok(life) } else { Err(Malformed("one hour to 90 days")) }
-}
-
-/// Parses the identifier that an application gives to an invitation.
-///
-/// It has at most 200 characters without control characters. Usher does not interpret it.
-pub(crate) fn parse_source_id(text: &str) -> Result<String, Malformed> {
-    let fits = text.chars().count() <= MAX_SOURCE_ID_LENGTH && !text.chars().any(misleads);
-    let expected = Malformed("at most 200 characters without control characters");
-    if fits { Ok(text.to_owned()) } else { Err(expected) }
 }
 
 #[cfg(test)]

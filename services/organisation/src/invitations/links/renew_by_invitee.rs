@@ -2,7 +2,7 @@ use api::organisation::v1::{RenewInvitationLinkRequest, RenewInvitationLinkRespo
 use kernel::AuditAction;
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
-use super::rotate_link::{self, Inviter};
+use super::replace_old_link::{self, Inviter};
 use crate::{
     Organisations,
     entity::invitation::{Entity, Model, State},
@@ -38,7 +38,8 @@ pub(crate) async fn renew_link(
         Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(change.connection()).await?;
     let found = locked.ok_or(Error::LinkInvalid)?;
     if let Some(inviter) = authorise(service, &change, &found, sealed.generation).await? {
-        let (change, _) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
+        let (change, _) =
+            replace_old_link::begin(service, change, &found, inviter, invitee).await?;
         change.commit_as_usher().await?;
     }
     Ok(RenewInvitationLinkResponse {})
@@ -59,7 +60,7 @@ async fn authorise(
         State::Expired => {}
         state => return Err(Error::NotPending(state)),
     }
-    rotate_link::keep_inviter(service, connection, found).await.map(Some)
+    replace_old_link::keep_inviter(service, connection, found).await.map(Some)
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@ use api::organisation::v1::{ResendInvitationRequest, ResendInvitationResponse};
 use kernel::{Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
-use super::rotate_link;
+use super::replace_old_link;
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -29,7 +29,7 @@ pub(crate) async fn resend(
     let database = service.database.read();
     service.rights(call, database, PLATFORM).await?.require_at_known(Permission::UsersSupport)?;
     let earlier = Entity::find_by_id(id).one(database).await?.ok_or(Error::InvitationNotFound)?;
-    rotate_link::keep_inviter(service, database, &earlier).await?;
+    replace_old_link::keep_inviter(service, database, &earlier).await?;
     if let Err(refusal) = require_reachable(service, &earlier.email).await {
         service.replay_if_repeated(call).await?;
         return Err(refusal);
@@ -41,8 +41,9 @@ pub(crate) async fn resend(
     let now = change.now;
     let locked = Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(change.connection());
     let found = locked.await?.ok_or(Error::InvitationNotFound)?;
-    let inviter = rotate_link::keep_inviter(service, &change, &found).await?;
-    let (change, resent) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
+    let inviter = replace_old_link::keep_inviter(service, &change, &found).await?;
+    let (change, resent) =
+        replace_old_link::begin(service, change, &found, inviter, invitee).await?;
     let resent =
         crate::invitations::platform_callback::for_reader(&change, call, resent, now).await?;
     change.commit(ResendInvitationResponse { invitation: Some(resent.into_proto(now)) }).await

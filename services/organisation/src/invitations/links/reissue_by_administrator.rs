@@ -5,7 +5,7 @@ use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 use service::Event;
 
-use super::rotate_link::{self, Inviter};
+use super::replace_old_link::{self, Inviter};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -59,11 +59,12 @@ pub(crate) async fn reissue(
     people::remember_caller(&change, call).await?;
     let inviter = if found.keeps_inviter(call.subject) {
         // Otherwise, resending all invitations would give a demoted administrator their role back.
-        rotate_link::keep_inviter(service, &change, &found).await?
+        replace_old_link::keep_inviter(service, &change, &found).await?
     } else {
         Inviter { id: call.subject, kind: call.grantor_kind().into(), rights }
     };
-    let (change, found) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
+    let (change, found) =
+        replace_old_link::begin(service, change, &found, inviter, invitee).await?;
     let found = platform_callback::for_reader(&change, call, found, now).await?;
     let invitation = Some(Invitation { gives_no_access, ..found.into_proto(now) });
     change.commit(ReissueInvitationResponse { invitation }).await

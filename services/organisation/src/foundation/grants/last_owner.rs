@@ -1,14 +1,16 @@
 //! The rule that a root keeps a permanent owner.
 
 use kernel::Time;
-use sea_orm::DbErr;
+use sea_orm::{ColumnTrait as _, DbErr, QueryFilter as _};
 
+use super::Member;
 use crate::{
     domain::role::Roles,
     entity::{
-        membership::{self, Model},
+        membership::{self, Column, Model},
         organisation,
     },
+    error::Error,
 };
 
 /// Returns true if the organisation still has the permanent owner that it needs after a change to a
@@ -31,7 +33,7 @@ pub(crate) async fn lock_and_check_owner(
 }
 
 /// Returns true if this is a permanent owner of an organisation that needs one.
-pub(crate) async fn lock_if_owner_is_needed(
+async fn lock_if_owner_is_needed(
     tx: &db::Transaction,
     member: &Model,
     roles: &Roles,
@@ -42,4 +44,19 @@ pub(crate) async fn lock_if_owner_is_needed(
     }
     let node = organisation::lock_organisation(tx, member.organisation_id).await?;
     Ok(node.is_some_and(|node| node.depth <= 1))
+}
+
+/// Refuses to remove the last permanent owner of a root.
+pub(crate) async fn require_other_owner(
+    tx: &db::Transaction,
+    member: &Member,
+    now: Time,
+) -> Result<(), Error> {
+    let row = member.row();
+    if lock_if_owner_is_needed(tx, row, &member.holding().roles, now).await? {
+        let owners = membership::permanent_owners(tx, row.organisation_id, now);
+        let others = owners.filter(Column::SubjectId.ne(row.subject_id));
+        others.one(&**tx).await?.ok_or(Error::LastOwner)?;
+    }
+    Ok(())
 }

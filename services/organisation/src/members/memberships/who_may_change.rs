@@ -1,5 +1,7 @@
 //! Decides what a caller may do with a membership.
 
+mod no_self_promotion;
+
 use api::organisation::v1::{AllowedMembershipChanges, MembershipState};
 use kernel::Time;
 
@@ -31,15 +33,6 @@ impl Rules<'_> {
         self.rights.require_to_hold(self.roles())?;
         let after = Holding { roles: roles.clone(), validity, ..self.member.holding().clone() };
         self.grantor().change(self.member, after, self.now)
-    }
-
-    /// Refuses a change that adds permissions or time to the caller's own membership.
-    pub fn require_no_own_gain(&self, after: &Roles, validity: Validity) -> Result<(), Denied> {
-        let is_longer = validity.exceeds(self.member.holding().validity, self.now);
-        if self.is_own() && (is_longer || self.raises(after)) {
-            return Err(Denied::AboveCeiling(after.to_string()));
-        }
-        Ok(())
     }
 
     /// Returns true if these roles need an approval, in an organisation that requires approvals.
@@ -139,10 +132,6 @@ impl Rules<'_> {
 
     fn roles(&self) -> &Roles {
         &self.member.holding().roles
-    }
-
-    fn is_own(&self) -> bool {
-        self.member.row().subject_id == self.call.subject
     }
 
     /// Returns true if these roles have a permission that the member's roles lack.

@@ -3,7 +3,7 @@
 use kernel::{Time, Uuid};
 use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::facts::RequestFacts;
+use super::who_may_decide::RequestFacts;
 use crate::{
     domain::{
         permission::Permission,

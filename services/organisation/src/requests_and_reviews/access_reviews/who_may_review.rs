@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use kernel::{Time, Uuid};
 use sea_orm::DbErr;
 
-use super::{present::Held, require_to_manage};
+use super::{current_rights::Held, require_to_manage};
 use crate::{
     domain::{
         permission::Permission,
@@ -14,7 +14,7 @@ use crate::{
     entity::{access_review::Model, access_review_item as item, membership},
     error::Error,
     foundation::{call::Call, change::Change},
-    shared_rules::approvals::approvers::find_holders,
+    shared_rules::approvals::approver_search::find_holders,
 };
 
 /// A person who can review through a role at `place`, with their rights there.

@@ -1,4 +1,5 @@
-//! The rights of one subject at one organisation, from the roles that the subject holds.
+//! The rights of one subject at one organisation. Permissions apply downwards, so they come from the roles that the
+//! subject holds there and above.
 
 use db::lateral_join;
 use kernel::{Time, Uuid};

@@ -1,4 +1,4 @@
-//! The checks before an invitee joins: who may answer the invitation, and whether an approval is needed.
+//! The approval that an acceptance waits for, where the organisation requires one.
 
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
@@ -12,26 +12,9 @@ use crate::{
     },
     entity::invitation,
     error::Error,
-    foundation::{call::Call, change::Change, writers::Update},
+    foundation::{change::Change, writers::Update},
     shared_rules::approvals::lifecycle::{self, NewAccessRequest},
 };
-
-/// Refuses everybody but the invitee.
-///
-/// Callers who may read the invitation get `INVITEE_REQUIRED`. For all others the invitation does not exist.
-pub(crate) async fn require_invitee(
-    service: &Organisations,
-    change: &Change<'_>,
-    call: &Call,
-    found: &invitation::Model,
-) -> Result<(), Error> {
-    if found.invitee_id == call.subject {
-        return Ok(());
-    }
-    let rights = service.rights(call, change, found.organisation_id).await?;
-    let can_read = rights.allow(Permission::InvitationsRead);
-    Err(if can_read { Error::InviteeRequired } else { Error::InvitationNotFound })
-}
 
 /// Creates the access request that an acceptance waits for, and returns its id. Its approval fulfils the
 /// invitation.

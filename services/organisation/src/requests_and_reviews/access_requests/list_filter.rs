@@ -1,4 +1,4 @@
-//! Finds out who may decide on requests: on many of them at once, and without locks.
+//! Marks, filters and counts the requests that the caller can decide: many at once, and without locks.
 
 use std::collections::{HashMap, HashSet};
 
@@ -15,7 +15,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
-    shared_rules::approvals::facts::RequestFacts,
+    shared_rules::approvals::who_may_decide::RequestFacts,
 };
 
 /// The caller's rights, and the facts that say on which of some requests they may decide.

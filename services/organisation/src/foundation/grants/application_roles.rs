@@ -1,0 +1,40 @@
+//! Decides who may grant the roles of an application.
+
+use kernel::Uuid;
+
+use super::{Grantor, holding::Access};
+use crate::domain::{
+    permission::Permission,
+    rights::{Denied, GrantorKind},
+    role::Role,
+};
+
+impl Grantor<'_> {
+    pub(super) fn require_access(&self, application: Uuid, access: &Access) -> Result<(), Denied> {
+        let Access { roles, distance, is_of_platform, default_role, organisation_name, since: _ } =
+            access;
+        self.rights.require(Permission::ApplicationsGrant)?;
+        let is_given_below = |role: &Role| role.given_below.unwrap_or(role.id == *default_role);
+        // The root counts in the platform's place, because a customer's sole owner has no colleague to ask.
+        let root_decides = *is_of_platform && *distance > 0 && roles.iter().all(is_given_below);
+        let tiers = *distance - i32::from(root_decides);
+        if self.to_self && !self.rights.allow_from(tiers, Permission::ApplicationsManage) {
+            return Err(Denied::AboveCeiling(roles.to_string()));
+        }
+        if !self.rights.allow_from(*distance, Permission::ApplicationsGrant)
+            && let Some(role) = roles.iter().find(|role| !is_given_below(role))
+        {
+            // Only people learn the names of the organisations above.
+            let is_person = self.kind == GrantorKind::Person;
+            return Err(Denied::NotGivenBelow {
+                key: role.key.clone(),
+                name: role.display_name.clone(),
+                reserved_for: if is_person { organisation_name.clone() } else { String::new() },
+            });
+        }
+        self.rights.require_to_give(roles, self.kind, None).map_err(|denied| match denied {
+            Denied::NotInvitable(key) => Denied::ApplicationRoleNotInvitable { key, application },
+            denied => denied,
+        })
+    }
+}

@@ -1,0 +1,55 @@
+//! The inviter is the grantor, so they must still have the rights for their offer when it is accepted.
+
+use db::DbErr;
+use kernel::Time;
+
+use super::AcceptanceContext;
+use crate::{
+    domain::{permission::Permission, rights::Rights},
+    entity::{invitation::Model, membership},
+    foundation::grants::{Grantor, Holding},
+};
+
+/// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
+/// inviter.
+const MAKE_INVITER: [Permission; 3] =
+    [Permission::InvitationsCreate, Permission::InvitationsUpdate, Permission::InvitationsReissue];
+
+impl AcceptanceContext {
+    /// Returns all that an offer gives. `None` if its inviter may not offer it now.
+    pub(super) fn authorise(&self, offer: &Model, inviter: &Rights, now: Time) -> Option<Holding> {
+        // An existing membership keeps its own end.
+        let until = self.member(offer, now).map_or(offer.membership_expires_at, |it| it.expires_at);
+        let resolved = self.resolve(offer, self.chains.get(&offer.organisation_id)?)?;
+        let is_first_owner = self.first_owners.contains(&offer.id);
+        let grantor =
+            if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
+        if self.stopped_inviters.contains(&offer.inviter_id)
+            || is_first_owner && resolved.access.iter().any(|role| !role.invitable)
+            || !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission))
+        {
+            return None;
+        }
+        resolved.authorise(&grantor, until).ok()
+    }
+}
+
+/// Returns true if the inviter may not offer this now, whatever other obstacle it has.
+pub(crate) async fn is_orphan(
+    connection: &db::Connection,
+    offer: &Model,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let rights =
+        membership::rights(connection, offer.inviter_id, offer.organisation_id, now).await?;
+    let context = AcceptanceContext::read(connection, std::slice::from_ref(offer)).await?;
+    Ok(context.authorise(offer, &rights, now).is_none())
+}
+
+/// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
+pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
+    if offer.inviter_id == kernel::PROVISIONING_ID {
+        return Grantor::of_provisioning();
+    }
+    Grantor { kind: offer.inviter_kind.into(), rights, to_self: offer.is_to_inviter() }
+}
