@@ -8,6 +8,7 @@ pub(crate) mod claim;
 mod claim_request;
 pub(crate) mod count;
 pub(crate) mod erase;
+mod exactly_one_email;
 pub(crate) mod extend;
 pub(crate) mod get;
 pub(crate) mod get_cause;
@@ -22,7 +23,7 @@ pub(crate) mod resend;
 pub(crate) mod resend_failed;
 mod resending;
 pub(crate) mod restore_hold;
-mod retry;
+mod retry_backoff;
 pub(crate) mod retry_now;
 pub(crate) mod withdraw;
 

@@ -1,6 +1,7 @@
-//! Use cases about the suppression list, one in each file.
+//! The suppression list: its use cases, and the emails that it blocks.
 
 pub(crate) mod allow;
+pub(crate) mod blocked_emails;
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod lift;

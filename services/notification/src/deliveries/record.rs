@@ -7,7 +7,7 @@ use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use mail::ReturnTag;
 use service::{Caller, batch};
 
-use super::{event, require_worker, retry::next_attempt, to_api};
+use super::{event, require_worker, retry_backoff::next_attempt, to_api};
 use crate::{
     Notification,
     domain::delivery::{Outcome, QUEUE_GRACE, Reason, Reply, redact_message_id},

@@ -13,8 +13,9 @@ use crate::{
     Notification,
     audit::{self, AuditTarget},
     domain::delivery::Reason,
-    entity::{delivery, suppression},
+    entity::delivery,
     error::Error,
+    suppressions::blocked_emails,
 };
 
 /// Resends a delivery, as a new email with new attempts.
@@ -50,7 +51,8 @@ pub(crate) async fn resend_delivery(
         return Ok(first);
     }
     let suppressed =
-        suppression::find_reason(database, &notification.suppression_key, &row.recipient).await?;
+        blocked_emails::find_reason(database, &notification.suppression_key, &row.recipient)
+            .await?;
     require_resendable(&row, suppressed, force)?;
     if find_superseded(notification, slice::from_ref(&row)).await.contains(&id) {
         return Err(Error::DeliverySuperseded);
@@ -64,7 +66,7 @@ pub(crate) async fn resend_delivery(
     }
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
     let suppressed =
-        suppression::find_reason(&tx, &notification.suppression_key, &row.recipient).await?;
+        blocked_emails::find_reason(&tx, &notification.suppression_key, &row.recipient).await?;
     require_resendable(&row, suppressed, force)?;
     requeue(&tx, notification, slice::from_mut(&mut row), |_| Reason::Resent).await?;
     let action = AuditAction::DeliveriesResend;

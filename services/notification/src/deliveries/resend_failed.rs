@@ -23,6 +23,7 @@ use crate::{
     error::Error,
     period,
     rights::{PLATFORM, has_permission, require_operator},
+    suppressions::blocked_emails,
 };
 
 /// The emails of a page share their statements, and one call to the organisation service, which takes no more.
@@ -133,7 +134,7 @@ impl PageFacts {
         let recipients = rows.iter().map(|row| row.recipient.as_str());
         let invitations = rows.iter().filter_map(|row| row.invitation_id).collect();
         Ok(Self {
-            suppressed: suppression::find_reasons(
+            suppressed: blocked_emails::find_reasons(
                 database,
                 &notification.suppression_key,
                 recipients,

@@ -11,7 +11,7 @@ use tonic_types::StatusExt as _;
 use super::*;
 use crate::{
     dead_letters::tests::{cause, dead_lettered, replay_all},
-    domain::delivery::CLAIM_LIFETIME,
+    domain::delivery::{CLAIM_LIFETIME, MAX_CRASHES},
     testing::{TestService, reason, violations},
 };
 
