@@ -88,6 +88,12 @@ impl Answer {
         self.headers.get(name).map_or("", |value| value.to_str().unwrap())
     }
 
+    /// Returns the value and the attributes of a cookie that the answer sets.
+    pub fn cookie(&self, name: &str) -> &str {
+        let mut cookies = self.headers.get_all("set-cookie").iter().map(|it| it.to_str().unwrap());
+        cookies.find_map(|it| it.strip_prefix(name)?.strip_prefix('=')).expect(name)
+    }
+
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.text).unwrap()
     }

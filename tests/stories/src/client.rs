@@ -220,11 +220,14 @@ impl Client {
             let value = answer.headers().get(name)?;
             Some(value.to_str().expect("a header of text").to_owned())
         };
+        let cookies = answer.headers().get_all("set-cookie").iter();
+        let mut cookies = cookies.filter_map(|it| it.to_str().ok()?.split(';').next());
+        // After an acceptance, this cookie comes before the session's.
+        let cookie = cookies.find(|it| !it.contains("usher_joined=")).map(str::to_owned);
         FormResponse {
             status: answer.status().as_u16(),
             location: header("location"),
-            cookie: header("set-cookie")
-                .and_then(|cookie| Some(cookie.split(';').next()?.to_owned())),
+            cookie,
             page: answer.text().await.expect("a page"),
         }
     }

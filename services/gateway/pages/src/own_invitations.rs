@@ -12,6 +12,7 @@ use axum::{
 use gateway_web::{
     FormRejection, Submitted,
     http::{clients::Gateway, problem::Problem, routing::get_post},
+    just_joined,
     offer::Offer,
     session::local_path,
 };
@@ -64,6 +65,7 @@ async fn decide(
     let back = local_path(form.text("next"));
     let mut next = back.to_owned();
     let mut invitations = gateway.invitations(person.clone());
+    let mut accepted = None;
     let decide = async {
         if form.text("decision") == "decline" {
             let request = DeclineInvitationRequest { id, ..Default::default() };
@@ -71,7 +73,8 @@ async fn decide(
         }
         let request = AcceptInvitationRequest { id, ..Default::default() };
         let answer = invitations.accept_invitation(request).await?.into_inner();
-        let access_request = answer.invitation.unwrap_or_default().access_request_id;
+        let invitation = accepted.insert(answer.invitation.unwrap_or_default());
+        let access_request = &invitation.access_request_id;
         if !access_request.is_empty() {
             next = format!("/access-requests/{access_request}");
             if back != "/" {
@@ -86,7 +89,9 @@ async fn decide(
     if let Err(problem) = form.submit(decide).await.or_else(FormRejection::fail_unless_kept) {
         return step_up(&gateway, &person, problem, ReturnTo::page(back)).await.map_err(refused);
     }
-    Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
+    let mut answer = (StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response();
+    just_joined::remember(&gateway, &mut answer, accepted.as_slice());
+    Ok(answer)
 }
 
 /// Invitations that a person accepts with one click.
@@ -98,20 +103,28 @@ const MAX_ACCEPTED: usize = 100;
 async fn accept_all(
     State(gateway): State<Gateway>,
     Submitted { person, form }: Submitted,
-) -> Result<Response, Response> {
+) -> Response {
     let mut invitations = gateway.invitations(person.clone());
+    let mut accepted = Vec::new();
     let accept = async {
         let mut outcome = Ok(());
         for id in form.texts("id").take(MAX_ACCEPTED) {
             let request = AcceptInvitationRequest { id: id.to_owned(), ..Default::default() };
-            outcome = outcome.and(invitations.accept_invitation(request).await.map(drop));
+            match invitations.accept_invitation(request).await {
+                Ok(answer) => accepted.extend(answer.into_inner().invitation),
+                Err(status) => outcome = outcome.and(Err(status)),
+            }
         }
         outcome
     };
-    if let Err(problem) = form.submit(accept).await.or_else(FormRejection::fail_unless_kept) {
-        return step_up(&gateway, &person, problem, ReturnTo::page("/")).await.map_err(refused);
-    }
-    Ok(Redirect::to("/").into_response())
+    let mut answer = match form.submit(accept).await.or_else(FormRejection::fail_unless_kept) {
+        Ok(()) => Redirect::to("/").into_response(),
+        Err(problem) => {
+            step_up(&gateway, &person, problem, ReturnTo::page("/")).await.unwrap_or_else(refused)
+        }
+    };
+    just_joined::remember(&gateway, &mut answer, &accepted);
+    answer
 }
 
 /// Says why an invitation cannot be answered any more, as the page behind its link does.

@@ -6,10 +6,14 @@ use api::{
     },
 };
 use askama::Template;
-use axum::{extract::State, http::StatusCode, response::Response};
+use axum::{
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
+};
 use gateway_web::{
     http::{clients::Gateway, problem::Problem, security_headers::allow_redirects},
-    language,
+    just_joined, language,
     offer::Offer,
     openid::{
         Refusal,
@@ -107,7 +111,12 @@ pub(super) async fn authorise(
     }
     let application_id = parameters.application_id();
     let question = match answer.next.ok_or_else(Problem::internal)? {
-        Next::Code(code) => return Ok(reply.send(&[("code", &code)])),
+        Next::Code(code) => {
+            let back = reply.send(&[("code", &code)]);
+            // A renewal in the background is not the sign-in that follows an invitation.
+            let is_silent = prompts(&parameters, "none");
+            return Ok(if is_silent { back } else { just_joined::forget(&gateway, back) });
+        }
         Next::Error(AuthorisationError { error, description }) => {
             return Ok(reply.refuse(&error, &description));
         }
@@ -144,6 +153,13 @@ pub(super) async fn authorise(
         }
         Next::Organisation(needed) => {
             let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);
+            if let Some(joined) = just_joined::organisation()
+                && needed.organisations.iter().any(|it| it.id == joined)
+            {
+                // The new request is checked like any other, also against the organisation's MFA policy.
+                let chosen = Redirect::to(&choice(&joined)).into_response();
+                return Ok(just_joined::forget(&gateway, chosen));
+            }
             let organisations = needed.organisations.into_iter();
             let organisations = organisations.map(|it| (it.display_name, choice(&it.id))).collect();
             let redirect = reply.deny();

@@ -252,7 +252,7 @@ async fn the_earlier_session_of_a_browser_ends_at_sign_in() {
     ] {
         double.calls();
         let answer = submit_signed_in(&double.gateway, path, form).await;
-        assert!(answer.header("set-cookie").starts_with("usher_session=r;"), "{path}");
+        assert!(answer.cookie("usher_session").starts_with("r;"), "{path}");
         let ended = "RevokeCurrentSession as dean".to_owned();
         assert!(double.calls().contains(&ended), "{path}");
         let request = double.last_request::<api::identity::v1::RevokeCurrentSessionRequest>();

@@ -343,7 +343,7 @@ async fn a_new_member_is_redirected_only_to_the_application() {
         "same-origin",
         "other sites do not get the link's token"
     );
-    let cookie = answer.header("set-cookie");
+    let cookie = answer.cookie("usher_session");
     assert!(cookie.ends_with("; Max-Age=7776000; Path=/; HttpOnly; SameSite=Lax"), "{cookie}");
 
     double.invitee_is(UserStatus::Active);

@@ -23,6 +23,7 @@ mod form_errors;
 pub mod form_rejection;
 pub mod http;
 mod icon;
+pub mod just_joined;
 pub mod language;
 mod layout;
 pub mod navbar;

@@ -20,6 +20,8 @@ tokio::task_local! {
 #[derive(Default)]
 struct RequestContext {
     user: RefCell<Option<User>>,
+    /// The cookie of [`crate::just_joined`], which is read with the session.
+    joined_cookie: RefCell<Option<String>>,
     now: Time,
     appearance: RefCell<Appearance>,
     platform: Option<Arc<PlatformBranding>>,
@@ -53,6 +55,14 @@ pub fn user() -> Option<User> {
 pub fn person() -> Option<String> {
     let user = user()?;
     Some(if user.display_name.is_empty() { user.email } else { user.display_name })
+}
+
+pub(crate) fn store_joined_cookie(value: Option<&str>) {
+    let _ = CONTEXT.try_with(|context| context.joined_cookie.replace(value.map(str::to_owned)));
+}
+
+pub(crate) fn joined_cookie() -> Option<String> {
+    CONTEXT.try_with(|context| context.joined_cookie.borrow().clone()).ok().flatten()
 }
 
 /// Gives the page the colour, the logo and the time zone of an organisation.

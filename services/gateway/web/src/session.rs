@@ -82,6 +82,8 @@ impl FromRequestParts<Gateway> for Session {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, at: &Gateway) -> Result<Self, Problem> {
+        let joined = cookies::read(&parts.headers, cookies::joined_name(at));
+        request_context::store_joined_cookie(joined);
         let token = cookies::read(&parts.headers, cookies::session_name(at));
         let Some(refresh_token) = token.map(str::to_owned) else { return Ok(Self(None)) };
         let request = RefreshSessionRequest { refresh_token };

@@ -126,14 +126,14 @@ pub async fn sign_in_by_sso(scene: &Scene, issuer: &Issuer, email: &str) -> (Str
 }
 
 /// A browser that keeps its cookies, and follows redirects on this machine.
-struct Browser {
+pub struct Browser {
     usher: Client,
     http: reqwest::Client,
-    cookies: BTreeMap<String, String>,
+    pub cookies: BTreeMap<String, String>,
 }
 
 impl Browser {
-    fn of(scene: &Scene) -> Self {
+    pub fn of(scene: &Scene) -> Self {
         let usher = scene.platform.anonymous();
         Self { usher, http: scene.http.clone(), cookies: BTreeMap::new() }
     }
@@ -143,11 +143,11 @@ impl Browser {
         Vec::from_iter(pairs).join("; ")
     }
 
-    async fn open(&mut self, url: &str) -> Reply {
+    pub async fn open(&mut self, url: &str) -> Reply {
         self.send(self.http.get(self.resolve(url))).await
     }
 
-    async fn submit(&mut self, url: &str, form: &[(&str, &str)]) -> Reply {
+    pub async fn submit(&mut self, url: &str, form: &[(&str, &str)]) -> Reply {
         self.send(self.http.post(self.resolve(url)).form(form)).await
     }
 
@@ -156,7 +156,7 @@ impl Browser {
         self.submit("/sign-in", &[("step", "address"), ("email", email), ("next", next)]).await
     }
 
-    async fn sign_in_with_password(&mut self, email: &str) -> Reply {
+    pub async fn sign_in_with_password(&mut self, email: &str) -> Reply {
         self.submit(
             "/sign-in",
             &[("step", "password"), ("email", email), ("password", PASSWORD), ("next", "/account")],

@@ -8,7 +8,7 @@ use axum::{
 };
 use gateway_web::{
     http::{clients::Gateway, security_headers::allow_redirects, timestamp::moment},
-    language, markup_with,
+    just_joined, language, markup_with,
     offer::{Offer, terms},
     page,
     session::{NewSession, Session, end_session, set_user},
@@ -147,20 +147,22 @@ pub(super) async fn join(
     };
     let begins = moment(membership.valid_from).filter(|from| *from > gateway.clock.now());
     let location = link.redirect_url.as_deref().map(HeaderValue::from_str);
-    Ok(match (location, begins) {
+    let mut answer = match (location, begins) {
         (Some(Ok(location)), None) => {
             (StatusCode::SEE_OTHER, [(LOCATION, location)]).into_response()
         }
         (_, begins) => {
             let begins = begins.map(|from| (language::date(&from), api::stamp(&from)));
-            let invitation = accepted;
+            let invitation = accepted.clone();
             let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
             allow_redirects(page(
                 StatusCode::OK,
                 Welcome { organisation, invitation, membership, begins, invitations },
             ))
         }
-    })
+    };
+    just_joined::remember(gateway, &mut answer, &[accepted]);
+    Ok(answer)
 }
 
 /// Reads the new membership; `None` if the person still waits for an approval.

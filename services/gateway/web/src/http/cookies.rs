@@ -1,4 +1,4 @@
-//! The cookies of a session, of a device, of MFA and of SSO.
+//! The cookies of a session, of a device, of MFA, of SSO and of an accepted invitation.
 
 use axum::{
     http::{
@@ -23,6 +23,8 @@ pub const REMEMBERED_COOKIE_LIFETIME: Duration = Duration::days(30);
 pub const SSO_COOKIE_LIFETIME: Duration = Duration::minutes(15);
 /// Lifetime of the cookie that ties a password reset or sign-up link to its browser.
 pub const LINK_COOKIE_LIFETIME: Duration = Duration::hours(1);
+/// Time after accepting an invitation in which Usher chooses its organisation for a sign-in to an application.
+pub(crate) const JOINED_COOKIE_LIFETIME: Duration = Duration::minutes(10);
 
 /// Returns the name of the session cookie. Browsers accept the prefix `__Host-` only over https, and then no
 /// other host can set the cookie.
@@ -49,6 +51,11 @@ pub fn remembered_name(gateway: &Gateway) -> &'static str {
 /// Returns the name of the cookie that ties an SSO sign-in to this browser.
 pub fn directory_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_directory" } else { "usher_directory" }
+}
+
+/// Returns the name of the cookie with the organisation that a person has just joined.
+pub(crate) fn joined_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_joined" } else { "usher_joined" }
 }
 
 /// Sets a cookie with a lifetime. Zero deletes it.

@@ -160,6 +160,11 @@ impl Scene {
         form.push(("confirmed".into(), "yes".into()));
         let confirm = self.http.post(self.owner.url("/oauth2/authorize")).form(&form);
         let reply = send(confirm.header("cookie", &self.cookie)).await;
+        self.redeem(application, &reply).await
+    }
+
+    /// Exchanges the code with which a browser has come back to the application.
+    pub async fn redeem(&self, application: &Application, reply: &Reply) -> Tokens {
         let code = reply.code().unwrap_or_else(|| panic!("no code: {reply:?}"));
         let exchange =
             [("grant_type", "authorization_code"), ("code", &code), ("redirect_uri", CALLBACK)];
