@@ -15,10 +15,10 @@ const OTHER_FOLDERS: [&str; 9] =
 /// The packages without use cases: the command line and the REST gateway.
 const OTHER_PACKAGES: [&str; 4] = ["gateway", "gateway/pages", "gateway/web", "usher"];
 
-/// A file in a noun's folder, such as `invitations/create.rs` or `invitations/links/resend.rs`.
+/// A file in a noun's folder, such as `invitations/create.rs` or `invitations/links/find_link.rs`.
 ///
-/// It is a use case if it defines a function whose name begins with the file's name. Other files contain code
-/// that several use cases share.
+/// It is a use case if it defines a function whose name begins with the file's name, up to a `_by_` as in
+/// `resend_by_help_desk.rs`. Other files contain code that several use cases share.
 struct NounFile<'a> {
     service: &'a str,
     source: &'a Source,
@@ -34,7 +34,8 @@ pub fn calls_between_slices(sources: &[Source]) -> Vec<String> {
     let known = HashSet::from_iter(sources.iter().map(|it| it.path.as_str()));
     let files = Vec::from_iter(sources.iter().filter_map(|source| noun_file(source, &known)));
     let is_slice = |file: &&NounFile| {
-        file.module.last().is_some_and(|name| defines_function(&file.source.code, name))
+        let name = file.module.last().and_then(|name| name.split("_by_").next());
+        name.is_some_and(|name| defines_function(&file.source.code, name))
     };
     let slices = Vec::from_iter(files.iter().filter(is_slice));
     let mut violations = Vec::new();
@@ -137,6 +138,13 @@ mod tests {
                 "services/organisation/src/members/create.rs:2: calls the slice invitations/accept.rs"
             ]
         );
+    }
+
+    #[test]
+    fn a_slice_may_name_its_caller() {
+        let create = "fn create() { super::resend_by_staff::resend() }";
+        let files = [("links/create.rs", create), ("links/resend_by_staff.rs", "fn resend() {}")];
+        assert_eq!(violations(&files).len(), 1);
     }
 
     #[test]

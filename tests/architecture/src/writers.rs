@@ -172,7 +172,7 @@ mod tests {
             assert!(!is_found("foundation/grants/write.rs", code), "{code}");
         }
         assert!(is_found(
-            "entity/members/membership/rights.rs",
+            "entity/members/membership/inherited_permissions.rs",
             "fn f() { Entity::update_many(); }"
         ));
     }
