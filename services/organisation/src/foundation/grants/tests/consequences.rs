@@ -18,7 +18,7 @@ use std::{
 };
 
 use anyhow::Context as _;
-use sea_orm::{DbBackend, Statement};
+use sea_orm::Statement;
 use testkit::TestInfra;
 
 use crate::testing::TestService;
@@ -64,8 +64,8 @@ async fn every_path_has_the_consequences_in_the_table(test_infra: TestInfra) {
 
 /// PostgreSQL writes facts in the statement of the audit records. SQLite cannot, but it has no round trips.
 fn is_counted(statement: &Statement) -> bool {
-    statement.db_backend == DbBackend::Postgres
-        || !statement.sql.starts_with(r#"INSERT INTO "facts""#)
+    let is_for_sqlite = statement.sql.contains("VALUES (?");
+    !(is_for_sqlite && statement.sql.starts_with(r#"INSERT INTO "facts""#))
 }
 
 #[derive(Default)]
