@@ -74,6 +74,13 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     // By its name, the gateway finds the descriptor of a message.
     let mut config = tonic_prost_build::Config::new();
     config.enable_type_names();
+    // A retry is recognised by the hash of its encoded request, so these maps need a fixed order.
+    config.btree_map([
+        "attributes",
+        "inherited_attributes",
+        "member_attributes",
+        "organisation_attributes",
+    ]);
     let builder = tonic_prost_build::configure().generate_default_stubs(true);
     builder.compile_fds_with_config(descriptors, config)?;
     for package in PACKAGES {

@@ -121,9 +121,18 @@ pub fn stamp(time: &chrono::DateTime<chrono::Utc>) -> String {
 }
 
 impl identity::v1::User {
-    /// The fields that `UpdateUser` can change. Their order is part of the etag, so add new ones at the end.
-    pub const CHANGEABLE: [&str; 6] =
-        ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
+    /// The fields that `UpdateUser` can change. The etag depends on the first six and their order, so add new ones at
+    /// the end.
+    pub const CHANGEABLE: [&str; 8] = [
+        "display_name",
+        "locale",
+        "time_zone",
+        "phone",
+        "recovery_email",
+        "must_change_password",
+        "given_name",
+        "family_name",
+    ];
 }
 
 impl organisation::v1::Application {

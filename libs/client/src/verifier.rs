@@ -3,6 +3,7 @@
 //! It uses ring directly. `jsonwebtoken` has one cryptography provider for a whole process, which a library must not set.
 
 use std::{
+    collections::BTreeMap,
     sync::{Arc, PoisonError, RwLock},
     time::Duration,
 };
@@ -62,6 +63,9 @@ pub struct Claims {
     /// True if `organisations` was cut. `CheckPermission` answers for the others.
     #[serde(default)]
     pub more_organisations: bool,
+    /// True if an entry of `organisations` lacks its attributes, for want of room. `GetPersonAccess` has them.
+    #[serde(default)]
+    pub more_attributes: bool,
 }
 
 /// A caller's access to the application at one organisation.
@@ -82,6 +86,12 @@ pub struct Access {
     pub roles: Vec<String>,
     /// The application's permissions that these roles have.
     pub permissions: Vec<String>,
+    /// The attributes of the caller's membership that the application names. See [`Claims::more_attributes`].
+    #[serde(default)]
+    pub member_attributes: BTreeMap<String, String>,
+    /// The attributes of the organisation that the application names, including its root's `platform.` attributes.
+    #[serde(default)]
+    pub organisation_attributes: BTreeMap<String, String>,
 }
 
 impl Claims {

@@ -1,5 +1,6 @@
 //! Plain types that every crate shares: no I/O, no framework.
 
+mod attributes;
 mod audit_action;
 mod audit_detail;
 mod client_id;
@@ -18,6 +19,7 @@ mod name;
 mod origin;
 mod password;
 mod permission;
+mod person_name;
 mod phone;
 mod provisioning;
 mod scopes;
@@ -26,6 +28,7 @@ mod strength;
 mod time_zone;
 mod wording;
 
+pub use attributes::{AttributeError, Attributes};
 pub use audit_action::AuditAction;
 pub use audit_detail::{AuditDetail, AuditReason, DetailKind};
 pub use client_id::{OWN_AUDIENCE, parse_client_id};
@@ -44,6 +47,7 @@ pub use name::{DisplayName, full_name, is_blank, is_cjk_name, misleads, visible}
 pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
 pub use permission::Permission;
+pub use person_name::PersonName;
 pub use phone::{Country, parse_phone, parse_phone_in, parse_stored_phone};
 pub use provisioning::{
     PROVISIONING_ID, PROVISIONING_NAME, is_reserved_id, parse_chosen_secret, parse_key,

@@ -106,13 +106,23 @@ impl User {
     ///
     /// A given or family name alone is the last choice.
     pub fn name(&self) -> Option<String> {
-        let given = part(&self.name, "givenName");
-        let family = part(&self.name, "familyName");
+        let given = self.given_name();
+        let family = self.family_name();
         if let Some((given, family)) = given.zip(family) {
             return Some(kernel::full_name(given.trim(), family.trim()));
         }
         let whole = part(&self.name, "formatted").or(self.display_name.as_deref());
         whole.or(given).or(family).map(|name| name.trim().to_owned())
+    }
+
+    /// Returns `name.givenName`.
+    pub fn given_name(&self) -> Option<&str> {
+        part(&self.name, "givenName")
+    }
+
+    /// Returns `name.familyName`.
+    pub fn family_name(&self) -> Option<&str> {
+        part(&self.name, "familyName")
     }
 
     /// Returns the candidates for the account's language: the first of `preferredLanguage`, and `locale`.

@@ -89,12 +89,16 @@ pub(crate) fn name(text: &str) -> Result<String, String> {
     if text.contains(misleads) {
         return Err("the cell has hidden characters. Type it again".to_owned());
     }
-    // A formula that has failed, such as `#REF!`.
-    if text.starts_with('#') && text.ends_with(['!', '?']) || ["#N/A", "#NV"].contains(&text) {
+    if is_failed_formula(text) {
         return Ok(String::new());
     }
     let name = DisplayName::parse_optional(text).map_err(|it| it.to_string())?;
     Ok(name.map(String::from).unwrap_or_default())
+}
+
+/// True for the result of a formula that has failed, such as `#REF!`.
+pub(crate) fn is_failed_formula(text: &str) -> bool {
+    text.starts_with('#') && text.ends_with(['!', '?']) || ["#N/A", "#NV"].contains(&text)
 }
 
 /// Reads the keys of roles, with spaces, commas or semicolons between them.

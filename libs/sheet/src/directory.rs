@@ -162,28 +162,31 @@ impl DirectoryIndex {
     }
 
     /// Adds the application's roles from the role column to the offer, once all cells of the row are read.
-    pub fn offer_application_roles(&self, row: &mut Row) -> Result<(), &'static str> {
+    pub fn offer_application_roles(&self, row: &mut Row) {
+        let has_other_application = self.has_other_application(row);
         let offer = &mut row.invitation;
         for key in row.application_roles.keys() {
             if offer.application_id.is_empty() {
                 offer.application_id.clone_from(&self.application.id);
-            } else if !offer.application_id.eq_ignore_ascii_case(&self.application.id) {
-                return Err(
-                    "the role belongs to the chosen application, but the row names another",
-                );
             }
             if !offer.application_roles.contains(key) {
                 offer.application_roles.push(key.clone());
             }
-            if *key != self.application.default_role {
+            if has_other_application || *key != self.application.default_role {
                 row.roles_above_default.push(key.clone());
                 row.roles_to_confirm.push(key.clone());
             }
         }
-        Ok(())
+    }
+
+    /// True if a row names an application whose roles the directory does not have.
+    fn has_other_application(&self, row: &Row) -> bool {
+        let id = &row.invitation.application_id;
+        !id.is_empty() && !id.eq_ignore_ascii_case(&self.application.id)
     }
 
     fn read_role(&self, row: &mut Row, text: &str) -> Result<(), String> {
+        let has_other_application = self.has_other_application(row);
         let roles = &mut row.invitation.roles;
         let folded = fold(text);
         // Keys have always counted in any case, so `Owner` is a key.
@@ -204,7 +207,9 @@ impl DirectoryIndex {
                 row.roles_to_confirm.extend(self.above_default(&keys));
             }
             roles.extend(keys);
-        } else if let Some(found) = self.application_roles.get(&folded) {
+        } else if let Some(found) = self.application_roles.get(&folded)
+            && !has_other_application
+        {
             let found = Vec::from_iter(found.iter().map(|at| &self.application.roles[*at]));
             let [role] = found[..] else {
                 return Err(ambiguous(text, found.iter().map(|it| &it.key)));
@@ -212,6 +217,12 @@ impl DirectoryIndex {
             row.application_roles.insert(role.key.clone(), role.display_name.clone());
         } else if self.keys.is_empty() && !text.is_empty() {
             roles.extend(text.split_whitespace().map(str::to_owned));
+        } else if has_other_application
+            && !text.is_empty()
+            && text.bytes().all(|it| it.is_ascii_graphic())
+        {
+            // The service refuses the row unless its application has this key.
+            row.application_roles.insert(text.to_owned(), text.to_owned());
         } else {
             return Err(format!(
                 "there is no role \"{}\" here. Correct it, or leave this column out",

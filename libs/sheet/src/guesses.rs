@@ -2,7 +2,6 @@
 
 use crate::{
     SheetError,
-    columns::Column,
     meaning::{Meaning, is_bare_name, is_in, normalised, words},
     profile::Profile,
     table::Table,
@@ -24,11 +23,11 @@ const PREFIXES: &str = "prefix nameprefix namenszusatz zusatz tv";
 const SPARE_NAMES: [&str; 4] = ["sn", "nomdenaissance", "name2", "cn"];
 const PARTICLES: &str = "van von vom zu zum zur de den der ten ter te het t du da di del la le";
 
-/// Corrects the meanings of all columns that are not `chosen`.
+/// Corrects the meanings of all columns that are not chosen.
 pub(crate) fn correct(
     table: &Table,
     profiles: &[Profile],
-    chosen: &[Option<&Column>],
+    is_chosen: &[bool],
     meanings: &mut [Option<Meaning>],
 ) -> Result<(), SheetError> {
     let names =
@@ -37,7 +36,7 @@ pub(crate) fn correct(
     let beginning = names[..names.len().min(6)].join(" ");
     let misleading = OWN_EXPORTS.iter().find(|(it, _)| *it == beginning).map(|(_, column)| *column);
     let is_catalan = names.iter().any(|it| it.contains("cognom"));
-    let open = || (0..names.len()).filter(|it| chosen[*it].is_none());
+    let open = || (0..names.len()).filter(|it| !is_chosen[*it]);
     for index in open() {
         let profile = &profiles[index];
         let meaning = &mut meanings[index];

@@ -1,10 +1,12 @@
 //! Column mapping: decides which column of a file is read as which of ours.
 
 use chrono::NaiveDate;
+use kernel::Attributes;
 
 use crate::{
     Notice, NoticeKind, SheetError,
     address_column::AddressColumn,
+    attributes::{ATTRIBUTES, AttributeColumns, attribute_key},
     cells::excerpt,
     columns::{COLUMNS, Column},
     guesses,
@@ -41,6 +43,8 @@ pub struct Heading {
 pub(crate) struct Header {
     /// None for an ignored column.
     pub columns: Vec<Option<&'static Column>>,
+    /// A column can be an attribute besides having a chosen meaning.
+    pub attributes: AttributeColumns,
     /// Further columns with phone numbers, for rows that have none in the preferred one.
     pub spare_phones: Vec<usize>,
     /// The choices between several columns.
@@ -68,9 +72,21 @@ impl Header {
                 normalised_names.push(normalised(name));
             }
         }
+        let mut chosen = Vec::new();
         for (ours, theirs) in choices {
+            let ours = match attribute_key(ours) {
+                // An invitation has a field of its own for this attribute.
+                Some(key) if key == Attributes::INSTITUTION => "institution",
+                Some(_) if theirs.is_empty() => continue,
+                Some(key) => {
+                    header.assign_attribute(key, find_columns(&normalised_names, theirs)?);
+                    continue;
+                }
+                None => ours.as_str(),
+            };
             let column = Column::named(ours)
-                .ok_or_else(|| SheetError::UnknownColumn { name: ours.clone() })?;
+                .ok_or_else(|| SheetError::UnknownColumn { name: ours.to_owned() })?;
+            chosen.push(column.name);
             if theirs.is_empty() {
                 continue;
             }
@@ -81,8 +97,13 @@ impl Header {
             indexes.dedup();
             header.assign(column, indexes);
         }
-        guesses::correct(table, &header.profiles, &header.columns, &mut meanings)?;
-        for column in COLUMNS.iter().filter(|it| choices.iter().all(|(ours, _)| ours != it.name)) {
+        let mut is_chosen = Vec::from_iter(header.columns.iter().map(Option::is_some));
+        for &index in header.attributes.values().filter(|it| header.columns[**it].is_none()) {
+            meanings[index] = Some(Meaning { column: ATTRIBUTES, is_exact: true });
+            is_chosen[index] = true;
+        }
+        guesses::correct(table, &header.profiles, &is_chosen, &mut meanings)?;
+        for column in COLUMNS.iter().filter(|it| !chosen.contains(&it.name)) {
             table.cancellation.check()?;
             if column.name != "email" {
                 header.choose_optional(table, column, &meanings);
@@ -232,6 +253,16 @@ impl Header {
             examples: self.profiles[index].examples.clone(),
             has_addresses: self.profiles[index].addresses > 0,
             has_phones: self.profiles[index].has_phones,
+        }
+    }
+
+    fn assign_attribute(&mut self, key: String, mut indexes: Vec<usize>) {
+        indexes.extend(self.attributes.get(&key));
+        indexes.dedup();
+        if let [index] = *indexes {
+            self.attributes.insert(key, index);
+        } else {
+            self.doubts.push(("attributes.KEY", indexes));
         }
     }
 

@@ -3,6 +3,7 @@
 //! The command line and the organisation service read such files. A wrong row never affects another row.
 
 mod address_column;
+mod attributes;
 mod cancellation;
 mod cells;
 mod columns;
@@ -35,6 +36,7 @@ use std::sync::Arc;
 pub use api::organisation::v1::{
     InvitationImportNotice as Notice, InvitationImportNoticeKind as NoticeKind,
 };
+pub use attributes::attribute_key;
 pub use cancellation::{CancelOnDrop, Cancellation};
 pub use cells::with_angle_brackets;
 pub use columns::column_names;
@@ -63,7 +65,7 @@ pub struct Sheet {
     /// The organisation into which people are invited, unless their row names another one.
     pub organisation: String,
     /// Our name and the file's name of each chosen column. `#3` is the third column, and an empty name leaves
-    /// our column out. The column `organisation` is read only if it is chosen.
+    /// our column out. The columns `organisation` and `attributes.KEY` are read only if they are chosen.
     pub columns: Vec<(String, String)>,
     /// The encoding of a file that is not in Unicode. Without it, the letters decide.
     pub encoding: Option<Encoding>,

@@ -11,6 +11,7 @@ use kernel::{EmailAddress, TimeZone, fold, full_name};
 
 use crate::{
     Duplicate, Encoding, InvalidRow, NoticeKind, RowError, Sheet, Summary,
+    attributes::{self, ATTRIBUTES, AttributeColumns},
     cells::{excerpt, one_line},
     columns::Column,
     directory::DirectoryIndex,
@@ -31,6 +32,7 @@ pub struct Rows {
     names: Record,
     /// The columns that are read, with their indexes. A file can have thousands of others.
     columns: Vec<(usize, &'static Column)>,
+    attributes: AttributeColumns,
     used: Vec<&'static str>,
     ignored: Vec<String>,
     encoding: Option<Encoding>,
@@ -61,7 +63,7 @@ pub struct Row {
     pub life: Option<prost_types::Duration>,
     /// The keys of the roles above the default that need a confirmation.
     pub roles_to_confirm: Vec<String>,
-    /// The names of the chosen application's roles that the role column has, by key.
+    /// The names of the application's roles that the role column has, by key.
     pub application_roles: BTreeMap<String, String>,
     /// The language of the row, if it was not understood and is left out.
     pub unknown_language: Option<String>,
@@ -99,25 +101,29 @@ impl Rows {
         let spare = header.spare_phones.iter().map(|it| (*it, Column::named("phone")));
         let columns = header.columns.iter().copied().enumerate().chain(spare);
         let mut columns: Vec<_> = columns.filter_map(|(index, it)| Some((index, it?))).collect();
-        // Days are read in the time zone of the organisation.
-        columns.sort_by_key(|(_, it)| it.name != "organisation");
+        // Days are read in the time zone of the organisation, and a role can belong to the application.
+        columns.sort_by_key(|(_, it)| !matches!(it.name, "organisation" | "application_id"));
         let mut sheets = text.sheets.into_iter();
         let of_sheet = sheets.next().map(|name| notice(NoticeKind::Sheet, name, sheets));
         let notices = of_sheet.iter().chain(&header.notices).chain(&table.titles.notices);
         let notices = notices.cloned().collect();
         let ignored = header.headings(&table).into_iter().filter(|it| it.column.is_none());
         let ignored = ignored.filter(|it| !header.spare_phones.contains(&(it.number - 1)));
+        let ignored = ignored.filter(|it| header.attributes.values().all(|at| at + 1 != it.number));
         let ignored = ignored.filter(|it| !it.text.is_empty() || !it.examples.is_empty());
         let ignored = ignored
             .map(|it| if it.text.is_empty() { format!("column {}", it.number) } else { it.text });
         let today = sheet.directory.time_zone.day(&sheet.now);
+        let mut used = Vec::from_iter(header.columns.iter().flatten().map(|it| it.name));
+        used.extend((!header.attributes.is_empty()).then_some(ATTRIBUTES));
         Self {
-            used: header.columns.iter().flatten().map(|it| it.name).collect(),
+            used,
             ignored: ignored.collect(),
             markers: header.markers(&table, today),
             records: table.body,
             names: table.names,
             columns,
+            attributes: header.attributes,
             encoding: text.encoding,
             is_workbook: text.is_workbook,
             organisation: sheet.organisation.clone(),
@@ -184,11 +190,7 @@ impl Rows {
         if self.has_strict_roles {
             row.roles_to_confirm.clone_from(&row.roles_above_default);
         }
-        if let Err(what) = self.index.offer_application_roles(&mut row) {
-            let column = self.column_index("role").map(|index| (index + 1, "role"));
-            let text = row.application_roles.values().next().cloned().unwrap_or_default();
-            errors.push(RowError { column, text, what: what.to_owned() });
-        }
+        self.index.offer_application_roles(&mut row);
         let name = row.name();
         // A person who has left and joined again has two rows. The former must not block the current one.
         let counts = errors.is_empty() && row.exclusion.is_none();
@@ -257,6 +259,10 @@ impl Rows {
                 text: excerpt(&text),
                 what,
             }));
+        }
+        match attributes::read(&self.attributes, record) {
+            Ok(attributes) => row.invitation.attributes = attributes.into(),
+            Err(error) => errors.push(error),
         }
         errors
     }

@@ -1,5 +1,6 @@
 //! Tests of reading import files.
 
+mod attribute_columns;
 mod comments;
 mod contents;
 mod cost;

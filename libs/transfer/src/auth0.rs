@@ -136,6 +136,8 @@ impl Profile {
         let is_verified = is_login_verified && email.eq_ignore_ascii_case(login_email);
         // Auth0 fills `name` with the address.
         let name = self.name.filter(|it| !it.is_empty() && !it.eq_ignore_ascii_case(&email));
+        let given_name = self.given_name.unwrap_or_default();
+        let family_name = self.family_name.unwrap_or_default();
         let factors = self
             .multifactor
             .into_iter()
@@ -147,12 +149,9 @@ impl Profile {
             subject,
             email,
             email_verified: self.email_verified.unwrap_or(is_verified),
-            display_name: name.unwrap_or_else(|| {
-                full_name(
-                    &self.given_name.unwrap_or_default(),
-                    &self.family_name.unwrap_or_default(),
-                )
-            }),
+            display_name: name.unwrap_or_else(|| full_name(&given_name, &family_name)),
+            given_name,
+            family_name,
             locale: self.locale.unwrap_or_default(),
             phone: self.phone_number.unwrap_or_default(),
             created_at: self.created_at,

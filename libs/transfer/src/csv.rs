@@ -54,6 +54,8 @@ impl Cells<'_> {
                 "" => full_name(self.text("first_name"), self.text("last_name")),
                 name => name.to_owned(),
             },
+            given_name: self.text("first_name").to_owned(),
+            family_name: self.text("last_name").to_owned(),
             locale: self.value("locale").to_owned(),
             time_zone: self.value("time_zone").to_owned(),
             phone: self.value("phone").to_owned(),

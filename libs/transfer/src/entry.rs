@@ -39,6 +39,10 @@ pub struct Account {
     pub is_email_unverified: bool,
     /// The name.
     pub display_name: String,
+    /// The given name. May be empty.
+    pub given_name: String,
+    /// The family name. May be empty.
+    pub family_name: String,
     /// True if the account is suspended.
     pub is_suspended: bool,
     /// The time of the account's newest change.

@@ -306,14 +306,15 @@ impl User {
         if locale.is_some_and(|it| !it.is_string()) {
             losses.push("locale is left out: expected a string".to_owned());
         }
+        let given_name = self.first_name.unwrap_or_default();
+        let family_name = self.last_name.unwrap_or_default();
         let person = Person {
             subject: self.id,
             email: self.email.unwrap_or_default(),
             email_verified: self.email_verified,
-            display_name: full_name(
-                &self.first_name.unwrap_or_default(),
-                &self.last_name.unwrap_or_default(),
-            ),
+            display_name: full_name(&given_name, &family_name),
+            given_name,
+            family_name,
             locale: locale.and_then(Value::as_str).unwrap_or_default().to_owned(),
             created_at: self.created_timestamp.and_then(DateTime::from_timestamp_millis),
             suspended: !self.enabled || realm.locks_out(&self.username),

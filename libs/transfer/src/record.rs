@@ -40,6 +40,8 @@ pub struct Organisation {
     pub parent: String,
     #[serde(skip_serializing_if = "is_default")]
     pub external_id: String,
+    #[serde(skip_serializing_if = "is_default")]
+    pub attributes: BTreeMap<String, String>,
 }
 
 /// A role of a root organisation, or of an application.
@@ -74,8 +76,13 @@ pub struct Person {
     pub email: String,
     #[serde(skip_serializing_if = "is_default")]
     pub email_verified: bool,
+    /// If it is empty, the given and family name are joined.
     #[serde(skip_serializing_if = "is_default")]
     pub display_name: String,
+    #[serde(skip_serializing_if = "is_default")]
+    pub given_name: String,
+    #[serde(skip_serializing_if = "is_default")]
+    pub family_name: String,
     #[serde(skip_serializing_if = "is_default")]
     pub locale: String,
     #[serde(skip_serializing_if = "is_default")]
@@ -133,6 +140,9 @@ pub struct Membership {
     /// True if the person was added without being asked, so that the organisation's sign-in policy stays there.
     #[serde(skip_serializing_if = "is_default")]
     pub lacks_consent: bool,
+    /// The attributes of a new membership. An existing one keeps its own.
+    #[serde(skip_serializing_if = "is_default")]
+    pub attributes: BTreeMap<String, String>,
 }
 
 /// A text that `Debug` does not show.

@@ -28,6 +28,8 @@ pub enum Feature {
     AccountConflicts,
     /// They refuse an email with the variable `application_link`.
     ApplicationLinks,
+    /// They leave attributes out of claims, and drop them when an invitation is accepted or a member is moved.
+    Attributes,
     /// They send emails to an erased address, of which the suppression list keeps only a hash.
     DeliveryErasure,
     /// They enable a disabled group mapping when they save it.
@@ -38,6 +40,8 @@ pub enum Feature {
     EventLog,
     /// They hide all directories after the 100th.
     ManyDirectories,
+    /// They do not copy the given and family names that existing accounts get from their SCIM records.
+    NameParts,
     /// They leave the claim out of some tokens.
     OrganisationsClaim,
     /// They drop the email, and lack its template.
@@ -93,7 +97,9 @@ impl Feature {
             | Self::TextClientIds
             | Self::WebhookSecretVersions
             | Self::WorkloadBindings => Version(0, 4),
-            Self::RootErasure | Self::SelectiveTakeOver => Version(0, 5),
+            Self::Attributes | Self::NameParts | Self::RootErasure | Self::SelectiveTakeOver => {
+                Version(0, 5)
+            }
         }
     }
 }

@@ -15,6 +15,10 @@ pub struct Caller {
     pub subject: Uuid,
     /// The kind of caller: a person or a service account.
     pub kind: CallerKind,
+    /// The given name of a person. Empty if the token has none, although the account may.
+    pub given_name: String,
+    /// The family name, like `given_name`.
+    pub family_name: String,
     /// The session that the token belongs to. Every person has one, but not Usher's own services.
     pub session: Option<Uuid>,
     /// The only organisation in which an application may act for this person. `None` if the caller is not an
@@ -68,6 +72,8 @@ impl Caller {
         Some(Self {
             subject: claims.sub,
             kind,
+            given_name: claims.given_name,
+            family_name: claims.family_name,
             session: claims.sid,
             acts_only_in: claims.organisation,
             application: claims.client_id,
@@ -93,6 +99,8 @@ impl Caller {
         Self {
             subject,
             kind,
+            given_name: String::new(),
+            family_name: String::new(),
             session: None,
             acts_only_in: None,
             application: None,

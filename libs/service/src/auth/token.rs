@@ -17,6 +17,9 @@ pub(crate) const ISSUER: &str = "usher";
 /// The `typ` in the header of an access token (RFC 9068).
 pub(crate) const TOKEN_TYPE: &str = "at+jwt";
 
+/// Internal: the bytes of the given and the family name in a token.
+const MAX_NAME_PARTS_BYTES: usize = 400;
+
 /// The claims of an access token (RFC 9068).
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Claims {
@@ -43,6 +46,12 @@ pub struct Claims {
     /// The name of the person or service account.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub name: String,
+    /// The person's given name; see [`Self::with_name_parts`].
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub given_name: String,
+    /// The person's family name.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub family_name: String,
     /// The scopes of a service account, separated by spaces (RFC 8693).
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub scope: String,
@@ -126,6 +135,17 @@ impl Claims {
         Self { sid: Some(session), email, ..claims }
     }
 
+    /// Adds a person's given and family name, so that their first membership has them at once.
+    ///
+    /// Very long ones are left out, because the size of a token is limited.
+    #[must_use]
+    pub fn with_name_parts(self, given_name: &str, family_name: &str) -> Self {
+        if given_name.len() + family_name.len() > MAX_NAME_PARTS_BYTES {
+            return self;
+        }
+        Self { given_name: given_name.to_owned(), family_name: family_name.to_owned(), ..self }
+    }
+
     /// Returns the claims of an application that acts for a person in one organisation.
     ///
     /// The token belongs to no session, so it stays valid when the person signs out. It must not leave Usher.
@@ -163,6 +183,8 @@ impl Claims {
             organisation: None,
             email: String::new(),
             name,
+            given_name: String::new(),
+            family_name: String::new(),
             scope: String::new(),
             acr: String::new(),
             iat: 0,

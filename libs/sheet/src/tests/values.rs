@@ -265,12 +265,15 @@ fn the_role_column_can_name_a_role_of_the_chosen_application() {
         ("admin, Teacher, t", "", Some("admin/t/")),
         ("b", "", Some("/b/b")),
         ("Aide", "", None),
-        ("Teacher", other, None),
+        ("admin, t", other, Some("admin/t/t")),
+        ("Teacher", other, Some("/Teacher/Teacher")),
+        ("Head, Year 1", other, None),
+        ("nurse", "", None),
     ] {
         let text = format!("email,role,application_id\nada@example.com,\"{cell}\",{application}");
         let sheet = Sheet::new(crate::Content::Bytes(text.into_bytes().into()), String::new());
         let read = row(&Sheet { directory: directory.clone().into(), ..sheet }).map(|it| {
-            assert_eq!(it.invitation.application_id, id);
+            assert_eq!(it.invitation.application_id, if application == other { other } else { id });
             [it.invitation.roles, it.invitation.application_roles, it.roles_to_confirm]
                 .map(|keys| keys.join(" "))
                 .join("/")

@@ -42,6 +42,7 @@ fn hashes_join_by_their_identifier() {
         [("a@x", true, "A"), ("b@x", true, "B"), ("c@x", false, "C"), ("d@x", false, "")]
     );
     assert_eq!([&people[0].display_name, &people[1].display_name], ["Ada L", "Bo"]);
+    assert_eq!([&people[0].given_name, &people[0].family_name], ["Ada", "L"]);
     assert!(people[0].suspended && people[0].created_at.is_some());
     assert!(people[0].lost_factors.is_empty() && rows[0].losses.is_empty());
     assert_eq!(grants(&rows[0]), "acme[]");

@@ -21,6 +21,8 @@ fn every_column_is_read() {
         email: "a@x".into(),
         email_verified: true,
         display_name: "Ada Love, \"lace\"".into(),
+        given_name: "Ada".into(),
+        family_name: "Love, \"lace\"".into(),
         password_hash: Secret("$2b$x".into()),
         totp: vec![Totp::new(b"Hello", String::new())],
         suspended: true,

@@ -48,6 +48,8 @@ fn a_profile_is_converted() {
         email: "a@x".into(),
         email_verified: true,
         display_name: "Ada L".into(),
+        given_name: "Ada".into(),
+        family_name: "L".into(),
         locale: "de".into(),
         created_at: "1970-01-01T00:00:01.5Z".parse().ok(),
         suspended: true,

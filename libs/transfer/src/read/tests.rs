@@ -174,6 +174,7 @@ proptest! {
         let membership = Membership {
             organisation: text(0),
             applications: [(text(1), texts.clone())].into(),
+            attributes: [(text(2), text(3))].into(),
             expires_at: time,
             ..Membership::default()
         };

@@ -121,6 +121,8 @@ impl From<GetUserInfoResponse> for UserInfo {
             has_roles,
             phone_number_verified,
             has_more_organisations,
+            given_name: _,
+            family_name: _,
         } = answer;
         let organisations = organisations.into_iter().map(Organisation::from).collect();
         Self {
@@ -142,8 +144,16 @@ impl From<GetUserInfoResponse> for UserInfo {
 
 impl From<SignInOrganisation> for Organisation {
     fn from(organisation: SignInOrganisation) -> Self {
-        let SignInOrganisation { id, root_id, display_name, roles, external_id, permissions } =
-            organisation;
+        let SignInOrganisation {
+            id,
+            root_id,
+            display_name,
+            roles,
+            external_id,
+            permissions,
+            member_attributes: _,
+            organisation_attributes: _,
+        } = organisation;
         Self { id, root_id, display_name, external_id, roles, permissions }
     }
 }

@@ -197,6 +197,7 @@ async fn a_member_is_added_changed_suspended_and_removed() {
         expires_at: Some(Timestamp { seconds: 2, nanos: 500_000_000 }),
         request_id: KEY.to_owned(),
         is_service_account: true,
+        attributes: Default::default(),
     };
     assert_eq!(double.last_request::<CreateMembershipRequest>(), expected);
 

@@ -65,6 +65,8 @@ impl Gateway {
             locale: language::tag().to_owned(),
             phone: phone.to_owned(),
             challenge_token: visitor.challenge_token.clone(),
+            family_name: String::new(),
+            given_name: String::new(),
         };
         let own = self.peers.own().await?;
         Ok(self.users(own).enrol_user(request).await?.into_inner())
@@ -172,6 +174,8 @@ impl Gateway {
             password: password.to_owned(),
             locale: language::tag().to_owned(),
             device: visitor.browser(),
+            family_name: String::new(),
+            given_name: String::new(),
         };
         let own = self.peers.own().await?;
         Ok(self.challenges(own).complete_sign_up(request).await?.into_inner())

@@ -155,6 +155,8 @@ impl Model {
             application_display_name: self.application_name,
             email_dispute: None,
             new_email: self.replacement,
+            proposed_given_name: String::new(),
+            proposed_family_name: String::new(),
             proposed_name: match self.purpose {
                 Purpose::Name => self.display_name,
                 _ => String::new(),

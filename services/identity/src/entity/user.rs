@@ -340,6 +340,8 @@ impl From<Model> for proto::User {
             has_password: Some(user.has_password && user.status != Status::Invited),
             email: user.email,
             display_name: user.display_name,
+            given_name: String::new(),
+            family_name: String::new(),
             status: status.into(),
             created_at: Some(api::timestamp(user.created_at)),
             updated_at: Some(api::timestamp(user.updated_at)),

@@ -198,6 +198,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         api_application_id,
         registration,
         subject_source,
+        attribute_keys: _,
     } = request;
     if default_role.is_empty() {
         BuiltIn::User.key().clone_into(&mut default_role);

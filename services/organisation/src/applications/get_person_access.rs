@@ -88,6 +88,8 @@ pub(crate) async fn get_person_access(
         roles: flat_roles(&found, &own, default.as_ref()),
         organisations: page.rows,
         next_page_token: page.next_page_token,
+        family_name: String::new(),
+        given_name: String::new(),
     })
 }
 

@@ -86,6 +86,8 @@ pub(super) async fn propose(
         display_name: name.clone(),
         // A person who goes back and fixes the name makes a new request.
         request_id: request_id_for(form.text("request_id"), &name),
+        family_name: String::new(),
+        given_name: String::new(),
     };
     let mut memberships = gateway.memberships(person.clone());
     let Err(rejection) = form.submit(memberships.propose_member_name(request)).await else {

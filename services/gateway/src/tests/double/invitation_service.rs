@@ -187,6 +187,8 @@ impl InvitationService for FakeServices {
             application_display_name: link.application.to_owned(),
             redirect_url: link.redirect_url.to_owned(),
             inviter_display_name: link.inviter.to_owned(),
+            family_name: String::new(),
+            given_name: String::new(),
         }))
     }
 }

@@ -28,6 +28,8 @@ pub(crate) async fn enrol(
     let EnrolUserRequest {
         link_token,
         display_name,
+        given_name: _,
+        family_name: _,
         password,
         device: _,
         locale,

@@ -28,8 +28,14 @@ pub(crate) async fn propose_name(
     request: ProposeNameRequest,
 ) -> Result<ProposeNameResponse, Error> {
     caller.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
-    let ProposeNameRequest { user_id, display_name, organisation_id, organisation_display_name } =
-        request;
+    let ProposeNameRequest {
+        user_id,
+        display_name,
+        given_name: _,
+        family_name: _,
+        organisation_id,
+        organisation_display_name,
+    } = request;
     let mut fields = Fields::default();
     let id = fields.read("user_id", parse_id(&user_id));
     let name = fields.read("display_name", DisplayName::parse(&display_name));

@@ -57,6 +57,7 @@ pub(crate) async fn update(
         has_phone,
         has_recovery_email,
         has_must_change_password,
+        ..,
     ] = User::CHANGEABLE.map(|path| mask.iter().any(|it| it == path));
     let name = has_display_name
         .then(|| fields.read("user.display_name", DisplayName::parse(&wanted.display_name)));

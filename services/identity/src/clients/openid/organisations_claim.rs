@@ -66,8 +66,16 @@ impl OrganisationsClaim {
 
 /// Converts an entry to the form that it has in userinfo.
 fn to_json(organisation: &SignInOrganisation) -> Value {
-    let SignInOrganisation { id, display_name, roles, external_id, permissions, root_id } =
-        organisation;
+    let SignInOrganisation {
+        id,
+        display_name,
+        roles,
+        external_id,
+        permissions,
+        root_id,
+        member_attributes: _,
+        organisation_attributes: _,
+    } = organisation;
     let mut entry = json!({
         "id": id,
         "display_name": display_name,

@@ -182,6 +182,8 @@ fn access(organisation: u128) -> ClientAccess {
         permissions: vec!["people.read".to_owned()],
         sign_in_factor: 0,
         root_id: Uuid::from_u128(1000 + organisation).to_string(),
+        member_attributes: Default::default(),
+        organisation_attributes: Default::default(),
     }
 }
 

@@ -37,7 +37,15 @@ pub(crate) async fn complete(
     device: Device,
     request: CompleteSignUpRequest,
 ) -> Result<CompleteSignUpResponse, Error> {
-    let CompleteSignUpRequest { link_token, display_name, password, locale, device: _ } = request;
+    let CompleteSignUpRequest {
+        link_token,
+        display_name,
+        given_name: _,
+        family_name: _,
+        password,
+        locale,
+        device: _,
+    } = request;
     let mut fields = Fields::default();
     let token = fields.read("link_token", parse_token(link_token));
     let name = fields.read("display_name", DisplayName::parse(&display_name));

@@ -80,6 +80,8 @@ impl Exporter {
             created_at: Some(user.created_at),
             email: user.email,
             display_name: user.display_name,
+            given_name: String::new(),
+            family_name: String::new(),
             locale: user.locale,
             time_zone: user.time_zone,
             phone: user.phone,

@@ -185,6 +185,8 @@ fn account_of(user: user::Model) -> Account {
         updated_at: user.updated_at,
         email: user.email,
         display_name: user.display_name,
+        given_name: String::new(),
+        family_name: String::new(),
     }
 }
 

@@ -195,6 +195,8 @@ fn person(entry: &SearchEntry, domains: &[String]) -> Option<DirectoryPerson> {
         email: email.into(),
         display_name: text(["displayName", "cn"]),
         user_name: text(["sAMAccountName", "uid"]),
+        family_name: String::new(),
+        given_name: String::new(),
     })
 }
 

@@ -42,5 +42,7 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         etag: String::new(),
         // Anybody can be invited. A former subject would reveal that a stranger was in the other system.
         subject: String::new(),
+        family_name: String::new(),
+        given_name: String::new(),
     }
 }

@@ -73,8 +73,16 @@ async fn follow(
     account: &Account,
     now: Time,
 ) -> Result<AccountEffect, DbErr> {
-    let Account { id, email, display_name, is_suspended, is_email_unverified, updated_at } =
-        account;
+    let Account {
+        id,
+        email,
+        display_name,
+        is_suspended,
+        is_email_unverified,
+        updated_at,
+        given_name: _,
+        family_name: _,
+    } = account;
     let of_name = people::remember(tx, *id, email, display_name, *updated_at, now).await?;
     let of_suspension = people::suspend(tx, *id, *is_suspended, *updated_at, now).await?;
     let of_verification =

@@ -273,6 +273,7 @@ impl Exporter {
                 display_name: row.display_name,
                 parent: parent.map(reference).unwrap_or_default(),
                 external_id: row.external_id,
+                attributes: Default::default(),
             }))?;
         }
         Ok(())

@@ -65,6 +65,7 @@ fn resolve_one(
         expires_at,
         suspended,
         lacks_consent,
+        attributes: _,
     } = membership;
     let chain = catalogue.chain(organisation)?;
     let place = &chain[0];

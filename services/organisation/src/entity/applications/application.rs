@@ -272,6 +272,7 @@ impl Model {
                 .api_application_id
                 .map(|id| id.to_string())
                 .unwrap_or_default(),
+            attribute_keys: Default::default(),
         }
     }
 }

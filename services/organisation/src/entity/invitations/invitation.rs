@@ -246,6 +246,8 @@ impl Model {
                 .map(str::to_owned)
                 .collect(),
             application_role_display_names: Vec::new(),
+            assigned_role_display_name: String::new(),
+            attributes: Default::default(),
         }
     }
 }

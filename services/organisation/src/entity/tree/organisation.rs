@@ -166,6 +166,9 @@ impl Model {
             has_sub_organisations: false,
             external_id: self.external_id,
             delegates_external_ids: self.delegates_external_ids,
+            attributes: Default::default(),
+            inherited_attributes: Default::default(),
+            may_set_platform_attributes: Default::default(),
         }
     }
 }

@@ -39,6 +39,7 @@ pub(crate) async fn create(
         expires_at,
         request_id: _,
         is_service_account,
+        attributes: _,
     } = request;
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));

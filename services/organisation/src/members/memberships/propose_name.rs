@@ -24,8 +24,14 @@ pub(crate) async fn propose_name(
     call: &Call,
     request: ProposeMemberNameRequest,
 ) -> Result<ProposeMemberNameResponse, Error> {
-    let ProposeMemberNameRequest { organisation_id, user_id, display_name, request_id: _ } =
-        request;
+    let ProposeMemberNameRequest {
+        organisation_id,
+        user_id,
+        display_name,
+        request_id: _,
+        given_name: _,
+        family_name: _,
+    } = request;
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let subject = fields.read("user_id", parse_id(&user_id));
@@ -60,6 +66,8 @@ pub(crate) async fn propose_name(
         display_name: name.into(),
         organisation_id: organisation.to_string(),
         organisation_display_name: names.remove(&organisation).unwrap_or_default(),
+        family_name: String::new(),
+        given_name: String::new(),
     };
     let of_peer = |status| Error::Peer(Box::new(status));
     let identity = service.peers.identity(service.peers.own().await.map_err(of_peer)?);

@@ -134,6 +134,9 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         role_origins: _,
         invitation_diagnosis: _,
         updated_at: _,
+        given_name: _,
+        family_name: _,
+        attributes: _,
     } = membership;
     let organisation = fields.read("membership.organisation_id", parse_id(&organisation_id));
     let subject = fields.read("membership.user_id", parse_id(&user_id));

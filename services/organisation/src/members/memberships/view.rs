@@ -65,6 +65,9 @@ pub(crate) async fn build_protos(
                 .map(|it| it.date_naive().to_string())
                 .unwrap_or_default(),
             has_mfa: shown.and_then(|person| person.has_mfa),
+            attributes: Default::default(),
+            family_name: String::new(),
+            given_name: String::new(),
         }
     };
     Ok(rows.into_iter().map(show).collect())

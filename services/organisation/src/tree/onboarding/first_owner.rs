@@ -37,6 +37,7 @@ pub(super) fn read(
         personal_message,
         application_id,
         application_roles,
+        attributes: _,
     } = owner.unwrap_or_default();
     let invitation = Invitation {
         organisation_id: root.to_string(),

@@ -31,6 +31,7 @@ pub(crate) async fn onboard(
         external_id,
         invitation_policy,
         sign_in_policy,
+        attributes: _,
     } = request;
     let mut fields = Fields::default();
     let new = NewOrganisation::read(

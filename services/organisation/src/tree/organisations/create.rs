@@ -41,6 +41,7 @@ pub(crate) async fn create(
         external_id,
         sign_in_policy,
         resource_key,
+        attributes: _,
     } = request;
     let mut fields = Fields::default();
     let new = NewOrganisation::read(

@@ -26,6 +26,8 @@ async fn propose(fixture: &TestService, scope: &str, organisation: Uuid, name: &
         display_name: name.to_owned(),
         organisation_id: organisation.to_string(),
         organisation_display_name: "Hillside".to_owned(),
+        family_name: String::new(),
+        given_name: String::new(),
     };
     reason(fixture.account(scope).links().propose_name(request).await)
 }

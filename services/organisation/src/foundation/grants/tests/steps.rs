@@ -309,6 +309,7 @@ impl World {
                     expires_at,
                     is_service_account: !self.is_person(step.subject),
                     request_id,
+                    attributes: Default::default(),
                 };
                 reason(client.create_membership(request).await)
             }

@@ -21,6 +21,8 @@ async fn a_proposed_name_is_for_members_and_within_limits(test_infra: TestInfra)
             user_id: member.id.to_string(),
             display_name: name.to_owned(),
             request_id: request_id.to_owned(),
+            family_name: String::new(),
+            given_name: String::new(),
         };
         by.memberships().propose_member_name(request).await
     };
