@@ -1,6 +1,7 @@
 //! Tests of the whole gateway, with a test double in place of the services behind it.
 
 mod account;
+mod attributes;
 mod audit_log;
 mod bounds;
 mod changes;

@@ -39,9 +39,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers_as::<InvitationView>(JSON)
             .with_etag()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(403, &[OwnAttributes])
             .refuses(403, &[CallbackNotRegistered])
             .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
             .refuses(409, &[InvitationPending, AlreadyMember, AccountExists])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
             .refuses(409, &[OrganisationArchived, ApplicationWithoutRedirect])
             .refuses(429, &[TooManyInvitations])
@@ -82,9 +84,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers_as::<InvitationView>(JSON)
             .with_etag()
             .refuses(403, &[PermissionMissing, InviteeRequired, GrantCeilingExceeded])
+            .refuses(403, &[OwnAttributes])
             .refuses(403, &[RoleNotInvitable, CallbackNotRegistered])
             .refuses(404, &[InvitationNotFound, ApplicationNotFound])
             .refuses(409, &[InvitationAccepted, InvitationRevoked, InvitationExpired])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[InvitationDeclined, InviterLostRight, OrganisationArchived])
             .refuses(409, &[DomainNotAllowed, ApplicationWithoutRedirect])
             .refuses(409, &[MembershipSuspended, SecondFactorRequired])
@@ -129,9 +133,11 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers_as::<InvitationView>(JSON)
             .with_etag()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(403, &[OwnAttributes])
             .refuses(403, &[CallbackNotRegistered])
             .refuses(404, &[InvitationNotFound, ApplicationNotFound])
             .refuses(409, &[InvitationAccepted, InvitationRevoked, InvitationDeclined])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[InvitationPending, AlreadyMember, AccountExists])
             .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
             .refuses(409, &[OrganisationArchived, ApplicationWithoutRedirect])
@@ -289,6 +295,7 @@ fn offer() -> Vec<Field> {
         "first_name",
         "last_name",
         "institution",
+        "attributes",
         "phone",
         "application_id",
         "application_roles",

@@ -19,8 +19,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .with_location("/api/organisations/{organisation_id}/members/{user_id}")
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(403, &[OwnAttributes])
             .refuses(404, &[OrganisationNotFound, UserNotFound])
             .refuses(409, &[AlreadyMember, AccountUnusable, OrganisationArchived])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[ApprovalRequired, InvitationRequired, DomainNotAllowed])
             .refuses(409, &[PasswordAccountsRefused])
             .refuses(429, &[TooManyInvitations])
@@ -45,7 +47,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::patch("/api/organisations/{id}/members/{user_id}", 200)
             .named(
                 "updateMember",
-                "Change a member's roles or validity, suspend them, or resume them",
+                "Change a member's roles, validity or attributes, suspend them, or resume them",
             )
             .idempotent()
             .conditional()
@@ -66,8 +68,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Membership>()
             .with_etag()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(403, &[OwnAttributes])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .refuses(409, &[LastOwner, OrganisationArchived, ApprovalRequired])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[RoleFromGroup])
             .handle(update),
         Operation::delete("/api/organisations/{id}/members/{user_id}", 204)
@@ -110,8 +114,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["new_organisation_id"])
             .answers::<Membership>()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(403, &[OwnAttributes])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound, RoleNotFound])
             .refuses(409, &[AlreadyMember, AccountUnusable, OrganisationArchived])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[ApprovalRequired, InvitationRequired, DomainNotAllowed])
             .refuses(409, &[PasswordAccountsRefused, LastOwner, RoleFromGroup])
             .refuses(429, &[TooManyInvitations])
@@ -154,6 +160,8 @@ const STATUSES: [(&str, bool); 2] = [("active", false), ("suspended", true)];
 ///
 /// `{"roles"?, "valid_from"?, "expires_at"?}` changes the fields that are in the body; `null` removes a time limit.
 /// With an `etag` the change happens only if nobody has changed the membership since.
+///
+/// `{"attributes": {"KEY": "text" | null}}` sets or removes the attributes that it names, and keeps the others.
 ///
 /// `{"status": "suspended" | "active"}` suspends or resumes the membership, and cannot be combined with other
 /// fields.

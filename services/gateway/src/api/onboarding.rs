@@ -14,6 +14,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<OnboardOrganisationResponse>()
             .refuses(403, &[ScopeMissing, RoleNotInvitable, SignInPolicyLooser])
             .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[ApplicationWithoutRedirect])
             .refuses(429, &[TooManyInvitations])
             .forward::<OnboardOrganisationRequest>(),
@@ -26,6 +27,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &[ScopeMissing, RoleNotInvitable])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[RootHasOwner, OrganisationArchived, InvitationPending])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[DomainNotAllowed, PasswordAccountsRefused])
             .refuses(409, &[ApplicationWithoutRedirect])
             .refuses(429, &[TooManyInvitations])

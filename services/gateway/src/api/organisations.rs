@@ -19,8 +19,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .with_location("/api/organisations/{id}")
             .refuses(403, &[PermissionMissing, SignInPolicyLooser])
+            .refuses(403, &[PlatformAttributesReserved])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[SecondFactorRequired, DepthExceeded, ExternalIdExists])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[OrganisationArchived])
             .forward::<CreateOrganisationRequest>(),
         Operation::get("/api/organisations", 200)
@@ -61,7 +63,9 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Organisation>()
             .with_etag()
             .refuses(403, &[PermissionMissing, SignInPolicyLooser, ResourceProtected])
+            .refuses(403, &[PlatformAttributesReserved])
             .refuses(409, &[SecondFactorRequired])
+            .refuses(409, &[UpgradeInProgress])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[ExternalIdExists, OrganisationArchived, DeletionScheduled])
             .handle(update),
@@ -133,6 +137,8 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
 /// `{"display_name"?, "external_id"?, "invitation_policy"?, "appearance"?}` changes the fields that are in the
 /// body. That also holds within the policy and the appearance; `null` removes the whole policy. With an `etag` the
 /// change happens only if nobody has changed the organisation since.
+///
+/// `{"attributes": {"KEY": "text" | null}}` sets or removes the attributes that it names, and keeps the others.
 ///
 /// `{"archived": true | false}` archives or restores the organisation, and cannot be combined with other fields.
 async fn update(mut call: Call) -> Reply {

@@ -6,7 +6,7 @@ use gateway_web::http::{
     problem::Problem,
 };
 use prost_reflect::{
-    DynamicMessage, FieldDescriptor, MessageDescriptor, ReflectMessage as _, Value,
+    DynamicMessage, FieldDescriptor, MapKey, MessageDescriptor, ReflectMessage as _, Value,
 };
 
 use super::openapi::{Field, Kind, Operation};
@@ -65,7 +65,15 @@ impl RequestBuilder {
         let mut paths = Vec::new();
         for field in fields.iter().filter(|field| changed.contains(&field.name)) {
             let name = field.proto.as_ref().map_or("", FieldDescriptor::name);
-            match body.members_of(&field.name) {
+            let is_map = matches!(field.kind, Kind::TextMap);
+            // The services merge a map by its keys, so `null` would silently change nothing.
+            if is_map && body.members_of(&field.name).is_none() {
+                body.fields.reject(
+                    field.name.as_str(),
+                    "expected the keys to change, with null for those to remove",
+                );
+            }
+            match body.members_of(&field.name).filter(|_| !is_map) {
                 Some(members) => paths.extend(members.map(|member| format!("{name}.{member}"))),
                 None => paths.push(name.to_owned()),
             }
@@ -181,6 +189,10 @@ fn from_body(field: &Field, body: &mut Object) -> Option<Value> {
         }
         Kind::Text | Kind::Id => Some(Value::String(body.text(name))),
         Kind::Texts => Some(Value::List(body.texts(name).into_iter().map(Value::String).collect())),
+        Kind::TextMap => {
+            let entry = |(key, text)| (MapKey::String(key), Value::String(text));
+            Some(Value::Map(body.text_map(name).into_iter().map(entry).collect()))
+        }
         Kind::Number if is_optional && body.present(&[name]).is_empty() => None,
         Kind::Number => number(proto, body.number(name)),
         Kind::Flag => body.optional_flag(name).map(Value::Bool),

@@ -1,3 +1,5 @@
+use std::collections::BTreeMap;
+
 use api::identity::v1::{GetUserInfoRequest, GetUserInfoResponse, SignInOrganisation};
 use axum::{
     Json,
@@ -59,6 +61,10 @@ pub(super) struct Organisation {
     external_id: String,
     roles: Vec<String>,
     permissions: Vec<String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    member_attributes: BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    organisation_attributes: BTreeMap<String, String>,
 }
 
 /// `GET /oauth2/userinfo` and `POST` → 200: returns what the scopes of an access token allow.
@@ -151,9 +157,18 @@ impl From<SignInOrganisation> for Organisation {
             roles,
             external_id,
             permissions,
-            member_attributes: _,
-            organisation_attributes: _,
+            member_attributes,
+            organisation_attributes,
         } = organisation;
-        Self { id, root_id, display_name, external_id, roles, permissions }
+        Self {
+            id,
+            root_id,
+            display_name,
+            external_id,
+            roles,
+            permissions,
+            member_attributes,
+            organisation_attributes,
+        }
     }
 }

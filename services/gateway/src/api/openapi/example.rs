@@ -89,6 +89,7 @@ fn text(name: &str) -> &'static str {
         "email" | "to" => "invitee@example.com",
         "from" => "usher@example.com",
         "role" | "default_role" | "replacement" | "role_display_name" => "user",
+        "attribute_key" => "institution",
         "key" => "teacher",
         "permission" => Permission::InvitationsCreate.as_str(),
         "display_name" | "organisation_display_name" => "ABC Holdings",

@@ -29,6 +29,8 @@ pub(crate) enum Kind {
     Number,
     Flag,
     Texts,
+    /// Texts under keys that the caller chooses.
+    TextMap,
     /// One of these words, each with its number in the proto.
     Words(Vec<(String, i32)>),
     Object(Vec<Field>),
@@ -82,6 +84,7 @@ impl Field {
             (Proto::String, _) if field.name() == "client_id" => Kind::Text,
             (Proto::String, _) if is_identifier(field.name()) => Kind::Id,
             (Proto::String | Proto::Bytes, _) => Kind::Text,
+            _ if field.is_map() => Kind::TextMap,
             (Proto::Bool, _) => Kind::Flag,
             (Proto::Int32, _) => Kind::Number,
             (Proto::Message(it), _) if it.name() == "Duration" => Kind::Number,
@@ -182,6 +185,15 @@ impl Field {
                 simple(Type::String).enum_values(Some(words.chain(absent)))
             }
             Kind::Object(fields) => with(simple(Type::Object), fields),
+            // The object may be `null` for the same reason as a list.
+            Kind::TextMap => {
+                let or_null = |kind| {
+                    ObjectBuilder::new().schema_type(SchemaType::from_iter([kind, Type::Null]))
+                };
+                or_null(Type::Object)
+                    .additional_properties(Some(or_null(Type::String)))
+                    .description(self.about())
+            }
             Kind::Texts => return self.array(ObjectBuilder::new().schema_type(Type::String)),
             Kind::Objects(fields) => {
                 let item = ObjectBuilder::new().schema_type(Type::Object);

@@ -1,3 +1,5 @@
+use std::collections::BTreeMap;
+
 use api::{Reason, descriptors::describe_unknown};
 use axum::{
     body::Bytes,
@@ -98,6 +100,13 @@ impl Object {
     /// Reads a list of strings; empty if the field is missing or null.
     pub fn texts(&mut self, name: &str) -> Vec<String> {
         self.read(name, "a list of texts", |value| serde_json::from_value(value).ok())
+    }
+
+    /// Reads an object of strings, in which null is the empty one; empty if the field is missing or null.
+    pub fn text_map(&mut self, name: &str) -> BTreeMap<String, String> {
+        let texts: BTreeMap<String, Option<String>> =
+            self.read(name, "an object of texts", |value| serde_json::from_value(value).ok());
+        texts.into_iter().map(|(key, text)| (key, text.unwrap_or_default())).collect()
     }
 
     /// Reads a boolean; false if the field is missing or null.
