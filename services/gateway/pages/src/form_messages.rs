@@ -45,6 +45,14 @@ pub(crate) const BRANDING: &[Row] = &[(Field("png"), "logo", "look-logo-wrong")]
 /// The text for links that do not work.
 pub(crate) const HELP: &[Row] = &[(Field("organisation.help_text"), "help_text", "reason-long")];
 
+/// The attributes of a member or an organisation.
+pub(crate) const ATTRIBUTES: &[Row] = &[
+    (Reason(OwnAttributes), "attributes", "attributes.own"),
+    (Reason(PlatformAttributesReserved), "attributes", "attributes.reserved"),
+    (Reason(GrantCeilingExceeded), "attributes", "member-above-ceiling"),
+    (Reason(UpgradeInProgress), "attributes", "attributes.upgrade"),
+];
+
 /// The rights of all people of a root.
 pub(crate) const COLLEAGUES: &[Row] = &[
     (Reason(GrantCeilingExceeded), "permissions", "role-above-ceiling"),
@@ -203,6 +211,7 @@ pub(crate) const APPLICATION: &[Row] = &[
     (Reason(UpgradeInProgress), "display_name", "application-upgrade"),
     (Reason(EtagMismatch), "changed", "application-changed"),
     (Reason(RegistrationReserved), "registration", "problem-forbidden"),
+    (Field("attribute_keys"), "attribute_keys", "application-attributes.wrong"),
     (Field("client_id"), "client_id", "application-client-wrong"),
     (Field("subject_source"), "subject_source", "application-subject-source-wrong"),
 ];

@@ -1,6 +1,7 @@
 //! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
 
 mod applications;
+mod attributes;
 pub(crate) mod audit_log;
 mod below;
 mod grant;
@@ -34,6 +35,10 @@ pub(crate) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/members", get_post(members::list, members::change::change))
         .route("/organisations/{id}/members.csv", get(members::export::export))
         .route("/organisations/{id}/members/{user_id}", get_post(member::show, member::change))
+        .route(
+            "/organisations/{id}/members/{user_id}/attributes",
+            get_post(member::show, member::set_attributes),
+        )
         .route(
             "/organisations/{id}/members/{user_id}/name",
             get_post(propose_name::show, propose_name::propose),

@@ -213,6 +213,7 @@ impl Tabs {
             ("/sign-in", "settings-sign-in", may_update),
             ("/look", "settings-look", may_update),
             ("/help", "settings-help", may_update),
+            ("/attributes", "attributes", is_tenant && may_update),
             ("/colleagues", "settings-colleagues", manages_roles),
             ("/roles", "settings-roles", manages_roles),
             ("/mails", "settings-mails", is_tenant && self.may(TemplatesRead)),

@@ -181,6 +181,8 @@ struct ApplicationForm {
     api_application_id: Option<String>,
     /// `None` if the form does not have the field.
     subject_source: Option<String>,
+    /// `None` if the form does not have the field.
+    attribute_keys: Option<String>,
     /// What the application may ask people for. Only the settings have this field.
     scopes: Vec<String>,
 }
@@ -220,6 +222,7 @@ impl ApplicationForm {
             organisations_claim: is_ticked("organisations_claim"),
             api_application_id: form.texts("api_application_id").next().map(str::to_owned),
             subject_source: form.texts("subject_source").next().map(|it| it.trim().to_owned()),
+            attribute_keys: form.texts("attribute_keys").next().map(str::to_owned),
             scopes: form.texts("scopes").map(str::to_owned).collect(),
         }
     }
@@ -244,6 +247,7 @@ impl ApplicationForm {
             organisations_claim: application.organisations_claim,
             api_application_id: Some(application.api_application_id.clone()),
             subject_source: Some(application.subject_source.clone()),
+            attribute_keys: Some(application.attribute_keys.join("\n")),
             scopes: application.scopes.clone(),
         }
     }
@@ -273,6 +277,10 @@ impl ApplicationForm {
 
     fn subject_source(&self) -> &str {
         self.subject_source.as_deref().unwrap_or_default()
+    }
+
+    fn attribute_keys(&self) -> &str {
+        self.attribute_keys.as_deref().unwrap_or_default()
     }
 
     fn has_api(&self, application: &Application) -> bool {

@@ -3,6 +3,7 @@
 mod change;
 mod departure;
 mod offer;
+mod set_attributes;
 mod snapshot;
 
 use std::collections::HashMap;
@@ -41,6 +42,7 @@ use tonic::Status;
 
 use self::{departure::Departure, offer::Offer, snapshot::MemberSnapshot};
 use super::{
+    attributes::{AttributesField, attribute_list},
     members::{
         begun_on,
         sign_in::{last_sign_in, two_step},
@@ -57,6 +59,7 @@ use crate::{
 };
 
 pub(super) use change::change;
+pub(super) use set_attributes::set_attributes;
 
 #[derive(Template)]
 #[template(path = "person/member.html")]
@@ -80,6 +83,7 @@ struct Member {
     applications: Choices,
     /// The version that the forms of the page change.
     snapshot: MemberSnapshot,
+    attributes: AttributesField,
     /// The typed last day and the typed reason.
     until: String,
     reason: String,
@@ -153,6 +157,7 @@ impl Member {
             sources,
             applications,
             snapshot: MemberSnapshot::of(&member),
+            attributes: AttributesField::of(&member.attributes),
             until: time::field(member.expires_at),
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),

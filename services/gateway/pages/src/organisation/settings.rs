@@ -1,6 +1,7 @@
 //! The settings of an organisation. Each subject has its own page, and people see only those that they may
 //! use.
 
+mod attributes;
 mod branding;
 mod colleagues;
 mod delete;
@@ -52,6 +53,10 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/settings/look", get_post(branding::show, branding::change))
         .route("/organisations/{id}/settings/sign-in", get_post(sign_in::show, sign_in::change))
         .route("/organisations/{id}/settings/help", get_post(help::show, help::change))
+        .route(
+            "/organisations/{id}/settings/attributes",
+            get_post(attributes::show, attributes::change),
+        )
         .route(
             "/organisations/{id}/settings/colleagues",
             get_post(colleagues::show, colleagues::change),

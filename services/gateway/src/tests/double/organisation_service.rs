@@ -12,6 +12,7 @@ use api::organisation::v1::{
 use tonic::{Request, Response, Status, codegen::BoxStream};
 
 use super::{FakeServices, answering};
+use crate::tests::attributes::pairs;
 
 fn organisation() -> Option<Organisation> {
     Some(Organisation {
@@ -118,7 +119,8 @@ answering!(OrganisationService as services {
                 let state = services.0.lock().unwrap();
                 let archived = state.is_archived;
                 let is_allowed = !state.denies && !archived;
-                Organisation { archived, may_move: is_allowed, may_set_external_id: is_allowed, ..it }
+                let attributes = pairs(&[("platform.plan", "gold"), ("region", "North")]);
+                Organisation { archived, attributes, may_move: is_allowed, may_set_external_id: is_allowed, ..it }
             }), ..Default::default() };
     list_organisations(ListOrganisationsRequest) -> ListOrganisationsResponse =
         ListOrganisationsResponse {
@@ -161,6 +163,7 @@ answering!(MembershipService as services {
             allowed_changes: Some(AllowedMembershipChanges {
                 roles_to_give: ["teacher", "owner"].map(str::to_owned).to_vec(),
                 may_set_end: true,
+                may_set_attributes: true,
                 may_suspend: true,
                 may_resume: true,
                 ..Default::default()

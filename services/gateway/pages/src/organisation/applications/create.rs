@@ -114,6 +114,7 @@ pub(super) async fn create(
         id_token_claims: typed.id_token_claims,
         jwt_access_tokens: typed.jwt_access_tokens,
         organisations_claim: typed.organisations_claim,
+        attribute_keys: lines(typed.attribute_keys()),
         api_application_id: typed.api_application_id.clone().unwrap_or_default(),
         ..Default::default()
     };

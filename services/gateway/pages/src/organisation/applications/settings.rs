@@ -1,10 +1,12 @@
+mod request;
+
 use std::{collections::BTreeSet, slice::from_ref};
 
 use api::{
     Reason,
     organisation::v1::{
         Application, ApplicationRegistration, ListRolesRequest, RemoveApplicationRequest, Role,
-        RotateCallbackSecretRequest, RotateClientSecretRequest, UpdateApplicationRequest,
+        RotateCallbackSecretRequest, RotateClientSecretRequest,
     },
 };
 use askama::Template;
@@ -19,9 +21,9 @@ use gateway_web::{
     language, page, translate, translate_with,
 };
 use kernel::Permission;
-use prost_types::FieldMask;
 use service::Auth;
 
+use self::request::update;
 use super::{
     ApplicationForm, ApplicationTabs, audience, create::Secrets, lines, list_possible_apis,
 };
@@ -68,6 +70,7 @@ impl Settings {
             "organisations_claim",
             "api_application_id",
             "subject_source",
+            "attribute_keys",
         ];
         self.errors.all().any(|(field, _)| fields.contains(&field))
     }
@@ -145,10 +148,16 @@ impl Settings {
         }
         // A form of an earlier version does not have these fields.
         let subject_source = typed.subject_source.clone().or(self.typed.subject_source.take());
+        let attribute_keys = typed.attribute_keys.clone().or(self.typed.attribute_keys.take());
         let for_organisations_below =
             typed.for_organisations_below.or(self.typed.for_organisations_below);
         Ok(Self {
-            typed: ApplicationForm { for_organisations_below, subject_source, ..typed },
+            typed: ApplicationForm {
+                for_organisations_below,
+                subject_source,
+                attribute_keys,
+                ..typed
+            },
             default_role,
             ..self
         })
@@ -233,6 +242,10 @@ impl Settings {
             (
                 "subject_source",
                 typed.subject_source.as_ref().and_then(|it| text(it, stored.subject_source())),
+            ),
+            (
+                "attribute_keys",
+                typed.attribute_keys.as_ref().and_then(|it| text(it, stored.attribute_keys())),
             ),
             ("registration", is_registration_changed.then(|| now(&registration))),
             ("scopes", are_scopes_changed.then(|| now(&scopes.join(", ")))),
@@ -335,66 +348,4 @@ async fn make_secret(
     let content =
         Secrets { heading, tabs, application, others, issuer, client_secret, callback_secret };
     Ok(page(StatusCode::OK, content))
-}
-
-/// Returns the request that saves all settings of the form, if nobody else has changed them since.
-fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplicationRequest {
-    let mut fields = vec![
-        "display_name",
-        "redirect_urls",
-        "callback_hosts",
-        "default_role",
-        "assign_on_invite",
-        "open",
-        "organisation_needed",
-        "logout_urls",
-        "initiate_login_url",
-        "backchannel_logout_url",
-        "scopes",
-    ];
-    if typed.for_organisations_below.is_some() {
-        fields.push("for_organisations_below");
-    }
-    if typed.access_url.is_some() {
-        fields.push("access_url");
-    }
-    if typed.subject_source.is_some() {
-        fields.push("subject_source");
-    }
-    if typed.api_application_id.is_some() {
-        fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
-    }
-    fields.extend(form.texts("shows_organisations_claim").next().map(|_| "organisations_claim"));
-    if typed.registration != ApplicationRegistration::Unspecified {
-        fields.push("registration");
-    }
-    let paths = fields.into_iter().map(str::to_owned).collect();
-    UpdateApplicationRequest {
-        application: Some(Application {
-            id,
-            display_name: typed.display_name.clone(),
-            redirect_urls: lines(&typed.redirect_urls),
-            callback_hosts: lines(&typed.callback_hosts),
-            default_role: form.text("default_role").to_owned(),
-            assign_on_invite: typed.assign_on_invite,
-            open: typed.open,
-            organisation_needed: typed.organisation_needed,
-            for_organisations_below: typed.for_organisations_below,
-            logout_urls: lines(&typed.logout_urls),
-            initiate_login_url: typed.initiate_login_url.clone(),
-            backchannel_logout_url: typed.backchannel_logout_url.clone(),
-            access_url: typed.access_url().to_owned(),
-            id_token_claims: typed.id_token_claims,
-            jwt_access_tokens: typed.jwt_access_tokens,
-            organisations_claim: typed.organisations_claim,
-            api_application_id: typed.api_application_id.clone().unwrap_or_default(),
-            subject_source: typed.subject_source().to_owned(),
-            registration: typed.registration().into(),
-            scopes: typed.scopes.clone(),
-            etag: form.text("etag").to_owned(),
-            ..Default::default()
-        }),
-        update_mask: Some(FieldMask { paths }),
-        ..Default::default()
-    }
 }

@@ -185,9 +185,10 @@ fn membership_update(record: &AuditRecord) -> Option<&'static str> {
         (false, false) => Some("history-changed"),
         (false, true) => Some("history-gave"),
         (true, false) => Some("history-took"),
-        (true, true) => {
-            detail(record, DetailKind::Changed).split(' ').any(is_date).then_some("history-dates")
-        }
+        (true, true) => match detail(record, DetailKind::Changed) {
+            "attributes" => Some("history-attributes"),
+            fields => fields.split(' ').any(is_date).then_some("history-dates"),
+        },
     }
 }
 

@@ -8,11 +8,12 @@ use gateway_web::{
     http::{clients::Gateway, input::Query, problem::Problem},
     translate,
 };
-use kernel::fold;
+use kernel::{Attributes, fold};
 
 use super::{access_in_words, read, request, sign_in::two_step, state_in_words};
 use crate::{
     lists::{self, day},
+    organisation::attributes::write_lines,
     rights::{application_role_name, list_roles, role_name, role_names},
     tabs::Tabs,
 };
@@ -52,9 +53,11 @@ pub(in crate::organisation) async fn export(
         "applications",
         "member-last-sign-in",
         "member-two-step",
+        "invitation-institution",
+        "attributes",
     ];
     let here = tabs.organisation.display_name;
-    let cells = move |member: Membership, zone| {
+    let cells = move |mut member: Membership, zone| {
         let state = Some(state_in_words(&member)).filter(|it| !it.is_empty());
         let mfa = member.has_mfa.map(|_| two_step(&member));
         let organisation = Some(member.organisation_display_name).filter(|it| !it.is_empty());
@@ -69,6 +72,8 @@ pub(in crate::organisation) async fn export(
             member.applications.iter().map(access_in_words).collect::<Vec<_>>().join("; "),
             member.last_sign_in_date,
             mfa.unwrap_or_default(),
+            member.attributes.remove(Attributes::INSTITUTION).unwrap_or_default(),
+            write_lines(&member.attributes),
         ]
     };
     lists::export("members", titles, page, cells).await

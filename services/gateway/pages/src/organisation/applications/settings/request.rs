@@ -1,0 +1,72 @@
+use api::organisation::v1::{Application, ApplicationRegistration, UpdateApplicationRequest};
+use gateway_web::Form;
+use prost_types::FieldMask;
+
+use crate::organisation::applications::{ApplicationForm, lines};
+
+/// Returns the request that saves all settings of the form, if nobody else has changed them since.
+pub(super) fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplicationRequest {
+    let mut fields = vec![
+        "display_name",
+        "redirect_urls",
+        "callback_hosts",
+        "default_role",
+        "assign_on_invite",
+        "open",
+        "organisation_needed",
+        "logout_urls",
+        "initiate_login_url",
+        "backchannel_logout_url",
+        "scopes",
+    ];
+    if typed.for_organisations_below.is_some() {
+        fields.push("for_organisations_below");
+    }
+    if typed.access_url.is_some() {
+        fields.push("access_url");
+    }
+    if typed.subject_source.is_some() {
+        fields.push("subject_source");
+    }
+    if typed.api_application_id.is_some() {
+        fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
+    }
+    fields.extend(form.texts("shows_organisations_claim").next().map(|_| "organisations_claim"));
+    if typed.registration != ApplicationRegistration::Unspecified {
+        fields.push("registration");
+    }
+    // An organisation service that is not upgraded yet would refuse the whole form for this field.
+    if lines(typed.attribute_keys()) != lines(form.text("shown_attribute_keys")) {
+        fields.push("attribute_keys");
+    }
+    let paths = fields.into_iter().map(str::to_owned).collect();
+    UpdateApplicationRequest {
+        application: Some(Application {
+            id,
+            display_name: typed.display_name.clone(),
+            redirect_urls: lines(&typed.redirect_urls),
+            callback_hosts: lines(&typed.callback_hosts),
+            default_role: form.text("default_role").to_owned(),
+            assign_on_invite: typed.assign_on_invite,
+            open: typed.open,
+            organisation_needed: typed.organisation_needed,
+            for_organisations_below: typed.for_organisations_below,
+            logout_urls: lines(&typed.logout_urls),
+            initiate_login_url: typed.initiate_login_url.clone(),
+            backchannel_logout_url: typed.backchannel_logout_url.clone(),
+            access_url: typed.access_url().to_owned(),
+            id_token_claims: typed.id_token_claims,
+            jwt_access_tokens: typed.jwt_access_tokens,
+            organisations_claim: typed.organisations_claim,
+            api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+            subject_source: typed.subject_source().to_owned(),
+            attribute_keys: lines(typed.attribute_keys()),
+            registration: typed.registration().into(),
+            scopes: typed.scopes.clone(),
+            etag: form.text("etag").to_owned(),
+            ..Default::default()
+        }),
+        update_mask: Some(FieldMask { paths }),
+        ..Default::default()
+    }
+}
