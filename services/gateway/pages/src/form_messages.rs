@@ -105,6 +105,9 @@ pub(crate) const IMPORT_FILE: &[Row] = &[
     (Field("phone_country"), "phone_country", "import-country-wrong"),
     (Field("defaults.personal_message"), "file", "import-wrong-message"),
     (Field("defaults.institution"), "file", "import-wrong-name"),
+    // The page has checked everything else about the columns.
+    (Field("columns"), "file", "attributes.too-many"),
+    (Reason(UpgradeInProgress), "file", "attributes.upgrade"),
     (Reason(TooManyImports), "file", "import-too-many"),
     (ReasonWith(ImportFileUnusable, "empty"), "file", "import-file-empty"),
     (ReasonWith(ImportFileUnusable, "workbook"), "file", "import-file-workbook"),

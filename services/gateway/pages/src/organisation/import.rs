@@ -82,6 +82,8 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         (Reason::Invalid, "membership_valid_from" | "membership_expires_at") => {
             translate("import-wrong-date")
         }
+        (Reason::Invalid, "attributes") => translate("import-wrong-attributes"),
+        (Reason::OwnAttributes, _) => translate("attributes.own"),
         (Reason::Invalid, "personal_message") => translate("import-wrong-message"),
         (Reason::Invalid, "life_hours" | "life") => translate("import-wrong-hours"),
         (Reason::Invalid, "application_roles") => translate("import-wrong-application-role"),

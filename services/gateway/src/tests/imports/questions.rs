@@ -238,3 +238,18 @@ async fn another_sheet_gets_its_own_questions() {
     assert_eq!(submit_file(&double, file, &answers("2026")).await.status, StatusCode::SEE_OTHER);
     assert_eq!(double.last_request::<CreateInvitationImportRequest>().sheet, "2026");
 }
+
+#[tokio::test]
+async fn a_column_becomes_an_attribute_by_its_key() {
+    let double = Double::start().await;
+    let answer = async |key: &str| {
+        let fields =
+            [("step", "answer"), ("address", "1"), ("attribute-2", "class"), ("attribute-3", key)];
+        submit_file(&double, b"Email,Class,Room\na@example.com,1a,7", &fields).await
+    };
+    answer("platform.plan").await.says("A key begins with a letter");
+    answer("class").await.says("Another column already gives");
+    answer("").await;
+    let last = double.last_request::<CreateInvitationImportRequest>().columns.pop().unwrap();
+    assert_eq!((&*last.name, &*last.header), ("attributes.class", "#2"));
+}

@@ -80,9 +80,14 @@ impl Preview {
         Some(Self { addresses, others, spellings, sheets, has_clear_headers })
     }
 
+    /// Returns all columns that the page offers.
+    pub fn columns(&self) -> impl Iterator<Item = &Heading> {
+        self.addresses.iter().chain(&self.others)
+    }
+
     /// Returns true if no row names the columns.
     pub fn lacks_headers(&self) -> bool {
-        self.addresses.iter().chain(&self.others).all(|it| it.text.is_empty())
+        self.columns().all(|it| it.text.is_empty())
     }
 
     /// Returns true if the person should say how to read the file.

@@ -7,6 +7,7 @@ use askama::Template;
 use axum::response::Response;
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use gateway_web::{Form, FormErrors, page, translate, translate_with};
+use kernel::Attributes;
 use sheet::Heading;
 
 use super::{
@@ -86,6 +87,8 @@ fn label(heading: &Heading) -> String {
 pub(super) struct Answers {
     /// Our name of each column that is used, by its number.
     meanings: BTreeMap<usize, &'static str>,
+    /// The typed key of each column that becomes an attribute, by its number.
+    attribute_keys: BTreeMap<usize, String>,
     /// Empty if the file needs none.
     pub encoding: String,
 }
@@ -98,7 +101,7 @@ impl Answers {
             meanings.extend(guess_by_values(&preview.others));
         }
         let encoding = preview.spellings.first().map(|(encoding, _)| encoding.name().to_owned());
-        Self { meanings, encoding: encoding.unwrap_or_default() }
+        Self { meanings, attribute_keys: BTreeMap::new(), encoding: encoding.unwrap_or_default() }
     }
 
     /// Reads the answers of the submitted page.
@@ -110,10 +113,18 @@ impl Answers {
             Some((heading.number, sheet::column_names().find(|name| *name == answer)?))
         });
         let meanings = others.chain(address.map(|it| (it.number, "email"))).collect();
-        Self { meanings, encoding: form.text("encoding").to_owned() }
+        let keys = preview.columns().filter_map(|heading| {
+            let key = form.text(&format!("attribute-{}", heading.number)).trim();
+            (!key.is_empty()).then(|| (heading.number, key.to_owned()))
+        });
+        Self {
+            meanings,
+            attribute_keys: keys.collect(),
+            encoding: form.text("encoding").to_owned(),
+        }
     }
 
-    /// Adds an error if no column has the addresses, and for each column that repeats a meaning.
+    /// Adds an error if no column has the addresses, and for each column that repeats a meaning or has a bad key.
     pub fn check(&self, errors: &mut FormErrors) {
         if !self.meanings.values().any(|name| *name == "email") {
             errors.add("address", translate("import-address-choose"));
@@ -121,6 +132,17 @@ impl Answers {
         let mut used = HashSet::new();
         for (number, _) in self.meanings.iter().filter(|(_, name)| !used.insert(**name)) {
             errors.add(&format!("column-{number}"), translate("import-column-twice"));
+        }
+        let mut keys = HashSet::new();
+        for (number, key) in &self.attribute_keys {
+            let field = format!("attribute-{number}");
+            let repeats_institution =
+                key == Attributes::INSTITUTION && used.contains("institution");
+            if sheet::attribute_key(&attribute_column(key)).is_none() {
+                errors.add(&field, translate("import-attributes.wrong"));
+            } else if !keys.insert(key) || repeats_institution {
+                errors.add(&field, translate("import-attributes.twice"));
+            }
         }
     }
 
@@ -130,7 +152,8 @@ impl Answers {
     pub fn columns(&self, preview: &Preview) -> Vec<InvitationImportColumn> {
         let leaves_out_phones =
             preview.others.iter().any(|it| it.has_phones && it.column.is_none());
-        if preview.has_clear_headers && self.meanings == recognised(preview) && !leaves_out_phones {
+        let is_unchanged = self.meanings == recognised(preview) && self.attribute_keys.is_empty();
+        if preview.has_clear_headers && is_unchanged && !leaves_out_phones {
             return Vec::new();
         }
         let column = |name: &str| {
@@ -138,7 +161,15 @@ impl Answers {
             let header = place.map(|(number, _)| format!("#{number}")).unwrap_or_default();
             InvitationImportColumn { name: name.to_owned(), header }
         };
-        sheet::column_names().map(column).collect()
+        let attributes = self.attribute_keys.iter().map(|(number, key)| InvitationImportColumn {
+            name: attribute_column(key),
+            header: format!("#{number}"),
+        });
+        sheet::column_names().map(column).chain(attributes).collect()
+    }
+
+    fn attribute_key(&self, heading: &Heading) -> &str {
+        self.attribute_keys.get(&heading.number).map_or("", String::as_str)
     }
 
     fn means(&self, heading: &Heading, name: &str) -> bool {
@@ -146,10 +177,14 @@ impl Answers {
     }
 }
 
+/// Returns our name of the column with an attribute.
+fn attribute_column(key: &str) -> String {
+    format!("attributes.{key}")
+}
+
 /// Returns our name of each column that the reader takes by itself.
 fn recognised(preview: &Preview) -> BTreeMap<usize, &'static str> {
-    let headings = preview.addresses.iter().chain(&preview.others);
-    headings.filter_map(|it| Some((it.number, it.column?))).collect()
+    preview.columns().filter_map(|it| Some((it.number, it.column?))).collect()
 }
 
 /// Proposes the name and the phone number among columns without headers.
