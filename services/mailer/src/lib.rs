@@ -22,6 +22,7 @@ mod message;
 mod outage;
 mod peers;
 mod priority;
+mod role_names;
 mod send_rate;
 mod sms_gateway;
 #[cfg(test)]

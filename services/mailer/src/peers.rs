@@ -123,15 +123,6 @@ pub(crate) fn rfc3339(at: Option<Timestamp>) -> Option<String> {
     Some(time.to_rfc3339_opts(SecondsFormat::Secs, true))
 }
 
-/// Lists the names of roles for templates, in the language of the email.
-///
-/// A template takes 2000 characters, and the name of an application can stand beside the list, so a very long
-/// list is cut.
-pub(crate) fn role_names(display_names: &[String], locale: &str) -> String {
-    let names = display_names.iter().map(|name| kernel::role_name(name, locale));
-    names.collect::<Vec<_>>().join(", ").chars().take(1_700).collect()
-}
-
 /// Withdraws the delivery of an event that needs no email any more, so that nobody waits for it.
 pub(crate) async fn withdraw(
     mailer: &Mailer,
@@ -153,15 +144,6 @@ mod tests {
     use tonic_types::ErrorDetails;
 
     use super::*;
-
-    #[test]
-    fn a_mail_names_roles_in_its_language() {
-        let names = ["owner", "user", "Prüfer"].map(str::to_owned);
-        assert_eq!(role_names(&names, "de-AT"), "Inhaber, Mitglied, Prüfer");
-        for locale in ["en", "fr", ""] {
-            assert_eq!(role_names(&names, locale), "Owner, Member, Prüfer", "{locale}");
-        }
-    }
 
     #[test]
     fn a_delivery_of_another_worker_is_tried_again_when_its_claim_has_lapsed() {

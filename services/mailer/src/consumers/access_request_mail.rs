@@ -15,7 +15,8 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, incomplete, rfc3339, role_names, unless_deleted, withdraw},
+    peers::{self, incomplete, rfc3339, unless_deleted, withdraw},
+    role_names,
     turns::Turn,
 };
 
@@ -175,17 +176,10 @@ fn requested_access(
     mail: &GetAccessRequestMailResponse,
     request: &AccessRequest,
 ) -> Result<String, HandlerError> {
-    let access = |application: &str, roles: &[String]| {
-        let name = |role: &String| match application {
-            "" => role.clone(),
-            _ => kernel::application_role_name(role, &mail.locale).to_owned(),
-        };
-        let roles = role_names(&Vec::from_iter(roles.iter().map(name)), &mail.locale);
-        match (application, roles.as_str()) {
-            ("", _) => roles,
-            (_, "") => application.to_owned(),
-            _ => format!("{application} ({roles})"),
-        }
+    let access = |application: &str, roles: &[String]| match (application, roles) {
+        ("", _) => role_names::of_organisation(roles, &mail.locale),
+        (_, []) => application.to_owned(),
+        _ => format!("{application} ({})", role_names::of_application(roles, &mail.locale)),
     };
     let requested = access(&mail.application_display_name, &request.role_display_names);
     let offered =

@@ -17,7 +17,8 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, incomplete, rfc3339, role_names, unless_deleted, withdraw},
+    peers::{self, incomplete, rfc3339, unless_deleted, withdraw},
+    role_names,
     turns::Turn,
 };
 
@@ -76,6 +77,11 @@ pub(super) async fn invitation_issued(
         (MailKind::Link, UserStatus::Active | UserStatus::Suspended) => "invitation-existing-user",
         (MailKind::Link, _) => "invitation-new-user",
     };
+    let roles = role_names::of_invitation(
+        &invitation,
+        &mail.organisation_display_name,
+        &mail.application_display_name,
+    );
     let name =
         if user.display_name.is_empty() { invitation.display_name } else { user.display_name };
     let mut variables = vec![
@@ -86,16 +92,9 @@ pub(super) async fn invitation_issued(
         ("expires_at", expires_at),
     ];
     if kind != MailKind::Expired {
-        // An application's role `user` says nothing, and beside its other roles neither does the organisation's.
-        let mut roles = invitation.application_role_display_names;
-        roles.retain(|it| it != "user");
-        let is_plain = roles.is_empty();
-        roles.extend(
-            invitation.role_display_names.into_iter().filter(|it| is_plain || it != "user"),
-        );
         variables.extend([
             ("personal_message", invitation.personal_message),
-            ("roles", role_names(&roles, &invitation.locale)),
+            ("roles", roles),
             ("link", mail.link),
         ]);
     }
@@ -196,12 +195,17 @@ mod tests {
         let mut world = World::default();
         let invitation = world.mail.invitation.as_mut().unwrap();
         invitation.application_role_display_names = vec!["Teacher".to_owned()];
+        world.mail.application_display_name = "Studio".to_owned();
         world.mail.reply_to = "grace@example.com".to_owned();
         world.rendered.sender =
             Some(Sender { reply_to: "help@abc.example".to_owned(), ..Default::default() });
         let fixture = TestService::set(world).await;
         assert_eq!(fixture.consume(fixture.event()).await, Ok(()));
-        assert_eq!(fixture.world().filled[0].variables["roles"], "Teacher, Genehmiger");
+        assert_eq!(fixture.consume(fixture.reminder()).await, Ok(()));
+        let roles = "Teacher in der Anwendung Studio; Genehmiger, Mitglied in der Organisation ABC Holdings";
+        for index in [0, 1] {
+            assert_eq!(fixture.world().filled[index].variables["roles"], roles);
+        }
         let mails = fixture.sink.mails();
         let mail = MessageParser::default().parse(&mails[0].raw).unwrap();
         let reply_to = mail.reply_to().and_then(|it| it.first()).unwrap();

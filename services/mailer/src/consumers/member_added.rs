@@ -15,7 +15,8 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
+    peers::{self, call_error, incomplete, rfc3339, withdraw},
+    role_names,
     turns::Turn,
 };
 
@@ -56,7 +57,7 @@ pub(super) async fn member_added(
     let mut variables = vec![
         ("recipient_name", user.display_name.clone()),
         ("organisation_name", mail.organisation_display_name),
-        ("roles", role_names(&member.role_display_names, &mail.locale)),
+        ("roles", role_names::of_organisation(&member.role_display_names, &mail.locale)),
         ("link", mail.link),
     ];
     let template = if mail.application_id.is_empty() {
