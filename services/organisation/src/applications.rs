@@ -12,6 +12,7 @@ pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod get_person_access;
 pub(crate) mod list;
+mod named_attributes;
 mod platform_only_settings;
 mod public_webhook_addresses;
 pub(crate) mod remove;
@@ -36,6 +37,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
+    shared_rules::attribute_upgrade_gate,
 };
 
 /// The scope that only the identity service has.
@@ -50,6 +52,19 @@ async fn require_claim_support(
     let enables = !was_enabled && row.has_organisations_claim.try_as_ref() == Some(&true);
     if enables && is_blocked(connection, Feature::OrganisationsClaim).await? {
         return Err(Error::UpgradeInProgress);
+    }
+    Ok(())
+}
+
+/// Refuses further `attribute_keys` while attributes wait for the upgrade. `before` are the stored ones.
+async fn require_attribute_support(
+    connection: &db::Connection,
+    before: &str,
+    row: &application::ActiveModel,
+) -> Result<(), Error> {
+    let is_new = |key: &str| !before.split_whitespace().any(|it| it == key);
+    if row.attribute_keys.try_as_ref().is_some_and(|keys| keys.split_whitespace().any(is_new)) {
+        attribute_upgrade_gate::require_open(connection).await?;
     }
     Ok(())
 }

@@ -14,6 +14,7 @@
 //! prints its seed, and the shortest life found that fails. `USHER_TEST_LIVES=17..18` runs that life again,
 //! and `1000..2000` runs others.
 
+pub(crate) mod attributes;
 mod choosing;
 mod comparing;
 mod doing;

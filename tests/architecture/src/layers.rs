@@ -32,7 +32,7 @@ const AREAS: [(&str, &[Area]); 4] = [
             "grants", "writers", "call", "audit", "change", "facts", "resource_keys", "application_lookup",
         ]),
         ("outbound", &["feed", "webhooks", "mail_queue"]),
-        ("shared_rules", &["approvals", "consequences", "people", "offers"]),
+        ("shared_rules", &["attribute_upgrade_gate", "approvals", "consequences", "people", "offers"]),
         ("directory_groups", &["groups", "group_mappings"]),
         ("members", &["permissions", "roles", "memberships"]),
         ("requests_and_reviews", &["access_requests", "access_reviews"]),

@@ -12,7 +12,7 @@ use super::{
     new_client_secret,
     platform_only_settings::{require_api, require_subject_source, settle_registration},
     public_webhook_addresses::require_callable,
-    require_claim_support, require_upgrade,
+    require_attribute_support, require_claim_support, require_upgrade,
     settings::{FIELDS, Settings, check_access_host},
 };
 use crate::{
@@ -153,6 +153,7 @@ async fn begin<'a>(
     require_api(service, call, &change, "", row.scopes.as_ref()).await?;
     require_subject_source(service, call, &change, "", row).await?;
     require_claim_support(&change, false, row).await?;
+    require_attribute_support(&change, "", row).await?;
     settle_registration(service, call, &change, row, None, "registration").await?;
     if !lock_api(&change, row, organisation).await? {
         return Err(Fields::rejected("api_application_id", OWN_API).into());
@@ -198,7 +199,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         api_application_id,
         registration,
         subject_source,
-        attribute_keys: _,
+        attribute_keys,
     } = request;
     if default_role.is_empty() {
         BuiltIn::User.key().clone_into(&mut default_role);
@@ -227,6 +228,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         api_application_id,
         registration,
         subject_source,
+        attribute_keys,
         ..Default::default()
     }
 }

@@ -17,6 +17,7 @@ use service::batch;
 use super::{
     SCOPE,
     effective_access::{self, AccessByPair},
+    named_attributes,
     roles_claim::flat_roles,
 };
 use crate::{
@@ -37,8 +38,8 @@ const MAX_ORGANISATIONS: usize = 1000;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
-/// It usually makes only three queries, because every token of an application waits for them. Former subjects take a
-/// fourth. With `access_only`, it usually makes one. Needs the scope `clients.read`.
+/// It usually makes only three queries, because every token of an application waits for them. Former subjects and
+/// attributes each take another. With `access_only`, it usually makes one. Needs the scope `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
     call: &Call,
@@ -73,6 +74,7 @@ pub(crate) async fn get_client(
     client.add_person(&mut answer, access, &demands, query.only_at);
     let subjects = FormerSubjects::read(database, client.subject_keys(user).into()).await?;
     client.add_subjects(&mut answer, user, &subjects);
+    named_attributes::fill(database, attribute_entries(&query, &mut answer)).await?;
     Ok(answer)
 }
 
@@ -94,7 +96,7 @@ pub(crate) async fn get_clients(
 /// The access, unless it has too many roles, the clients, and the demands on each person.
 type Facts = (Option<AccessByPair>, HashMap<Uuid, Client>, HashMap<Uuid, Demands>);
 
-/// Answers requests in their order. `None` if the people have too many roles.
+/// Answers requests in their order. `None` if the people have too many roles, or too many entries with attributes.
 async fn answer_all(
     database: &db::Connection,
     queries: &[ClientQuery],
@@ -122,7 +124,29 @@ async fn answer_all(
         }
         Some(answer)
     };
-    Ok(Some(queries.iter().map(|query| respond(query).ok_or_else(unknown_client)).collect()))
+    let mut answers = Vec::from_iter(queries.iter().map(respond));
+    let mut entries = Vec::new();
+    for (query, answer) in queries.iter().zip(&mut answers) {
+        if let Some(answer) = answer {
+            entries.extend(attribute_entries(query, answer));
+        }
+    }
+    if entries.len() > MAX_ORGANISATIONS {
+        return Ok(None);
+    }
+    named_attributes::fill(database, entries).await?;
+    Ok(Some(answers.into_iter().map(|answer| answer.ok_or_else(unknown_client)).collect()))
+}
+
+/// Returns the entries of an answer that get attributes.
+fn attribute_entries<'a>(
+    query: &ClientQuery,
+    answer: &'a mut GetClientResponse,
+) -> Vec<named_attributes::Entry<'a>> {
+    let (Some(user), Some(application)) = (query.user, &answer.application) else {
+        return Vec::new();
+    };
+    named_attributes::entries(user, &application.attribute_keys, &mut answer.access)
 }
 
 /// Returns the error for an unknown client. Anybody can send one to the sign-in page, so it is not audited.

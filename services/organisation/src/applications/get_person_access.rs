@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{effective_access, is_removed, roles_claim::flat_roles};
+use super::{effective_access, is_removed, named_attributes, roles_claim::flat_roles};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Denied},
@@ -75,7 +75,10 @@ pub(crate) async fn get_person_access(
         &sign_in_policy::of_person(database, user, now).await?,
     );
     access.sort_by(|a, b| a.organisation_id.cmp(&b.organisation_id));
-    let page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
+    let mut page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
+    let keys = Vec::from_iter(found.attribute_keys.split_whitespace().map(str::to_owned));
+    let entries = named_attributes::entries(user, &keys, &mut page.rows);
+    named_attributes::fill(database, entries).await?;
     let own = effective_access::own_access(database, &found, user, now).await?;
     let person = person::Entity::find_by_id(user).one(database).await?;
     let person = person.map(person::Model::for_applications);

@@ -1,7 +1,7 @@
 //! Reads the settings of an application, for the request that creates it and for the one that changes it.
 
 use api::organisation::v1::{Application, ApplicationRegistration};
-use kernel::{DisplayName, Fields, Malformed, Mask, parse_id, parse_key};
+use kernel::{Attributes, DisplayName, Fields, Malformed, Mask, parse_id, parse_key};
 use sea_orm::ActiveValue::Set;
 use url::{Host, Url};
 
@@ -33,6 +33,7 @@ pub(super) const FIELDS: &[&str] = &[
     "registration",
     "access_url",
     "subject_source",
+    "attribute_keys",
 ];
 
 /// Entries in one list of an application, such as its redirect URLs.
@@ -103,6 +104,10 @@ impl Settings {
             "subject_source" => {
                 let source = fields.read_optional(path, &from.subject_source, parse_key)?;
                 row.subject_source = Set(source.unwrap_or_default());
+            }
+            "attribute_keys" => {
+                let keys = fields.read(path, Attributes::parse_keys(&from.attribute_keys))?;
+                row.attribute_keys = Set(keys.join(" "));
             }
             "id_token_algorithm" => {
                 row.id_token_algorithm =

@@ -9,7 +9,7 @@ use super::{
     api_of_same_organisation::{OWN_API, lock_api},
     platform_only_settings::{require_api, require_subject_source, settle_registration},
     public_webhook_addresses::require_callable,
-    require_claim_support, require_upgrade,
+    require_attribute_support, require_claim_support, require_upgrade,
     settings::{FIELDS, Settings, check_access_host},
 };
 use crate::{
@@ -75,6 +75,7 @@ pub(crate) async fn update(
     }
     require_subject_source(service, call, &change, &found.subject_source, &settings.row).await?;
     require_claim_support(&change, found.has_organisations_claim, &settings.row).await?;
+    require_attribute_support(&change, &found.attribute_keys, &settings.row).await?;
     let is_for_below = settings.row.for_organisations_below.try_as_ref() == Some(&true);
     if is_for_below && !found.for_organisations_below {
         require_upgrade(&change, found.organisation_id).await?;

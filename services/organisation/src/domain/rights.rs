@@ -61,6 +61,10 @@ pub(crate) enum Denied {
     TooLong(String),
     /// The grantor would give themselves the role with this key, but has its permissions only through a group.
     OwnThroughGroup(String),
+    /// The subject would write their own attributes.
+    OwnAttributes,
+    /// Only the platform writes attributes whose keys begin with `platform.`.
+    PlatformAttributes,
     /// A directory's group gives the role, so only the group takes it away.
     FromGroup,
     /// An offer begins later than the membership that a directory's group gives.

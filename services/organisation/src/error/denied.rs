@@ -12,6 +12,8 @@ pub(super) fn of_denied(denied: &Denied) -> Option<Refusal> {
         Denied::Hidden => Error::OrganisationNotFound.refusal(),
         Denied::Missing(permission) => with(PermissionDenied, ErrorReason::PermissionMissing, "you lack a permission at this organisation", "permission", permission.as_str()),
         Denied::Provisioning(why) => plain(PermissionDenied, ErrorReason::ProvisioningRefused, why),
+        Denied::OwnAttributes => plain(PermissionDenied, ErrorReason::OwnAttributes, "you cannot set your own attributes; ask another administrator"),
+        Denied::PlatformAttributes => plain(PermissionDenied, ErrorReason::PlatformAttributesReserved, "changing an attribute that begins with `platform.` needs the permission organisations.update at the platform"),
         Denied::FromGroup => plain(FailedPrecondition, ErrorReason::RoleFromGroup, "a directory's group gives this role; change the group at the identity provider or its mapping, or suspend the membership"),
         Denied::LaterThanGroup => plain(FailedPrecondition, ErrorReason::RoleFromGroup, "this offer begins later, and a directory's group gives a membership already; accept or approve it from its start"),
         Denied::Archived => plain(FailedPrecondition, ErrorReason::OrganisationArchived, "the organisation is archived; it must be restored first"),

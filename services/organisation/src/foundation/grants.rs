@@ -30,6 +30,7 @@ pub(crate) mod entitlements;
 mod holding;
 pub(crate) mod last_owner;
 mod member;
+mod member_attributes;
 mod offer;
 mod proofs;
 mod replacement;

@@ -14,7 +14,6 @@ use kernel::Time;
 use sea_orm::{ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::IntoCondition};
 
 /// The applications whose knowledge of all their users a write has outdated.
-#[derive(Clone, Copy)]
 #[must_use = "pass it to `consequences::notify`"]
 pub(crate) enum Outdated {
     None,
@@ -23,6 +22,8 @@ pub(crate) enum Outdated {
     UsedAt(Uuid),
     /// Those that people use at this organisation, or below it.
     UsedInSubtree(Uuid),
+    /// Those that get one of these attributes of this organisation.
+    NamingAttributes(Uuid, Vec<String>),
     /// Those of the platform that this deleted root could use.
     DeletedRoot(Uuid),
 }

@@ -21,7 +21,7 @@ use crate::{
     invitations,
     members::roles::default_key,
     outbound::mail_queue,
-    shared_rules::people,
+    shared_rules::{attribute_upgrade_gate, people},
 };
 
 /// A change of an invitation.
@@ -59,9 +59,14 @@ pub(crate) async fn apply(
     let before = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
     let before = before.ok_or(Error::RoleNotFound)?;
     rights.require_to_give(&before, call.grantor_kind(), found.membership_expires_at)?;
-    let offered = resolved
-        .clone()
-        .authorise(&call.grantor(rights, found.invitee_id), offer.validity.expires_at)?;
+    let grantor = call.grantor(rights, found.invitee_id);
+    let offered = resolved.clone().authorise(&grantor, offer.validity.expires_at)?;
+    // As with roles, the caller needs the right for the offer before and after.
+    grantor.require_to_offer_attributes(&found.attributes())?;
+    grantor.require_to_offer_attributes(&offer.attributes)?;
+    if !offer.attributes.is_subset_of(&found.attributes()) {
+        attribute_upgrade_gate::require_open(change).await?;
+    }
     offer.require_registered_urls(&resolved)?;
     if found.state_at(now) != State::Pending {
         return Err(Error::NotPending(found.state_at(now)));

@@ -1,5 +1,7 @@
 use api::organisation::v1 as proto;
-use kernel::{DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse_phone};
+use kernel::{
+    Attributes, DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse_phone,
+};
 use sea_orm::DbErr;
 
 use crate::{
@@ -30,6 +32,8 @@ pub(crate) struct Offer {
     pub first_name: String,
     pub last_name: String,
     pub institution: String,
+    /// The attributes of a new membership, besides the institution.
+    pub attributes: Attributes,
     pub phone: String,
     pub application: Option<Uuid>,
     /// The roles offered in the application. If empty, the application decides.
@@ -46,11 +50,12 @@ pub(crate) struct Offer {
 
 impl Offer {
     /// The fields of an offer, as a field mask names them.
-    pub(crate) const FIELDS: [&str; 13] = [
+    pub(crate) const FIELDS: [&str; 14] = [
         "roles",
         "first_name",
         "last_name",
         "institution",
+        "attributes",
         "phone",
         "application_id",
         "application_roles",
@@ -70,6 +75,7 @@ impl Offer {
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
             institution: row.institution.clone(),
+            attributes: row.attributes(),
             phone: row.phone.clone(),
             application: row.application_id,
             locale: row.locale.clone(),
@@ -102,6 +108,13 @@ impl Offer {
             "first_name" => self.first_name = name(&from.first_name),
             "last_name" => self.last_name = name(&from.last_name),
             "institution" => self.institution = name(&from.institution),
+            "attributes" if from.attributes.contains_key(Attributes::INSTITUTION) => {
+                fields.reject(at, Malformed("the institution in its own field"));
+            }
+            "attributes" => {
+                let merged = fields.read(at, self.attributes.merge(&from.attributes));
+                self.attributes = merged.unwrap_or_default();
+            }
             // A stored number stays, even if it would be refused today.
             "phone" if from.phone == self.phone => {}
             "phone" => {
@@ -149,8 +162,11 @@ impl Offer {
     }
 
     /// Checks rules between fields: a membership ends after it begins, and a callback URL and roles in
-    /// an application need an application.
+    /// an application need an application. The institution counts towards the limits of the attributes.
     pub(crate) fn check(&self, fields: &mut Fields, prefix: &str) {
+        if let Err(error) = invitation::with_institution(&self.attributes, &self.institution) {
+            fields.reject(format!("{prefix}attributes"), error);
+        }
         if !self.validity.ends_after_beginning() {
             fields.reject(format!("{prefix}membership_expires_at"), AFTER_BEGINNING);
         }
@@ -207,6 +223,7 @@ impl Offer {
             first_name: self.first_name,
             last_name: self.last_name,
             institution: self.institution,
+            attributes: self.attributes.to_stored(),
             phone: self.phone,
             application_id: self.application,
             locale: self.locale,

@@ -36,3 +36,11 @@ CREATE TABLE facts (
 );
 CREATE INDEX facts_organisation ON facts (organisation_id, kind);
 ALTER TABLE audit_records ADD COLUMN has_facts boolean NOT NULL DEFAULT false;
+
+-- Attributes, and the keys that an application gets. No table is rewritten.
+ALTER TABLE organisations ADD COLUMN attributes text NOT NULL DEFAULT '';
+ALTER TABLE invitations ADD COLUMN attributes text NOT NULL DEFAULT '';
+ALTER TABLE memberships ADD COLUMN attributes text NOT NULL DEFAULT '';
+ALTER TABLE removals ADD COLUMN attributes text NOT NULL DEFAULT '';
+ALTER TABLE lapsed_memberships ADD COLUMN attributes text NOT NULL DEFAULT '';
+ALTER TABLE applications ADD COLUMN attribute_keys text NOT NULL DEFAULT '';

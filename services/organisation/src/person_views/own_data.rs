@@ -133,6 +133,7 @@ async fn of_unused_accounts(
             row.first_name.clear();
             row.last_name.clear();
             row.institution.clear();
+            row.attributes.clear();
             row.phone.clear();
             row.personal_message.clear();
         }

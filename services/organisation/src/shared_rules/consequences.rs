@@ -151,6 +151,9 @@ pub(crate) async fn notify(change: &Change<'_>, outdated: Outdated) -> Result<()
         Outdated::Application(id) => webhooks::access::about_application(change, id).await,
         Outdated::UsedAt(id) => webhooks::access::about_organisation(change, id).await,
         Outdated::UsedInSubtree(id) => webhooks::access::about_subtree(change, id).await,
+        Outdated::NamingAttributes(id, keys) => {
+            webhooks::access::about_attributes(change, id, &keys).await
+        }
         Outdated::DeletedRoot(id) => webhooks::access::about_deletion(change, id).await,
     }
 }

@@ -47,6 +47,7 @@ pub(crate) fn application_row(
         chosen_client_id: None,
         api_application_id: None,
         subject_source: String::new(),
+        attribute_keys: String::new(),
         has_registration: false,
         has_directory_registration: false,
         registration_closed_at: None,

@@ -15,6 +15,7 @@ pub(crate) mod list;
 pub(crate) mod logo_file;
 pub(crate) mod move_plan;
 pub(crate) mod move_to;
+pub(crate) mod platform_attributes;
 pub(crate) mod preview_move;
 pub(crate) mod restore;
 mod sign_in_policy_change;

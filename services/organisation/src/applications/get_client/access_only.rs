@@ -46,15 +46,33 @@ pub(super) async fn read(
 
 /// Leaves out the fields that were not asked for, and may not have been read.
 pub(crate) fn trim(application: Application) -> Application {
-    let Application { id, client_id, public, open, scopes, organisations_claim, .. } = application;
-    Application { id, client_id, public, open, scopes, organisations_claim, ..Default::default() }
+    let Application {
+        id,
+        client_id,
+        public,
+        open,
+        scopes,
+        organisations_claim,
+        attribute_keys,
+        ..
+    } = application;
+    Application {
+        id,
+        client_id,
+        public,
+        open,
+        scopes,
+        organisations_claim,
+        attribute_keys,
+        ..Default::default()
+    }
 }
 
 fn select(_: &db::Connection, keys: TableRef, now: Time) -> SelectStatement {
     let ids = Query::select().column("column2").from(keys.clone()).take();
     let clients = application::Entity::find()
         .select_only()
-        .columns([Column::Id, Column::ChosenClientId, Column::Scopes])
+        .columns([Column::Id, Column::ChosenClientId, Column::Scopes, Column::AttributeKeys])
         .columns([Column::IsPublic, Column::IsOpen, Column::IsOrganisationNeeded])
         .columns([Column::ClientSecretHash, Column::EarlierClientSecretHash])
         .columns([Column::EarlierClientSecretExpiresAt, Column::HasOrganisationsClaim])
@@ -82,6 +100,7 @@ fn client(id: Uuid, row: &QueryResult) -> Result<Client, DbErr> {
         organisation_id: row.try_get("", "owner_id")?,
         chosen_client_id: row.try_get("", "chosen_client_id")?,
         scopes: row.try_get("", "scopes")?,
+        attribute_keys: row.try_get("", "attribute_keys")?,
         is_public: row.try_get("", "is_public")?,
         is_open: row.try_get::<bool>("", "is_open")? && archived_by.is_none(),
         is_organisation_needed: row.try_get("", "is_organisation_needed")?,

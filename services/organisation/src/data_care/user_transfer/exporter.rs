@@ -3,7 +3,7 @@ mod root;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use db::{DbErr, by_keys, resource_keys};
-use kernel::{AuditAction, AuditDetail, Uuid};
+use kernel::{Attributes, AuditAction, AuditDetail, Uuid};
 use sea_orm::{
     ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _, QueryOrder as _,
     QuerySelect as _,
@@ -139,7 +139,7 @@ impl Exporter {
 
     /// Adds the former subjects and the memberships of people.
     ///
-    /// Returns a line for each suspension and direct access that is left out, because its membership rests on groups.
+    /// Returns a line for each membership that rests on groups, and is left out with something of its own.
     pub async fn add_rights(&self, people: &mut [(Uuid, Person)]) -> anyhow::Result<Vec<String>> {
         let connection = self.service.database.read();
         let ids = Vec::from_iter(people.iter().map(|(id, _)| *id));
@@ -161,10 +161,12 @@ impl Exporter {
             }
         }
         let describe = |((subject, _), membership): (MemberKey, Membership)| {
-            let Membership { organisation, suspended, applications, .. } = membership;
+            let Membership { organisation, suspended, applications, attributes, .. } = membership;
             let access = applications.keys().map(|it| format!("the direct access to {it}"));
             let suspension = suspended.then(|| "the suspension".to_owned());
-            let lost = Vec::from_iter(suspension.into_iter().chain(access)).join(", ");
+            let attributes = (!attributes.is_empty()).then(|| "the attributes".to_owned());
+            let lost =
+                Vec::from_iter(suspension.into_iter().chain(access).chain(attributes)).join(", ");
             Some(format!("{} at {organisation}: {lost}", people.get(&subject)?.email))
         };
         let lines = Vec::from_iter(omitted.into_iter().filter_map(describe));
@@ -176,7 +178,7 @@ impl Exporter {
 
     /// Removes the memberships without a direct role, for which an import would grant the default role.
     ///
-    /// Returns those that are suspended or have direct access, and the suspensions that wait for a group's return.
+    /// Returns those with a suspension, direct access or attributes, and the suspensions that wait for a group.
     async fn omit_those_of_groups(
         &self,
         memberships: &mut BTreeMap<MemberKey, Membership>,
@@ -193,7 +195,11 @@ impl Exporter {
             memberships.entry((row.subject_id, row.organisation_id)).or_insert(suspension);
         }
         let omitted = memberships.extract_if(.., |_, it| it.roles.is_empty());
-        Ok(omitted.filter(|(_, it)| it.suspended || !it.applications.is_empty()).collect())
+        Ok(omitted
+            .filter(|(_, it)| {
+                it.suspended || !it.applications.is_empty() || !it.attributes.is_empty()
+            })
+            .collect())
     }
 
     async fn memberships(
@@ -215,6 +221,7 @@ impl Exporter {
                 expires_at: row.expires_at,
                 suspended: row.state == State::Suspended,
                 lacks_consent: row.lacks_consent,
+                attributes: Attributes::from_stored(&row.attributes).into(),
                 ..Membership::default()
             };
             memberships.insert((row.subject_id, row.organisation_id), membership);
@@ -270,10 +277,10 @@ impl Exporter {
             write(Record::Organisation(Organisation {
                 key: key.cloned().unwrap_or_default(),
                 id,
+                attributes: row.attributes().into(),
                 display_name: row.display_name,
                 parent: parent.map(reference).unwrap_or_default(),
                 external_id: row.external_id,
-                attributes: Default::default(),
             }))?;
         }
         Ok(())

@@ -15,7 +15,7 @@ use crate::{
     entity::{application, application_access, organisation},
     error::Error,
     foundation::writers::Outdated,
-    shared_rules::consequences,
+    shared_rules::{attribute_upgrade_gate, consequences},
 };
 
 /// Imports organisations, roles, and the rights of people. It sends no email.
@@ -65,6 +65,11 @@ impl Importer {
     /// Refuses the people whose memberships or subjects are wrong, before they get an account.
     pub async fn check(&mut self, entries: &mut [Entry]) -> anyhow::Result<()> {
         let database = self.service.database.read();
+        let has_attributes =
+            |entry: &Entry| entry.person.memberships.iter().any(|it| !it.attributes.is_empty());
+        if entries.iter().any(has_attributes) {
+            attribute_upgrade_gate::require_open(database).await.map_err(failure)?;
+        }
         let catalogue = self.catalogue(database, entries).await?;
         let now = self.service.clock.now();
         for entry in entries.iter_mut().filter(|entry| entry.is_accepted()) {

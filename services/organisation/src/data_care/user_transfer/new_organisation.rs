@@ -1,7 +1,7 @@
 //! Imports the line of an organisation.
 
 use db::resource_keys::{self, Claim};
-use kernel::{AuditAction, DisplayName, Fields, Uuid, parse_id, parse_key};
+use kernel::{Attributes, AuditAction, DisplayName, Fields, Uuid, parse_id, parse_key};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use transfer::{Organisation, Outcome};
 
@@ -11,7 +11,8 @@ use crate::{
     entity::organisation::{self, Model, PLATFORM},
     error::Error,
     foundation::{audit::write::Record, change::Change, resource_keys::ORGANISATION},
-    tree::organisations::{depth_limit::require_depth, external_id, store},
+    shared_rules::attribute_upgrade_gate,
+    tree::organisations::{depth_limit::require_depth, external_id, platform_attributes, store},
 };
 
 /// Creates the organisation, unless its key or its identifier exists. A dry run adds it to `planned` instead.
@@ -22,6 +23,9 @@ pub(super) async fn import(
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
     let change = service.begin_as_usher(AuditAction::OrganisationsCreate).await?;
+    if !line.attributes.is_empty() {
+        attribute_upgrade_gate::require_open(&change).await?;
+    }
     let parent = if line.parent.is_empty() { transfer::PLATFORM } else { &line.parent };
     let none = Catalogue::default();
     let earlier = planned.as_deref().unwrap_or(&none);
@@ -95,7 +99,10 @@ fn read(
         return Err(format!("there is no organisation {parent:?}"));
     };
     let id = id.unwrap_or_else(|| service.clock.new_id());
-    let row = store::new_row(id, parent, name.into(), external_id, change.now);
+    let mut row = store::new_row(id, parent, name.into(), external_id, change.now);
+    let attributes =
+        platform_attributes::merge(&Attributes::default(), &line.attributes, row.depth == 1);
+    row.attributes = attributes.map_err(|why| format!("attributes: {why}"))?.to_stored();
     let above = above.iter().filter(|it| it.id != PLATFORM).cloned();
     Ok([row].into_iter().chain(above).collect())
 }
@@ -132,6 +139,9 @@ fn difference(found: &Model, described: &Model, line: &Organisation) -> Option<S
     if !line.id.is_empty() && found.id != described.id {
         return Some(format!("the key is that of {name:?}, which keeps its id {}", found.id));
     }
-    (found.parent_id != described.parent_id)
-        .then(|| format!("{name:?} exists, and keeps its parent"))
+    if found.parent_id != described.parent_id {
+        return Some(format!("{name:?} exists, and keeps its parent"));
+    }
+    let has_attributes = described.attributes().is_subset_of(&found.attributes());
+    (!has_attributes).then(|| format!("{name:?} exists, and keeps its attributes"))
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use kernel::{Time, Uuid};
+use kernel::{Attributes, Time, Uuid};
 use transfer::{MAX_MEMBERSHIPS, Membership, Person};
 
 use super::catalogue::Catalogue;
@@ -65,7 +65,7 @@ fn resolve_one(
         expires_at,
         suspended,
         lacks_consent,
-        attributes: _,
+        attributes,
     } = membership;
     let chain = catalogue.chain(organisation)?;
     let place = &chain[0];
@@ -81,6 +81,8 @@ fn resolve_one(
     let roles = find_roles(catalogue, place.root_id, roles, default_key(chain), losses);
     let roles = roles.map_err(|why| format!("{organisation}: {why}"))?;
     let mut holding = Holding { is_suspended: *suspended, ..Holding::new(roles, validity) };
+    holding.attributes =
+        Attributes::parse(attributes).map_err(|why| format!("attributes: {why}"))?;
     for (reference, keys) in applications {
         let usable = catalogue.usable(reference, chain)?;
         let application = &usable.application;

@@ -83,6 +83,9 @@ impl Rights {
             let member = member.ok_or(Error::EtagMismatch)?;
             let before = member.holding();
             let after = before.plus(&offered);
+            if !offered.attributes.is_subset_of(&before.attributes) {
+                lose("the membership exists, and keeps its attributes");
+            }
             let is_wider = before.validity.exceeds(offered.validity, change.now)
                 || offered.is_suspended && !before.is_suspended;
             if after != *before && is_wider {

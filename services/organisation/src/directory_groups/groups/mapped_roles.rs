@@ -101,6 +101,7 @@ impl Place {
         lapsed_membership::Entity::delete_by_id(key).exec(change.connection()).await?;
 
         let mut holding = Holding { is_suspended: lapsed.is_suspended, ..Holding::default() };
+        holding.attributes = lapsed.returning_attributes(change.now);
         let times = lapsed.returning_roles(change.now);
         let roles = role::Column::Id.is_in(times.keys().copied());
         let roles = role::Entity::find().filter(roles).all(change.connection()).await?;
@@ -125,6 +126,7 @@ impl Place {
             organisation_id: organisation,
             is_suspended: holding.is_suspended,
             application_roles: lapsed_membership::format_roles(&returning),
+            attributes: if self.is_leaver { String::new() } else { holding.attributes.to_stored() },
             ended_at: change.now,
         };
         lapsed.keep(change).await

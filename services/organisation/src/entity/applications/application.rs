@@ -1,3 +1,5 @@
+mod landing_url;
+
 use std::collections::HashMap;
 
 use api::organisation::v1 as proto;
@@ -9,7 +11,6 @@ use sea_orm::{
     entity::prelude::*,
     sea_query::{Func, LockType},
 };
-use url::Url;
 
 use crate::entity::{ancestor, organisation, role};
 
@@ -66,6 +67,8 @@ pub(crate) struct Model {
     pub api_application_id: Option<Uuid>,
     /// The source whose [former subjects](crate::entity::former_subject) the application gets as `sub`, or empty.
     pub subject_source: String,
+    /// The keys of the attributes that it gets, separated by spaces.
+    pub attribute_keys: String,
     /// True if everybody can create an account on its sign-in page. Only an open application allows that.
     pub has_registration: bool,
     /// True if people of a directory can create an account. It is false while everybody can.
@@ -150,36 +153,6 @@ impl Model {
             && self.registration_closed_at.is_none_or(|closed_at| closed_at < time)
     }
 
-    /// The page at which people enter the application: where it starts a sign-in, or else the start page of its
-    /// site. `None` for an application on people's devices.
-    pub(crate) fn entrance_url(&self, issuer: &str) -> Option<String> {
-        let landing = self.landing_url(issuer)?;
-        if !self.initiate_login_url.is_empty() {
-            return Some(landing);
-        }
-        let site = Url::parse(&landing).ok().filter(|it| !self.is_public || it.scheme() == "https");
-        site.map(|it| it.origin().ascii_serialization())
-    }
-
-    /// The URL that a person is sent to after accepting an invitation. `None` if the application has no URLs.
-    ///
-    /// It is the URL at which the application starts a sign-in, with the parameter `iss` (OpenID Connect
-    /// Core, section 4). Without such a URL, it is the first redirect URL that a browser can open. `issuer`
-    /// is Usher's public URL.
-    pub(crate) fn landing_url(&self, issuer: &str) -> Option<String> {
-        match Url::parse(&self.initiate_login_url) {
-            Ok(mut url) => {
-                url.query_pairs_mut().append_pair("iss", issuer);
-                Some(url.into())
-            }
-            Err(_) => {
-                let mut urls = self.redirect_urls.lines();
-                let is_of_web = |url: &&str| url.starts_with("https:") || url.starts_with("http:");
-                urls.find(is_of_web).map(str::to_owned)
-            }
-        }
-    }
-
     /// Returns true if this is the application's client secret, or the earlier one while it is still valid.
     ///
     /// A public application has none, so the text must be empty. The hashes are those of 256 random bits,
@@ -260,6 +233,7 @@ impl Model {
             backchannel_logout_url: self.backchannel_logout_url,
             access_url: self.access_url,
             subject_source: self.subject_source,
+            attribute_keys: self.attribute_keys.split_whitespace().map(str::to_owned).collect(),
             id_token_algorithm: self.id_token_algorithm.to_value(),
             scopes: self.scopes.lines().map(str::to_owned).collect(),
             earlier_client_secret_expires_at: earlier_ends_at.map(api::timestamp),
@@ -272,7 +246,6 @@ impl Model {
                 .api_application_id
                 .map(|id| id.to_string())
                 .unwrap_or_default(),
-            attribute_keys: Default::default(),
         }
     }
 }
@@ -397,35 +370,4 @@ pub(crate) async fn lock_against_removal(tx: &db::Transaction, id: Uuid) -> Resu
 /// Returns false if it does not exist.
 pub(crate) async fn lock_for_removal(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
     Ok(Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await?.is_some())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::testing::application_row;
-
-    #[test]
-    fn the_landing_url_is_the_login_url_or_the_first_redirect_url() {
-        let id = Uuid::from_u128(7);
-        for (login, expected) in [
-            ("", "https://shop.example/a"),
-            ("https://shop.example/in", "https://shop.example/in?iss=https%3A%2F%2Fusher.example"),
-            ("https://shop.example", "https://shop.example/?iss=https%3A%2F%2Fusher.example"),
-            (
-                "https://shop.example/in?a=%20b&c",
-                "https://shop.example/in?a=%20b&c&iss=https%3A%2F%2Fusher.example",
-            ),
-        ] {
-            let application = Model {
-                initiate_login_url: login.to_owned(),
-                redirect_urls: "example.shop:/a\nhttps://shop.example/a\nhttps://shop.example/b"
-                    .to_owned(),
-                ..application_row(id, id, id, Time::UNIX_EPOCH)
-            };
-            let landing = application.landing_url("https://usher.example");
-            assert_eq!(landing.as_deref(), Some(expected), "{login:?}");
-        }
-        let silent = application_row(id, id, id, Time::UNIX_EPOCH);
-        assert_eq!(silent.landing_url("https://usher.example"), None);
-    }
 }

@@ -1,3 +1,4 @@
+mod attributes;
 mod cover;
 mod delivery;
 mod details;
@@ -17,6 +18,7 @@ use crate::{
     entity::{pruned_locale, queued_mail, role},
 };
 
+pub(crate) use attributes::with_institution;
 pub(crate) use cover::{Cover, find_covered, has_offered_roles};
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, delayed, paced, queued_except, unsent};
 pub(crate) use details::InvitationDetails;
@@ -42,6 +44,8 @@ pub(crate) struct Model {
     pub first_name: String,
     pub last_name: String,
     pub institution: String,
+    /// The text of [`kernel::Attributes::to_stored`].
+    pub attributes: String,
     /// The phone number in the form of E.164. May be empty.
     pub phone: String,
     /// The keys of the offered roles, separated by spaces.
@@ -198,6 +202,7 @@ impl Model {
         };
         let id = |id: Option<Uuid>| id.map(|id| id.to_string()).unwrap_or_default();
         proto::Invitation {
+            attributes: self.attributes().into(),
             id: self.id.to_string(),
             organisation_id: self.organisation_id.to_string(),
             email: self.email,
@@ -247,7 +252,6 @@ impl Model {
                 .collect(),
             application_role_display_names: Vec::new(),
             assigned_role_display_name: String::new(),
-            attributes: Default::default(),
         }
     }
 }

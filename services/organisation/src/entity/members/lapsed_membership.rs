@@ -1,9 +1,9 @@
 use std::collections::BTreeMap;
 
-use kernel::{Duration, Time};
+use kernel::{Attributes, Duration, Time};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::OnConflict};
 
-/// Time in which directly granted application access returns with a membership that a group brings back.
+/// Time in which directly granted application access and attributes return with a membership that a group brings back.
 const LAPSED_ACCESS_RETENTION: Duration = Duration::hours(24);
 
 /// Roles in applications, each with the time of its grant. An unknown time is the Unix epoch.
@@ -23,6 +23,8 @@ pub(crate) struct Model {
     ///
     /// Release 0.3.0 skips the times, and writes none.
     pub application_roles: String,
+    /// The text of [`Attributes::to_stored`].
+    pub attributes: String,
     pub ended_at: DateTimeUtc,
 }
 
@@ -34,18 +36,31 @@ impl ActiveModelBehavior for ActiveModel {}
 impl Model {
     /// Returns the roles in applications that return with the membership at this time.
     pub(crate) fn returning_roles(&self, now: Time) -> GrantTimes {
-        let is_recent = self.ended_at > now - LAPSED_ACCESS_RETENTION;
-        if is_recent { parse_roles(&self.application_roles) } else { GrantTimes::new() }
+        if self.is_recent(now) { parse_roles(&self.application_roles) } else { GrantTimes::new() }
+    }
+
+    /// Returns the attributes that return with the membership at this time.
+    pub(crate) fn returning_attributes(&self, now: Time) -> Attributes {
+        Attributes::from_stored(if self.is_recent(now) { &self.attributes } else { "" })
+    }
+
+    fn is_recent(&self, now: Time) -> bool {
+        self.ended_at > now - LAPSED_ACCESS_RETENTION
     }
 
     /// Stores the row in the place of an earlier one. One that has nothing to bring back is not stored.
     pub(crate) async fn keep(self, tx: &db::Connection) -> Result<(), DbErr> {
-        if !self.is_suspended && self.application_roles.is_empty() {
+        if !self.is_suspended && self.application_roles.is_empty() && self.attributes.is_empty() {
             let earlier = Entity::delete_by_id((self.subject_id, self.organisation_id));
             return earlier.exec(tx).await.map(drop);
         }
         let replace = OnConflict::columns([Column::SubjectId, Column::OrganisationId])
-            .update_columns([Column::IsSuspended, Column::ApplicationRoles, Column::EndedAt])
+            .update_columns([
+                Column::IsSuspended,
+                Column::ApplicationRoles,
+                Column::Attributes,
+                Column::EndedAt,
+            ])
             .to_owned();
         let insert = Entity::insert(self.into_active_model()).on_conflict(replace);
         insert.exec_without_returning(tx).await.map(drop)
@@ -65,7 +80,7 @@ fn parse_roles(text: &str) -> GrantTimes {
     roles.collect()
 }
 
-/// Forgets the application access of a leaver's earlier memberships, except roles granted after `until`.
+/// Forgets the attributes and application access of a leaver's earlier memberships, except roles granted after `until`.
 pub(crate) async fn forget_access(
     tx: &db::Connection,
     subject: Uuid,
@@ -76,6 +91,7 @@ pub(crate) async fn forget_access(
         let mut roles = parse_roles(&row.application_roles);
         roles.retain(|_, at| until.is_some_and(|until| *at > until));
         row.application_roles = format_roles(&roles);
+        row.attributes.clear();
         row.keep(tx).await?;
     }
     Ok(())
@@ -83,10 +99,16 @@ pub(crate) async fn forget_access(
 
 /// Deletes what can no longer return. A suspension stays as long as the account.
 pub(crate) async fn prune(database: &db::Database, now: Time) -> Result<(), DbErr> {
-    let old = Entity::find()
-        .filter(Column::IsSuspended.eq(false))
-        .filter(Column::EndedAt.lte(now - LAPSED_ACCESS_RETENTION));
-    db::prune(database, old).await
+    let is_old = || Column::EndedAt.lte(now - LAPSED_ACCESS_RETENTION);
+    let old = Entity::find().filter(Column::IsSuspended.eq(false)).filter(is_old());
+    db::prune(database, old).await?;
+    clear_attributes(database.write(), is_old()).await
+}
+
+/// Clears the attributes of the matching rows.
+pub(crate) async fn clear_attributes(tx: &db::Connection, which: Expr) -> Result<(), DbErr> {
+    let clear = Entity::update_many().col_expr(Column::Attributes, Expr::value(""));
+    clear.filter(Column::Attributes.ne("")).filter(which).exec(tx).await.map(drop)
 }
 
 #[cfg(test)]

@@ -45,6 +45,8 @@ pub(crate) struct Model {
     /// True if the person was added without being asked, by a caller who managed none of their organisations. Then
     /// the organisation's sign-in policy does not reach beyond it ([`crate::entity::sign_in_policy::of_person`]).
     pub lacks_consent: bool,
+    /// The text of [`kernel::Attributes::to_stored`].
+    pub attributes: String,
     pub valid_from: Option<DateTimeUtc>,
     pub expires_at: Option<DateTimeUtc>,
     /// When the timer announces its beginning or end.

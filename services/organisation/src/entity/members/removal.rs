@@ -25,6 +25,8 @@ pub(crate) struct Model {
     pub roles: String,
     /// The identifiers of the roles in applications, separated by spaces.
     pub application_roles: String,
+    /// The text of [`kernel::Attributes::to_stored`].
+    pub attributes: String,
     pub valid_from: Option<DateTimeUtc>,
     pub expires_at: Option<DateTimeUtc>,
     pub joined_at: DateTimeUtc,

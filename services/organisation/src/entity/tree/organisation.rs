@@ -1,6 +1,7 @@
+mod attributes;
 mod locks;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use api::organisation::v1 as proto;
 use db::Words;
@@ -79,6 +80,8 @@ pub(crate) struct Model {
     /// The name of the time zone. Empty inherits it.
     pub time_zone: String,
     pub logo_id: Option<Uuid>,
+    /// The text of [`kernel::Attributes::to_stored`].
+    pub attributes: String,
     /// The version, which every change increases.
     pub version: i32,
     pub created_at: DateTimeUtc,
@@ -121,6 +124,9 @@ impl Model {
             ExistingAccount::Refuse => proto::ExistingAccountPolicy::Refuse,
         };
         proto::Organisation {
+            attributes: self.attributes().into(),
+            inherited_attributes: BTreeMap::new(),
+            may_set_platform_attributes: false,
             appearance: Some(appearance(std::slice::from_ref(&self))),
             effective_appearance: None,
             sign_in_policy: Some(sign_in_policy::own(&self)),
@@ -166,9 +172,6 @@ impl Model {
             has_sub_organisations: false,
             external_id: self.external_id,
             delegates_external_ids: self.delegates_external_ids,
-            attributes: Default::default(),
-            inherited_attributes: Default::default(),
-            may_set_platform_attributes: Default::default(),
         }
     }
 }

@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use kernel::{Time, Uuid};
+use kernel::{Attributes, Time, Uuid};
 
 use crate::{
     domain::{
@@ -21,6 +21,8 @@ pub(crate) struct Holding {
     pub is_suspended: bool,
     /// The roles, also of applications, that groups have given. The others were granted directly.
     pub from_groups: BTreeSet<Uuid>,
+    /// They give no rights, and have a rule of their own: see [`super::member_attributes`].
+    pub attributes: Attributes,
 }
 
 /// The roles in one application, with the facts that decide who may grant them.
@@ -85,7 +87,7 @@ impl Holding {
 
     /// Returns the holding with the roles and the access of an offer in addition. Its validity and status stay.
     ///
-    /// So does the origin of a role that it has already.
+    /// So do its attributes, and the origin of a role that it has already.
     pub(crate) fn plus(&self, offer: &Self) -> Self {
         let union = |one: &Roles, other: &Roles| one.iter().chain(other.iter()).cloned().collect();
         let mut sum = Self { roles: union(&self.roles, &offer.roles), ..self.clone() };

@@ -1,6 +1,6 @@
 use std::collections::BTreeSet;
 
-use kernel::{Time, Uuid};
+use kernel::{Attributes, Time, Uuid};
 use sea_orm::{
     FromQueryResult, JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*,
     sea_query::LockType,
@@ -91,6 +91,7 @@ impl Member {
         let validity = Validity { valid_from: row.valid_from, expires_at: row.expires_at };
         let mut holding = Holding::new(roles, validity);
         holding.is_suspended = row.state == State::Suspended;
+        holding.attributes = Attributes::from_stored(&row.attributes);
         let from_groups = held.iter().filter(|(_, is_from_group)| *is_from_group);
         holding.from_groups = from_groups.map(|(role, _)| role.id).collect();
         for found in access_of(&row).into_model::<AccessRow>().all(connection).await? {

@@ -35,7 +35,7 @@ pub(crate) async fn suspend(
 
 /// Deletes a locked membership, with its roles and its access to applications. Only `consequences` calls it.
 ///
-/// If a group gives the member roles there, the membership returns with those, and with its suspension.
+/// If a group gives the member roles there, the membership returns with those, its suspension and its attributes.
 pub(crate) async fn delete(
     tx: &db::Transaction,
     member: &Model,
@@ -49,6 +49,7 @@ pub(crate) async fn delete(
             organisation_id: member.organisation_id,
             is_suspended: member.state == State::Suspended,
             application_roles: String::new(),
+            attributes: member.attributes.clone(),
             ended_at: now,
         };
         lapsed.keep(tx).await?;

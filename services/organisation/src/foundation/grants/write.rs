@@ -39,6 +39,7 @@ impl Grant {
             before.roles != after.roles
                 || before.validity != after.validity
                 || before.is_suspended != after.is_suspended
+                || before.attributes != after.attributes
         });
         let nothing = Holding::default();
         let before = before.unwrap_or(&nothing);
@@ -179,6 +180,7 @@ fn new_row(
         is_account_suspended: person.is_some_and(|person| person.is_suspended),
         is_service_account: new.is_service_account,
         lacks_consent: new.lacks_consent,
+        attributes: holding.attributes.to_stored(),
         valid_from: holding.validity.valid_from,
         expires_at: holding.validity.expires_at,
         next_change_at: holding.validity.next_change(now),
@@ -196,7 +198,9 @@ async fn save(
     after: &Holding,
     now: Time,
 ) -> Result<(), Error> {
-    let mut update = update(member.row(), now).col_expr(Column::State, state_of(after).into());
+    let mut update = update(member.row(), now)
+        .col_expr(Column::State, state_of(after).into())
+        .col_expr(Column::Attributes, Expr::value(after.attributes.to_stored()));
     if after.validity != member.holding().validity {
         update = update
             .col_expr(Column::ValidFrom, Expr::value(after.validity.valid_from))

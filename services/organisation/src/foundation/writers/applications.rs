@@ -65,6 +65,7 @@ impl Update<Entity> {
             feed_queue::add_access(tx, Access::ApplicationId.eq(after.id), None).await?;
         }
         let is_outdated = after.access_url != before.access_url
+            || after.attribute_keys != before.attribute_keys
             || after.default_role_id != before.default_role_id
             || after.changes_access(before);
         let outdated = if is_outdated { Outdated::Application(after.id) } else { Outdated::None };

@@ -1,4 +1,4 @@
-use kernel::Time;
+use kernel::{Attributes, Time};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
 
 use super::{Outdated, Update};
@@ -62,7 +62,19 @@ impl Update<Entity> {
         };
         let is_renamed =
             after.display_name != before.display_name || after.external_id != before.external_id;
-        let outdated = if is_renamed { Outdated::UsedAt(after.id) } else { Outdated::None };
+        let keys = after.attributes().changed_keys(&before.attributes());
+        let changes_tree = keys.iter().any(|key| Attributes::is_platform_key(key));
+        if changes_tree {
+            // The follower of a sub-organisation does not get the root's entry.
+            let is_in_tree = Column::Id.in_subquery(ancestor::subtree(after.id));
+            feed_queue::add_organisations(tx, is_in_tree.and(Column::Id.ne(after.id))).await?;
+        }
+        let outdated = match is_renamed {
+            true if changes_tree => Outdated::UsedInSubtree(after.id),
+            true => Outdated::UsedAt(after.id),
+            false if keys.is_empty() => Outdated::None,
+            false => Outdated::NamingAttributes(after.id, keys),
+        };
         Ok(Some((after, outdated)))
     }
 

@@ -291,15 +291,19 @@ impl AcceptanceContext {
         let chain = self.chains.get(&offer.organisation_id);
         let Some(resolved) = chain.and_then(|chain| self.resolve(offer, chain)) else { return };
         let until = offer.membership_expires_at;
+        let grantor = call.grantor(rights, offer.invitee_id);
+        let may_offer_attributes = grantor.require_to_offer_attributes(&offer.attributes()).is_ok();
         // A change can remove the application, so only the roles count for it.
         invitation.may_update = invitation.state() == proto::InvitationState::Pending
             && rights.allow(Permission::InvitationsUpdate)
+            && may_offer_attributes
             && rights.require_to_give(&resolved.roles, call.grantor_kind(), until).is_ok();
         let is_onboarding = self.first_owners.contains(&offer.id)
             && offer.inviter_id == call.subject
             && call.has_scope(onboarding::SCOPE);
         let may_offer = rights.allow(Permission::InvitationsReissue)
-            && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();
+            && may_offer_attributes
+            && resolved.authorise(&grantor, until).is_ok();
         invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);
     }
 

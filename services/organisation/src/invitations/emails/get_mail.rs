@@ -140,6 +140,8 @@ async fn find_all(
                 role_display_names,
                 application_role_display_names,
                 gives_no_access: invitation.application_id.is_some() && promised.is_none(),
+                // No email has them.
+                attributes: Default::default(),
                 ..invitation.clone().into_proto(now)
             }),
             application_display_name: application_name.unwrap_or_default(),

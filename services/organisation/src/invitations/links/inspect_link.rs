@@ -55,7 +55,9 @@ pub(crate) async fn inspect_link(
         answer.sign_in_policy =
             Some(sign_in_policy::at(database, invitation.organisation_id).await?.into());
         let invitation = acceptance::build_proto(service, database, invitation, None, now).await?;
-        answer.invitation = invitation.map(for_invitee);
+        // A forwarded link must not show the attributes.
+        answer.invitation =
+            invitation.map(|it| Invitation { attributes: Default::default(), ..for_invitee(it) });
     } else {
         let Invitation { id, state, locale, invitee_id, .. } = invitation.into_proto(now);
         answer.invitation =

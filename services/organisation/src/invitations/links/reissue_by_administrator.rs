@@ -54,7 +54,9 @@ pub(crate) async fn reissue(
     let is_first_owner = found.inviter_id == call.subject
         && !onboarding::first_owners(&change, std::slice::from_ref(&found)).await?.is_empty();
     if !is_first_owner {
-        resolved.authorise(&call.grantor(&rights, invitee.id), found.membership_expires_at)?;
+        let grantor = call.grantor(&rights, invitee.id);
+        resolved.authorise(&grantor, found.membership_expires_at)?;
+        grantor.require_to_offer_attributes(&found.attributes())?;
     }
     people::remember_caller(&change, call).await?;
     let inviter = if found.keeps_inviter(call.subject) {

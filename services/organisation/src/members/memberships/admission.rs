@@ -52,7 +52,9 @@ impl Admission {
         offer: &Holding,
     ) -> Result<Self, Error> {
         let (subject, organisation) = key;
-        call.grantor(rights, subject).require(offer)?;
+        let grantor = call.grantor(rights, subject);
+        grantor.require(offer)?;
+        grantor.require_to_offer_attributes(&offer.attributes)?;
         if subject == call.subject {
             return Err(Denied::AboveCeiling(offer.roles.to_string()).into());
         }
@@ -94,7 +96,9 @@ impl Admission {
         }
         let new = change.new_member(subject, organisation);
         let new = NewMember { is_service_account, lacks_consent, ..new };
-        let grant = call.grantor(&rights, subject).admit(new, offer)?;
+        let grantor = call.grantor(&rights, subject);
+        grantor.require_to_offer_attributes(&offer.attributes)?;
+        let grant = grantor.admit(new, offer)?;
         let is_registering = account
             .signed_up_at()
             .is_some_and(|at| change.now < at + MAX_SILENT_ADDITION_TIME)

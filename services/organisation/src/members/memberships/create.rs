@@ -1,5 +1,5 @@
 use api::organisation::v1::{CreateMembershipRequest, CreateMembershipResponse};
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Attributes, Fields, Uuid, parse_id};
 
 use super::{admission::Admission, validity_fields::read_validity, view};
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
     error::Error,
     foundation::{call::Call, grants::Holding},
     members::roles,
-    shared_rules::consequences::settlement,
+    shared_rules::{attribute_upgrade_gate, consequences::settlement},
 };
 
 /// Adds an existing user or service account to an organisation.
@@ -39,13 +39,14 @@ pub(crate) async fn create(
         expires_at,
         request_id: _,
         is_service_account,
-        attributes: _,
+        attributes,
     } = request;
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let subject = fields.read("user_id", parse_id(&user_id));
     let keys = RoleKey::read_all(&mut fields, "roles", &roles);
     let validity = read_validity(&mut fields, valid_from, expires_at, service.clock.now());
+    let attributes = fields.read("attributes", Attributes::parse(&attributes));
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::MembersCreate)?;
@@ -54,10 +55,15 @@ pub(crate) async fn create(
         Some(keys) => find_roles(service, organisation, &keys, &mut fields).await?,
         None => None,
     };
-    let (Some(subject), Some(roles), Some(validity)) = (subject, roles, validity) else {
+    let (Some(subject), Some(roles), Some(validity), Some(attributes)) =
+        (subject, roles, validity, attributes)
+    else {
         return Err(Error::Invalid(fields));
     };
-    let offer = Holding::new(roles.clone(), validity);
+    if !attributes.is_empty() {
+        attribute_upgrade_gate::require_open(service.database.read()).await?;
+    }
+    let offer = Holding { attributes, ..Holding::new(roles.clone(), validity) };
     let key = (subject, organisation);
     let admission =
         Admission::prepare(service, call, &rights, key, is_service_account, &offer).await?;
@@ -68,7 +74,7 @@ pub(crate) async fn create(
     let among = role::assignable_at(organisation);
     let roles = role::find_stored(&change, among, &roles.to_string()).await?;
     let roles = roles.ok_or(Error::RoleNotFound)?;
-    admission.write(&change, call, Holding::new(roles, validity), offered).await?;
+    admission.write(&change, call, Holding { roles, ..offer }, offered).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }

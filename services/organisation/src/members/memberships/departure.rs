@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use kernel::{Time, parse_id};
+use kernel::{Attributes, Time, parse_id};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
 
 use super::who_may_change::Rules;
@@ -119,6 +119,7 @@ pub(super) fn describe(call: &Call, member: &Member, now: Time) -> removal::Mode
         lacks_consent: member.lacks_consent,
         roles: roles.to_string(),
         application_roles: application_roles.join(" "),
+        attributes: member.attributes.clone(),
         valid_from: member.valid_from,
         expires_at: member.expires_at,
         joined_at: member.created_at,
@@ -139,6 +140,7 @@ pub(super) async fn lock_holding(
     let validity = Validity { valid_from: found.valid_from, expires_at: found.expires_at };
     let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, validity);
     holding.is_suspended = found.state == State::Suspended;
+    holding.attributes = Attributes::from_stored(&found.attributes);
     let ids = found.application_roles.split_whitespace().filter_map(|id| parse_id(id).ok());
     let mut by_application = BTreeMap::<Uuid, Vec<Role>>::new();
     for row in

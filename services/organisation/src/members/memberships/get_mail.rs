@@ -40,9 +40,11 @@ pub(crate) async fn get_mail(
         .await?
         .filter(|it| !it.email_unverified)
         .filter(|it| matches!(it.state(), MembershipState::Active | MembershipState::NotYetValid));
-    let (Some(organisation), Some(membership)) = (organisation, membership) else {
+    let (Some(organisation), Some(mut membership)) = (organisation, membership) else {
         return Ok(GetMembershipMailResponse { superseded: true, ..Default::default() });
     };
+    // No email has them.
+    membership.attributes.clear();
     let grantor_kind = person::Entity::find_by_id(added_by).one(database).await?;
     let locale = invitation::language_of(database, member).await?.unwrap_or_default();
     let mail = GetMembershipMailResponse {

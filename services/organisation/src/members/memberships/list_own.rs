@@ -80,6 +80,7 @@ pub(crate) async fn list_own(
         if !is_own {
             // The scope `permissions.check` is no right to read members.
             (membership.last_sign_in_date, membership.has_mfa) = (String::new(), None);
+            membership.attributes.clear();
         }
         if membership.state() == MembershipState::Suspended {
             let at = suspended_at(database, subject, organisation).await?;

@@ -16,7 +16,7 @@ use crate::{
 
 /// Moves a member to another organisation: an addition and a removal in one transaction, with the checks of both.
 ///
-/// The member keeps their roles, their dates, a suspension, and the applications that the new organisation can use.
+/// The member keeps their roles, dates, attributes, a suspension, and the applications that they can use there.
 pub(crate) async fn move_to(
     service: &Organisations,
     call: &Call,
@@ -48,7 +48,8 @@ pub(crate) async fn move_to(
         return Err(Error::MembershipNotFound);
     };
     Rules { call, rights: &rights, member: &member, now: service.clock.now() }.remove()?;
-    let offer = Holding::new(member.holding().roles.clone(), member.holding().validity);
+    let Holding { roles, validity, attributes, .. } = member.holding().clone();
+    let offer = Holding { attributes, ..Holding::new(roles, validity) };
     let is_service_account = member.row().is_service_account;
     let admission =
         Admission::prepare(service, call, &there, (subject, to), is_service_account, &offer)

@@ -18,7 +18,7 @@ use crate::{
     },
 };
 
-/// Undoes a removal within a day, with the member's roles, dates and access to applications.
+/// Undoes a removal within a day, with the member's roles, dates, attributes and access to applications.
 ///
 /// This gives rights, so it is checked like adding the member: the caller needs `members.create` at the
 /// organisation, and the right to grant all of it. If the organisation requires approvals, only the caller who has

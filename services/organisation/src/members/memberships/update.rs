@@ -1,3 +1,5 @@
+use std::collections::BTreeMap;
+
 use api::organisation::v1::{Membership, UpdateMembershipRequest, UpdateMembershipResponse};
 use kernel::{Fields, Malformed, Mask, Time, Uuid, parse_id};
 use prost_types::Timestamp;
@@ -16,11 +18,14 @@ use crate::{
         call::Call,
         grants::{Holding, Member, last_owner},
     },
-    shared_rules::consequences::{self, Cause, settlement},
+    shared_rules::{
+        attribute_upgrade_gate,
+        consequences::{self, Cause, settlement},
+    },
 };
 
-/// Changes the fields of a membership that the mask names: `roles`, `valid_from`, `expires_at` (AIP-134). A
-/// non-empty etag must be the current one (AIP-154).
+/// Changes the fields of a membership that the mask names: `roles`, `valid_from`, `expires_at`, `attributes`
+/// (AIP-134). A non-empty etag must be the current one (AIP-154).
 ///
 /// Needs `members.update` at the organisation and every permission of the roles, both before and after the
 /// change. A service account adds only invitable roles. Nobody can add permissions to their own membership or
@@ -42,11 +47,18 @@ pub(crate) async fn update(
     let mask = Mask::read(
         &mut fields,
         update_mask.unwrap_or_default().paths,
-        &["roles", "valid_from", "expires_at"],
+        &["roles", "valid_from", "expires_at", "attributes"],
     );
     let membership = membership.unwrap_or_default();
-    let Requested { organisation, subject, keys, valid_from, expires_at, etag: expected } =
-        read_request(&mut fields, membership, &mask, service.clock.now());
+    let Requested {
+        organisation,
+        subject,
+        keys,
+        valid_from,
+        expires_at,
+        attributes,
+        etag: expected,
+    } = read_request(&mut fields, membership, &mask, service.clock.now());
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
 
     let change = service.begin(call).await?;
@@ -75,8 +87,13 @@ pub(crate) async fn update(
         valid_from: valid_from.unwrap_or(found.valid_from),
         expires_at: expires_at.unwrap_or(found.expires_at),
     };
+    let held = &member.holding().attributes;
+    let attributes = Fields::only("membership.attributes", held.merge(&attributes))?;
     let rules = Rules { call, rights: &rights, member, now: change.now };
-    let grant = rules.update(&after, validity)?;
+    let grant = rules.update(&after, validity, attributes)?;
+    if !grant.holding().attributes.is_subset_of(held) {
+        attribute_upgrade_gate::require_open(&change).await?;
+    }
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -107,6 +124,8 @@ struct Requested {
     keys: Option<Vec<RoleKey>>,
     valid_from: Option<Option<Time>>,
     expires_at: Option<Option<Time>>,
+    /// The changes of attributes. Empty if the mask does not name them.
+    attributes: BTreeMap<String, String>,
     etag: String,
 }
 
@@ -136,7 +155,7 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         updated_at: _,
         given_name: _,
         family_name: _,
-        attributes: _,
+        attributes,
     } = membership;
     let organisation = fields.read("membership.organisation_id", parse_id(&organisation_id));
     let subject = fields.read("membership.user_id", parse_id(&user_id));
@@ -152,5 +171,14 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
     };
     let valid_from = moment("valid_from", "membership.valid_from", valid_from);
     let expires_at = moment("expires_at", "membership.expires_at", expires_at);
-    Requested { organisation, subject, keys: keys.flatten(), valid_from, expires_at, etag }
+    let attributes = if mask.has("attributes") { attributes } else { BTreeMap::new() };
+    Requested {
+        organisation,
+        subject,
+        keys: keys.flatten(),
+        valid_from,
+        expires_at,
+        attributes,
+        etag,
+    }
 }

@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use api::organisation::v1 as proto;
-use kernel::{Time, Uuid, fold};
+use kernel::{Attributes, Time, Uuid, fold};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 
 use crate::entity::{
@@ -65,9 +65,9 @@ pub(crate) async fn build_protos(
                 .map(|it| it.date_naive().to_string())
                 .unwrap_or_default(),
             has_mfa: shown.and_then(|person| person.has_mfa),
-            attributes: Default::default(),
             family_name: String::new(),
             given_name: String::new(),
+            attributes: Attributes::from_stored(&row.attributes).into(),
         }
     };
     Ok(rows.into_iter().map(show).collect())

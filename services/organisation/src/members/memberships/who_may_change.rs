@@ -3,7 +3,7 @@
 mod no_self_promotion;
 
 use api::organisation::v1::{AllowedMembershipChanges, MembershipState};
-use kernel::Time;
+use kernel::{Attributes, Time};
 
 use crate::{
     domain::{
@@ -27,11 +27,20 @@ pub(super) struct Rules<'a> {
 }
 
 impl Rules<'_> {
-    /// Grants other roles and another validity. The caller also needs every permission of the present roles.
-    pub fn update(&self, roles: &Roles, validity: Validity) -> Result<Grant, Denied> {
+    /// Grants other roles, validity and attributes. The caller also needs every permission of the present roles.
+    pub fn update(
+        &self,
+        roles: &Roles,
+        validity: Validity,
+        attributes: Attributes,
+    ) -> Result<Grant, Denied> {
         self.rights.require(Permission::MembersUpdate)?;
         self.rights.require_to_hold(self.roles())?;
-        let after = Holding { roles: roles.clone(), validity, ..self.member.holding().clone() };
+        if attributes != self.member.holding().attributes {
+            self.grantor().require_to_write_attributes()?;
+        }
+        let after =
+            Holding { roles: roles.clone(), validity, attributes, ..self.member.holding().clone() };
         self.grantor().change(self.member, after, self.now)
     }
 
@@ -89,6 +98,8 @@ impl Rules<'_> {
             may_set_end: self.may_update(self.roles(), validity)
                 && (validity.expires_at.is_some() || self.member.bound_roles().is_empty()),
             may_remove_end: validity.expires_at.is_some() && self.may_update(self.roles(), endless),
+            may_set_attributes: self.may_update(self.roles(), validity)
+                && self.grantor().require_to_write_attributes().is_ok(),
             may_suspend: self.suspend().is_ok(),
             may_resume: self.resume().is_ok() && !is_only_account_suspended,
             may_remove: self.remove().is_ok(),
@@ -112,7 +123,9 @@ impl Rules<'_> {
     }
 
     fn may_update(&self, after: &Roles, validity: Validity) -> bool {
-        self.update(after, validity).is_ok() && self.require_no_own_gain(after, validity).is_ok()
+        let attributes = self.member.holding().attributes.clone();
+        self.update(after, validity, attributes).is_ok()
+            && self.require_no_own_gain(after, validity).is_ok()
     }
 
     /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.

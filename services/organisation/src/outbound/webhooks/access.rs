@@ -1,7 +1,7 @@
 //! Decides which applications get an access webhook. The events are part of the change that causes them.
 
 use api::organisation::v1::AccessChanged;
-use kernel::Uuid;
+use kernel::{Attributes, Uuid};
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::Expr,
@@ -95,6 +95,22 @@ pub(crate) async fn about_organisation(
 pub(crate) async fn about_subtree(change: &Change<'_>, organisation: Uuid) -> Result<(), DbErr> {
     let inside = Access::OrganisationId.in_subquery(ancestor::subtree(organisation));
     publish(change, with_access(inside), None, Some(organisation)).await
+}
+
+/// Tells the applications that get one of these attributes of an organisation to compare everybody.
+pub(crate) async fn about_attributes(
+    change: &Change<'_>,
+    organisation: Uuid,
+    keys: &[String],
+) -> Result<(), DbErr> {
+    let place = match keys.iter().any(|key| Attributes::is_platform_key(key)) {
+        true => Access::OrganisationId.in_subquery(ancestor::subtree(organisation)),
+        false => Access::OrganisationId.eq(organisation),
+    };
+    // An `_` matches any character, which at worst causes a needless call.
+    let names = |key| Expr::cust("(' ' || attribute_keys || ' ')").like(format!("% {key} %"));
+    let Some(names_any) = keys.iter().map(names).reduce(Expr::or) else { return Ok(()) };
+    publish(change, with_access(place).and(names_any), None, Some(organisation)).await
 }
 
 /// Tells the platform's applications for customers that a root was deleted.

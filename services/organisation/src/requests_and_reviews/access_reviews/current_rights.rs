@@ -57,6 +57,8 @@ impl Present {
             applications.retain(|it| only.as_ref().is_none_or(|id| *id == it.id));
             let has_access = only.is_none() || !applications.is_empty();
             membership.applications = applications;
+            // A review is about rights, and its reviewer may have no right to read members.
+            membership.attributes.clear();
             membership.organisation_display_name.clone_from(&chain[0].display_name);
             let key = (row.subject_id, row.organisation_id);
             let roles = roles.remove(&key).unwrap_or_default();

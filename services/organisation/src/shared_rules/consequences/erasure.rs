@@ -15,7 +15,8 @@ use crate::{
     entity::{
         access_request,
         invitation::{Column, Entity, Model, State},
-        invitation_import, invitation_import_row as import_row, invitation_word, person,
+        invitation_import, invitation_import_row as import_row, invitation_word, lapsed_membership,
+        person, removal,
     },
     foundation::{
         facts,
@@ -31,7 +32,7 @@ const ROWS_PER_READ: u64 = 1_000;
 
 /// Clears a user's settled invitations, their rows in uploaded files, and the reasons of their access requests.
 ///
-/// The invitations include those of [`find_corrected`].
+/// The invitations include those of [`find_corrected`]. It also clears the attributes of their ended memberships.
 pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
     let corrected = find_corrected(tx, user).await?;
     // A later pass cannot compare the names any more.
@@ -67,6 +68,7 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
         .set(Column::FirstName, "")
         .set(Column::LastName, "")
         .set(Column::Institution, "")
+        .set(Column::Attributes, "")
         .set(Column::Phone, "")
         .set(Column::PersonalMessage, "")
         .set(Column::SearchName, Vec::<u8>::new())
@@ -83,6 +85,13 @@ pub(crate) async fn erase_user(tx: &Transaction, user: Uuid, now: Time) -> Resul
         .filter(Column::CallbackUrl.eq("").or(is_old))
         .exec(tx)
         .await?;
+
+    removal::Entity::update_many()
+        .col_expr(removal::Column::Attributes, Expr::value(""))
+        .filter(removal::Column::SubjectId.eq(user))
+        .exec(&**tx)
+        .await?;
+    lapsed_membership::clear_attributes(tx, lapsed_membership::Column::SubjectId.eq(user)).await?;
 
     access_request::Entity::update_many()
         .col_expr(access_request::Column::Reason, Expr::value(""))

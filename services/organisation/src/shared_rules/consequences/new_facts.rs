@@ -49,7 +49,6 @@ fn is_decision(cause: &Cause<'_>, caller: Option<Uuid>) -> bool {
     match cause {
         Cause::Founding
         | Cause::Addition(..)
-        | Cause::Update(..)
         | Cause::Groups
         | Cause::Import(..)
         | Cause::Withdrawal(..)
@@ -58,6 +57,8 @@ fn is_decision(cause: &Cause<'_>, caller: Option<Uuid>) -> bool {
         | Cause::MemberMove(_)
         | Cause::GroupsLeft(_)
         | Cause::BindingLeft(_) => true,
+        // Attributes are no decision about rights.
+        Cause::Update(mask, ..) => !mask.has_only(&["attributes"]),
         // Usher also removes unused accounts, whose invitations can be reissued.
         Cause::Erasure(_) => caller.is_some(),
         // These add rights or bring them back. A grant that takes a role away shows that in its effect.

@@ -26,7 +26,7 @@ pub(crate) struct Recipient {
 /// A new member gets the roles for the time that the invitation states. An existing membership keeps its
 /// validity period, unless it rests on groups. The invitee gets the roles in the application that the invitation
 /// names. Without any, they get its default role if it is assigned on invitation and they have no access yet. An
-/// invitation takes no role away.
+/// invitation takes no role away. Only a new member gets its attributes.
 pub(crate) async fn fulfil_invitation(
     change: &Change<'_>,
     found: &invitation::Model,
@@ -38,7 +38,8 @@ pub(crate) async fn fulfil_invitation(
     let organisation = found.organisation_id;
     let keeps_access = found.application_roles.is_empty();
     let invitee = Recipient { subject, organisation, keeps_access };
-    let offer = Holding { validity: found.validity(), ..offer };
+    let offer =
+        Holding { validity: found.validity(), attributes: found.member_attributes(), ..offer };
     invitee
         .give(change, grantor, offer, Cause::Invitation(found.id, offered.without(found.id)))
         .await

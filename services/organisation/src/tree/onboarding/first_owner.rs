@@ -13,7 +13,7 @@ use crate::{
     error::Error,
     foundation::{call::Call, change::Change},
     invitations::{draft::Draft, store::create_one},
-    shared_rules::offers::allowed_domains,
+    shared_rules::{attribute_upgrade_gate, offers::allowed_domains},
 };
 
 const FIELD: &str = "owner.";
@@ -37,7 +37,7 @@ pub(super) fn read(
         personal_message,
         application_id,
         application_roles,
-        attributes: _,
+        attributes,
     } = owner.unwrap_or_default();
     let invitation = Invitation {
         organisation_id: root.to_string(),
@@ -51,6 +51,7 @@ pub(super) fn read(
         personal_message,
         application_id,
         application_roles,
+        attributes,
         ..Default::default()
     };
     Draft::of_first_owner(service, call, &invitation, FIELD, fields)
@@ -69,6 +70,9 @@ pub(super) async fn invite(
     draft.offer.require(policy.required_fields(), &mut fields, FIELD);
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
+    }
+    if !draft.offer.attributes.is_empty() {
+        attribute_upgrade_gate::require_open(change).await?;
     }
     add_access(change, &mut draft).await?;
     allowed_domains::require_address(change, &policy, draft.email.as_str()).await?;

@@ -17,6 +17,8 @@ use crate::{
 
 /// Creates a root and invites its first owner, in one transaction. The caller gets no role there.
 ///
+/// Only the platform gives the scope, so the caller may set the root's `platform.` attributes.
+///
 /// Needs the scope `organisations.onboard`. Events: `organisation.organisation.created.v1` and
 /// `organisation.invitation.created.v1`.
 pub(crate) async fn onboard(
@@ -31,7 +33,7 @@ pub(crate) async fn onboard(
         external_id,
         invitation_policy,
         sign_in_policy,
-        attributes: _,
+        attributes,
     } = request;
     let mut fields = Fields::default();
     let new = NewOrganisation::read(
@@ -40,6 +42,8 @@ pub(crate) async fn onboard(
         &external_id,
         invitation_policy,
         sign_in_policy,
+        &attributes,
+        true,
     );
     let id = service.clock.new_id();
     let draft = first_owner::read(service, call, id, owner, fields)?;

@@ -1,8 +1,9 @@
 use api::organisation::v1::{CreateOrganisationRequest, CreateOrganisationResponse};
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Attributes, Fields, Uuid, parse_id};
 
 use super::{
     invitation_policy_fields::add_unknown_role,
+    platform_attributes,
     store::{NewOrganisation, POLICY},
     view::find_proto,
 };
@@ -41,7 +42,7 @@ pub(crate) async fn create(
         external_id,
         sign_in_policy,
         resource_key,
-        attributes: _,
+        attributes,
     } = request;
     let mut fields = Fields::default();
     let new = NewOrganisation::read(
@@ -50,6 +51,8 @@ pub(crate) async fn create(
         &external_id,
         invitation_policy,
         sign_in_policy,
+        &attributes,
+        parent_id.is_empty(),
     );
     let key = resource_keys::read(&mut fields, &resource_key);
     let parent = fields.read_optional("parent_id", &parent_id, parse_id);
@@ -69,6 +72,7 @@ pub(crate) async fn create(
     authorise(service, call, &change, parent).await?;
     organisation::lock_trees_shared(&change, &[parent]).await?;
     let rights = authorise(service, call, &change, parent).await?.at_child();
+    platform_attributes::require(&rights, &Attributes::default(), &new.attributes)?;
     let id = service.clock.new_id();
     resource_keys::claim(&change, call, resource_keys::ORGANISATION, key.as_deref(), id).await?;
     new.insert(service, &change, call, id, parent, &rights).await?;

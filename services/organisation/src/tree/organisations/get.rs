@@ -8,7 +8,7 @@ use sea_orm::{
     sea_query::Expr,
 };
 
-use super::{depth_limit::require_depth, view::build_proto};
+use super::{depth_limit::require_depth, platform_attributes, view::build_proto};
 use crate::{
     Organisations,
     domain::{
@@ -61,6 +61,11 @@ pub(crate) async fn get(
     let mut organisation = build_proto(&chain, &rights)?;
     let depth = chain.first().map_or(0, |it| it.depth);
     organisation.root = depth == 1;
+    organisation.may_set_platform_attributes =
+        organisation.root && platform_attributes::may_write(&rights);
+    if let [_, .., root] = chain.as_slice() {
+        organisation.inherited_attributes = root.attributes().of_platform().into();
+    }
     if organisation.root && organisation.archived {
         let deletion = root_deletion::Entity::find_by_id(id).one(database).await?;
         organisation.delete_at = deletion.map(|it| api::timestamp(it.due_at));

@@ -41,7 +41,7 @@ use crate::{
 /// inherited rights, and members of organisations that are now above it gain them. The roles `user` and
 /// `approver` of the moved organisations are those of the new root from then on. Access to applications of
 /// organisations that are no longer above is withdrawn, and so are pending requests for it. A root that
-/// becomes a sub-organisation loses its custom roles, which nobody uses at that time.
+/// becomes a sub-organisation loses its `platform.` attributes, and its custom roles, which nobody uses at that time.
 ///
 /// Service accounts that are bound to an organisation that is no longer above lose their memberships. Under another
 /// root, the group mappings are disabled, so that the former tenant's directory grants nothing there.
@@ -128,6 +128,7 @@ async fn rewrite_tree(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     Update::new(organisation::Entity, Column::Id.eq(id), change.now)
         .set(Column::ParentId, plan.to())
         .set(Column::DelegatesExternalIds, false)
+        .set(Column::Attributes, plan.moved.attributes().of_tenant().to_stored())
         .exec_without_feed(change)
         .await
         .map(|_| ())

@@ -1,7 +1,9 @@
 //! Stores a new organisation.
 
+use std::collections::BTreeMap;
+
 use api::organisation::v1::{self as proto, OrganisationChanged};
-use kernel::{DisplayName, Fields, Time, fold};
+use kernel::{Attributes, DisplayName, Fields, Time, fold};
 use sea_orm::entity::prelude::*;
 use service::Event;
 
@@ -9,6 +11,7 @@ use super::{
     depth_limit::require_depth,
     external_id,
     invitation_policy_fields::{PolicyChange, default_role},
+    platform_attributes,
     sign_in_policy_change::SignInChange,
 };
 use crate::{
@@ -23,6 +26,7 @@ use crate::{
         facts::{self, Kind},
         writers::{self, Update},
     },
+    shared_rules::attribute_upgrade_gate,
 };
 
 pub(super) const POLICY: &str = "invitation_policy";
@@ -33,6 +37,7 @@ pub(crate) struct NewOrganisation {
     external_id: String,
     pub(super) policy: PolicyChange,
     sign_in: SignInChange,
+    pub(super) attributes: Attributes,
 }
 
 impl NewOrganisation {
@@ -42,8 +47,11 @@ impl NewOrganisation {
         external_id: &str,
         invitation_policy: Option<proto::InvitationPolicy>,
         sign_in_policy: Option<proto::SignInPolicy>,
+        attributes: &BTreeMap<String, String>,
+        is_root: bool,
     ) -> Self {
         let name = fields.read("display_name", DisplayName::parse(display_name));
+        let attributes = platform_attributes::merge(&Attributes::default(), attributes, is_root);
         Self {
             display_name: name.map(String::from).unwrap_or_default(),
             policy: PolicyChange::read(
@@ -56,6 +64,7 @@ impl NewOrganisation {
                 .read("external_id", external_id::parse(external_id))
                 .unwrap_or_default(),
             sign_in: SignInChange::read_new(fields, sign_in_policy.unwrap_or_default()),
+            attributes: fields.read("attributes", attributes).unwrap_or_default(),
         }
     }
 
@@ -72,7 +81,10 @@ impl NewOrganisation {
         parent: Uuid,
         rights: &Rights,
     ) -> Result<(), Error> {
-        let Self { display_name, external_id, policy, sign_in } = self;
+        let Self { display_name, external_id, policy, sign_in, attributes } = self;
+        if !attributes.is_empty() {
+            attribute_upgrade_gate::require_open(change).await?;
+        }
         let is_root = parent == PLATFORM;
         let above = organisation::Entity::find_by_id(parent).one(change.connection()).await?;
         let above = above.ok_or(Error::OrganisationNotFound)?;
@@ -93,6 +105,7 @@ impl NewOrganisation {
             life_hours: policy.life_hours.unwrap_or_default(),
             required_fields: policy.required_fields.unwrap_or_default(),
             reply_to_inviter: policy.reply_to_inviter.unwrap_or_default(),
+            attributes: attributes.to_stored(),
             ..new_row(id, &above, display_name, external_id, change.now)
         };
         write(change, &created).await?;

@@ -50,6 +50,7 @@ fn as_listed(organisation: Organisation) -> Organisation {
         may_choose_client_id: false,
         has_sub_organisations: false,
         may_set_external_id: false,
+        may_set_platform_attributes: false,
         ..organisation
     }
 }

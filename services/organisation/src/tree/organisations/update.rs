@@ -1,3 +1,5 @@
+use std::collections::BTreeMap;
+
 use api::organisation::v1::{
     Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
     UpdateOrganisationResponse,
@@ -9,16 +11,17 @@ use service::Event;
 use super::{
     external_id,
     invitation_policy_fields::{PolicyChange, add_unknown_role, default_role},
+    platform_attributes,
     sign_in_policy_change::SignInChange,
     view::find_proto,
 };
 use crate::{
     Organisations,
-    domain::{note::Note, permission::Permission},
+    domain::{note::Note, permission::Permission, rights::Rights},
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
     foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
-    shared_rules::consequences,
+    shared_rules::{attribute_upgrade_gate, consequences},
 };
 
 const POLICY: &str = "organisation.invitation_policy";
@@ -44,6 +47,7 @@ const PATHS: &[&str] = &[
     "appearance",
     "appearance.colour",
     "appearance.time_zone",
+    "attributes",
 ];
 
 /// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the name,
@@ -75,6 +79,7 @@ pub(crate) async fn update(
         appearance,
         help_text,
         sign_in_policy,
+        attributes,
         ..
     } = organisation.unwrap_or_default();
     let mut fields = Fields::default();
@@ -111,7 +116,7 @@ pub(crate) async fn update(
     }
 
     let change = service.begin(call).await?;
-    if policy.default_role.is_some() || external_id.is_some() {
+    if policy.default_role.is_some() || external_id.is_some() || mask.has("attributes") {
         service.rights(call, &change, id).await?.require(Permission::OrganisationsUpdate)?;
         // Nobody can delete the role or move the organisation to another root before this is committed.
         organisation::lock_trees_shared(&change, &[id]).await?;
@@ -133,6 +138,9 @@ pub(crate) async fn update(
             external_id::require_free(&change, call, found.root_id, external_id).await?;
         }
     }
+    if mask.has("attributes") {
+        columns.push(plan_attributes(&change, &rights, &found, &attributes).await?);
+    }
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -152,6 +160,23 @@ pub(crate) async fn update(
     change
         .commit_unless(validate_only, UpdateOrganisationResponse { organisation: Some(answer) })
         .await
+}
+
+/// Checks a change of a locked organisation's attributes, and returns their column.
+async fn plan_attributes(
+    change: &Change<'_>,
+    rights: &Rights,
+    found: &organisation::Model,
+    changes: &BTreeMap<String, String>,
+) -> Result<(Column, Value), Error> {
+    let before = found.attributes();
+    let after = platform_attributes::merge(&before, changes, found.depth == 1);
+    let after = Fields::only("organisation.attributes", after)?;
+    platform_attributes::require(rights, &before, &after)?;
+    if !after.is_subset_of(&before) {
+        attribute_upgrade_gate::require_open(change).await?;
+    }
+    Ok((Column::Attributes, after.to_stored().into()))
 }
 
 /// Reads the fields of the appearance that the mask names, each with its column.

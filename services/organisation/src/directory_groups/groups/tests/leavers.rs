@@ -14,6 +14,7 @@ use crate::{
         access_request, directory_loss, group_queue, invitation, lapsed_membership, membership,
     },
     testing::{Account, reason},
+    tests::attributes::{get_member, pairs, set_member},
 };
 
 testkit::on_both_databases!(
@@ -30,6 +31,7 @@ testkit::on_both_databases!(
     a_name_that_is_taken_does_not_keep_a_leaver_in_the_group,
     the_deletion_of_another_directory_makes_no_role_direct,
     a_suspended_membership_that_expires_returns_suspended,
+    attributes_return_for_a_day_but_not_after_a_deactivation,
 );
 
 async fn suspend(trust: &Trust, who: &Account) {
@@ -303,4 +305,28 @@ async fn a_suspended_membership_that_expires_returns_suspended(test_infra: TestI
     fixture.pass(day);
     fixture.sweep_memberships().await;
     assert_eq!(trust.held(&ada).await, "user* (suspended)");
+}
+
+async fn attributes_return_for_a_day_but_not_after_a_deactivation(test_infra: TestInfra) {
+    let trust = Trust::new(test_infra).await;
+    let (ada, group) = teacher(&trust).await;
+    let set = async || set_member(&trust.owner, &trust.root, &ada, "room=7").await.unwrap();
+    let held = async || get_member(&trust.owner, &trust.root, &ada).await.membership.unwrap();
+    set().await;
+    trust.leave(&group, &ada).await;
+    trust.join(&group, &ada).await;
+    assert_eq!(held().await.attributes, pairs("room=7"));
+
+    trust.set_active(&ada, false).await;
+    trust.set_active(&ada, true).await;
+    assert_eq!(held().await.attributes, pairs(""));
+
+    // A suspension is kept for longer than they are.
+    set().await;
+    suspend(&trust, &ada).await;
+    trust.leave(&group, &ada).await;
+    let tomorrow = trust.fixture.now() + kernel::Duration::days(1);
+    lapsed_membership::prune(&trust.fixture.service.database, tomorrow).await.unwrap();
+    trust.join(&group, &ada).await;
+    assert_eq!(held().await.attributes, pairs(""));
 }

@@ -30,6 +30,7 @@ impl AcceptanceContext {
         {
             return None;
         }
+        grantor.require_to_offer_attributes(&offer.attributes()).ok()?;
         resolved.authorise(&grantor, until).ok()
     }
 }

@@ -14,6 +14,7 @@ use crate::{
     data_care::root_deletions::tests::{finish, schedule},
     outbound::webhooks::signed_delivery,
     testing::{Account, TestService, reason, violations},
+    tests::attributes::{set_member, set_organisation},
 };
 
 testkit::on_both_databases!(
@@ -23,6 +24,7 @@ testkit::on_both_databases!(
     the_host_of_the_access_url_stays_a_callback_host,
     a_removed_application_learns_that_nobody_has_access,
     applications_hear_of_the_deletion_of_a_root,
+    only_named_attributes_ask_for_a_comparison,
 );
 
 /// An application with an access URL, to which Ada has access at a trust.
@@ -331,4 +333,23 @@ async fn applications_hear_of_the_deletion_of_a_root(test_infra: TestInfra) {
             |got: &HttpRequest| serde_json::from_str::<Value>(&got.body).unwrap()["data"] == data;
         eventually("the last call", async || sink.got().iter().any(has_data).then_some(())).await;
     }
+}
+
+async fn only_named_attributes_ask_for_a_comparison(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let platform = scene.fixture.platform_owner().await;
+    let root = scene.application.organisation_id.clone();
+    let attribute_keys = vec!["platform.plan".to_owned(), "room".to_owned()];
+    let naming = Application { attribute_keys, ..Default::default() };
+    scene.update("attribute_keys", naming).await.unwrap();
+    scene.is_told_to_compare().await;
+    set_organisation(&platform, &scene.trust, "room=7").await.unwrap();
+    scene.is_told_to_compare().await;
+    set_organisation(&platform, &root, "platform.plan=gold").await.unwrap();
+    scene.is_told_to_compare().await;
+
+    set_organisation(&platform, &scene.trust, "plan=other room=7").await.unwrap();
+    set_organisation(&platform, &root, "room=8").await.unwrap();
+    set_member(&platform, &scene.trust, &scene.ada, "room=9").await.unwrap();
+    scene.is_called_about_ada().await;
 }
