@@ -30,6 +30,7 @@ pub(crate) struct DesiredUser {
 
 impl DesiredUser {
     fn add(&mut self, page: GetPersonAccessResponse) {
+        let [first_name, last_name] = names(&page);
         for access in page.organisations {
             // With a slash, the group could have the path of a group further down.
             self.groups.extend(
@@ -44,19 +45,29 @@ impl DesiredUser {
             self.profile = Profile::default();
             return;
         }
-        let name: String = page.display_name.replace(|c| FORBIDDEN.contains(c), " ");
-        let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
-        // Keycloak asks people for a missing name at their sign-in.
-        let (first, last) =
-            name.rsplit_once(' ').unwrap_or((if name.is_empty() { "-" } else { &name }, "-"));
         self.profile = Profile {
             enabled: true,
             email: page.email.to_lowercase(),
             email_verified: true,
-            first_name: first.to_owned(),
-            last_name: last.to_owned(),
+            first_name,
+            last_name,
         };
     }
+}
+
+/// Returns the first and the last name. Only the name of an account without either is split.
+fn names(person: &GetPersonAccessResponse) -> [String; 2] {
+    let [whole, given, family] = [&person.display_name, &person.given_name, &person.family_name]
+        .map(|name| {
+            let name = name.replace(|c| FORBIDDEN.contains(c), " ");
+            name.split_whitespace().collect::<Vec<_>>().join(" ")
+        });
+    let (first, last) = match (&*given, &*family) {
+        ("", "") => whole.rsplit_once(' ').unwrap_or((&whole, "")),
+        parts => parts,
+    };
+    // Keycloak asks people for a missing name at their sign-in.
+    [first, last].map(|name| if name.is_empty() { "-" } else { name }.to_owned())
 }
 
 /// The context of an error with which the service does not start.
@@ -269,6 +280,23 @@ mod tests {
                 ..Default::default()
             });
             assert_eq!([desired.profile.first_name, desired.profile.last_name], expected);
+        }
+    }
+
+    #[test]
+    fn a_name_with_parts_is_not_split() {
+        for (given, family, expected) in [
+            ("Maria", "van der Berg", ["Maria", "van der Berg"]),
+            ("Maria (Mia)", "", ["Maria Mia", "-"]),
+            ("", "van der Berg", ["-", "van der Berg"]),
+        ] {
+            let person = GetPersonAccessResponse {
+                display_name: "Maria van der Berg".to_owned(),
+                given_name: given.to_owned(),
+                family_name: family.to_owned(),
+                ..Default::default()
+            };
+            assert_eq!(names(&person), expected);
         }
     }
 
