@@ -1,10 +1,11 @@
-//! Rules for account matching, MFA steps, passwords, scopes, etags and redirect URLs, without I/O.
+//! Rules for account matching, MFA steps, names, passwords, scopes, etags and redirect URLs, without I/O.
 
 pub(crate) mod account_matching;
 pub(crate) mod client_scope;
 pub(crate) mod etag;
 pub(crate) mod exact_redirect_urls;
 pub(crate) mod issuer;
+pub(crate) mod name_parts;
 pub(crate) mod password_policy;
 pub(crate) mod required_factors;
 pub(crate) mod search_query;

@@ -28,6 +28,13 @@ pub const TABLES: Tables = Tables {
             postgres: "",
             sqlite: "",
         },
+        Step {
+            format: 5,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_5.sql"),
+            postgres: include_str!("migration/format_5_postgres.sql"),
+            sqlite: include_str!("migration/format_5_sqlite.sql"),
+        },
     ],
     format_0: Some(Format0 { migrations: 4, fill: from_format_0::fill }),
     ..Tables::new("identity", include_str!("migration/tables.sql"))

@@ -254,6 +254,11 @@ impl Caller {
     }
 }
 
+/// Returns the display name, the given name and the family name.
+pub(crate) fn names(user: &api::identity::v1::User) -> [&str; 3] {
+    [&user.display_name, &user.given_name, &user.family_name]
+}
+
 /// The reason of an error, or its code if it has no reason. `OK` if there is no error.
 pub(crate) fn reason<T>(answer: Result<T, Status>) -> String {
     let Err(status) = answer else { return "OK".to_owned() };

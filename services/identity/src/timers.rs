@@ -38,6 +38,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
             Box::pin(passwords::metrics::measure(&it.database))
         }),
         prune("identity.tickets-prune", |it, now| Box::pin(ticket::prune(it, now))),
+        scim_provisioning::fill_name_parts::timer(identity.clone()),
         scim_provisioning::find_twins::timer(identity.clone()),
         prune("identity.conflicts-prune", |it, now| {
             Box::pin(entity::directory_conflict::prune(it, now))

@@ -7,6 +7,8 @@ use sea_orm::DerivePartialModel;
 pub(crate) struct Profile {
     pub email: String,
     pub display_name: String,
+    pub given_name: String,
+    pub family_name: String,
     pub locale: String,
     pub phone: String,
     pub confirmed_phone: String,

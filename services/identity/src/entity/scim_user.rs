@@ -1,11 +1,11 @@
 use std::collections::HashSet;
 
 use api::identity::v1::{ScimContact, ScimName, ScimRecord};
-use kernel::{Clock, EmailAddress};
+use kernel::{Clock, DisplayName, EmailAddress, PersonName};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
-    domain::{account_matching::IdentifierPair, issuer::IssuerKind},
+    domain::{account_matching::IdentifierPair, issuer::IssuerKind, name_parts},
     entity::{directory, directory_domain, user},
 };
 
@@ -143,6 +143,14 @@ fn part(parts: &Parts, name: &str) -> String {
 /// The errors of serde can quote personal data.
 fn unreadable() -> DbErr {
     DbErr::Custom("the record of a SCIM user is not valid".to_owned())
+}
+
+/// Returns the name for the account of a record, if it has a valid one.
+pub(crate) fn name_of(record: &scim::User) -> Option<PersonName> {
+    let name = DisplayName::parse(&record.name()?).ok()?;
+    let given_name = record.given_name().unwrap_or_default();
+    let family_name = record.family_name().unwrap_or_default();
+    Some(name_parts::from_directory(name, given_name, family_name))
 }
 
 /// Returns the address for the account of a record: the first of its addresses that is at one of the domains.

@@ -22,6 +22,9 @@ pub(crate) struct Model {
     pub address: String,
     /// The name of the recipient, or the one that is proposed to them. May be empty.
     pub display_name: String,
+    /// The parts of a proposed name. Either may be empty.
+    pub given_name: String,
+    pub family_name: String,
     pub locale: String,
     /// The page of the gateway, or the URL of the application, to which the person goes afterwards. May be
     /// empty.
@@ -93,6 +96,8 @@ impl Model {
             purpose,
             address,
             display_name: String::new(),
+            given_name: String::new(),
+            family_name: String::new(),
             locale: String::new(),
             return_to: String::new(),
             requester_id: None,
@@ -155,8 +160,8 @@ impl Model {
             application_display_name: self.application_name,
             email_dispute: None,
             new_email: self.replacement,
-            proposed_given_name: String::new(),
-            proposed_family_name: String::new(),
+            proposed_given_name: self.given_name,
+            proposed_family_name: self.family_name,
             proposed_name: match self.purpose {
                 Purpose::Name => self.display_name,
                 _ => String::new(),

@@ -1,4 +1,5 @@
 mod changes;
+mod name;
 
 use api::identity::v1 as proto;
 use db::{Transaction, Words};
@@ -22,6 +23,11 @@ pub(crate) struct Model {
     /// A second confirmed email address, which also gets the password reset link. May be empty.
     pub recovery_email: String,
     pub display_name: String,
+    /// The parts of the name. Either may be empty.
+    pub given_name: String,
+    pub family_name: String,
+    /// Raised with each change of the name. After a rename without that, a trigger clears the parts and sets it to 0.
+    pub name_version: i64,
     pub status: Status,
     /// A PHC string. Before enrolment it is missing, or it is the hash of a password that nobody knows.
     pub password_hash: Option<String>,
@@ -340,8 +346,8 @@ impl From<Model> for proto::User {
             has_password: Some(user.has_password && user.status != Status::Invited),
             email: user.email,
             display_name: user.display_name,
-            given_name: String::new(),
-            family_name: String::new(),
+            given_name: user.given_name,
+            family_name: user.family_name,
             status: status.into(),
             created_at: Some(api::timestamp(user.created_at)),
             updated_at: Some(api::timestamp(user.updated_at)),

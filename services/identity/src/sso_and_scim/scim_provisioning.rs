@@ -16,6 +16,7 @@ pub(crate) mod answer_request;
 pub(crate) mod check_token;
 mod conflicts;
 mod deactivation;
+pub(crate) mod fill_name_parts;
 pub(crate) mod find_twins;
 pub(crate) mod get_status;
 mod groups;

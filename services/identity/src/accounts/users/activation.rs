@@ -1,10 +1,10 @@
 //! The two steps of a new account: it begins as `invited`, and becomes `active` with a name and a password.
 
 use db::Transaction;
-use kernel::{DisplayName, Locale, Time, Uuid, random_id};
+use kernel::{Locale, PersonName, Time, Uuid, random_id};
 use sea_orm::{
     ActiveValue::Set,
-    QuerySelect,
+    ExprTrait as _, QuerySelect,
     entity::prelude::*,
     sea_query::{Expr, LockType, OnConflict},
 };
@@ -48,7 +48,7 @@ pub(crate) async fn activate(
     identity: &Identity,
     tx: &Transaction,
     id: Uuid,
-    name: &DisplayName,
+    name: &PersonName,
     hash: String,
     locale: &Locale,
 ) -> Result<user::Model, Error> {
@@ -59,7 +59,10 @@ pub(crate) async fn activate(
         .col_expr(user::Column::PasswordChangedAt, Expr::value(now))
         .col_expr(user::Column::MustChangePassword, Expr::value(false))
         .col_expr(user::Column::Locale, Expr::value(locale.as_str()))
-        .col_expr(user::Column::DisplayName, Expr::value(name.as_str()))
+        .col_expr(user::Column::DisplayName, Expr::value(&name.display_name))
+        .col_expr(user::Column::GivenName, Expr::value(&name.given_name))
+        .col_expr(user::Column::FamilyName, Expr::value(&name.family_name))
+        .col_expr(user::Column::NameVersion, Expr::col(user::Column::NameVersion).add(1))
         .col_expr(user::Column::UpdatedAt, user::updated_at(now))
         .filter(user::Column::Id.eq(id))
         .filter(user::Column::Status.eq(user::Status::Invited))
@@ -69,6 +72,6 @@ pub(crate) async fn activate(
     if changed.rows_affected == 0 {
         return Err(Error::AlreadyEnrolled);
     }
-    user::WORDS.replace(tx, id, name.as_str()).await?;
+    user::WORDS.replace(tx, id, &name.display_name).await?;
     Ok(user)
 }

@@ -1,13 +1,10 @@
 use api::identity::v1::{ConfirmNameRequest, ConfirmNameResponse, UserChange};
-use kernel::Fields;
-use sea_orm::{entity::prelude::*, sea_query::Expr};
+use kernel::{Fields, PersonName};
 
 use crate::{
     Identity,
-    entity::{
-        ticket::Purpose,
-        user::{self, Column},
-    },
+    domain::name_parts::with_fitting_parts,
+    entity::{ticket::Purpose, user},
     error::Error,
     foundation::{
         events::publish_names,
@@ -37,14 +34,20 @@ pub(crate) async fn confirm_name(
     if user.email != found.address {
         return Err(Error::LinkUsed);
     }
-    user::Entity::update_many()
-        .col_expr(Column::DisplayName, Expr::value(found.display_name.as_str()))
-        .col_expr(Column::UpdatedAt, user::updated_at(now))
-        .filter(Column::Id.eq(user.id))
-        .exec(&*tx)
-        .await?;
-    user::WORDS.replace(&tx, user.id, &found.display_name).await?;
-    let fields = vec!["display_name".to_owned()];
+    let proposed = PersonName {
+        display_name: found.display_name,
+        given_name: found.given_name,
+        family_name: found.family_name,
+    };
+    let mut after = user.clone();
+    after.set_edited_name(with_fitting_parts(proposed, &user.name()));
+    after.updated_at = user.next_update(now);
+    user::save(&tx, &user, &after).await?;
+    user::WORDS.replace(&tx, user.id, &after.display_name).await?;
+    // The name counts as confirmed even if it is the same.
+    let mut fields = vec!["display_name".to_owned()];
+    fields.extend(user::changed_fields(&user, &after));
+    fields.dedup();
     publish_names(identity, &tx, UserChange::Updated, user.id, fields, None).await?;
     tx.commit().await?;
     Ok(ConfirmNameResponse {})

@@ -1,5 +1,5 @@
 use api::identity::v1::{EnrolUserRequest, EnrolUserResponse};
-use kernel::{DisplayName, Fields, Locale, parse_phone};
+use kernel::{Fields, Locale, PersonName, parse_phone};
 
 use super::activation::activate;
 use crate::{
@@ -28,8 +28,8 @@ pub(crate) async fn enrol(
     let EnrolUserRequest {
         link_token,
         display_name,
-        given_name: _,
-        family_name: _,
+        given_name,
+        family_name,
         password,
         device: _,
         locale,
@@ -38,7 +38,7 @@ pub(crate) async fn enrol(
     } = request;
     let mut fields = Fields::default();
     let token = fields.read("link_token", parse_token(link_token));
-    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let name = PersonName::read(&mut fields, &display_name, &given_name, &family_name);
     let chosen = fields.read("password", NewPassword::parse(&password));
     let locale = fields.read("locale", Locale::parse(&locale));
     let phone = fields.read_optional("phone", &phone, parse_phone);
@@ -52,7 +52,7 @@ pub(crate) async fn enrol(
     if invitee.policy.requires_phone && !invitee.policy.uses_sms(identity) {
         phone = phone.or(Some(invitee.phone.clone()).filter(|it| !it.is_empty()));
     }
-    let about = [invitee.email.as_str(), &display_name];
+    let about = [invitee.email.as_str(), &name.display_name];
     let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
 
     let tx = identity.database.begin().await?;

@@ -1,5 +1,5 @@
 use api::identity::v1::{AccountMail, ProposeNameRequest, ProposeNameResponse};
-use kernel::{DisplayName, Fields, parse_id};
+use kernel::{DisplayName, Fields, PersonName, parse_id};
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
 use service::Caller;
 
@@ -31,14 +31,14 @@ pub(crate) async fn propose_name(
     let ProposeNameRequest {
         user_id,
         display_name,
-        given_name: _,
-        family_name: _,
+        given_name,
+        family_name,
         organisation_id,
         organisation_display_name,
     } = request;
     let mut fields = Fields::default();
     let id = fields.read("user_id", parse_id(&user_id));
-    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let name = PersonName::read(&mut fields, &display_name, &given_name, &family_name);
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let proposer = DisplayName::parse_optional(&organisation_display_name);
     let (Some(id), Some(name), Some(organisation), Some(proposer)) =
@@ -59,7 +59,9 @@ pub(crate) async fn propose_name(
         single_use::use_where(&tx, earlier, now).await?;
         let link = ticket::Model {
             user_id: Some(id),
-            display_name: name.into(),
+            display_name: name.display_name,
+            given_name: name.given_name,
+            family_name: name.family_name,
             locale: user.locale,
             organisation_id: Some(organisation),
             organisation_name: proposer.map(String::from).unwrap_or_default(),

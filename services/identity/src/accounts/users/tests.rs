@@ -1,4 +1,7 @@
-use api::identity::v1::*;
+use api::{
+    identity::v1::*,
+    organisation::v1::{Invitation, InvitationState},
+};
 use kernel::{Duration, Uuid};
 use prost_types::FieldMask;
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
@@ -7,7 +10,7 @@ use tonic::Status;
 
 use crate::{
     entity::{ticket, user},
-    testing::{Caller, OWNER, TestService, reason, violations},
+    testing::{Caller, OWNER, TestService, names, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -26,6 +29,8 @@ testkit::on_both_databases!(
     an_old_hash_is_renewed_at_sign_in,
     a_stored_number_stays_confirmed_when_a_client_sends_it_back,
     users_of_an_earlier_release_are_indexed_again,
+    name_parts_change_with_the_mask,
+    enrolment_takes_only_confirmed_name_parts,
 );
 
 async fn invite(fixture: &TestService, email: &str, display_name: &str) -> User {
@@ -463,4 +468,55 @@ async fn users_of_an_earlier_release_are_indexed_again(test_infra: TestInfra) {
         manager.users().list_users(request).await.unwrap().into_inner().users.pop()
     });
     assert_eq!(found.await.email, "b@example.com");
+}
+
+async fn name_parts_change_with_the_mask(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (person, _) = owner(&fixture).await;
+    let send = async |paths: &[&str], name: [&str; 3]| {
+        let [display_name, given_name, family_name] = name.map(str::to_owned);
+        let user = User { display_name, given_name, family_name, ..Default::default() };
+        update(&person, user, paths, "").await?;
+        let stored = person.users().get_current_user(GetCurrentUserRequest {}).await;
+        stored.map(|it| it.into_inner().user.unwrap())
+    };
+    let all = ["display_name", "given_name", "family_name"];
+    assert_eq!(names(&send(&all, ["", "Ada", "King"]).await.unwrap()), ["Ada King", "Ada", "King"]);
+    let titled = send(&["display_name"], ["Lady Ada King", "", ""]).await.unwrap();
+    assert_eq!(names(&titled), ["Lady Ada King", "Ada", "King"]);
+    let corrected = send(&["given_name"], ["", "Augusta", ""]).await.unwrap();
+    assert_eq!(names(&corrected), ["Lady Ada King", "Augusta", "King"]);
+    assert_ne!(corrected.etag, titled.etag, "even if the clock has not advanced");
+
+    assert_eq!(violations(send(&["display_name"], [""; 3]).await), ["user.display_name"]);
+    assert_eq!(violations(send(&all, [""; 3]).await), ["user.display_name"]);
+    assert_eq!(violations(send(&all, ["Ada", "", "a\nb"]).await), ["user.family_name"]);
+    assert_eq!(names(&send(&["display_name"], ["Eve", "", ""]).await.unwrap()), ["Eve", "", ""]);
+}
+
+async fn enrolment_takes_only_confirmed_name_parts(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    for (email, name) in
+        [("a@example.com", ["Ada de King", "", ""]), ("b@example.com", ["Ada", "Ada", "de King"])]
+    {
+        fixture.organisations().invitation = Some(Invitation {
+            invitee_id: invite(&fixture, email, "Ada de King").await.id,
+            email: email.to_owned(),
+            first_name: "Ada de".to_owned(),
+            last_name: "King".to_owned(),
+            state: InvitationState::Pending.into(),
+            ..Default::default()
+        });
+        let [display_name, given_name, family_name] = name.map(str::to_owned);
+        let request = EnrolUserRequest {
+            link_token: "link".to_owned(),
+            display_name,
+            given_name,
+            family_name,
+            password: "an old grey mare".to_owned(),
+            ..Default::default()
+        };
+        let enrolled = fixture.person().users().enrol_user(request).await.unwrap().into_inner();
+        assert_eq!(names(&enrolled.user.unwrap()), name);
+    }
 }

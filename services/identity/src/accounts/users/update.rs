@@ -1,6 +1,7 @@
 use api::identity::v1::{UpdateUserRequest, UpdateUserResponse, User, UserChange};
 use kernel::{
-    DisplayName, Fields, Locale, Malformed, TimeZone, parse_id, parse_phone, parse_stored_phone,
+    DisplayName, Fields, Locale, Malformed, PersonName, TimeZone, parse_id, parse_phone,
+    parse_stored_phone,
 };
 use service::Caller;
 
@@ -11,7 +12,7 @@ use crate::{
         passwords::current::lock_own,
         sign_in::{PHONE_REQUIRED, recent_factor_step_up::require_recent_factor},
     },
-    domain::etag,
+    domain::{etag, name_parts::NameUpdate},
     entity::{former_address, user},
     error::Error,
     foundation::{
@@ -57,10 +58,21 @@ pub(crate) async fn update(
         has_phone,
         has_recovery_email,
         has_must_change_password,
-        ..,
+        has_given_name,
+        has_family_name,
     ] = User::CHANGEABLE.map(|path| mask.iter().any(|it| it == path));
-    let name = has_display_name
-        .then(|| fields.read("user.display_name", DisplayName::parse(&wanted.display_name)));
+    let mut read_name = |is_named: bool, field: &str, text: &str| {
+        is_named.then(|| fields.read(field, PersonName::parse_field(text))).flatten()
+    };
+    let name = NameUpdate {
+        display_name: read_name(has_display_name, "user.display_name", &wanted.display_name),
+        given_name: read_name(has_given_name, "user.given_name", &wanted.given_name),
+        family_name: read_name(has_family_name, "user.family_name", &wanted.family_name),
+    };
+    // Only beside a part does an empty name ask for the joined one.
+    if name.display_name.as_deref() == Some("") && !has_given_name && !has_family_name {
+        fields.read("user.display_name", DisplayName::parse(&wanted.display_name));
+    }
     let locale = has_locale.then(|| fields.read("user.locale", Locale::parse(&wanted.locale)));
     let phone =
         has_phone.then(|| fields.read_optional("user.phone", &wanted.phone, parse_stored_phone));
@@ -101,8 +113,8 @@ pub(crate) async fn update(
         return Err(Error::EtagMismatch);
     }
     let mut after = before.clone();
-    if let Some(name) = name.flatten() {
-        after.display_name = name.into();
+    after.set_edited_name(Fields::only("user.display_name", name.apply(&before.name()))?);
+    if after.display_name != before.display_name {
         user::WORDS.replace(&tx, id, &after.display_name).await?;
     }
     if let Some(locale) = locale.flatten() {
@@ -141,7 +153,7 @@ pub(crate) async fn update(
         ended = identity.end_sessions(&tx, id, None).await?;
     }
     if after != before {
-        after.updated_at = std::cmp::max(now, before.updated_at);
+        after.updated_at = before.next_update(now);
         former_address::record_lost(&tx, &after, now).await?;
         user::save(&tx, &before, &after).await?;
         publish_fields(identity, &tx, UserChange::Updated, &before, &after, Some(caller)).await?;

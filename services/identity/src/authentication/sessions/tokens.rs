@@ -37,7 +37,8 @@ impl Identity {
     ) -> Result<SessionTokens, Error> {
         let email = user.email.clone();
         let name = user.display_name.clone();
-        let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id());
+        let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id())
+            .with_name_parts(&user.given_name, &user.family_name);
         let acr = Methods::read(&session.methods).strength().acr().to_owned();
         // Every token has the same lifetime. So the last ones of a session with a fixed end are dated back.
         let now = self.clock.now();

@@ -2,7 +2,7 @@
 
 use api::identity::v1::{AccountMail, UserChange};
 use db::{Connection, Transaction};
-use kernel::{Duration, EmailAddress, Uuid};
+use kernel::{Duration, EmailAddress, PersonName, Uuid};
 use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
 use serde::{Deserialize, Serialize};
 
@@ -10,6 +10,7 @@ use super::UpstreamSession;
 use crate::{
     Identity,
     authentication::passwords::hashing::random_hash,
+    domain::name_parts::with_fitting_parts,
     entity::{directory, directory_conflict, directory_domain, former_address, scim_user, user},
     error::Error,
     foundation::{
@@ -37,6 +38,11 @@ pub(crate) struct FederatedLogin {
     /// The person's address, if the directory vouches for it and has its domain.
     pub vouched_email: Option<String>,
     pub name: Option<String>,
+    /// The parts of `name`. Releases up to 0.4.0 do not store them.
+    #[serde(default)]
+    pub given_name: String,
+    #[serde(default)]
+    pub family_name: String,
     /// The language and the application for an account that is not in use yet.
     pub locale: String,
     pub signed_up_with: Option<Uuid>,
@@ -95,8 +101,9 @@ impl FederatedLogin {
         user: &mut user::Model,
     ) -> Result<Vec<Uuid>, Error> {
         let now = identity.clock.now();
+        let mut fields = vec!["directory_id".to_owned()];
         if user.is_new() {
-            user.display_name = name_after_sso(user, self.name.as_deref()).to_owned();
+            user.set_name(self.name_for(user));
             user.directory_name.clone_from(&user.display_name);
             user.status = user::Status::Active;
             // The language from SCIM counts for more than that of a browser.
@@ -107,6 +114,9 @@ impl FederatedLogin {
             user.signed_up_at = self.signed_up_with.map(|_| now);
             user::WORDS.replace(tx, user.id, &user.display_name).await?;
         } else {
+            let before = user.clone();
+            user.set_name(with_fitting_parts(before.name(), &self.offered_name()));
+            fields.extend(user::changed_fields(&before, user));
             identity.publish_email(tx, AccountMail::DirectoryJoined, user.id).await?;
         }
         user.directory_id = Some(self.directory);
@@ -122,15 +132,7 @@ impl FederatedLogin {
         }
         saved?;
         revocation::end_all(tx, user.id, now).await?;
-        publish_names(
-            identity,
-            tx,
-            UserChange::Updated,
-            user.id,
-            vec!["directory_id".to_owned()],
-            None,
-        )
-        .await?;
+        publish_names(identity, tx, UserChange::Updated, user.id, fields, None).await?;
         Ok(identity.end_sessions(tx, user.id, None).await?)
     }
 
@@ -141,20 +143,42 @@ impl FederatedLogin {
         tx: &Transaction,
         user: &mut user::Model,
     ) -> Result<(), Error> {
-        let name = name_after_sso(user, self.name.as_deref()).to_owned();
-        if name == user.display_name {
+        let name = self.name_for(user);
+        if name == user.name() {
             return Ok(());
         }
-        let renamed = user::Model {
-            directory_name: name.clone(),
-            display_name: name,
-            updated_at: user.updated_at.max(identity.clock.now()),
-            ..user.clone()
-        };
-        let before = std::mem::replace(user, renamed);
+        let before = user.clone();
+        if name.display_name != user.display_name {
+            user.directory_name.clone_from(&name.display_name);
+        }
+        user.set_name(name);
+        user.updated_at = user.next_update(identity.clock.now());
         user.clone().into_active_model().reset_all().update(&**tx).await?;
         user::WORDS.replace(tx, user.id, &user.display_name).await?;
         Ok(publish_fields(identity, tx, UserChange::Updated, &before, user, None).await?)
+    }
+
+    /// Returns the account's [name after this sign-in](name_after_sso). A name that stays only gains missing parts.
+    fn name_for(&self, user: &user::Model) -> PersonName {
+        let offered = self.offered_name();
+        let display_name = name_after_sso(user, self.name.as_deref());
+        let follows_sso = display_name != user.display_name
+            || display_name == user.directory_name && !user.follows_scim();
+        if follows_sso && display_name == offered.display_name {
+            return with_fitting_parts(offered, &user.name());
+        }
+        with_fitting_parts(
+            PersonName { display_name: display_name.to_owned(), ..user.name() },
+            &offered,
+        )
+    }
+
+    fn offered_name(&self) -> PersonName {
+        PersonName {
+            display_name: self.name.clone().unwrap_or_default(),
+            given_name: self.given_name.clone(),
+            family_name: self.family_name.clone(),
+        }
     }
 
     /// Gives the account the address that the person has in the directory now, unless an account in use has it.

@@ -10,9 +10,11 @@ use crate::{
 };
 
 /// The claims that an application can ask for by name, and the scopes that each belongs to.
-const CLAIMS: [(&str, &[&str]); 7] = [
+const CLAIMS: [(&str, &[&str]); 9] = [
     ("preferred_username", &["profile"]),
     ("name", &["profile"]),
+    ("given_name", &["profile"]),
+    ("family_name", &["profile"]),
     ("locale", &["profile"]),
     ("updated_at", &["profile"]),
     ("email", &["email"]),
@@ -102,6 +104,8 @@ pub(super) fn of_person(
         phone_number_verified: may_know("phone_number")
             && is_confirmed(&user.phone, &user.confirmed_phone),
         name: text("name", user.display_name),
+        given_name: text("given_name", user.given_name),
+        family_name: text("family_name", user.family_name),
         locale: text("locale", user.locale),
         updated_at: may_know("updated_at").then(|| api::timestamp(user.updated_at)),
         preferred_username: if has_user_name { user.email.clone() } else { String::new() },

@@ -55,6 +55,8 @@ fn add_person(token: &mut Value, person: GetUserInfoResponse) {
     }
     let texts = [
         ("name", person.name),
+        ("given_name", person.given_name),
+        ("family_name", person.family_name),
         ("preferred_username", person.preferred_username),
         ("locale", person.locale),
         ("email", person.email),

@@ -1,5 +1,5 @@
 use api::identity::v1::{CompleteSignUpRequest, CompleteSignUpResponse};
-use kernel::{DisplayName, Fields, Locale};
+use kernel::{Fields, Locale, PersonName};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
 use crate::{
@@ -40,15 +40,15 @@ pub(crate) async fn complete(
     let CompleteSignUpRequest {
         link_token,
         display_name,
-        given_name: _,
-        family_name: _,
+        given_name,
+        family_name,
         password,
         locale,
         device: _,
     } = request;
     let mut fields = Fields::default();
     let token = fields.read("link_token", parse_token(link_token));
-    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let name = PersonName::read(&mut fields, &display_name, &given_name, &family_name);
     let password = fields.read("password", NewPassword::parse(&password));
     let locale = fields.read("locale", Locale::parse(&locale));
     let (Some(token), Some(name), Some(password), Some(locale)) = (token, name, password, locale)
@@ -58,7 +58,7 @@ pub(crate) async fn complete(
     let link = find_by_token(identity, &token, &[Purpose::SignUp]).await?;
     require_pending(&link, identity.clock.now())?;
     client::find_registering(identity, link.application_id.unwrap_or_default()).await?;
-    let about = [link.address.as_str(), &display_name];
+    let about = [link.address.as_str(), &name.display_name];
     let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
 
     let invited = user::Entity::find()

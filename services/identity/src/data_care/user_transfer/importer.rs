@@ -185,8 +185,8 @@ fn account_of(user: user::Model) -> Account {
         updated_at: user.updated_at,
         email: user.email,
         display_name: user.display_name,
-        given_name: String::new(),
-        family_name: String::new(),
+        given_name: user.given_name,
+        family_name: user.family_name,
     }
 }
 

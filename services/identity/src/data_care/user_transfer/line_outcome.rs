@@ -107,8 +107,10 @@ impl<'a> Matcher<'a> {
         };
         self.require_own_subjects(entry, id)?;
         let Some(row) = row else { return Ok(action) };
-        let is_changed = earlier.is_none_or(|it| it.account_hash != row.account_hash);
-        if is_changed {
+        let is_changed = earlier.is_none_or(|it| {
+            it.account_hash != row.account_hash && it.account_hash != row.hash_without_parts
+        });
+        if is_changed || matches!(action, Action::Update(_)) {
             self.check_losses(entry, row, &action)?;
         }
         if matches!(action, Action::Create { .. } | Action::Join(_) | Action::UpdatePlanned(_)) {
@@ -142,6 +144,10 @@ impl<'a> Matcher<'a> {
         }
         if earlier.written_at == Some(user.updated_at) && user.last_sign_in_at.is_none() {
             return Ok(Action::Update(user));
+        }
+        // The file may be the same, and only the release new.
+        if row.hash_without_parts == earlier.account_hash {
+            return Ok(Action::Keep(user));
         }
         if row.is_suspended && user.status != Status::Suspended {
             return Err(NOT_SUSPENDED.to_owned());

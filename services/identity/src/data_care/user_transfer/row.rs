@@ -2,7 +2,9 @@
 
 use std::{fmt::Display, ops::RangeInclusive};
 
-use kernel::{DisplayName, EmailAddress, Fields, Locale, Time, TimeZone, parse_stored_phone};
+use kernel::{
+    DisplayName, EmailAddress, Fields, Locale, PersonName, Time, TimeZone, parse_stored_phone,
+};
 use transfer::Person;
 
 use super::key::ImportKey;
@@ -15,7 +17,7 @@ const TOTP_KEY_BYTES: RangeInclusive<usize> = 10..=128;
 pub(super) struct Row {
     pub email: EmailAddress,
     pub is_email_verified: bool,
-    pub display_name: String,
+    pub name: PersonName,
     pub locale: String,
     pub time_zone: String,
     pub phone: String,
@@ -33,6 +35,8 @@ pub(super) struct Row {
     pub losses: Vec<String>,
     pub email_hash: Vec<u8>,
     pub account_hash: Vec<u8>,
+    /// The `account_hash` without the given and family name, which releases up to 0.4.0 did not read.
+    pub hash_without_parts: Vec<u8>,
 }
 
 impl Row {
@@ -42,7 +46,7 @@ impl Row {
         let email = email.map_err(|fields| fields.to_string())?;
         let mut losses = Vec::new();
         let name = |text| DisplayName::parse(text).map(String::from);
-        let display_name = optional(&mut losses, "display_name", &person.display_name, name);
+        let person_name = read_name(&mut losses, person, &email);
         let locale =
             optional(&mut losses, "locale", &person.locale.replace('_', "-"), Locale::parse);
         let time_zone = optional(&mut losses, "time_zone", &person.time_zone, TimeZone::parse);
@@ -66,13 +70,18 @@ impl Row {
 
         let account =
             Person { former_subjects: [].into(), memberships: Vec::new(), ..person.clone() };
-        let account = serde_json::to_string(&account).map_err(|error| error.to_string())?;
-        let local_part = email.as_str().split('@').next().unwrap_or_default();
+        let without_parts =
+            Person { given_name: String::new(), family_name: String::new(), ..account.clone() };
+        let hash_of = |account: &Person| {
+            let json = serde_json::to_string(account).map_err(|error| error.to_string());
+            json.map(|it| key.hash(&["account", &it]))
+        };
         Ok(Self {
             email_hash: key.hash(&["email", email.as_str()]),
-            account_hash: key.hash(&["account", &account]),
+            account_hash: hash_of(&account)?,
+            hash_without_parts: hash_of(&without_parts)?,
             is_email_verified: person.email_verified,
-            display_name: display_name.unwrap_or_else(|| local_part.chars().take(64).collect()),
+            name: person_name,
             locale: locale.map(String::from).unwrap_or_default(),
             time_zone: time_zone.map(|zone| zone.name().to_owned()).unwrap_or_default(),
             phone: phone.unwrap_or_default(),
@@ -87,6 +96,22 @@ impl Row {
             losses,
         })
     }
+}
+
+/// Parses the name. Without a display name, the parts are joined, or else the address stands in.
+fn read_name(losses: &mut Vec<String>, person: &Person, email: &EmailAddress) -> PersonName {
+    let mut read = |field: &str, text: &str| {
+        optional(losses, field, text, DisplayName::parse).map(String::from).unwrap_or_default()
+    };
+    let name = PersonName {
+        display_name: read("display_name", &person.display_name),
+        given_name: read("given_name", person.given_name.trim()),
+        family_name: read("family_name", person.family_name.trim()),
+    };
+    name.clone().or_joined().unwrap_or_else(|_| {
+        let local_part = email.as_str().split('@').next().unwrap_or_default();
+        PersonName { display_name: local_part.chars().take(64).collect(), ..name }
+    })
 }
 
 /// Parses a value that may be empty. A wrong one is left out, and noted.

@@ -3,7 +3,7 @@ use testkit::TestInfra;
 use transfer::{Entry, Outcome, Person};
 
 use crate::{
-    Importer,
+    Exporter, Importer,
     entity::user::{Cause, Column, Entity, Status},
     testing::TestService,
 };
@@ -12,6 +12,8 @@ testkit::on_both_databases!(
     an_import_updates_no_account_that_has_signed_in,
     an_import_accepts_a_new_address_once_the_account_has_it,
     only_a_suspended_person_joins_the_account_of_a_leaver,
+    name_parts_are_imported_and_exported,
+    new_name_parts_are_no_change_in_the_source,
 );
 
 const ADA: &str = "ada@example.com";
@@ -69,4 +71,31 @@ async fn only_a_suspended_person_joins_the_account_of_a_leaver(test_infra: TestI
     );
     let suspended = Person { suspended: true, ..ada() };
     assert_eq!(import(&fixture, "other", suspended).await, Outcome::Updated);
+}
+
+async fn name_parts_are_imported_and_exported(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    assert_eq!(import(&fixture, "old", ada()).await, Outcome::Created);
+    let parts = Person {
+        display_name: String::new(),
+        given_name: "Ada".to_owned(),
+        family_name: "de King".to_owned(),
+        ..ada()
+    };
+    assert_eq!(import(&fixture, "old", parts).await, Outcome::Updated);
+    let mut exporter = Exporter::open(&fixture.test_infra.infra, false).await.unwrap();
+    let people = exporter.next_page().await.unwrap();
+    let Person { display_name, given_name, family_name, .. } =
+        people.iter().map(|(_, it)| it).find(|it| it.email == ADA).unwrap();
+    assert_eq!([display_name, given_name, family_name], ["Ada de King", "Ada", "de King"]);
+}
+
+async fn new_name_parts_are_no_change_in_the_source(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let suspended = Person { suspended: true, ..ada() };
+    assert_eq!(import(&fixture, "old", suspended.clone()).await, Outcome::Created);
+    store(&fixture, Column::Status, Expr::value(Status::Active)).await;
+    store(&fixture, Column::LastSignInAt, Expr::value(fixture.test_infra.infra.clock.now())).await;
+    let with_parts = Person { given_name: "Ada".to_owned(), ..suspended };
+    assert_eq!(import(&fixture, "old", with_parts).await, Outcome::Unchanged);
 }

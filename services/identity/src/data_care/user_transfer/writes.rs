@@ -38,6 +38,9 @@ pub(super) fn blank_user(id: Uuid, row: &Row, now: Time) -> Result<user::Model, 
         email: row.email.to_string(),
         recovery_email: String::new(),
         display_name: String::new(),
+        given_name: String::new(),
+        family_name: String::new(),
+        name_version: 0,
         status: Status::Active,
         password_hash: Some(random_hash()?),
         password_changed_at: None,
@@ -102,8 +105,8 @@ impl Writes {
             self.factors.push(factor::Model { data, display_name: name.clone(), ..app });
             user.first_factor_at = Some(now);
         }
+        user.set_name(row.name.clone());
         Ok(user::Model {
-            display_name: row.display_name.clone(),
             status: if row.is_suspended { Status::Suspended } else { Status::Active },
             must_change_password: row.must_change_password && user.has_password,
             locale: row.locale.clone(),

@@ -47,12 +47,14 @@ impl Model {
     pub(crate) fn etag(&self) -> String {
         let updated_at = self.updated_at.timestamp_micros().to_string();
         let mut values = vec![updated_at, self.status.to_value(), self.email.clone()];
-        values.extend(self.changeable_values());
+        // Releases up to 0.4.0 must compute the same. A change of the name's parts advances `updated_at` instead.
+        let [released @ .., _given_name, _family_name] = self.changeable_values();
+        values.extend(released);
         etag::of(&Vec::from_iter(values.iter().map(String::as_str)))
     }
 
     /// Returns the values of [`User::CHANGEABLE`], in its order.
-    fn changeable_values(&self) -> [String; 6] {
+    fn changeable_values(&self) -> [String; User::CHANGEABLE.len()] {
         // The pattern has no `..`, so a new column does not compile until it is used or left out here.
         let Self {
             display_name,
@@ -61,6 +63,9 @@ impl Model {
             phone,
             recovery_email,
             must_change_password,
+            given_name,
+            family_name,
+            name_version: _,
             id: _,
             email: _,
             status: _,
@@ -104,6 +109,8 @@ impl Model {
             phone.clone(),
             recovery_email.clone(),
             must_change_password.to_string(),
+            given_name.clone(),
+            family_name.clone(),
         ]
     }
 }
@@ -128,7 +135,7 @@ mod tests {
 
     async fn each_changeable_field_is_stored_and_reported(test_infra: TestInfra) {
         let fixture = TestService::without_jobs(test_infra).await;
-        for name in User::CHANGEABLE.into_iter().take(6) {
+        for name in User::CHANGEABLE {
             let before = owner(&fixture).await;
             let mut after = before.clone();
             let column = name.parse().unwrap();
@@ -141,7 +148,8 @@ mod tests {
             tx.commit().await.unwrap();
             assert_eq!(owner(&fixture).await, after);
             assert_eq!(changed_fields(&before, &after), [name]);
-            assert_ne!(before.etag(), after.etag(), "{name}");
+            let is_part = ["given_name", "family_name"].contains(&name);
+            assert_eq!(before.etag() == after.etag(), is_part, "{name}");
         }
     }
 
@@ -162,6 +170,7 @@ mod tests {
             updated_at: Time::UNIX_EPOCH,
             email: "ada@example.com".to_owned(),
             display_name: "Ada".to_owned(),
+            given_name: "Ada".to_owned(),
             locale: "en".to_owned(),
             time_zone: "UTC".to_owned(),
             phone: "+442079460000".to_owned(),

@@ -1,9 +1,9 @@
 use api::identity::v1::DirectoryFailure::AnswerInvalid;
-use kernel::{DisplayName, EmailAddress, Time};
+use kernel::{DisplayName, EmailAddress, PersonName, Time};
 use serde_json::Value;
 
 use super::failure::Failure;
-use crate::domain::issuer::IssuerKind;
+use crate::domain::{issuer::IssuerKind, name_parts};
 
 /// A person, as a verified token of their directory describes them.
 pub(super) struct Claims {
@@ -14,7 +14,7 @@ pub(super) struct Claims {
     pub user_names: Vec<EmailAddress>,
     /// True if the directory vouches for the address. `None` if it has left the claim out.
     pub is_verified: Option<bool>,
-    pub name: Option<DisplayName>,
+    pub name: Option<PersonName>,
     /// The time at which the person has signed in there, if the directory says it.
     pub authenticated_at: Option<Time>,
     /// True if `amr` has `mfa` (RFC 8176).
@@ -67,10 +67,12 @@ impl Claims {
 }
 
 /// Prefers the two parts of a name to `name`, which is often written for an address book.
-fn read_name(given: &str, family: &str, name: &str) -> Option<DisplayName> {
+fn read_name(given: &str, family: &str, name: &str) -> Option<PersonName> {
     let joined = DisplayName::parse(&kernel::full_name(given, family)).ok();
     let whole = DisplayName::parse(name).ok();
-    if given.is_empty() || family.is_empty() { whole.or(joined) } else { joined.or(whole) }
+    let name =
+        if given.is_empty() || family.is_empty() { whole.or(joined) } else { joined.or(whole) };
+    Some(name_parts::from_directory(name?, given, family))
 }
 
 /// Adds the claims of userinfo to those of an ID token with the same subject.

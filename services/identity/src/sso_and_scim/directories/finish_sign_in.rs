@@ -205,6 +205,7 @@ async fn sign_in(
     }
     progress.policy = policy.after(&progress.methods);
     progress.invited_phone = invited_phone;
+    let name = claims.name.unwrap_or_default();
     progress.federated_login = Some(FederatedLogin {
         directory: row.id,
         subject: claims.subject,
@@ -212,7 +213,9 @@ async fn sign_in(
         needs_code,
         account_email: user.email.clone(),
         vouched_email: vouched_email.map(String::from),
-        name: claims.name.map(String::from),
+        name: Some(name.display_name).filter(|it| !it.is_empty()),
+        given_name: name.given_name,
+        family_name: name.family_name,
         locale: pending.locale.clone(),
         signed_up_with,
         upstream_session: UpstreamSession { authenticated_at, ends_at: now + SSO_SESSION_LIFETIME },

@@ -180,9 +180,10 @@ fn person(entry: &SearchEntry, domains: &[String]) -> Option<DirectoryPerson> {
             .filter(move |(key, _)| key.eq_ignore_ascii_case(name))
             .flat_map(|(_, values)| values)
     };
-    let text = |names: [&'static str; 2]| {
+    let text = |names: &[&'static str]| {
         names
-            .into_iter()
+            .iter()
+            .copied()
             .flat_map(values)
             .find_map(|it| DisplayName::parse(it).ok())
             .map(String::from)
@@ -193,10 +194,10 @@ fn person(entry: &SearchEntry, domains: &[String]) -> Option<DirectoryPerson> {
         .find(|email| domains.iter().any(|it| it == email.domain()))?;
     Some(DirectoryPerson {
         email: email.into(),
-        display_name: text(["displayName", "cn"]),
-        user_name: text(["sAMAccountName", "uid"]),
-        family_name: String::new(),
-        given_name: String::new(),
+        display_name: text(&["displayName", "cn"]),
+        given_name: text(&["givenName"]),
+        family_name: text(&["sn"]),
+        user_name: text(&["sAMAccountName", "uid"]),
     })
 }
 

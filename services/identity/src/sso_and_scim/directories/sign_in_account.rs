@@ -228,7 +228,7 @@ async fn find_by_rule(
         id: claims.subject.clone(),
         user_name: None,
         is_active: true,
-        name: claims.name.clone().map(String::from).unwrap_or_default(),
+        name: claims.name.clone().map(|it| it.display_name).unwrap_or_default(),
         email: email.cloned().map(String::from).unwrap_or_default(),
     };
     let candidates = Candidates::of_sign_in(database, claimant, domains, email).await?;

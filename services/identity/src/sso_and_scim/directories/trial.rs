@@ -119,7 +119,7 @@ fn account(row: &directory::Model, user: Result<&user::Model, &Failure>) -> Dire
 }
 
 fn name(claims: &Claims, user: Option<&user::Model>) -> DirectoryFinding {
-    let Some(offered) = claims.name.as_ref().map(|it| it.as_str()) else {
+    let Some(offered) = claims.name.as_ref().map(|it| it.display_name.as_str()) else {
         let hint = "let the identity provider send given_name and family_name";
         return warning("name", "the token has no name", hint);
     };

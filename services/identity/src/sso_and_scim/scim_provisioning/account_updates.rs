@@ -10,7 +10,7 @@
 
 use api::identity::v1::UserChange;
 use db::Transaction;
-use kernel::{DisplayName, Locale, TimeZone, Uuid};
+use kernel::{Locale, PersonName, TimeZone, Uuid};
 use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 
 use super::{
@@ -21,8 +21,9 @@ use super::{
 use crate::{
     accounts::users::suspension::lift_cause,
     authentication::passwords::hashing::random_hash,
+    domain::name_parts::with_fitting_parts,
     entity::{
-        directory_conflict, former_address,
+        directory_conflict, former_address, scim_user,
         user::{self, Cause, Status},
     },
     error::Error,
@@ -68,9 +69,11 @@ impl Update<'_> {
         if account.provisioned_by != Some(directory) {
             self.adopt(account).await?;
         }
-        if let Some(name) = self.new_name().filter(|it| *it != account.display_name) {
+        if let Some(name) = self.new_name(account).filter(|it| *it != account.name()) {
+            let before = account.clone();
             self.rename(account, name).await?;
-            self.save(account, UserChange::Updated, "display_name").await?;
+            let fields = user::changed_fields(&before, account);
+            self.save_fields(account, UserChange::Updated, fields).await?;
         }
         self.fill_preferences(account).await?;
         let detail = match (self.after.active, account.has_cause(Cause::Directory)) {
@@ -124,7 +127,9 @@ impl Update<'_> {
         if account.status == Status::Invited {
             let local_part = account.email.split('@').next().unwrap_or_default();
             let present = Some(account.display_name.as_str()).filter(|it| !it.is_empty());
-            let name = self.new_name().unwrap_or_else(|| present.unwrap_or(local_part).to_owned());
+            let display_name = present.unwrap_or(local_part).to_owned();
+            let name =
+                self.new_name(account).unwrap_or(PersonName { display_name, ..account.name() });
             self.rename(account, name).await?;
             account.status = Status::Active;
             account.has_password = false;
@@ -144,16 +149,16 @@ impl Update<'_> {
     }
 
     /// Returns the record's name, if this request has changed it. Until then, a name that the person has edited stays.
-    fn new_name(&self) -> Option<String> {
-        let name = self.after.name();
-        let name = name.filter(|it| self.before.and_then(scim::User::name).as_ref() != Some(it))?;
-        DisplayName::parse(&name).ok().map(String::from)
+    fn new_name(&self, account: &user::Model) -> Option<PersonName> {
+        let name = scim_user::name_of(self.after)?;
+        let is_changed = self.before.and_then(scim_user::name_of).as_ref() != Some(&name);
+        is_changed.then(|| with_fitting_parts(name, &account.name()))
     }
 
-    async fn rename(&self, account: &mut user::Model, name: String) -> Result<(), Refusal> {
-        user::WORDS.replace(self.tx, account.id, &name).await?;
-        account.directory_name.clone_from(&name);
-        account.display_name = name;
+    async fn rename(&self, account: &mut user::Model, name: PersonName) -> Result<(), Refusal> {
+        user::WORDS.replace(self.tx, account.id, &name.display_name).await?;
+        account.directory_name.clone_from(&name.display_name);
+        account.set_name(name);
         Ok(())
     }
 
@@ -206,11 +211,20 @@ impl Update<'_> {
         change: UserChange,
         field: &str,
     ) -> Result<(), Refusal> {
+        self.save_fields(account, change, vec![field.to_owned()]).await
+    }
+
+    async fn save_fields(
+        &self,
+        account: &mut user::Model,
+        change: UserChange,
+        fields: Vec<String>,
+    ) -> Result<(), Refusal> {
         let Call { identity, directory, .. } = *self.call;
         account.updated_at = account.next_update(identity.clock.now());
         former_address::record_lost(self.tx, account, identity.clock.now()).await?;
         account.clone().into_active_model().reset_all().update(&**self.tx).await?;
         let by = Some(Actor::Directory(directory));
-        Ok(publish_as(identity, self.tx, change, account.id, vec![field.to_owned()], by).await?)
+        Ok(publish_as(identity, self.tx, change, account.id, fields, by).await?)
     }
 }

@@ -16,6 +16,7 @@ mod accounts;
 mod conflicts;
 mod domains;
 mod groups;
+mod name_parts;
 mod open_conflicts;
 mod replay;
 mod sign_in;

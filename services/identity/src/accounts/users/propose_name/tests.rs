@@ -6,13 +6,14 @@ use sea_orm::{EntityTrait as _, QueryFilter as _, QueryOrder as _, sea_query::Ex
 use testkit::TestInfra;
 
 use super::*;
-use crate::testing::{OWNER, TestService, reason};
+use crate::testing::{OWNER, TestService, names, reason};
 
 testkit::on_both_databases!(
     a_proposed_name_counts_only_after_its_link_is_used,
     a_proposed_name_is_dropped_silently_above_the_limit,
     a_proposed_name_ends_with_its_time_or_the_address,
     phone_requests_are_limited_and_end_with_the_address,
+    proposed_name_parts_wait_for_the_person,
 );
 
 async fn owner(fixture: &TestService) -> user::Model {
@@ -26,8 +27,7 @@ async fn propose(fixture: &TestService, scope: &str, organisation: Uuid, name: &
         display_name: name.to_owned(),
         organisation_id: organisation.to_string(),
         organisation_display_name: "Hillside".to_owned(),
-        family_name: String::new(),
-        given_name: String::new(),
+        ..Default::default()
     };
     reason(fixture.account(scope).links().propose_name(request).await)
 }
@@ -122,4 +122,26 @@ async fn phone_requests_are_limited_and_end_with_the_address(test_infra: TestInf
     assert!(sent[0].organisation_path.is_empty(), "the organisation can neither word nor see it");
     change(&fixture, user::Column::Email, "other@example.com").await;
     assert!(mails(&fixture).await.iter().all(|it| it.superseded));
+}
+
+async fn proposed_name_parts_wait_for_the_person(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let request = ProposeNameRequest {
+        user_id: owner(&fixture).await.id.to_string(),
+        organisation_id: fixture.new_id().to_string(),
+        given_name: "Ada".to_owned(),
+        family_name: "King".to_owned(),
+        ..Default::default()
+    };
+    fixture.account(SCOPE).links().propose_name(request).await.unwrap();
+    propose(&fixture, SCOPE, fixture.new_id(), "Lady Ada King").await;
+    propose(&fixture, SCOPE, fixture.new_id(), "Ada Byron").await;
+    assert!(!owner(&fixture).await.name().has_parts());
+    let mails = mails(&fixture).await;
+    let expected =
+        [["Ada King", "Ada", "King"], ["Lady Ada King", "Ada", "King"], ["Ada Byron", "", ""]];
+    for (index, name) in expected.into_iter().enumerate() {
+        assert_eq!(confirm(&fixture, &mails[index]).await, "OK");
+        assert_eq!(names(&owner(&fixture).await.into()), name);
+    }
 }

@@ -30,6 +30,7 @@ testkit::on_both_databases!(
     a_person_who_has_lost_access_gets_no_more_tokens,
     a_revoked_token_takes_all_others_with_it,
     an_application_can_ask_for_single_claims,
+    name_parts_are_claims_of_the_profile,
     an_access_token_with_the_scope_api_opens_one_organisation,
     tokens_take_two_statements_and_one_call,
     what_is_over_is_deleted,
@@ -100,6 +101,24 @@ async fn an_application_learns_what_the_person_allows(test_infra: TestInfra) {
     assert_eq!((&*school.display_name, &*school.external_id), ("School 1", "URN-1"));
     assert_eq!(school.roles, ["user"]);
     assert_eq!(school.permissions, ["people.read"]);
+}
+
+async fn name_parts_are_claims_of_the_profile(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.change(|it| it.application.id_token_claims = true);
+    let update = user::Entity::update_many()
+        .col_expr(user::Column::GivenName, Expr::value("Ada"))
+        .col_expr(user::Column::FamilyName, Expr::value("de King"));
+    update.exec(scene.fixture.database.write()).await.unwrap();
+    for (scope, parts) in
+        [("openid profile", [Some("Ada"), Some("de King")]), ("openid email", [None; 2])]
+    {
+        let tokens = scene.sign_in(scope).await;
+        let claims = scene.verify(&tokens.id_token).await;
+        assert_eq!([claims["given_name"].as_str(), claims["family_name"].as_str()], parts);
+        let known = scene.user_info(&tokens.access_token).await.unwrap();
+        assert_eq!([known.given_name, known.family_name], parts.map(Option::unwrap_or_default));
+    }
 }
 
 async fn an_application_can_ask_for_single_claims(test_infra: TestInfra) {

@@ -114,3 +114,13 @@ async fn t29_an_empty_password_is_refused_before_the_bind() {
         _ = server.accept() => panic!("it has connected"),
     }
 }
+
+#[test]
+fn an_entry_has_name_parts() {
+    let attributes =
+        [("mail", "maria@staff.example"), ("givenname", "Maria"), ("sn", "van der Berg")];
+    let attrs = attributes.map(|(name, value)| (name.to_owned(), vec![value.to_owned()])).into();
+    let entry = SearchEntry { dn: String::new(), attrs, bin_attrs: [].into() };
+    let maria = person(&entry, &["staff.example".to_owned()]).unwrap();
+    assert_eq!([maria.given_name, maria.family_name], ["Maria", "van der Berg"]);
+}

@@ -1,0 +1,8 @@
+-- The given and family name, of an account and in a proposed correction. No table is rewritten.
+ALTER TABLE users ADD COLUMN given_name text NOT NULL DEFAULT '';
+ALTER TABLE users ADD COLUMN family_name text NOT NULL DEFAULT '';
+ALTER TABLE users ADD COLUMN name_version bigint NOT NULL DEFAULT 0;
+ALTER TABLE challenges ADD COLUMN given_name text NOT NULL DEFAULT '';
+ALTER TABLE challenges ADD COLUMN family_name text NOT NULL DEFAULT '';
+-- The accounts that may still get these parts from their SCIM record. Sign-ins wait for one scan of the table.
+CREATE INDEX users_name_parts_due ON users (id) WHERE name_version = 0 AND provisioned_by IS NOT NULL;
