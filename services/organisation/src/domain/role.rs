@@ -5,7 +5,7 @@ use kernel::{Fields, Malformed, Uuid};
 use super::permission::{Permission::*, Permissions};
 
 /// Roles that one request names for a membership, an invitation or application access.
-const MAX_ROLES: usize = 20;
+pub(crate) const MAX_ROLES: usize = 20;
 
 /// A role: a named set of permissions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -255,6 +255,11 @@ impl RoleKey {
 pub(crate) struct Roles(Vec<Role>);
 
 impl Roles {
+    /// Returns true if one of the roles has this key.
+    pub(crate) fn has_key(&self, key: &RoleKey) -> bool {
+        self.iter().any(|role| role.key.eq_ignore_ascii_case(key.as_str()))
+    }
+
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Role> {
         self.0.iter()
     }

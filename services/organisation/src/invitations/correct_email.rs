@@ -53,6 +53,10 @@ pub(crate) async fn correct_email(
     };
     let mut draft =
         Draft::read(service, call, &mut Destinations::default(), &offer, None, "").await?;
+    // A deleted role of the organisation must not become the application's role with that key.
+    if !draft.offer.roles.iter().all(|key| draft.roles.has_key(key)) {
+        return Err(Error::RoleNotFound);
+    }
     // The stored number is not checked again.
     draft.offer.phone.clone_from(&wrong.phone);
     if wrong.platform_callback_hash.is_some() {

@@ -77,7 +77,8 @@ struct Destination {
     rights: Rights,
     policy: InvitationPolicy,
     /// The roles and applications that were offered here without a mistake, by their names in the offer.
-    offers: HashMap<OfferKey, ResolvedOffer>,
+    /// Each has the keys that turned out to name roles of the application.
+    offers: HashMap<OfferKey, (ResolvedOffer, Vec<RoleKey>)>,
     /// The email domains that the policy has allowed.
     domains: HashSet<String>,
     /// True once an offer with attributes has passed the upgrade gate.
@@ -146,7 +147,10 @@ impl Draft {
         offer.require(policy.required_fields(), &mut fields, place);
         let offered = (offer.roles.clone(), offer.application, offer.application_roles.clone());
         let resolved = match offers.get(&offered) {
-            Some(known) => known.clone(),
+            Some((known, application_roles)) => {
+                offer.application_roles.clone_from(application_roles);
+                known.clone()
+            }
             None => {
                 offer.resolve(service.database.read(), organisation, &mut fields, place).await?
             }
@@ -158,7 +162,9 @@ impl Draft {
         else {
             return Err(Error::Invalid(fields));
         };
-        offers.entry(offered).or_insert_with(|| resolved.clone());
+        offers
+            .entry(offered)
+            .or_insert_with(|| (resolved.clone(), offer.application_roles.clone()));
         let grantor =
             Grantor { kind: call.grantor_kind(), rights, to_self: is_to_self(call, &email) };
         let roles = resolved.clone().authorise(&grantor, offer.validity.expires_at)?.roles;

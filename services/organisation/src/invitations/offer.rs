@@ -1,3 +1,5 @@
+mod role_meaning;
+
 use api::organisation::v1 as proto;
 use kernel::{
     Attributes, DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse_phone,
@@ -13,21 +15,18 @@ use crate::{
     },
     entity::{
         application::{self, UsableApplication},
-        invitation, last_name, role,
+        invitation, last_name,
     },
     error::Error,
     foundation::grants::{ResolvedOffer, find_access},
-    members::{
-        memberships::validity_fields::{AFTER_BEGINNING, read_moment},
-        roles,
-    },
+    members::memberships::validity_fields::{AFTER_BEGINNING, read_moment},
     outbound::webhooks::url_syntax::CallbackUrl,
 };
 
 /// The contents of an invitation: the fields that `CreateInvitation` sets and `UpdateInvitation` changes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Offer {
-    /// The roles offered. If empty, the organisation's default role is offered.
+    /// The keys of the roles offered. [`role_meaning`] says whose roles they are.
     pub roles: Vec<RoleKey>,
     pub first_name: String,
     pub last_name: String,
@@ -38,6 +37,8 @@ pub(crate) struct Offer {
     pub application: Option<Uuid>,
     /// The roles offered in the application. If empty, the application decides.
     pub application_roles: Vec<RoleKey>,
+    /// False if `application_roles` are those of the stored invitation.
+    pub has_requested_application_roles: bool,
     pub locale: String,
     pub personal_message: String,
     /// The time of the membership that is offered.
@@ -72,6 +73,7 @@ impl Offer {
         Self {
             roles: RoleKey::parse_stored(&row.roles),
             application_roles: RoleKey::parse_stored(&row.application_roles),
+            has_requested_application_roles: false,
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
             institution: row.institution.clone(),
@@ -129,6 +131,7 @@ impl Offer {
                 self.application = id.flatten();
             }
             "application_roles" => {
+                self.has_requested_application_roles = true;
                 self.application_roles =
                     RoleKey::read_all(fields, &at, &from.application_roles).unwrap_or_default();
             }
@@ -244,29 +247,22 @@ impl Offer {
 
     /// Loads the roles and the application that the offer names.
     ///
-    /// Adds a violation to `fields` for each role that the organisation cannot grant, and for an application
-    /// that it cannot use.
+    /// Adds a violation to `fields` for each unknown role, and for an application that the organisation cannot use.
     pub(crate) async fn resolve(
-        &self,
+        &mut self,
         connection: &db::Connection,
         organisation: Uuid,
         fields: &mut Fields,
         prefix: &str,
     ) -> Result<ResolvedOffer, DbErr> {
-        let roles = if self.roles.is_empty() {
-            let default = roles::default_role(connection, organisation).await?;
-            fields.read(format!("{prefix}roles"), default).unwrap_or_default()
-        } else {
-            let among = role::assignable_at(organisation);
-            let found =
-                role::find(connection, among, &format!("{prefix}roles"), &self.roles).await?;
-            found.map_err(|unknown| fields.append(unknown)).unwrap_or_default()
+        let application = match self.application {
+            Some(id) => application::find_usable(connection, id, organisation).await?,
+            None => None,
         };
-        let Some(id) = self.application else {
-            return Ok(ResolvedOffer { roles, application: None, access: Roles::default() });
-        };
-        let application = application::find_usable(connection, id, organisation).await?;
-        if application.is_none() {
+        let usable = application.as_ref().map(|it| it.application.id);
+        let field = format!("{prefix}roles");
+        let roles = self.split_roles(connection, organisation, usable, fields, &field).await?;
+        if usable != self.application {
             let expected = Malformed("an application that the organisation can use");
             fields.reject(format!("{prefix}application_id"), expected);
         }

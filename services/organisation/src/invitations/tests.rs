@@ -2,6 +2,7 @@
 //! events.
 
 mod access;
+mod role_meaning;
 
 use std::{
     fmt::Debug,
@@ -80,6 +81,7 @@ pub(crate) async fn get(by: &Account, id: &str) -> Invitation {
         inviter_display_name: String::new(),
         application_display_name: String::new(),
         role_display_names: Vec::new(),
+        assigned_role_display_name: String::new(),
         may_reissue: false,
         may_update: false,
         diagnosis: 0,

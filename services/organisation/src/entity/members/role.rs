@@ -173,19 +173,27 @@ pub(crate) async fn find(
     field: &str,
     keys: &[RoleKey],
 ) -> Result<Result<Roles, Fields>, DbErr> {
-    let folded: Vec<_> = keys.iter().map(RoleKey::folded).collect();
-    if folded.is_empty() {
-        return Ok(Ok(Roles::default()));
-    }
-    let rows = among.filter(Column::FoldedKey.is_in(folded.clone())).all(connection).await?;
+    let roles = find_known(connection, among, keys).await?;
     let mut fields = Fields::default();
-    for (index, key) in folded.iter().enumerate() {
-        if !rows.iter().any(|row| row.folded_key == *key) {
+    for (index, key) in keys.iter().enumerate() {
+        if !roles.has_key(key) {
             fields.reject(format!("{field}[{index}]"), "expected a role that can be granted here");
         }
     }
-    let known = fields.violations().is_empty();
-    Ok(if known { Ok(rows.iter().map(Model::role).collect()) } else { Err(fields) })
+    Ok(if fields.violations().is_empty() { Ok(roles) } else { Err(fields) })
+}
+
+/// Finds roles by their keys within a selection, and skips unknown keys.
+pub(crate) async fn find_known(
+    connection: &db::Connection,
+    among: Select<Entity>,
+    keys: &[RoleKey],
+) -> Result<Roles, DbErr> {
+    if keys.is_empty() {
+        return Ok(Roles::default());
+    }
+    let rows = among.filter(Column::FoldedKey.is_in(keys.iter().map(RoleKey::folded)));
+    Ok(rows.all(connection).await?.iter().map(Model::role).collect())
 }
 
 /// Finds a role by its key within a selection.

@@ -146,6 +146,9 @@ pub(crate) async fn build_protos(
         let inviter = rights_of(offer.inviter_id).unwrap_or_default();
         if invitation.acceptable {
             invitation.gives_no_access = context.gives_no_access(offer);
+            if let Some(role) = context.assigned_role(offer) {
+                invitation.assigned_role_display_name.clone_from(&role.display_name);
+            }
             match context.evaluate(offer, &inviter, now) {
                 Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner, .. }) => {
                     invitation.approval_required = policy.approval_required()
@@ -274,6 +277,13 @@ impl AcceptanceContext {
         member.filter(|it| it.expires_at.is_none_or(|end| end > now))
     }
 
+    /// Returns the default role of the application, if the invitee gets it because the offer names none.
+    fn assigned_role(&self, offer: &Model) -> Option<&role::Model> {
+        let id = offer.application_id.filter(|_| offer.application_roles.is_empty())?;
+        let usable = self.applications.get(&(offer.organisation_id, id))?;
+        self.default_roles.get(&usable.application.default_role_id)
+    }
+
     fn gives_no_access(&self, offer: &Model) -> bool {
         let Some(id) = offer.application_id else { return false };
         let usable = self.applications.get(&(offer.organisation_id, id)).map(|it| &it.application);
@@ -324,10 +334,8 @@ impl AcceptanceContext {
         let roles: Option<Roles> = offer.roles.split_whitespace().map(role).collect();
         let place = (offer.organisation_id, offer.application_id.unwrap_or_default());
         let application = self.applications.get(&place).cloned();
-        let default = application.as_ref().map(|it| it.application.default_role_id);
-        let default = default.and_then(|id| self.default_roles.get(&id));
         let access = match offer.application_roles.as_str() {
-            "" => default.into_iter().map(|it| it.role()).collect(),
+            "" => self.assigned_role(offer).into_iter().map(|it| it.role()).collect(),
             // An earlier version has removed the application, and left its roles.
             _ if offer.application_id.is_none() => Roles::default(),
             keys => self
