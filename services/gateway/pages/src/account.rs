@@ -41,6 +41,7 @@ use tonic::Status;
 use crate::{
     challenge::{email_changes, list_factors},
     own_invitations,
+    person_name::TypedName,
     rights::role_list,
 };
 
@@ -65,6 +66,7 @@ pub(crate) fn routes() -> Router<Gateway> {
 #[template(path = "account/show.html")]
 struct Account {
     user: User,
+    name: TypedName,
     /// The name of the directory for the account's address. Empty if its domain has no directory.
     directory: String,
     /// The typed new addresses.
@@ -138,6 +140,7 @@ impl Account {
             mails::suppression(gateway, person, &user.email)
         );
         Ok(Self {
+            name: TypedName::of(&user),
             phone: user.phone.clone(),
             directory: directory.display_name,
             user,

@@ -10,7 +10,7 @@ use axum::{
 use gateway_web::{
     Form,
     http::{clients::Gateway, problem::Problem, routing::get_post},
-    markup_with,
+    markup, markup_with,
     notice::notice,
     page, translate,
 };
@@ -34,9 +34,18 @@ async fn show(
         (ChallengePurpose::Name, ChallengeState::Pending) => {
             let values =
                 [("organisation", &*link.organisation_display_name), ("name", &link.proposed_name)];
+            let mut sentences = vec![markup_with("name-confirm-about", 1, &values)];
+            for (message, part) in [
+                ("name-confirm-given", &link.proposed_given_name),
+                ("name-confirm-family", &link.proposed_family_name),
+            ] {
+                if !part.is_empty() {
+                    sentences.push(markup(message, "name", part));
+                }
+            }
             let offer = LinkButton {
                 heading: translate("name-confirm"),
-                about: markup_with("name-confirm-about", 1, &values),
+                about: sentences.join(" "),
                 action: format!("/confirm-name/{token}"),
                 button: translate("name-confirm-button"),
             };

@@ -95,6 +95,8 @@ pub(crate) const ROLE: &[Row] = &[
 
 /// Proposing a name to a member.
 pub(crate) const PROPOSED_NAME: &[Row] = &[
+    (Field("given_name"), "given_name", "name-wrong"),
+    (Field("family_name"), "family_name", "name-wrong"),
     (Field("display_name"), "display_name", "name-propose-wrong"),
     (Reason(TooManyNameProposals), "display_name", "name-propose-too-many"),
 ];

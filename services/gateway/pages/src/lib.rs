@@ -23,6 +23,7 @@ mod overlap;
 mod own_invitations;
 mod password;
 mod person;
+mod person_name;
 mod platform;
 mod registration;
 mod requests;

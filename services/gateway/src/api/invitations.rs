@@ -27,7 +27,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .idempotent()
             .query(Field::some::<Invitation>(&["organisation_id"]))
             .query([View::field()])
-            .body(Field::some::<Invitation>(&["organisation_id", "email", "display_name"]))
+            .body(Field::some::<Invitation>(&["organisation_id", "email"]))
             .body(Field::all::<CreateInvitationRequest>(&["invitation"]))
             .body(offer())
             .body_example(json!({
@@ -292,6 +292,7 @@ fn service(call: &Call) -> InvitationServiceClient<Peer> {
 fn offer() -> Vec<Field> {
     let mut fields = Field::some::<Invitation>(&[
         "roles",
+        "display_name",
         "first_name",
         "last_name",
         "institution",

@@ -125,9 +125,12 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::post("/api/organisations/{id}/members/{user_id}/propose-name", 204)
             .named("proposeMemberName", "Propose a corrected name to a member")
             .idempotent()
-            .body(Field::some::<ProposeMemberNameRequest>(&["display_name"]))
-            .body_example(json!({"display_name": "Ada Lovelace"}))
-            .required(&["display_name"])
+            .body(Field::some::<ProposeMemberNameRequest>(&[
+                "display_name",
+                "given_name",
+                "family_name",
+            ]))
+            .body_example(json!({"given_name": "Ada", "family_name": "Lovelace"}))
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .refuses(409, &[OrganisationArchived])

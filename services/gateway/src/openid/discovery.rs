@@ -23,7 +23,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "scopes_supported": kernel::CLIENT_SCOPES,
         "claims_supported": [
             "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "amr", "sid", "organisation_id",
-            "name", "locale", "updated_at", "email", "email_verified", "phone_number",
+            "name", "given_name", "family_name", "locale", "updated_at", "email", "email_verified", "phone_number",
             "phone_number_verified", "preferred_username", "roles", "organisations",
         ],
         "response_types_supported": ["code"],

@@ -23,6 +23,10 @@ struct UserInfo {
     #[serde(skip_serializing_if = "String::is_empty")]
     name: String,
     #[serde(skip_serializing_if = "String::is_empty")]
+    given_name: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    family_name: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
     preferred_username: String,
     #[serde(skip_serializing_if = "String::is_empty")]
     locale: String,
@@ -116,6 +120,8 @@ impl From<GetUserInfoResponse> for UserInfo {
         let GetUserInfoResponse {
             sub,
             name,
+            given_name,
+            family_name,
             locale,
             updated_at,
             email,
@@ -127,13 +133,13 @@ impl From<GetUserInfoResponse> for UserInfo {
             has_roles,
             phone_number_verified,
             has_more_organisations,
-            given_name: _,
-            family_name: _,
         } = answer;
         let organisations = organisations.into_iter().map(Organisation::from).collect();
         Self {
             sub,
             name,
+            given_name,
+            family_name,
             locale,
             updated_at: updated_at.map(|at| at.seconds),
             email_verified: (!email.is_empty()).then_some(true),

@@ -139,8 +139,9 @@ async fn everybody_gets_an_answer_and_the_form_keeps_those_not_invited() {
     page.says(">Hello</textarea>");
     page.does_not_say("000000000001");
     let names = double.created().into_iter().filter_map(|it| it.invitation);
-    let names: Vec<_> = names.map(|it| format!("{} {}", it.first_name, it.email)).collect();
-    assert!(names.contains(&"Ada ada@x.org".to_owned()), "{names:?}");
+    let names: Vec<_> =
+        names.map(|it| format!("{}|{}|{}", it.display_name, it.last_name, it.email)).collect();
+    assert!(names.contains(&"Ada Lovelace||ada@x.org".to_owned()), "{names:?}");
 }
 
 #[tokio::test]

@@ -341,7 +341,7 @@ async fn a_manager_corrects_a_name() {
     let page = submit_signed_in(&double.gateway, ACCOUNT, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("Enter a name of at most 200 characters");
-    page.says("value=\" Tom Adeyemi\"");
+    page.says("value=\"Tom Adeyemi\"");
 }
 
 #[tokio::test]

@@ -1,11 +1,13 @@
 //! Tests of names as people type and paste them.
 
+use api::identity::v1::UpdateUserRequest;
 use gateway_web::{markup, translate_with};
 use tonic::Code;
 
 use super::{
     double::Double,
     invite::{browse_signed_in, refusal, submit_signed_in},
+    submit,
 };
 
 #[tokio::test]
@@ -37,4 +39,30 @@ fn a_name_from_right_to_left_is_isolated_in_a_sentence_but_not_in_a_file() {
     let sentence = translate_with("person-writes", "person", "ليلى");
     assert!(sentence.starts_with("\u{2068}ليلى\u{2069} writes"), "{sentence}");
     assert!(gateway_web::csv::row([sentence]).starts_with("ليلى writes"));
+}
+
+#[tokio::test]
+async fn a_wrong_part_of_a_name_is_marked_and_kept() {
+    let double = Double::start().await;
+    let long = "x".repeat(150);
+    for (form, field) in [
+        ("given_name=Ada&family_name=a%0Ab".to_owned(), "family_name"),
+        (format!("given_name=Ada{long}&family_name={long}"), "display_name"),
+    ] {
+        let page = submit(&double.gateway, "/invitations/t1/enrol", &form).await;
+        page.says(&format!("id=\"{field}-error\""));
+        page.says("name=\"given_name\" type=\"text\" value=\"Ada");
+        page.does_not_say("#given_name");
+    }
+}
+
+#[tokio::test]
+async fn a_name_is_saved_beside_an_earlier_identity_service() {
+    let double = Double::start().await;
+    let unknown = kernel::Fields::rejected("update_mask", "expected other fields");
+    double.refuse("UpdateUser", service::invalid(&unknown));
+    submit_signed_in(&double.gateway, "/account", "given_name=Ada&family_name=King").await;
+    let request = double.last_request::<UpdateUserRequest>();
+    assert_eq!(request.user.unwrap().display_name, "Ada King");
+    assert_eq!(request.update_mask.unwrap().paths, ["display_name", "locale"]);
 }

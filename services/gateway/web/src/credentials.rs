@@ -6,6 +6,7 @@ use api::identity::v1::{
     FactorGoal, FactorStep, GetFactorChallengeRequest, RequestPasswordResetRequest,
     RequestSignUpRequest, ResetPasswordRequest, ResetPasswordResponse,
 };
+use kernel::PersonName;
 use service::Auth;
 use tonic::{Code, Status};
 
@@ -53,20 +54,20 @@ impl Gateway {
         &self,
         visitor: &Visitor,
         link_token: &str,
-        display_name: &str,
+        name: PersonName,
         password: &str,
         phone: &str,
     ) -> Result<EnrolUserResponse, Status> {
         let request = EnrolUserRequest {
             link_token: link_token.to_owned(),
-            display_name: display_name.to_owned(),
+            display_name: name.display_name,
+            given_name: name.given_name,
+            family_name: name.family_name,
             password: password.to_owned(),
             device: visitor.browser(),
             locale: language::tag().to_owned(),
             phone: phone.to_owned(),
             challenge_token: visitor.challenge_token.clone(),
-            family_name: String::new(),
-            given_name: String::new(),
         };
         let own = self.peers.own().await?;
         Ok(self.users(own).enrol_user(request).await?.into_inner())
@@ -165,17 +166,17 @@ impl Gateway {
         &self,
         visitor: &Visitor,
         link_token: &str,
-        display_name: &str,
+        name: PersonName,
         password: &str,
     ) -> Result<CompleteSignUpResponse, Status> {
         let request = CompleteSignUpRequest {
             link_token: link_token.to_owned(),
-            display_name: display_name.to_owned(),
+            display_name: name.display_name,
+            given_name: name.given_name,
+            family_name: name.family_name,
             password: password.to_owned(),
             locale: language::tag().to_owned(),
             device: visitor.browser(),
-            family_name: String::new(),
-            given_name: String::new(),
         };
         let own = self.peers.own().await?;
         Ok(self.challenges(own).complete_sign_up(request).await?.into_inner())

@@ -1,13 +1,15 @@
-use api::identity::v1::{UpdateUserRequest, User};
+use api::identity::v1::User;
 use axum::{extract::State, response::Response};
 use gateway_web::{
     Submitted,
     http::{clients::Gateway, problem::Problem},
 };
-use prost_types::FieldMask;
 
 use super::{Account, done};
-use crate::form_messages;
+use crate::{
+    form_messages,
+    person_name::{self, TypedName},
+};
 
 /// `POST /account`: changes the name, the language and the time zone, and leads back to the page (303).
 ///
@@ -17,26 +19,21 @@ pub(super) async fn update(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = User {
-        display_name: form.text("display_name").trim().to_owned(),
         locale: form.text("locale").to_owned(),
         time_zone: form.text("time_zone").to_owned(),
         ..Default::default()
     };
-    let mut paths = vec!["display_name".to_owned(), "locale".to_owned()];
+    let mut paths = vec!["locale"];
     // The forms of earlier versions do not have this field.
-    paths.extend(form.texts("time_zone").map(|_| "time_zone".to_owned()).take(1));
-    let request = UpdateUserRequest {
-        user: Some(typed.clone()),
-        update_mask: Some(FieldMask { paths }),
-        ..Default::default()
-    };
-    let Err(rejection) = form.submit(gateway.users(person.clone()).update_user(request)).await
-    else {
+    paths.extend(form.texts("time_zone").map(|_| "time_zone").take(1));
+    let save = person_name::save(&gateway, &person, &form, typed.clone(), &paths);
+    let Err(rejection) = form.submit(save).await else {
         return Ok(done());
     };
     let errors = rejection.explain(form_messages::OWN_NAME)?;
     let mut account = Account::read(&gateway, &person, errors).await?;
-    let User { display_name, locale, time_zone, .. } = typed;
-    account.user = User { display_name, locale, time_zone, ..account.user };
+    let User { locale, time_zone, .. } = typed;
+    account.user = User { locale, time_zone, ..account.user };
+    account.name = TypedName::read(&form);
     Ok(account.page())
 }

@@ -184,6 +184,8 @@ pub(crate) const REPLACED_ADDRESS: &[Row] = &[
 
 /// The name and the language of the own account.
 pub(crate) const OWN_NAME: &[Row] = &[
+    (Field("user.given_name"), "given_name", "name-wrong"),
+    (Field("user.family_name"), "family_name", "name-wrong"),
     (Field("user.display_name"), "display_name", "name-wrong"),
     (Field("user.time_zone"), "time_zone", "time-zone-wrong"),
 ];

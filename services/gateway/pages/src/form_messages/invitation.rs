@@ -47,8 +47,10 @@ pub(crate) const EXISTING_INVITATION: &[Row] = &[
 ];
 
 /// Changing an invitation, before the rows of [`OFFER`] and [`EXISTING_INVITATION`].
-pub(crate) const CHANGED_INVITATION: &[Row] =
-    &[(Reason(InviterLostRight), "changed", "invitation-not-changeable")];
+pub(crate) const CHANGED_INVITATION: &[Row] = &[
+    (Field("display_name"), "display_name", "name-wrong"),
+    (Reason(InviterLostRight), "changed", "invitation-not-changeable"),
+];
 
 /// Correcting the address of an invitation, before the rows of [`INVITED_ADDRESS`] and [`EXISTING_INVITATION`].
 pub(crate) const CORRECTED_EMAIL: &[Row] = &[

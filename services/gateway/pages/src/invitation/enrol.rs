@@ -11,7 +11,7 @@ use gateway_web::{
     session::{NewSession, Session},
     translate,
 };
-use kernel::{DisplayName, parse_phone};
+use kernel::parse_phone;
 
 use super::{
     error::{DeadEnd, LinkError},
@@ -19,7 +19,7 @@ use super::{
     join::join_after_sign_in,
     link::{Link, LinkToken},
 };
-use crate::{password, second_factor::lead};
+use crate::{password, person_name::TypedName, second_factor::lead};
 
 /// `POST /invitations/{token}/enrol`: sets the name and the password of the invitee, and makes them a member.
 ///
@@ -46,16 +46,18 @@ pub(super) async fn enrol(
     if link.needs_challenge() {
         return begin_challenge(&gateway, &link).await;
     }
-    let display_name = form.text("display_name");
-    let mut errors = check(&form);
+    link.name = TypedName::read(&form);
+    // The form is checked before anything changes, so that the person sees all errors at once.
+    let mut errors = link.name.errors();
+    password::check(&form, &mut errors);
     check_phone(&link, &mut errors);
     if !errors.is_empty() {
-        return Ok(form_again(&link, display_name, errors));
+        return Ok(form_again(&link, errors));
     }
     let enrolled = gateway.enrol(
         &visitor,
         &link.token,
-        display_name,
+        link.name.for_request(),
         form.text("password"),
         form.text("phone").trim(),
     );
@@ -71,7 +73,7 @@ pub(super) async fn enrol(
                 _ if let Some(token) = challenge_of(&problem) => {
                     Ok(lead(&gateway, &token, link.return_to("enrol")).await?)
                 }
-                _ => refused(&link, display_name, problem),
+                _ => refused(&link, problem),
             };
         }
     };
@@ -92,7 +94,7 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
     let mut errors = FormErrors::default();
     check_phone(link, &mut errors);
     if !errors.is_empty() {
-        return Ok(form_again(link, &link.invitation.display_name, errors));
+        return Ok(form_again(link, errors));
     }
     let begun = gateway.begin_link_challenge(&link.token, &link.invitation.phone).await;
     let challenge = match begun.map_err(Problem::from) {
@@ -148,31 +150,16 @@ async fn sign_in_again(
     }
 }
 
-/// Checks the form before anything changes, so that the person sees all errors at once.
-fn check(form: &Form) -> FormErrors {
-    let mut errors = FormErrors::default();
-    if form.text("display_name").chars().all(kernel::is_blank) {
-        errors.add("display_name", translate("enter-name"));
-    } else if DisplayName::parse(form.text("display_name")).is_err() {
-        errors.add("display_name", translate("name-wrong"));
-    }
-    password::check(form, &mut errors);
-    errors
-}
-
 /// Shows the errors of the identity service in the form, for example that a password is too common.
-fn refused(link: &Link, display_name: &str, problem: Problem) -> Result<Response, LinkError> {
+fn refused(link: &Link, problem: Problem) -> Result<Response, LinkError> {
     if problem.errors.iter().any(|error| error.field == "link_token") {
         return Err(DeadEnd::Invalid.into());
     }
     let mut errors = FormErrors::default();
-    if problem.errors.iter().any(|error| error.field == "display_name") {
-        errors.add("display_name", translate("name-wrong"));
-    }
     password::refuse(&problem, "password", &mut errors);
-    if errors.is_empty() { Err(problem.into()) } else { Ok(form_again(link, display_name, errors)) }
+    if errors.is_empty() { Err(problem.into()) } else { Ok(form_again(link, errors)) }
 }
 
-fn form_again(link: &Link, display_name: &str, errors: FormErrors) -> Response {
-    forms::enrolment(StatusCode::UNPROCESSABLE_ENTITY, link, display_name, errors)
+fn form_again(link: &Link, errors: FormErrors) -> Response {
+    forms::enrolment(StatusCode::UNPROCESSABLE_ENTITY, link, errors)
 }

@@ -13,7 +13,6 @@ use super::link::Link;
 #[template(path = "invitation/enrol.html")]
 struct EnrolForm {
     link: Link,
-    display_name: String,
     errors: FormErrors,
 }
 
@@ -75,17 +74,8 @@ pub(super) fn directory(link: &Link) -> Response {
 }
 
 /// The enrolment form, for a person without a password. It never contains a typed password.
-pub(super) fn enrolment(
-    status: StatusCode,
-    link: &Link,
-    display_name: &str,
-    errors: FormErrors,
-) -> Response {
-    form(
-        status,
-        link,
-        EnrolForm { link: link.clone(), display_name: display_name.to_owned(), errors },
-    )
+pub(super) fn enrolment(status: StatusCode, link: &Link, errors: FormErrors) -> Response {
+    form(status, link, EnrolForm { link: link.clone(), errors })
 }
 
 /// The sign-in form, for a person with a password.

@@ -25,7 +25,7 @@ use super::{
     error::{DeadEnd, Expired, LinkError},
     steps::Steps,
 };
-use crate::{rights::role_list, second_factor::ReturnTo};
+use crate::{person_name::TypedName, rights::role_list, second_factor::ReturnTo};
 
 /// The token at the end of an invitation's link, not yet checked.
 pub(crate) struct LinkToken(pub String);
@@ -53,6 +53,8 @@ impl<S: Send + Sync> FromRequestParts<S> for LinkToken {
 pub(crate) struct Link {
     pub token: String,
     pub invitation: Invitation,
+    /// The name in the enrolment form. It is never the account's, which another tenant may have typed.
+    pub name: TypedName,
     pub organisation: String,
     /// The names of the inviter and of the application. The latter is empty if the invitation offers none.
     pub inviter: String,
@@ -148,6 +150,7 @@ impl Link {
         };
         Ok(Self {
             token,
+            name: TypedName::new(&invitation.display_name, &answer.given_name, &answer.family_name),
             terms: terms(&invitation, gateway.clock.now()),
             invitation,
             organisation: answer.organisation_display_name,

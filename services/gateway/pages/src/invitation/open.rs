@@ -59,7 +59,6 @@ fn form(link: &Link, wants_password: bool) -> Response {
     } else if link.is_enrolled {
         forms::sign_in(StatusCode::OK, link, FormErrors::default())
     } else {
-        let display_name = &link.invitation.display_name;
-        forms::enrolment(StatusCode::OK, link, display_name, FormErrors::default())
+        forms::enrolment(StatusCode::OK, link, FormErrors::default())
     }
 }

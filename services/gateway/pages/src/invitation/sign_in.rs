@@ -22,9 +22,7 @@ pub(super) async fn sign_in(
     form: &Form,
 ) -> Result<NewSession, LinkError> {
     if !link.is_enrolled {
-        let display_name = &link.invitation.display_name;
-        let form =
-            forms::enrolment(StatusCode::CONFLICT, link, display_name, FormErrors::default());
+        let form = forms::enrolment(StatusCode::CONFLICT, link, FormErrors::default());
         return Err(form.into());
     }
     if form.text("password").is_empty() {

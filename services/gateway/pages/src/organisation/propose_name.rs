@@ -14,11 +14,12 @@ use gateway_web::{
     notice::notice,
     page,
 };
-use kernel::Permission;
+use kernel::{Permission, PersonName};
 use service::Auth;
 
 use crate::{
     form_messages,
+    person_name::TypedName,
     tabs::{Tabs, name_or_address},
 };
 
@@ -27,8 +28,7 @@ use crate::{
 struct Proposal {
     tabs: Tabs,
     member: Membership,
-    /// The typed name.
-    name: String,
+    name: TypedName,
     /// Sent with the form, so that a second click sends no second email.
     request_id: String,
     errors: FormErrors,
@@ -53,7 +53,7 @@ impl Proposal {
         tabs.require(Permission::MembersUpdate)?;
         let member = found.into_inner().membership.filter(|it| !it.is_service_account);
         let member = member.ok_or_else(Problem::path_unknown)?;
-        let name = member.display_name.clone();
+        let name = TypedName::new(&member.display_name, &member.given_name, &member.family_name);
         let request_id = gateway.clock.new_id().to_string();
         Ok(Self { tabs, member, name, request_id, errors: FormErrors::default() })
     }
@@ -79,15 +79,16 @@ pub(super) async fn propose(
     Path(ids): Path<(String, String)>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let name = form.text("display_name").to_owned();
+    let name = TypedName::read(&form);
+    let PersonName { display_name, given_name, family_name } = name.for_request();
     let request = ProposeMemberNameRequest {
         organisation_id: ids.0.clone(),
         user_id: ids.1.clone(),
-        display_name: name.clone(),
+        display_name,
+        given_name,
+        family_name,
         // A person who goes back and fixes the name makes a new request.
-        request_id: request_id_for(form.text("request_id"), &name),
-        family_name: String::new(),
-        given_name: String::new(),
+        request_id: request_id_for(form.text("request_id"), &format!("{name:?}")),
     };
     let mut memberships = gateway.memberships(person.clone());
     let Err(rejection) = form.submit(memberships.propose_member_name(request)).await else {

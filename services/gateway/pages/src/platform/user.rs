@@ -33,6 +33,7 @@ use super::{
 use crate::{
     challenge::{email_changes, list_factors},
     person::{AccountActions, Banner, NEWEST, Profile},
+    person_name::TypedName,
     sign_ins::SignIns,
     tabs::Tabs,
 };
@@ -60,7 +61,7 @@ struct OneUser {
     replacement: Option<Challenge>,
     factors: ListFactorsResponse,
     /// The typed name and the typed new address.
-    display_name: String,
+    name: TypedName,
     new_email: String,
     errors: FormErrors,
 }
@@ -109,7 +110,7 @@ impl OneUser {
             sign_ins,
             replacement: changes.into_iter().find(|it| !it.new_email.is_empty()),
             factors: factors.unwrap_or_default(),
-            display_name: user.display_name.clone(),
+            name: TypedName::of(&user),
             new_email: String::new(),
             user,
             errors,

@@ -18,12 +18,12 @@ use gateway_web::{
     page,
     second_factor::challenge_of,
     session::{NewSession, Session, local_path},
-    translate,
 };
 
 use crate::{
     challenge::{dead_end, dead_end_for, dead_end_of, inspect},
     password,
+    person_name::TypedName,
     second_factor::{ReturnTo, lead},
 };
 
@@ -32,7 +32,7 @@ use crate::{
 struct NewAccount {
     token: String,
     link: Challenge,
-    display_name: String,
+    name: TypedName,
     errors: FormErrors,
 }
 
@@ -55,7 +55,7 @@ pub(super) async fn show(
     let link = inspect(&gateway, &token).await?;
     Ok(match (link.purpose(), link.state()) {
         (ChallengePurpose::SignUp, ChallengeState::Pending) => {
-            NewAccount { token, link, display_name: String::new(), errors: FormErrors::default() }
+            NewAccount { token, link, name: TypedName::default(), errors: FormErrors::default() }
                 .show()
         }
         (ChallengePurpose::SignUp, ChallengeState::Used) => has_account(),
@@ -82,17 +82,15 @@ pub(super) async fn save(
     if link.purpose() != ChallengePurpose::SignUp {
         return Ok(dead_end("link-invalid", None));
     }
-    let display_name = form.text("display_name").trim().to_owned();
-    let mut content = NewAccount { token, link, display_name, errors: FormErrors::default() };
-    if kernel::DisplayName::parse(&content.display_name).is_err() {
-        content.errors.add("display_name", translate("sign-up-name-wrong"));
-    }
+    let name = TypedName::read(&form);
+    let mut content = NewAccount { token, link, errors: name.errors(), name };
     password::check(&form, &mut content.errors);
     if !content.errors.is_empty() {
         return Ok(content.show());
     }
     let chosen = form.text("password");
-    let created = gateway.complete_sign_up(&visitor, &content.token, &content.display_name, chosen);
+    let created =
+        gateway.complete_sign_up(&visitor, &content.token, content.name.for_request(), chosen);
     let session = match created.await.map_err(Problem::from) {
         Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
         Err(problem) => match problem.reason() {

@@ -19,14 +19,16 @@ use crate::{
         application_field::{self, ApplicationField},
         offers::Offers,
     },
+    person_name::TypedName,
     tabs::{Tabs, name_or_address},
 };
 
 /// The fields of the form: the name, the message of its label, and its paths in the update mask.
-const FIELDS: [(&str, &str, &str); 11] = [
+const FIELDS: [(&str, &str, &str); 12] = [
     ("role", "role", "roles"),
     ("first_name", "first-name", "first_name"),
     ("last_name", "last-name", "last_name"),
+    ("display_name", "display-name", "display_name"),
     ("institution", "institution", "institution"),
     ("phone", "user-phone", "phone"),
     ("application", "application", "application_id application_roles"),
@@ -45,10 +47,13 @@ impl Texts {
     fn of(invitation: &Invitation) -> Self {
         let mut roles = invitation.roles.clone();
         roles.sort();
+        let name =
+            TypedName::new(&invitation.display_name, &invitation.first_name, &invitation.last_name);
         Self([
             roles.join(" "),
-            invitation.first_name.clone(),
-            invitation.last_name.clone(),
+            name.given_name,
+            name.family_name,
+            name.custom_name,
             invitation.institution.clone(),
             invitation.phone.clone(),
             application_field::value_of(&invitation.application_id, &invitation.application_roles),
@@ -99,6 +104,7 @@ impl Texts {
             roles: self.get("role").split_whitespace().map(str::to_owned).collect(),
             first_name: self.get("first_name").to_owned(),
             last_name: self.get("last_name").to_owned(),
+            display_name: self.get("display_name").to_owned(),
             institution: self.get("institution").to_owned(),
             phone: self.get("phone").to_owned(),
             locale: self.get("language").to_owned(),

@@ -5,7 +5,7 @@ use gateway_web::{
 };
 use service::Auth;
 
-use super::TypedInvitation;
+use super::{TypedInvitation, name::Name, recipients::Recipient};
 use crate::tabs::Tabs;
 
 /// Reads an earlier invitation as text for the form, to invite the same person again.
@@ -25,12 +25,13 @@ pub(super) async fn read_earlier(
     // This sets the time zone in which the days are written.
     Tabs::read(gateway, person, organisation, "invitations").await?;
     let begins_later = moment(earlier.membership_valid_from) > Some(gateway.clock.now());
-    // Programs and files may name a person without a first and a last name.
+    // A whole name has no field of its own, so it stands before the address.
     let has_parts = !earlier.first_name.is_empty() || !earlier.last_name.is_empty();
+    let name = if has_parts { Name::default() } else { Name::read_stored(&earlier.display_name) };
     Ok(TypedInvitation {
         chosen: Vec::new(),
-        email: earlier.email,
-        first_name: if has_parts { earlier.first_name } else { earlier.display_name },
+        email: Recipient { email: earlier.email, name }.to_string(),
+        first_name: earlier.first_name,
         last_name: earlier.last_name,
         institution: earlier.institution,
         phone: earlier.phone,

@@ -1,4 +1,4 @@
-use kernel::{is_blank, is_cjk_name};
+use kernel::{full_name, is_blank};
 
 /// Words before a name that are no part of it, without their dots.
 const TITLES: [&str; 12] =
@@ -14,11 +14,12 @@ const GENERATIONS: [&str; 4] = ["Jr", "Sr", "II", "III"];
 /// Words that come along when an address is copied from an email.
 const LABELS: [&str; 7] = ["mailto:", "from:", "to:", "cc:", "bcc:", "von:", "an:"];
 
-/// The name of a person. Both halves may be empty.
+/// The name of a person. It has either halves or is whole, because only a comma shows where a last name begins.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Name {
     pub first: String,
     pub last: String,
+    pub whole: String,
 }
 
 impl Name {
@@ -40,23 +41,30 @@ impl Name {
         if halves.concat().len() < 2 {
             halves = parts.iter().map(Vec::as_slice).collect();
         }
-        let (first, last) = match *halves {
-            [] => return Self::default(),
-            [all @ [_, _, .., end]] if is_in(&GENERATIONS, end) => all.split_at(all.len() - 2),
-            [all @ [last, first]] if is_cjk_name(last) && is_cjk_name(first) => {
-                (&all[1..], &all[..1])
+        let whole = |words: &[&str]| Self { whole: words.join(" "), ..Self::default() };
+        match *halves {
+            [] => Self::default(),
+            [all] => whole(all),
+            [name, end @ [word], ..] if is_in(&GENERATIONS, word) => whole(&[name, end].concat()),
+            [last, first, ..] => {
+                Self { first: first.join(" "), last: last.join(" "), ..Self::default() }
             }
-            [all] => all.split_at((all.len() - 1).max(1)),
-            [last, first, ..] => (first, last),
-        };
-        Self { first: first.join(" "), last: last.join(" ") }
+        }
     }
 
-    /// Writes the name so that [`Name::read`] finds the same halves.
+    /// Reads a name that the inviter has not typed, without the characters that would make several people of one.
+    pub fn read_stored(text: &str) -> Self {
+        Self::read(&text.replace([';', '<', '>', '@'], " "))
+    }
+
+    /// Writes the name so that [`Name::read`] finds it again.
     pub fn write(&self) -> String {
-        let Self { first, last } = self;
-        let usual = format!("{first} {last}").trim().to_owned();
-        if Self::read(&usual) == *self { usual } else { format!("{last}, {first}") }
+        let Self { first, last, whole } = self;
+        if first.is_empty() { whole.clone() } else { format!("{last}, {first}") }
+    }
+
+    pub fn display_name(&self) -> String {
+        if self.whole.is_empty() { full_name(&self.first, &self.last) } else { self.whole.clone() }
     }
 }
 

@@ -57,7 +57,7 @@ pub(super) fn read_recipients(text: &str) -> Vec<Recipient> {
     for new in people.filter(|it| *it != Recipient::default()) {
         let place = *places.entry(new.address()).or_insert(found.len());
         match found.get_mut(place) {
-            Some(known) if known.name.first.is_empty() => *known = new,
+            Some(known) if known.name == Name::default() => *known = new,
             Some(_) => {}
             None => found.push(new),
         }
@@ -140,7 +140,10 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Vec<String> {
-        let write = |it: Recipient| format!("{}|{}|{}", it.name.first, it.name.last, it.email);
+        let write = |it: Recipient| match &*it.name.whole {
+            "" => format!("{}|{}|{}", it.name.first, it.name.last, it.email),
+            whole => format!("{whole}|{}", it.email),
+        };
         read_recipients(text).into_iter().map(write).collect()
     }
 
@@ -154,16 +157,16 @@ mod tests {
     #[test]
     fn names_are_read_as_mail_programs_and_spreadsheets_copy_them() {
         for (text, expected) in [
-            ("Ada Lovelace <ada@x.org>", &["Ada|Lovelace|ada@x.org"][..]),
+            ("Ada Lovelace <ada@x.org>", &["Ada Lovelace|ada@x.org"][..]),
             ("\"Lovelace, Ada\" <ada@x.org>", &["Ada|Lovelace|ada@x.org"]),
             ("'ada@x.org' <ada@x.org>", &["||ada@x.org"]),
-            ("Ada Fox (a@x.org), Al Li [b@x.org]", &["Ada|Fox|a@x.org", "Al|Li|b@x.org"]),
+            ("Ada Fox (a@x.org), Al Li [b@x.org]", &["Ada Fox|a@x.org", "Al Li|b@x.org"]),
             ("From: Fox, Ada (HR) [mailto:a@x.org]", &["Ada|Fox|a@x.org"]),
-            ("山田 太郎 <a@x.org>", &["太郎|山田|a@x.org"]),
+            ("山田 太郎 <a@x.org>", &["山田 太郎|a@x.org"]),
             ("<mailto:ada@x.org>", &["||ada@x.org"]),
             (
                 "bob@x.org, Ludwig van Beethoven <lvb@x.org>, Cher <cher@x.org>",
-                &["||bob@x.org", "Ludwig van|Beethoven|lvb@x.org", "Cher||cher@x.org"],
+                &["||bob@x.org", "Ludwig van Beethoven|lvb@x.org", "Cher|cher@x.org"],
             ),
             (
                 "Lovelace, Ada <ada@x.org>; Hopper, Grace <grace@x.org>",
@@ -171,7 +174,7 @@ mod tests {
             ),
             (
                 "Ada\tLovelace\tada@x.org\ngrace@x.org\tGrace Hopper",
-                &["Ada|Lovelace|ada@x.org", "Grace|Hopper|grace@x.org"],
+                &["Ada|Lovelace|ada@x.org", "Grace Hopper|grace@x.org"],
             ),
         ] {
             assert_eq!(read(text), expected, "{text}");
@@ -193,7 +196,12 @@ mod tests {
             "Fox, Joan, Sales",
             "(Joan Fox)",
         ] {
-            assert_eq!(read(&format!("{name} <j@x.org>")), ["Joan|Fox|j@x.org"], "{name}");
+            let found = read_recipients(&format!("{name} <j@x.org>"));
+            assert_eq!(
+                Vec::from_iter(found.iter().map(|it| it.name.display_name())),
+                ["Joan Fox"],
+                "{name}"
+            );
         }
     }
 
@@ -202,10 +210,10 @@ mod tests {
         for (text, expected) in [
             ("\"de la Cruz, Ana\" <a@x.org>", "Ana|de la Cruz|a@x.org"),
             ("Ana\tde la Cruz\ta@x.org", "Ana|de la Cruz|a@x.org"),
-            ("Al Fox, Jr. <a@x.org>", "Al|Fox Jr.|a@x.org"),
+            ("Al Fox, Jr. <a@x.org>", "Al Fox Jr.|a@x.org"),
             ("Fox, Al, Jr. <a@x.org>", "Al|Fox Jr.|a@x.org"),
             ("Rahman, MD Abdul <a@x.org>", "MD Abdul|Rahman|a@x.org"),
-            ("Dr. Fox <a@x.org>", "Dr.|Fox|a@x.org"),
+            ("Dr. Fox <a@x.org>", "Dr. Fox|a@x.org"),
         ] {
             assert_eq!(read(text), [expected]);
             assert_eq!(read(&read_recipients(text)[0].to_string()), [expected]);
@@ -218,7 +226,7 @@ mod tests {
             assert_eq!(read(stray), [""; 0], "{stray:?}");
             assert_eq!(read(&format!("{stray} <a@x.org>")), ["||a@x.org"], "{stray:?}");
         }
-        assert_eq!(read("Al <a@x.org<mailto:a@x.org>>"), ["Al||a@x.org"]);
+        assert_eq!(read("Al <a@x.org<mailto:a@x.org>>"), ["Al|a@x.org"]);
     }
 
     #[test]
@@ -237,7 +245,7 @@ mod tests {
 
     #[test]
     fn nobody_occurs_twice() {
-        assert_eq!(read("ADA@x.org Ada L <ada@x.org> ada@x.org"), ["Ada|L|ada@x.org"]);
+        assert_eq!(read("ADA@x.org Ada L <ada@x.org> ada@x.org"), ["Ada L|ada@x.org"]);
     }
 
     #[test]
@@ -296,6 +304,6 @@ mod tests {
 
     #[test]
     fn a_wrong_address_stays_as_it_was_typed() {
-        assert_eq!(read("adax.org bob@x.org Bob <bob"), ["||adax.org", "||bob@x.org", "Bob||bob"]);
+        assert_eq!(read("adax.org bob@x.org Bob <bob"), ["||adax.org", "||bob@x.org", "Bob|bob"]);
     }
 }

@@ -15,7 +15,9 @@ use gateway_web::{
 use kernel::{Permission, parse_id};
 use service::Auth;
 
-use super::{TypedInvitation, member::give_at_once, offers::Offers, recipients::Recipient};
+use super::{
+    TypedInvitation, member::give_at_once, name::Name, offers::Offers, recipients::Recipient,
+};
 use crate::{form_messages, tabs::Tabs};
 
 /// The result for each person whom a form invites.
@@ -156,16 +158,21 @@ async fn create(
         return Ok(outcome);
     }
     let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
-    let names = match typed.has_name() {
-        true => [&typed.first_name, &typed.last_name],
-        false => [&recipient.name.first, &recipient.name.last],
+    let name = match typed.has_name() {
+        true => Name {
+            first: typed.first_name.clone(),
+            last: typed.last_name.clone(),
+            ..Name::default()
+        },
+        false => recipient.name.clone(),
     };
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: organisation.to_owned(),
             email: recipient.email.clone(),
-            first_name: names[0].clone(),
-            last_name: names[1].clone(),
+            first_name: name.first,
+            last_name: name.last,
+            display_name: name.whole,
             institution: typed.institution.clone(),
             phone: typed.phone.clone(),
             roles: given(&typed.role).into_iter().collect(),

@@ -76,13 +76,15 @@ impl Search {
         };
         let chosen = read_recipients(&chosen.join("\n"));
         let mut all = Vec::from_iter(
-            chosen.iter().map(|it| candidate(it, it.name.write(), it.email.clone(), true)),
+            chosen.iter().map(|it| candidate(it, it.name.display_name(), it.email.clone(), true)),
         );
         for found in
             self.people.iter().filter(|found| chosen.iter().all(|it| it.email != found.email))
         {
-            // These characters would make several people of one.
-            let name = Name::read(&found.display_name.replace([';', '<', '>', '@'], " "));
+            let name = match (&*found.given_name, &*found.family_name) {
+                ("", _) | (_, "") => Name::read_stored(&found.display_name),
+                (given, family) => Name::read_stored(&format!("{family}, {given}")),
+            };
             let about =
                 [found.email.as_str(), &found.user_name].into_iter().filter(|it| !it.is_empty());
             all.push(candidate(

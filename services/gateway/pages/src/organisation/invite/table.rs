@@ -49,7 +49,7 @@ pub(super) fn errors(typed: &TypedInvitation) -> FormErrors {
 /// Writes a row as the field accepts it. None if that would change its name.
 fn to_line(row: Row) -> Option<String> {
     let person = row.invitation;
-    let halves = Name { first: person.first_name, last: person.last_name };
+    let halves = Name { first: person.first_name, last: person.last_name, ..Name::default() };
     let name = match &*person.display_name {
         "" => halves,
         whole if halves == Name::default() => Name::read(whole),

@@ -55,6 +55,8 @@ pub(in crate::organisation) async fn export(
         "member-two-step",
         "invitation-institution",
         "attributes",
+        "first-name",
+        "last-name",
     ];
     let here = tabs.organisation.display_name;
     let cells = move |mut member: Membership, zone| {
@@ -74,6 +76,8 @@ pub(in crate::organisation) async fn export(
             mfa.unwrap_or_default(),
             member.attributes.remove(Attributes::INSTITUTION).unwrap_or_default(),
             write_lines(&member.attributes),
+            member.given_name,
+            member.family_name,
         ]
     };
     lists::export("members", titles, page, cells).await

@@ -23,7 +23,10 @@ use service::Auth;
 use tonic::Status;
 
 use super::{CONFIRMATIONS, OneUser};
-use crate::form_messages;
+use crate::{
+    form_messages,
+    person_name::{self, TypedName},
+};
 
 /// `POST /platform/users/{id}`: does what the pressed button says, and leads back to the page, or to the list
 /// if the account was erased (303).
@@ -43,7 +46,10 @@ pub(in crate::platform) async fn change(
         match action {
             "address" => replace_address(&gateway, &person, &id, &form).await,
             "decide" => decide(&gateway, &person, &id, form.text("winner")).await,
-            "name" => rename(&gateway, &person, &id, form.text("display_name")).await,
+            "name" => {
+                let user = User { id: id.clone(), ..User::default() };
+                person_name::save(&gateway, &person, &form, user, &[]).await
+            }
             "resend" => return resend(&gateway, &person, &form).await,
             _ => apply(&gateway, &person, &id, action).await,
         }
@@ -57,7 +63,7 @@ pub(in crate::platform) async fn change(
     let mut content = OneUser::read(&gateway, &person, &id, errors).await?;
     content.new_email = form.text("new_email").to_owned();
     if action == "name" {
-        content.display_name = form.text("display_name").to_owned();
+        content.name = TypedName::read(&form);
     }
     Ok(page(content.errors.status(), content))
 }
@@ -88,11 +94,6 @@ fn rows(action: &str) -> Vec<Row> {
         "unlock" => [UNLOCK, USER].concat(),
         _ => USER.to_vec(),
     }
-}
-
-async fn rename(gateway: &Gateway, person: &Auth, id: &str, name: &str) -> Result<(), Status> {
-    let user = User { id: id.to_owned(), display_name: name.trim().to_owned(), ..User::default() };
-    update(gateway, person, user, "display_name").await
 }
 
 /// Changes one field of an account.

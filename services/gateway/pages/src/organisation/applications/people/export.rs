@@ -64,6 +64,8 @@ pub(in super::super) async fn export(
         "column-date",
         "member-last-sign-in",
         "member-two-step",
+        "first-name",
+        "last-name",
     ];
     let cells = move |(one, member): (ApplicationAccess, Membership), zone| {
         let mfa = member.has_mfa.map(|_| two_step(&member));
@@ -79,6 +81,8 @@ pub(in super::super) async fn export(
             day(one.created_at, zone),
             member.last_sign_in_date,
             mfa.unwrap_or_default(),
+            one.given_name,
+            one.family_name,
         ]
     };
     lists::export("people", titles, page, cells).await
