@@ -82,8 +82,16 @@ impl Organisations {
         let mut client = self.clients.get(&client_id)?.clone();
         let is_narrow = access_only && !self.ignores_access_only;
         if is_narrow {
-            let Application { id, client_id, public, open, scopes, organisations_claim, .. } =
-                client.application.clone();
+            let Application {
+                id,
+                client_id,
+                public,
+                open,
+                scopes,
+                organisations_claim,
+                attribute_keys,
+                ..
+            } = client.application.clone();
             client.application = Application {
                 id,
                 client_id,
@@ -91,6 +99,7 @@ impl Organisations {
                 open,
                 scopes,
                 organisations_claim,
+                attribute_keys,
                 ..Default::default()
             };
         }

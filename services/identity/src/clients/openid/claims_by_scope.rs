@@ -1,4 +1,4 @@
-use api::identity::v1::GetUserInfoResponse;
+use api::{identity::v1::GetUserInfoResponse, organisation::v1::Application};
 use serde_json::Value;
 
 use crate::{
@@ -76,6 +76,18 @@ pub(super) fn are_allowed(claims: &str, allowed: &[String]) -> bool {
 
 fn is_allowed(scopes: &[&str], allowed: &[String]) -> bool {
     allowed.iter().any(|it| scopes.contains(&it.as_str()))
+}
+
+/// Returns true if userinfo has the claim `organisations`.
+///
+/// An application that names attributes wants the claim, but most libraries ask only for the standard scopes.
+pub(super) fn has_organisations(
+    session: &client_session::Model,
+    application: &Application,
+) -> bool {
+    let wants_attributes = !application.attribute_keys.is_empty()
+        && is_allowed(&["organisations"], &application.scopes);
+    session.has_scope("organisations") || wants_attributes && session.has_scope("profile")
 }
 
 /// Returns true if the scopes or the single claims of a sign-in contain a claim.

@@ -189,8 +189,8 @@ impl Client {
             roles: access.roles.clone(),
             external_id: access.organisation_external_id.clone(),
             permissions: access.permissions.clone(),
-            member_attributes: Default::default(),
-            organisation_attributes: Default::default(),
+            member_attributes: access.member_attributes.clone(),
+            organisation_attributes: access.organisation_attributes.clone(),
         };
         self.access.iter().map(convert).collect()
     }

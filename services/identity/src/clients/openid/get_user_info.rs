@@ -23,7 +23,7 @@ pub(crate) async fn get_user_info(
         client.retain_access_of(&session);
         known.roles = client.roles.clone();
         known.has_roles = true;
-        if session.has_scope("organisations") {
+        if claims_by_scope::has_organisations(&session, &client.application) {
             known.organisations = client.organisations();
             known.has_organisations = true;
             known.has_more_organisations = client.has_more_access;

@@ -50,32 +50,39 @@ impl OrganisationsClaim {
     }
 
     /// Adds the entries that fit to the claims of a token, and `more_organisations` if that leaves some out.
+    ///
+    /// Attributes get only the room that the entries leave. `more_attributes` says that an entry lacks its own.
     pub(super) fn add_to(&self, claims: &mut Value) {
-        let mut size = 0;
-        let fits = |entry: &Value| {
-            size += entry.to_string().len() + 1;
-            size <= MAX_ORGANISATIONS_BYTES
+        let mut room = MAX_ORGANISATIONS_BYTES;
+        let mut reserve = |bytes: usize| {
+            let fits = bytes <= room;
+            if fits {
+                room -= bytes;
+            }
+            fits
         };
-        let entries: Vec<_> = self.entries.iter().map(to_json).take_while(fits).collect();
+        let size = |entry: &Value| entry.to_string().len() + 1;
+        let mut entries: Vec<_> =
+            self.entries.iter().map(to_json).take_while(|it| reserve(size(it))).collect();
         if self.has_more || entries.len() < self.entries.len() {
             claims["more_organisations"] = json!(true);
+        }
+        for (entry, organisation) in entries.iter_mut().zip(&self.entries) {
+            let whole = with_attributes(entry.clone(), organisation);
+            if reserve(size(&whole) - size(entry)) {
+                *entry = whole;
+            } else {
+                claims["more_attributes"] = json!(true);
+            }
         }
         claims["organisations"] = Value::Array(entries);
     }
 }
 
-/// Converts an entry to the form that it has in userinfo.
+/// Converts an entry to the form that it has in userinfo, without its attributes.
 fn to_json(organisation: &SignInOrganisation) -> Value {
-    let SignInOrganisation {
-        id,
-        display_name,
-        roles,
-        external_id,
-        permissions,
-        root_id,
-        member_attributes: _,
-        organisation_attributes: _,
-    } = organisation;
+    let SignInOrganisation { id, display_name, roles, external_id, permissions, root_id, .. } =
+        organisation;
     let mut entry = json!({
         "id": id,
         "display_name": display_name,
@@ -85,6 +92,18 @@ fn to_json(organisation: &SignInOrganisation) -> Value {
     for (name, text) in [("root_id", root_id), ("external_id", external_id)] {
         if !text.is_empty() {
             entry[name] = json!(text);
+        }
+    }
+    entry
+}
+
+fn with_attributes(mut entry: Value, organisation: &SignInOrganisation) -> Value {
+    for (name, attributes) in [
+        ("member_attributes", &organisation.member_attributes),
+        ("organisation_attributes", &organisation.organisation_attributes),
+    ] {
+        if !attributes.is_empty() {
+            entry[name] = json!(attributes);
         }
     }
     entry

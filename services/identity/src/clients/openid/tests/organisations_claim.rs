@@ -6,6 +6,8 @@ use super::{tokens::introspect, *};
 testkit::on_both_databases!(
     a_setting_adds_the_organisations_that_fit_to_the_jwt_of_a_person,
     the_organisations_of_a_jwt_are_those_of_its_audience,
+    attributes_displace_no_entry_from_a_jwt,
+    named_attributes_need_only_the_scope_profile,
 );
 
 async fn a_setting_adds_the_organisations_that_fit_to_the_jwt_of_a_person(test_infra: TestInfra) {
@@ -64,4 +66,42 @@ async fn the_organisations_of_a_jwt_are_those_of_its_audience(test_infra: TestIn
     set_shop_access(Vec::new());
     let answer = introspect(&scene, SHOP, &token).await;
     assert!(answer.active && answer.has_organisations && answer.organisations.is_empty());
+}
+
+async fn attributes_displace_no_entry_from_a_jwt(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let site = |value: &str| [("site".to_owned(), value.to_owned())].into();
+    scene.change(|it| {
+        it.application.jwt_access_tokens = true;
+        it.application.organisations_claim = true;
+        it.access = (1..=15).map(access).collect();
+        it.access[1].member_attributes = site("Annex");
+        it.access[1].organisation_attributes = site("Leeds");
+    });
+    let before = scene.verify_as("at+jwt", &scene.sign_in("openid").await.access_token).await;
+    assert_eq!(before["organisations"][1]["member_attributes"], json!({"site": "Annex"}));
+    assert_eq!(before["organisations"][1]["organisation_attributes"], json!({"site": "Leeds"}));
+    assert_eq!(before.get("more_attributes"), None);
+
+    scene.change(|it| it.access[0].member_attributes = site(&"x".repeat(2_000)));
+    let token = scene.sign_in("openid").await.access_token;
+    let claims = scene.verify_as("at+jwt", &token).await;
+    assert_eq!(claims["organisations"], before["organisations"]);
+    assert_eq!(claims["more_attributes"], true);
+    let whole = introspect(&scene, PORTAL, &token).await.organisations;
+    assert_eq!(whole[0].member_attributes["site"].len(), 2_000);
+}
+
+async fn named_attributes_need_only_the_scope_profile(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let has_claim = async |scope: &str| {
+        let token = scene.sign_in(scope).await.access_token;
+        scene.user_info(&token).await.unwrap().has_organisations
+    };
+    assert!(!has_claim("openid profile").await);
+    scene.change(|it| it.application.attribute_keys = vec!["institution".to_owned()]);
+    assert!(has_claim("openid profile").await);
+    assert!(!has_claim("openid email").await);
+    scene.change(|it| it.application.scopes.retain(|scope| scope != "organisations"));
+    assert!(!has_claim("openid profile").await);
 }
