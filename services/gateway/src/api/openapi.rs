@@ -8,6 +8,7 @@ mod document;
 mod example;
 mod field;
 mod operation;
+mod round_trip;
 pub(super) mod schema;
 
 use std::sync::{Arc, LazyLock};
@@ -33,6 +34,7 @@ pub(crate) struct Routes<S = ()> {
 }
 
 /// An operation with its handler.
+#[derive(Clone)]
 pub(crate) struct Endpoint<S = Gateway> {
     operation: Operation,
     handler: MethodRouter<S>,
@@ -60,12 +62,18 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
 
     /// Adds endpoints to the group of the API that has this tag.
     pub fn add(mut self, tag: &'static str, endpoints: Vec<Endpoint<S>>) -> Self {
-        for Endpoint { mut operation, mut handler } in endpoints {
+        let complete = |Endpoint::<S> { mut operation, mut handler }| {
             operation.tag = tag;
             if operation.query.is_empty() {
                 handler = handler.layer(from_extractor::<NoQuery>());
             }
             handler = handler.layer(Extension(Arc::new(operation.clone())));
+            Endpoint { operation, handler }
+        };
+        let endpoints = Vec::from_iter(endpoints.into_iter().map(complete));
+        for endpoint in &endpoints {
+            let Endpoint { operation, handler } =
+                round_trip::accepting_copies(endpoint.clone(), &endpoints);
             self.router = self.router.route(operation.path, handler);
             self.operations.push(operation);
         }

@@ -50,7 +50,7 @@ pub(crate) struct Operation {
     pub has_etag: bool,
 }
 
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Method {
     #[default]
     Get,

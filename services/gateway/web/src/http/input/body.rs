@@ -13,6 +13,9 @@ use serde_json::{Map, Value};
 use super::{IDENTIFIER, MAX_VIOLATIONS, Words, is_identifier, json::StrictJson, parse_word};
 use crate::http::{problem::Problem, timestamp::parse_stamp};
 
+/// The identifiers that responses show as an empty string if they are not set. Requests may do the same.
+const EMPTY_IF_UNSET: [&str; 2] = ["api_application_id", "logo_id"];
+
 /// The JSON object in a request's body, whose fields are read one by one.
 ///
 /// Errors: 415 for another content type; 413 for a body that is too large; 400 `BODY_MALFORMED` if the body
@@ -28,7 +31,8 @@ pub struct Object {
 }
 
 impl Object {
-    fn parse(body: &[u8]) -> Result<Self, Problem> {
+    /// Parses a body. A field must not occur twice.
+    pub fn parse(body: &[u8]) -> Result<Self, Problem> {
         match serde_json::from_slice(body) {
             Ok(StrictJson(Value::Object(members))) => {
                 Ok(Self::of(members, String::new(), Fields::default()))
@@ -45,6 +49,11 @@ impl Object {
 
     fn of(members: Map<String, Value>, path: String, fields: Fields) -> Self {
         Self { members, path, known: Vec::new(), fields }
+    }
+
+    /// Returns the fields that were not read yet.
+    pub fn into_members(self) -> Map<String, Value> {
+        self.members
     }
 
     /// Returns all violations, after the last field was read.
@@ -86,12 +95,16 @@ impl Object {
 
     /// Reads a string; empty if the field is missing or null.
     ///
-    /// An identifier must not be an empty string. The service that owns the data checks everything else, and
+    /// Most identifiers must not be empty. The service that owns the data checks everything else, and
     /// reports all fields at once.
     pub fn text(&mut self, name: &str) -> String {
         let expected = if is_identifier(name) { IDENTIFIER } else { "a text" };
         self.read(name, expected, |value| match value {
-            Value::String(text) if text.is_empty() && is_identifier(name) => None,
+            Value::String(text)
+                if text.is_empty() && is_identifier(name) && !EMPTY_IF_UNSET.contains(&name) =>
+            {
+                None
+            }
             Value::String(text) => Some(text),
             _ => None,
         })
