@@ -243,6 +243,21 @@ join-offer =
         [one] der Rolle
        *[other] den Rollen
     } <strong>{ $roles }</strong> ein.
+join-offer-organisation =
+    <strong>{ $inviter }</strong> lädt { $email } mit { $count ->
+        [one] der Rolle
+       *[other] den Rollen
+    } <strong>{ $roles }</strong> in die Organisation ein.
+join-access =
+    In der Anwendung <strong>{ $application }</strong> erhalten Sie { $count ->
+        [one] die Rolle
+       *[other] die Rollen
+    } <strong>{ $roles }</strong>.
+join-organisation-roles =
+    { $count ->
+        [one] Rolle
+       *[other] Rollen
+    } in der Organisation
 join-about = Über diese Einladung
 join-continue = Als { $person } fortfahren
 join-stay = Als { $person } angemeldet bleiben

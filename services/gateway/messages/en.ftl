@@ -243,6 +243,21 @@ join-offer =
         [one] the role
        *[other] the roles
     } <strong>{ $roles }</strong>.
+join-offer-organisation =
+    <strong>{ $inviter }</strong> invites { $email }, with { $count ->
+        [one] the role
+       *[other] the roles
+    } <strong>{ $roles }</strong> in the organisation.
+join-access =
+    In the application <strong>{ $application }</strong>, you get { $count ->
+        [one] the role
+       *[other] the roles
+    } <strong>{ $roles }</strong>.
+join-organisation-roles =
+    { $count ->
+        [one] Role
+       *[other] Roles
+    } in the organisation
 join-about = About this invitation
 join-continue = Continue as { $person }
 join-stay = Stay signed in as { $person }

@@ -10,7 +10,9 @@ use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
-pub(crate) use gateway_web::language::{role_list, role_name};
+pub(crate) use gateway_web::language::{
+    application_role_list, application_role_name, role_list, role_name,
+};
 use gateway_web::{
     http::clients::Gateway,
     language::{self, find_message},
@@ -76,15 +78,6 @@ pub(crate) async fn list_roles(
 /// Says what a permission allows, such as "invite people". The words continue a sentence.
 pub(crate) fn permission_in_words(key: &str) -> String {
     find_message(&format!("permission-{}", key.replace('.', "-"))).unwrap_or_else(|| key.to_owned())
-}
-
-pub(crate) fn application_role_name(display_name: &str) -> String {
-    kernel::application_role_name(display_name, language::tag()).to_owned()
-}
-
-/// Returns the names of an application's roles with these display names, as a list.
-pub(crate) fn application_role_list(display_names: &[String]) -> String {
-    role_list(&display_names.iter().map(|it| application_role_name(it)).collect::<Vec<_>>())
 }
 
 /// Returns the names of the roles with these keys, as a list. An unknown role is called by its key.

@@ -135,7 +135,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
             .refuses(403, &[OwnAttributes])
             .refuses(403, &[CallbackNotRegistered])
-            .refuses(404, &[InvitationNotFound, ApplicationNotFound])
+            .refuses(404, &[InvitationNotFound, ApplicationNotFound, RoleNotFound])
             .refuses(409, &[InvitationAccepted, InvitationRevoked, InvitationDeclined])
             .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[InvitationPending, AlreadyMember, AccountExists])
@@ -309,7 +309,8 @@ fn offer() -> Vec<Field> {
     ]);
     fields.push(Field::text(
         "role",
-        "The role's key, instead of `roles`; the default role if left out, unless the policy requires one.",
+        "The key of a role of the organisation, or else of the application, instead of `roles`; \
+         the default role if left out, unless the policy requires one.",
     ));
     fields
 }

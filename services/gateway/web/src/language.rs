@@ -280,6 +280,16 @@ pub fn role_list(display_names: &[String]) -> String {
     names.collect::<Vec<_>>().join(", ")
 }
 
+/// Returns the name of an application's role with this display name.
+pub fn application_role_name(display_name: &str) -> String {
+    kernel::application_role_name(display_name, tag()).to_owned()
+}
+
+/// Returns the names of an application's roles with these display names, as a list.
+pub fn application_role_list(display_names: &[String]) -> String {
+    role_list(&display_names.iter().map(|it| application_role_name(it)).collect::<Vec<_>>())
+}
+
 #[cfg(test)]
 mod tests {
     use std::{

@@ -5,7 +5,7 @@ use kernel::Time;
 
 use crate::{
     http::timestamp::moment,
-    language::{self, role_list},
+    language::{self, application_role_list, role_list},
     markup_with, translate, translate_with,
 };
 
@@ -20,6 +20,8 @@ pub struct Offer {
     pub root: String,
     /// The display names of the offered roles.
     roles: Vec<String>,
+    /// The sentence about the roles in the application, as markup. It may be empty.
+    pub access: String,
     /// The approval, the beginning and the end of the offered membership, each as a sentence.
     pub terms: Vec<String>,
 }
@@ -36,6 +38,7 @@ impl Offer {
         }
         let terms = terms(&invitation, now);
         Some(Self {
+            access: access(&invitation, &application),
             id: invitation.id,
             organisation,
             application,
@@ -53,6 +56,24 @@ impl Offer {
         let values = [("roles", &*roles), ("organisation", &self.organisation)];
         markup_with("home-invitation", count, &values)
     }
+}
+
+/// Returns the display names of the roles that the invitee gets in the application.
+pub fn application_roles(invitation: &Invitation) -> &[String] {
+    match &invitation.assigned_role_display_name {
+        name if name.is_empty() => &invitation.application_role_display_names,
+        name => std::slice::from_ref(name),
+    }
+}
+
+/// Says which roles the invitee gets in the application with this name, as markup. Empty if there are none.
+pub fn access(invitation: &Invitation, application: &str) -> String {
+    let roles = application_roles(invitation);
+    if roles.is_empty() || application.is_empty() {
+        return String::new();
+    }
+    let names = application_role_list(roles);
+    markup_with("join-access", roles.len(), &[("roles", &names), ("application", application)])
 }
 
 /// Says what applies to the offered membership besides its roles: an approval, its beginning and its end.

@@ -9,7 +9,7 @@ use axum::{
 use gateway_web::{
     http::{clients::Gateway, security_headers::allow_redirects, timestamp::moment},
     just_joined, language, markup_with,
-    offer::{Offer, terms},
+    offer::{Offer, access, terms},
     page,
     session::{NewSession, Session, end_session, set_user},
     translate_with,
@@ -29,6 +29,8 @@ struct Welcome {
     invitation: Invitation,
     /// The new membership. It can have more roles than the invitation offered.
     membership: Membership,
+    /// The sentence about the roles in the application, as markup. It may be empty.
+    access: String,
     /// The date on which the membership begins, for people and for machines, if it is in the future.
     begins: Option<(String, String)>,
     /// The other invitations that wait for the person.
@@ -154,10 +156,11 @@ pub(super) async fn join(
         (_, begins) => {
             let begins = begins.map(|from| (language::date(&from), api::stamp(&from)));
             let invitation = accepted.clone();
+            let access = access(&link.invitation, &link.application);
             let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
             allow_redirects(page(
                 StatusCode::OK,
-                Welcome { organisation, invitation, membership, begins, invitations },
+                Welcome { organisation, invitation, membership, access, begins, invitations },
             ))
         }
     };

@@ -12,7 +12,7 @@ use axum::{
 use gateway_web::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
     language, markup_with,
-    offer::terms,
+    offer::{access, terms},
     openid::follow_appearance,
     page,
     request_context::{person, set_appearance, set_help, user},
@@ -242,7 +242,11 @@ impl Link {
         let roles = self.roles();
         let email = &self.invitation.email;
         let values = [("inviter", &**inviter), ("email", email), ("roles", &roles)];
-        markup_with("join-offer", count, &values)
+        if self.application.is_empty() {
+            return markup_with("join-offer", count, &values);
+        }
+        let membership = markup_with("join-offer-organisation", count, &values);
+        format!("{membership} {}", access(&self.invitation, &self.application))
     }
 
     /// Returns the names of the offered roles, as a list.

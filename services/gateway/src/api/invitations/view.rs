@@ -92,7 +92,7 @@ pub(super) struct BasicInvitation {
     id: String,
     organisation_id: String,
     email: String,
-    /// The key of the role. Several keys are separated by spaces, which a key cannot contain.
+    /// The key of the role in the organisation. Several keys are separated by spaces, which a key cannot contain.
     role: String,
     #[schema(schema_with = states)]
     status: String,
