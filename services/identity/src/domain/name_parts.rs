@@ -5,14 +5,19 @@
 
 use kernel::{DisplayName, Malformed, PersonName};
 
-/// Gives a name without parts those of another, if they fit: it is the same name, or contains them side by side.
+/// Returns true if the parts of a name fit a display name: it is the same, or ends with them, up to a comma.
 ///
-/// They fit or go together, because an application would take a remaining half for the whole name.
+/// So a title or a degree keeps them, but a second family name does not.
+fn fits(name: &PersonName, display_name: &str) -> bool {
+    display_name == name.display_name
+        || format!(" {display_name},").contains(&format!(" {},", name.joined()))
+}
+
+/// Gives a name without parts those of another, if they [fit](fits).
+///
+/// They stay or go together, because an application would take a remaining half for the whole name.
 pub(crate) fn with_fitting_parts(name: PersonName, other: &PersonName) -> PersonName {
-    let padded = |text: &str| format!(" {} ", text.replace(',', " "));
-    let fits = name.display_name == other.display_name
-        || padded(&name.display_name).contains(&padded(&other.joined()));
-    if name.has_parts() || !fits {
+    if name.has_parts() || !fits(other, &name.display_name) {
         return name;
     }
     PersonName { display_name: name.display_name, ..other.clone() }
@@ -39,29 +44,24 @@ impl NameUpdate {
     ///
     /// Errors: the display name would be empty or too long.
     pub(crate) fn apply(self, present: &PersonName) -> Result<PersonName, Malformed> {
-        let mut kept = present.clone();
-        if self.given_name.is_some() {
-            kept.given_name.clear();
-        }
-        if self.family_name.is_some() {
-            kept.family_name.clear();
-        }
-        if let Some(display_name) = self.display_name.clone().filter(|it| !it.is_empty()) {
-            kept = with_fitting_parts(PersonName { display_name, ..PersonName::default() }, &kept);
-        }
         let name = PersonName {
-            display_name: kept.display_name,
-            given_name: self.given_name.unwrap_or(kept.given_name),
-            family_name: self.family_name.unwrap_or(kept.family_name),
+            display_name: present.display_name.clone(),
+            given_name: self.given_name.as_ref().unwrap_or(&present.given_name).clone(),
+            family_name: self.family_name.as_ref().unwrap_or(&present.family_name).clone(),
         };
-        let follows_parts = match self.display_name {
-            Some(wanted) => wanted.is_empty(),
-            None => name.has_parts() && present.display_name == present.joined(),
+        let display_name = match self.display_name {
+            Some(wanted) => wanted,
+            None if name.has_parts() && present.display_name == present.joined() => String::new(),
+            None => return Ok(name),
         };
-        if follows_parts {
-            return PersonName { display_name: String::new(), ..name }.or_joined();
+        if display_name.is_empty() || fits(&name, &display_name) {
+            return PersonName { display_name, ..name }.or_joined();
         }
-        Ok(name)
+        Ok(PersonName {
+            display_name,
+            given_name: self.given_name.unwrap_or_default(),
+            family_name: self.family_name.unwrap_or_default(),
+        })
     }
 }
 
@@ -86,7 +86,7 @@ mod tests {
     fn parts_that_no_longer_fit_are_dropped() {
         let maria = "Maria Berg|Maria|Berg";
         for name in
-            ["Maria Jansen", "Maria Berger", "Maria Berg-Smit", "Maria van der Berg", "Berg Maria"]
+            ["Maria Jansen", "Maria Berger", "Maria Berg Smit", "Maria van der Berg", "Berg Maria"]
         {
             assert_eq!(updated(maria, &format!("{name}|*|*")), format!("{name}||"));
         }
