@@ -129,6 +129,7 @@ async fn proposed_name_parts_wait_for_the_person(test_infra: TestInfra) {
     let request = ProposeNameRequest {
         user_id: owner(&fixture).await.id.to_string(),
         organisation_id: fixture.new_id().to_string(),
+        display_name: "Addy".to_owned(),
         given_name: "Ada".to_owned(),
         family_name: "King".to_owned(),
         ..Default::default()
@@ -138,8 +139,9 @@ async fn proposed_name_parts_wait_for_the_person(test_infra: TestInfra) {
     propose(&fixture, SCOPE, fixture.new_id(), "Ada Byron").await;
     assert!(!owner(&fixture).await.name().has_parts());
     let mails = mails(&fixture).await;
+    assert_eq!(mails[0].variables["proposed_name"], "Addy (Ada King)");
     let expected =
-        [["Ada King", "Ada", "King"], ["Lady Ada King", "Ada", "King"], ["Ada Byron", "", ""]];
+        [["Addy", "Ada", "King"], ["Lady Ada King", "Ada", "King"], ["Ada Byron", "", ""]];
     for (index, name) in expected.into_iter().enumerate() {
         assert_eq!(confirm(&fixture, &mails[index]).await, "OK");
         assert_eq!(names(&owner(&fixture).await.into()), name);
