@@ -23,7 +23,7 @@ use api::{
     operations::v1::purge_service_server::PurgeServiceServer,
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
-use kernel::{Clock, Duration, Strength, Time, Uuid};
+use kernel::{Clock, Duration, PersonName, Strength, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
 use testkit::{Connection, Served, TestInfra, eventually};
@@ -346,9 +346,16 @@ impl TestService {
         let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
         if !who.email.is_empty() {
             let name = who.email.split('@').next().unwrap_or_default();
-            let _ = people::remember(&tx, who.id, &who.email, name, self.now(), self.now())
-                .await
-                .unwrap();
+            let _ = people::remember(
+                &tx,
+                who.id,
+                &who.email,
+                &whole_name(name),
+                self.now(),
+                self.now(),
+            )
+            .await
+            .unwrap();
         }
         let offer = Holding::new(roles, Validity::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)
@@ -397,4 +404,8 @@ async fn start(test_infra: &TestInfra) -> (Organisations, Served) {
     let service = Organisations::new(&test_infra.infra, database).unwrap();
     let served = test_infra.serve(crate::module(&test_infra.infra, service.clone())).await;
     (service, served)
+}
+
+pub(crate) fn whole_name(name: &str) -> PersonName {
+    PersonName { display_name: name.to_owned(), ..PersonName::default() }
 }

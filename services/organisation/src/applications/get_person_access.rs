@@ -82,17 +82,18 @@ pub(crate) async fn get_person_access(
     let own = effective_access::own_access(database, &found, user, now).await?;
     let person = person::Entity::find_by_id(user).one(database).await?;
     let person = person.map(person::Model::for_applications);
-    let (email, display_name) = person.map(|it| (it.email, it.display_name)).unwrap_or_default();
+    let person::Model { email, display_name, given_name, family_name, .. } =
+        person.unwrap_or_default();
     Ok(GetPersonAccessResponse {
         user_id: user.to_string(),
         subject: former_subject::subject_of(database, user, source).await?,
         email,
         display_name,
+        given_name,
+        family_name,
         roles: flat_roles(&found, &own, default.as_ref()),
         organisations: page.rows,
         next_page_token: page.next_page_token,
-        family_name: String::new(),
-        given_name: String::new(),
     })
 }
 

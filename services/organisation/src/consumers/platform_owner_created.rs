@@ -2,7 +2,7 @@ use api::identity::v1::{
     GetUserRequest, PlatformOwnerCreated, user_service_client::UserServiceClient,
 };
 use bus::Queue;
-use kernel::{AuditAction, Time, Uuid, parse_id};
+use kernel::{AuditAction, PersonName, Time, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
@@ -36,9 +36,9 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     let event = PlatformOwnerCreated::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let id = parse_id(&event.user_id).map_err(|_| HandlerError::unreadable())?;
-    let (email, display_name) = fetch_person(service, id).await?;
+    let (email, name) = fetch_person(service, id).await?;
 
-    let made = make_owner(service, message.id, id, &email, &display_name).await;
+    let made = make_owner(service, message.id, id, &email, &name).await;
     made.map_err(|error| HandlerError::Retry(format!("{error:?}")))
 }
 
@@ -47,14 +47,13 @@ async fn make_owner(
     event: Uuid,
     id: Uuid,
     email: &str,
-    display_name: &str,
+    name: &PersonName,
 ) -> Result<(), Error> {
     let change = service.begin_as_usher(AuditAction::MembersCreate).await?;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
         // A copy that exists may be newer than this name.
         let effect =
-            people::remember(&change, id, email, display_name, Time::UNIX_EPOCH, change.now)
-                .await?;
+            people::remember(&change, id, email, name, Time::UNIX_EPOCH, change.now).await?;
         effect.apply(&change, id).await?;
         match change.write(&Grant::of_founder(change.new_member(id, PLATFORM))).await {
             // Nobody has rights at the platform before its owner. So a membership there is from an earlier event.
@@ -66,12 +65,20 @@ async fn make_owner(
 }
 
 /// Returns the user's address and name from the identity service. Events do not contain them.
-async fn fetch_person(service: &Organisations, id: Uuid) -> Result<(String, String), HandlerError> {
+async fn fetch_person(
+    service: &Organisations,
+    id: Uuid,
+) -> Result<(String, PersonName), HandlerError> {
     let retry =
         |status: tonic::Status| HandlerError::Retry(format!("identity: {:?}", status.code()));
     let auth = service.peers.own().await.map_err(retry)?;
     let mut client = UserServiceClient::new(service.peers.identity(auth));
     let answer = client.get_user(GetUserRequest { id: id.to_string() }).await.map_err(retry)?;
     let user = answer.into_inner().user.unwrap_or_default();
-    Ok((user.email, user.display_name))
+    let name = PersonName {
+        display_name: user.display_name,
+        given_name: user.given_name,
+        family_name: user.family_name,
+    };
+    Ok((user.email, name))
 }

@@ -121,7 +121,7 @@ mod tests {
         entity::invitation_word,
         invitations::tests::{get, revoke},
         shared_rules::people,
-        testing::{Account, Replica, TestService, reason},
+        testing::{Account, Replica, TestService, reason, whole_name},
     };
 
     testkit::on_both_databases!(
@@ -315,9 +315,16 @@ mod tests {
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         // A token says nothing about the suspension, however new it is.
         let later = now + hour * 3;
-        let _ = people::remember(database, ada.id, "ada@example.com", "Ada L", later, later)
-            .await
-            .unwrap();
+        let _ = people::remember(
+            database,
+            ada.id,
+            "ada@example.com",
+            &whole_name("Ada L"),
+            later,
+            later,
+        )
+        .await
+        .unwrap();
         let _ =
             people::suspend(database, ada.id, false, now + hour * 2, now + hour * 2).await.unwrap();
         assert!(fixture.allows(&ada, &root, "members.read").await);

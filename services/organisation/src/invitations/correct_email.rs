@@ -59,6 +59,7 @@ pub(crate) async fn correct_email(
     }
     // The stored number is not checked again.
     draft.offer.phone.clone_from(&wrong.phone);
+    draft.offer.may_have_split_name = wrong.may_have_split_name;
     if wrong.platform_callback_hash.is_some() {
         let Offer { source_id, callback, platform_callback_hash, .. } = Offer::of(&wrong);
         draft.offer = Offer { source_id, callback, platform_callback_hash, ..draft.offer };

@@ -30,6 +30,10 @@ pub(crate) struct Offer {
     pub roles: Vec<RoleKey>,
     pub first_name: String,
     pub last_name: String,
+    /// See [`invitation::Model::may_have_split_name`].
+    pub may_have_split_name: bool,
+    /// The display name that an update sets. An empty one becomes the first and last name.
+    pub display_name: Option<String>,
     pub institution: String,
     /// The attributes of a new membership, besides the institution.
     pub attributes: Attributes,
@@ -76,6 +80,8 @@ impl Offer {
             has_requested_application_roles: false,
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
+            may_have_split_name: row.may_have_split_name,
+            display_name: None,
             institution: row.institution.clone(),
             attributes: row.attributes(),
             phone: row.phone.clone(),
@@ -107,8 +113,15 @@ impl Offer {
             name.map(String::from).unwrap_or_default()
         };
         match field {
-            "first_name" => self.first_name = name(&from.first_name),
-            "last_name" => self.last_name = name(&from.last_name),
+            "first_name" => {
+                self.may_have_split_name &= self.first_name == from.first_name;
+                self.first_name = name(&from.first_name);
+            }
+            "last_name" => {
+                self.may_have_split_name &= self.last_name == from.last_name;
+                self.last_name = name(&from.last_name);
+            }
+            "display_name" => self.display_name = Some(name(&from.display_name)),
             "institution" => self.institution = name(&from.institution),
             "attributes" if from.attributes.contains_key(Attributes::INSTITUTION) => {
                 fields.reject(at, Malformed("the institution in its own field"));
@@ -217,7 +230,12 @@ impl Offer {
         // Release 0.2.0 put the first name first in every script.
         let derived = row.display_name == Self::of(&row).full_name()
             || row.display_name == format!("{} {}", row.first_name, row.last_name);
-        let display_name = if derived { self.full_name() } else { row.display_name };
+        let display_name = match self.display_name.as_deref() {
+            Some("") => self.full_name(),
+            Some(name) if name != row.display_name => name.to_owned(),
+            _ if derived => self.full_name(),
+            _ => row.display_name,
+        };
         let search_name = invitation::search_name(&display_name, &row.email);
         invitation::Model {
             last_name_key: last_name::key(&self.last_name, &search_name),
@@ -225,6 +243,7 @@ impl Offer {
             display_name,
             first_name: self.first_name,
             last_name: self.last_name,
+            may_have_split_name: self.may_have_split_name,
             institution: self.institution,
             attributes: self.attributes.to_stored(),
             phone: self.phone,

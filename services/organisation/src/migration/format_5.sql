@@ -44,3 +44,9 @@ ALTER TABLE memberships ADD COLUMN attributes text NOT NULL DEFAULT '';
 ALTER TABLE removals ADD COLUMN attributes text NOT NULL DEFAULT '';
 ALTER TABLE lapsed_memberships ADD COLUMN attributes text NOT NULL DEFAULT '';
 ALTER TABLE applications ADD COLUMN attribute_keys text NOT NULL DEFAULT '';
+
+-- Given and family names. No table is rewritten.
+ALTER TABLE people ADD COLUMN given_name varchar(200) NOT NULL DEFAULT '';
+ALTER TABLE people ADD COLUMN family_name varchar(200) NOT NULL DEFAULT '';
+ALTER TABLE people ADD COLUMN name_version integer NOT NULL DEFAULT 0;
+ALTER TABLE invitations ADD COLUMN may_have_split_name boolean NOT NULL DEFAULT true;

@@ -7,3 +7,15 @@ END $$;
 CREATE TRIGGER erase_invitation_attributes BEFORE UPDATE OF email ON invitations FOR EACH ROW
 WHEN (NEW.email = '' AND NEW.attributes <> '')
 EXECUTE FUNCTION erase_invitation_attributes();
+
+-- 0.4.0 renames and erases a copy without its given and family name, and without raising `name_version`.
+CREATE FUNCTION clear_copied_name_parts() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    NEW.given_name := '';
+    NEW.family_name := '';
+    RETURN NEW;
+END
+$$;
+CREATE TRIGGER people_renamed BEFORE UPDATE OF display_name ON people FOR EACH ROW
+WHEN (NEW.display_name <> OLD.display_name AND NEW.name_version = OLD.name_version)
+EXECUTE FUNCTION clear_copied_name_parts();

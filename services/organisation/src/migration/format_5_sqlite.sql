@@ -4,3 +4,10 @@ WHEN NEW.email = '' AND NEW.attributes <> ''
 BEGIN
     UPDATE invitations SET attributes = '' WHERE id = NEW.id;
 END;
+
+-- 0.4.0 renames and erases a copy without its given and family name, and without raising `name_version`.
+CREATE TRIGGER people_renamed AFTER UPDATE OF display_name ON people
+WHEN NEW.display_name <> OLD.display_name AND NEW.name_version = OLD.name_version
+BEGIN
+    UPDATE people SET given_name = '', family_name = '' WHERE user_id = NEW.user_id;
+END;

@@ -6,7 +6,7 @@ pub(crate) mod sign_in;
 
 use std::cmp::Reverse;
 
-use kernel::{Time, fold};
+use kernel::{PersonName, Time, fold};
 use sea_orm::{
     ActiveValue::{NotSet, Set},
     ExprTrait as _,
@@ -46,13 +46,20 @@ pub(crate) async fn remember_callers(
         let id = caller.subject;
         let as_of = caller.issued_at();
         match known.get(&id) {
-            Some(copy) if copy.as_of > as_of || copy.has(email.as_str(), display_name) => {}
+            Some(copy) if copy.as_of > as_of => {}
+            // Not every token has the given and family name, so they are not compared.
+            Some(copy) if copy.email == email.as_str() && copy.display_name == *display_name => {}
             // The token may only look newer than the account's state, because another clock has dated it.
             Some(copy) if copy.suspension_as_of.is_some() => {
                 person::mark_unread(change, id).await?;
             }
             copy => {
-                if store_name(change, id, email.as_str(), display_name, as_of, change.now).await?
+                let name = PersonName {
+                    display_name: display_name.clone(),
+                    given_name: caller.given_name.clone(),
+                    family_name: caller.family_name.clone(),
+                };
+                if store_name(change, id, email.as_str(), &name, as_of, change.now).await?
                     && copy.is_some()
                 {
                     AccountEffect::Claims.apply(change, id).await?;
@@ -98,15 +105,15 @@ pub(crate) async fn remember(
     tx: &db::Connection,
     user_id: Uuid,
     email: &str,
-    display_name: &str,
+    name: &PersonName,
     as_of: Time,
     now: Time,
 ) -> Result<AccountEffect, DbErr> {
     let known = Entity::find_by_id(user_id).one(tx).await?;
-    if known.as_ref().is_some_and(|it| it.as_of > as_of || it.has(email, display_name)) {
+    if known.as_ref().is_some_and(|it| it.as_of > as_of || it.has(email, name)) {
         return Ok(AccountEffect::None);
     }
-    let is_stored = store_name(tx, user_id, email, display_name, as_of, now).await?;
+    let is_stored = store_name(tx, user_id, email, name, as_of, now).await?;
     // No application knows a person who had no copy.
     Ok(if is_stored && known.is_some() { AccountEffect::Claims } else { AccountEffect::None })
 }
@@ -116,14 +123,17 @@ async fn store_name(
     tx: &db::Connection,
     user_id: Uuid,
     email: &str,
-    display_name: &str,
+    name: &PersonName,
     as_of: Time,
     now: Time,
 ) -> Result<bool, DbErr> {
     let row = ActiveModel {
         user_id: Set(user_id),
         email: Set(email.to_owned()),
-        display_name: Set(display_name.to_owned()),
+        display_name: Set(name.display_name.clone()),
+        given_name: Set(name.given_name.clone()),
+        family_name: Set(name.family_name.clone()),
+        name_version: NotSet,
         search_email: Set(fold(email).into_bytes()),
         as_of: Set(as_of),
         is_suspended: NotSet,
@@ -140,6 +150,8 @@ async fn store_name(
     };
     let upsert = OnConflict::column(Column::UserId)
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])
+        .update_columns([Column::GivenName, Column::FamilyName])
+        .value(Column::NameVersion, Expr::col((Entity, Column::NameVersion)).add(1))
         // Clocks cannot order two states for certain, so the timer checks the name.
         .value(Column::SignInAsOf, person::UNREAD)
         .action_and_where(Expr::col((Entity, Column::AsOf)).lte(as_of))
@@ -147,6 +159,6 @@ async fn store_name(
     if Entity::insert(row).on_conflict(upsert).exec_without_returning(tx).await? == 0 {
         return Ok(false);
     }
-    WORDS.replace(tx, user_id, display_name).await?;
-    bookkeeping::copy_name(tx, user_id, display_name, now).await.map(|()| true)
+    WORDS.replace(tx, user_id, &name.display_name).await?;
+    bookkeeping::copy_name(tx, user_id, name, now).await.map(|()| true)
 }

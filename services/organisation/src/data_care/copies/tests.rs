@@ -17,7 +17,7 @@ use crate::{
     consumers::user_changed,
     entity::{audit_record, feed_queue, person},
     invitations::tests::{accept, get},
-    testing::{Account, TestService},
+    testing::{Account, TestService, whole_name},
 };
 
 testkit::on_both_databases!(
@@ -128,7 +128,7 @@ async fn a_repair_has_consequences_only_where_a_copy_differs(test_infra: TestInf
         });
         assert_eq!(fixture.sync_copies().await, (1, 0));
         assert!(consequences().await.into_iter().zip(before).all(|(now, then)| now > then));
-        assert!(fixture.copy_of(&ada).await.has(&email, name));
+        assert!(fixture.copy_of(&ada).await.has(&email, &whole_name(name)));
         assert_eq!(fixture.allows(&ada, &root, "members.read").await, status == UserStatus::Active);
         assert_eq!(fixture.history(action, &ada.id.to_string()).await, 1, "{action}");
     }
@@ -165,7 +165,7 @@ async fn removed_and_unknown_accounts_lose_all_that_they_had(test_infra: TestInf
     for (who, may) in [(&unknown, false), (&robots[0], false), (&robots[1], true)] {
         assert_eq!(fixture.allows(who, &root, "members.read").await, may);
     }
-    assert!(fixture.copy_of(&unknown).await.has("", ""));
+    assert!(fixture.copy_of(&unknown).await.has("", &whole_name("")));
     let expected = [
         (InvitationState::Revoked, ""),
         (InvitationState::Accepted, ""),

@@ -15,7 +15,7 @@ use crate::{
     },
     foundation::grants::bookkeeping::copy_name,
     invitations::tests::{accept, invite_with, revoke},
-    testing::TestService,
+    testing::{TestService, whole_name},
     tree::organisations::tests::locks::{RELEASED, hold},
 };
 
@@ -72,7 +72,7 @@ async fn only_old_settled_rows_that_nothing_needs_are_pruned(test_infra: TestInf
         let requests = access_request::Entity::find().all(database.read()).await.unwrap();
         Vec::from_iter(offers.chain(requests.into_iter().map(|it| it.id)))
     };
-    copy_name(database.write(), ada.id, "Ada Lovelace", fixture.now()).await.unwrap();
+    copy_name(database.write(), ada.id, &whole_name("Ada Lovelace"), fixture.now()).await.unwrap();
     prune(&fixture.service).await.unwrap();
     assert_eq!(left().await.len(), 7, "the defaults keep everything");
 
@@ -85,7 +85,7 @@ async fn only_old_settled_rows_that_nothing_needs_are_pruned(test_infra: TestInf
     assert_eq!(language.as_deref(), Some("de"));
     // A change of address also copies the name.
     for (name, sorted_by) in [("Ada Lovelace", "lovelace"), ("Ada King", "ada")] {
-        copy_name(database.write(), ada.id, name, fixture.now()).await.unwrap();
+        copy_name(database.write(), ada.id, &whole_name(name), fixture.now()).await.unwrap();
         let member = membership::Entity::find().filter(membership::Column::SubjectId.eq(ada.id));
         let member = member.one(database.read()).await.unwrap().unwrap();
         assert!(member.last_name_key.starts_with(sorted_by.as_bytes()), "{name}");

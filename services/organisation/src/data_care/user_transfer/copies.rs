@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use db::{DbErr, ROWS_PER_INSERT};
-use kernel::{Time, Uuid, fold};
+use kernel::{PersonName, Time, Uuid, fold};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QueryOrder as _,
     QuerySelect as _, sea_query::LockType,
@@ -63,7 +63,7 @@ pub(super) async fn store(
 }
 
 fn differs(copy: &Model, account: &Account) -> bool {
-    !copy.has(&account.email, &account.display_name)
+    !copy.has(&account.email, &name_of(account))
         || copy.is_suspended != account.is_suspended
         || copy.is_email_unverified != account.is_email_unverified
 }
@@ -73,21 +73,20 @@ async fn follow(
     account: &Account,
     now: Time,
 ) -> Result<AccountEffect, DbErr> {
-    let Account {
-        id,
-        email,
-        display_name,
-        is_suspended,
-        is_email_unverified,
-        updated_at,
-        given_name: _,
-        family_name: _,
-    } = account;
-    let of_name = people::remember(tx, *id, email, display_name, *updated_at, now).await?;
+    let Account { id, email, is_suspended, is_email_unverified, updated_at, .. } = account;
+    let of_name = people::remember(tx, *id, email, &name_of(account), *updated_at, now).await?;
     let of_suspension = people::suspend(tx, *id, *is_suspended, *updated_at, now).await?;
     let of_verification =
         people::sign_in::store_verification(tx, *id, *is_email_unverified, *updated_at).await?;
     Ok(of_name.max(of_suspension).max(of_verification))
+}
+
+fn name_of(account: &Account) -> PersonName {
+    PersonName {
+        display_name: account.display_name.clone(),
+        given_name: account.given_name.clone(),
+        family_name: account.family_name.clone(),
+    }
 }
 
 fn row_of(account: &Account) -> Model {
@@ -95,6 +94,9 @@ fn row_of(account: &Account) -> Model {
         user_id: account.id,
         email: account.email.clone(),
         display_name: account.display_name.clone(),
+        given_name: account.given_name.clone(),
+        family_name: account.family_name.clone(),
+        name_version: 0,
         search_email: fold(&account.email).into_bytes(),
         as_of: account.updated_at,
         is_suspended: account.is_suspended,

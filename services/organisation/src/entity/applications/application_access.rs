@@ -76,8 +76,8 @@ pub(crate) fn to_proto(
     since: Time,
 ) -> proto::ApplicationAccess {
     let person = person.map(person::Model::for_applications);
-    let (email, display_name) =
-        person.map(|person| (person.email, person.display_name)).unwrap_or_default();
+    let person::Model { email, display_name, given_name, family_name, .. } =
+        person.unwrap_or_default();
     proto::ApplicationAccess {
         application_id: application.to_string(),
         organisation_id: organisation.to_string(),
@@ -85,6 +85,8 @@ pub(crate) fn to_proto(
         subject: sub,
         email,
         display_name,
+        given_name,
+        family_name,
         etag: etag(&roles),
         roles,
         created_at: Some(api::timestamp(since)),

@@ -43,6 +43,8 @@ pub(crate) struct Model {
     pub display_name: String,
     pub first_name: String,
     pub last_name: String,
+    /// True if a release up to 0.4.0 has stored the first and last name. Its form split names at the last word.
+    pub may_have_split_name: bool,
     pub institution: String,
     /// The text of [`kernel::Attributes::to_stored`].
     pub attributes: String,

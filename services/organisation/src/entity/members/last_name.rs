@@ -1,11 +1,11 @@
-//! The keys that sort people by last name. An account has only a whole name, so last names come from invitations.
+//! The keys that sort people by last name. For an account without a family name, it comes from invitations.
 
 use kernel::{last_name_key, search_terms, words};
 use sea_orm::{ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::entity::{
     invitation::{Column, Entity, State},
-    membership,
+    membership, person,
 };
 
 /// Returns the key for a last name, which may be empty, and a row's `search_name`.
@@ -13,12 +13,16 @@ pub(crate) fn key(last_name: &str, search_name: &[u8]) -> Vec<u8> {
     last_name_key(last_name, &String::from_utf8_lossy(search_name))
 }
 
-/// Returns the key of a member, from their newest invitations. A last name counts only while it is part of their
-/// name. Another organisation's invitation counts only if they have accepted it.
+/// Returns the key of a member, from their family name or their newest invitations. A last name there counts only while
+/// it is part of their name. Another organisation's invitation counts only if they have accepted it.
 pub(crate) async fn key_of_member(
     connection: &db::Connection,
     member: &membership::Model,
+    person: Option<&person::Model>,
 ) -> Result<Vec<u8>, DbErr> {
+    if let Some(person) = person.filter(|it| !it.family_name.is_empty()) {
+        return Ok(key(&person.family_name, &member.search_name));
+    }
     let last_names = Entity::find()
         .select_only()
         .column(Column::LastName)

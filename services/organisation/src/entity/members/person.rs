@@ -1,7 +1,7 @@
 use std::collections::HashMap;
 
 use db::Words;
-use kernel::{Time, Uuid, fold, search_terms};
+use kernel::{PersonName, Time, Uuid, fold, search_terms};
 use sea_orm::{
     QuerySelect as _, QueryTrait as _, RuntimeErr,
     entity::prelude::*,
@@ -19,6 +19,10 @@ pub(crate) struct Model {
     pub user_id: Uuid,
     pub email: String,
     pub display_name: String,
+    pub given_name: String,
+    pub family_name: String,
+    /// Rises with each new `display_name`. If it does not, as under 0.4.0, a trigger clears the given and family name.
+    pub name_version: i32,
     /// The folded address as UTF-8. Searches use it.
     pub search_email: Vec<u8>,
     /// The time at which the identity service had this name and address.
@@ -59,13 +63,21 @@ pub(crate) const WORDS: Words = Words { table: "person_words", owner: "user_id" 
 pub(crate) const UNREAD: Time = Time::UNIX_EPOCH;
 
 impl Model {
+    pub(crate) fn name(&self) -> PersonName {
+        PersonName {
+            display_name: self.display_name.clone(),
+            given_name: self.given_name.clone(),
+            family_name: self.family_name.clone(),
+        }
+    }
+
     /// Returns true if two copies differ at most in the time at which they were read.
     pub(crate) fn has_state_of(&self, other: &Self) -> bool {
         *self == Self { sign_in_as_of: self.sign_in_as_of, ..other.clone() }
     }
 
-    pub(crate) fn has(&self, email: &str, display_name: &str) -> bool {
-        self.email == email && self.display_name == display_name
+    pub(crate) fn has(&self, email: &str, name: &PersonName) -> bool {
+        self.email == email && self.name() == *name
     }
 
     /// Returns true if the groups of this directory give the person roles.

@@ -1,7 +1,7 @@
 //! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
 //! Also the times at which its application roles were granted.
 
-use kernel::{Time, Uuid, fold};
+use kernel::{PersonName, Time, Uuid, fold};
 use sea_orm::{ExprTrait as _, QuerySelect as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
 use super::{Difference, Effect, MemberKey};
@@ -10,6 +10,7 @@ use crate::entity::{
     lapsed_membership::GrantTimes,
     last_name,
     membership::{self, Column, Entity, Model, State},
+    person,
 };
 
 /// Copies the suspension of an account to its memberships. Returns false if none changes.
@@ -35,15 +36,21 @@ pub(crate) async fn copy_suspension(
 pub(crate) async fn copy_name(
     tx: &db::Connection,
     subject: Uuid,
-    display_name: &str,
+    name: &PersonName,
     now: Time,
 ) -> Result<(), DbErr> {
-    let name = fold(display_name).into_bytes();
-    let key = Expr::case(Column::SearchName.eq(name.clone()), Expr::col(Column::LastNameKey))
-        .finally(Expr::value(Vec::<u8>::new()));
+    let search_name = fold(&name.display_name).into_bytes();
+    let key: Expr = match &*name.family_name {
+        "" => {
+            Expr::case(Column::SearchName.eq(search_name.clone()), Expr::col(Column::LastNameKey))
+                .finally(Expr::value(Vec::<u8>::new()))
+                .into()
+        }
+        family => Expr::value(last_name::key(family, &search_name)),
+    };
     let copy = Entity::update_many()
-        .col_expr(Column::SearchName, Expr::value(name))
-        .col_expr(Column::LastNameKey, key.into())
+        .col_expr(Column::SearchName, Expr::value(search_name))
+        .col_expr(Column::LastNameKey, key)
         .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::SubjectId.eq(subject));
     if copy.exec(tx).await?.rows_affected == 0 {
@@ -60,8 +67,9 @@ pub(crate) async fn set_last_name_keys(
     tx: &db::Connection,
     members: Vec<Model>,
 ) -> Result<(), DbErr> {
+    let people = person::of(tx, &Vec::from_iter(members.iter().map(|it| it.subject_id))).await?;
     for member in members {
-        let key = last_name::key_of_member(tx, &member).await?;
+        let key = last_name::key_of_member(tx, &member, people.get(&member.subject_id)).await?;
         let set = Entity::update_many()
             .col_expr(Column::LastNameKey, Expr::value(key))
             .filter(is_row(&member));

@@ -82,8 +82,10 @@ impl Grant {
                 continue;
             };
             let holding = grant.holding();
-            let mut row = new_row(new, holding, people.get(&new.subject), now)?;
-            row.last_name_key = last_name::key("", &row.search_name);
+            let person = people.get(&new.subject);
+            let mut row = new_row(new, holding, person, now)?;
+            row.last_name_key =
+                last_name::key(person.map_or("", |it| &it.family_name), &row.search_name);
             members.push(row.into_active_model());
             holdings.push(((new.subject, new.organisation), holding));
             feed.push((new.subject, new.organisation, holding.access.keys().copied().collect()));
@@ -159,7 +161,7 @@ async fn insert(
     // The lock waits for a change of the account, and makes the next one wait.
     let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(&**tx).await?;
     let mut row = new_row(new, holding, person.as_ref(), now)?;
-    row.last_name_key = last_name::key_of_member(tx, &row).await?;
+    row.last_name_key = last_name::key_of_member(tx, &row, person.as_ref()).await?;
     let is_new = db::insert_all(tx, vec![row.into_active_model()]).await?;
     if is_new { Ok(()) } else { Err(Error::AlreadyMember { user: Some(new.subject) }) }
 }

@@ -51,6 +51,10 @@ pub(crate) async fn inspect_link(
         answer.inviter_display_name = inviter_name;
     }
     if state == State::Pending {
+        if !invitation.may_have_split_name {
+            answer.given_name.clone_from(&invitation.first_name);
+            answer.family_name.clone_from(&invitation.last_name);
+        }
         answer.application_display_name = application.map(|it| it.display_name).unwrap_or_default();
         answer.sign_in_policy =
             Some(sign_in_policy::at(database, invitation.organisation_id).await?.into());
@@ -69,11 +73,13 @@ pub(crate) async fn inspect_link(
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::{
-        InspectInvitationLinkRequest, InspectInvitationLinkResponse, Invitation, InvitationPolicy,
-        InvitationState, Organisation, UpdateOrganisationRequest,
+        CorrectInvitationEmailRequest, InspectInvitationLinkRequest, InspectInvitationLinkResponse,
+        Invitation, InvitationPolicy, InvitationState, Organisation, UpdateInvitationRequest,
+        UpdateOrganisationRequest,
     };
     use kernel::{Duration, Sealed};
     use prost_types::FieldMask;
+    use sea_orm::ConnectionTrait as _;
     use testkit::TestInfra;
 
     use crate::{
@@ -85,6 +91,7 @@ mod tests {
         a_link_shows_the_inviter_organisation_and_application,
         a_link_says_whether_an_approval_is_needed,
         only_the_latest_link_is_valid,
+        a_name_that_may_be_split_is_not_suggested,
         an_old_link_tells_nothing_about_the_offer,
     );
 
@@ -183,6 +190,49 @@ mod tests {
                 expected.appearance = Some(Default::default());
             }
             assert_eq!(inspect(&owner, link(&fixture, &offered)).await.unwrap(), expected);
+        }
+    }
+
+    async fn a_name_that_may_be_split_is_not_suggested(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let suggested = async |invitation: &Invitation| {
+            let found = inspect(&owner, link(&fixture, invitation)).await.unwrap();
+            [found.given_name, found.family_name, found.invitation.unwrap().display_name].join("|")
+        };
+        let old = invite_with(&owner, &root, "maria@exmaple.com", |it| {
+            it.first_name = "Maria van der".to_owned();
+            it.last_name = "Berg".to_owned();
+        });
+        let old = old.await.unwrap();
+        assert_eq!(suggested(&old).await, "Maria van der|Berg|Maria van der Berg");
+        let released = "UPDATE invitations SET may_have_split_name = true";
+        fixture.service.database.write().execute_unprepared(released).await.unwrap();
+        let email = "maria@example.com".to_owned();
+        let request = CorrectInvitationEmailRequest { id: old.id, email, ..Default::default() };
+        let corrected = owner.invitations().correct_invitation_email(request).await.unwrap();
+        let id = corrected.into_inner().invitation.unwrap().id;
+
+        for (first, last, display, expected) in [
+            ("Maria van der", "Berg", "Mia", "||Mia"),
+            ("Maria", "van der Berg", "Mia", "Maria|van der Berg|Mia"),
+            ("Maria", "Berg", "", "Maria|Berg|Maria Berg"),
+            ("Maria", "Smit", "Maria Berg", "Maria|Smit|Maria Smit"),
+        ] {
+            let paths = ["first_name", "last_name", "display_name"].map(str::to_owned).into();
+            let request = UpdateInvitationRequest {
+                invitation: Some(Invitation {
+                    id: id.clone(),
+                    first_name: first.to_owned(),
+                    last_name: last.to_owned(),
+                    display_name: display.to_owned(),
+                    ..Default::default()
+                }),
+                update_mask: Some(FieldMask { paths }),
+                ..Default::default()
+            };
+            let changed = owner.invitations().update_invitation(request).await.unwrap();
+            assert_eq!(suggested(&changed.into_inner().invitation.unwrap()).await, expected);
         }
     }
 

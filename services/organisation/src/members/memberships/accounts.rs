@@ -15,6 +15,8 @@ use crate::{Organisations, entity::organisation, error::Error};
 pub(crate) struct Account {
     pub email: String,
     pub display_name: String,
+    pub given_name: String,
+    pub family_name: String,
     pub is_email_unverified: bool,
     /// The organisation that a service account was made for.
     pub made_for: String,
@@ -75,6 +77,8 @@ pub(crate) async fn account_of(
             email: user.email,
             is_email_unverified: user.email_unverified,
             display_name: user.display_name,
+            given_name: user.given_name,
+            family_name: user.family_name,
             sign_up: user.sign_up,
             made_for: String::new(),
         }),

@@ -1,7 +1,7 @@
 //! The two steps that add a member without an invitation.
 
 use api::organisation::v1::MembershipMailDue;
-use kernel::{Duration, Time, Uuid};
+use kernel::{Duration, PersonName, Time, Uuid};
 
 use super::{
     accounts::{Account, account_of, require_bound_above},
@@ -105,9 +105,13 @@ impl Admission {
             && !membership::belongs_to_tree_of(change, subject, organisation, change.now).await?
             && organisation != PLATFORM;
         let email = &account.email;
-        let name = &account.display_name;
+        let name = PersonName {
+            display_name: account.display_name.clone(),
+            given_name: account.given_name.clone(),
+            family_name: account.family_name.clone(),
+        };
         let as_of = account.as_of.unwrap_or(change.now);
-        let mut effect = people::remember(change, subject, email, name, as_of, change.now).await?;
+        let mut effect = people::remember(change, subject, email, &name, as_of, change.now).await?;
         if account.is_email_unverified {
             effect = effect
                 .max(people::sign_in::store_verification(change, subject, true, read_at).await?);

@@ -97,6 +97,8 @@ pub(crate) async fn list_removed(
             user_id: row.subject_id.to_string(),
             email: person.email.clone(),
             display_name: person.display_name.clone(),
+            given_name: person.given_name.clone(),
+            family_name: person.family_name.clone(),
             roles: row.roles.split_whitespace().map(str::to_owned).collect(),
             created_at: Some(api::timestamp(row.joined_at)),
             state: MembershipState::Expired.into(),

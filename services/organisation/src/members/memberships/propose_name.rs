@@ -3,7 +3,7 @@ use api::{
     organisation::v1::{ProposeMemberNameRequest, ProposeMemberNameResponse},
 };
 use cache::RateLimit;
-use kernel::{DisplayName, Fields, Malformed, parse_id};
+use kernel::{Fields, Malformed, PersonName, parse_id};
 use sea_orm::EntityTrait as _;
 
 use crate::{
@@ -28,14 +28,14 @@ pub(crate) async fn propose_name(
         organisation_id,
         user_id,
         display_name,
+        given_name,
+        family_name,
         request_id: _,
-        given_name: _,
-        family_name: _,
     } = request;
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let subject = fields.read("user_id", parse_id(&user_id));
-    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let name = PersonName::read(&mut fields, &display_name, &given_name, &family_name);
     let (Some(organisation), Some(subject), Some(name)) = (organisation, subject, name) else {
         return Err(Error::Invalid(fields));
     };
@@ -49,7 +49,14 @@ pub(crate) async fn propose_name(
         return Err(Fields::rejected("user_id", Malformed("a person")).into());
     }
     let known = person::Entity::find_by_id(subject).one(database).await?;
-    if known.is_some_and(|known| known.display_name == name.as_str()) {
+    let is_same = |known: person::Model| {
+        if name.has_parts() {
+            known.name() == name
+        } else {
+            known.display_name == name.display_name
+        }
+    };
+    if known.is_some_and(is_same) {
         return Err(Fields::rejected("display_name", Malformed("another name")).into());
     }
     let limits = [
@@ -63,11 +70,11 @@ pub(crate) async fn propose_name(
     let mut names = organisation::names(database, &[organisation]).await?;
     let proposal = ProposeNameRequest {
         user_id: subject.to_string(),
-        display_name: name.into(),
+        display_name: name.display_name,
+        given_name: name.given_name,
+        family_name: name.family_name,
         organisation_id: organisation.to_string(),
         organisation_display_name: names.remove(&organisation).unwrap_or_default(),
-        family_name: String::new(),
-        given_name: String::new(),
     };
     let of_peer = |status| Error::Peer(Box::new(status));
     let identity = service.peers.identity(service.peers.own().await.map_err(of_peer)?);

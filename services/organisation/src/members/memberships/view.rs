@@ -46,6 +46,8 @@ pub(crate) async fn build_protos(
             email: person.map(|person| person.email.clone()).unwrap_or_default(),
             email_unverified: person.is_some_and(|person| person.is_email_unverified),
             display_name: person.map(|person| person.display_name.clone()).unwrap_or_default(),
+            given_name: person.map(|person| person.given_name.clone()).unwrap_or_default(),
+            family_name: person.map(|person| person.family_name.clone()).unwrap_or_default(),
             roles: roles.iter().map(|role| role.key.clone()).collect(),
             role_display_names: roles.into_iter().map(|role| role.display_name).collect(),
             created_at: Some(api::timestamp(row.created_at)),
@@ -65,8 +67,6 @@ pub(crate) async fn build_protos(
                 .map(|it| it.date_naive().to_string())
                 .unwrap_or_default(),
             has_mfa: shown.and_then(|person| person.has_mfa),
-            family_name: String::new(),
-            given_name: String::new(),
             attributes: Attributes::from_stored(&row.attributes).into(),
         }
     };

@@ -36,6 +36,9 @@ impl Revision {
         let mut after = Model {
             email: user.email.clone(),
             display_name: user.display_name.clone(),
+            given_name: user.given_name.clone(),
+            family_name: user.family_name.clone(),
+            name_version: before.name_version + i32::from(before.display_name != user.display_name),
             search_email: fold(&user.email).into_bytes(),
             as_of,
             is_suspended,
@@ -77,6 +80,8 @@ impl Revision {
         let fields = [
             ("email", before.email != after.email),
             ("display_name", before.display_name != after.display_name),
+            ("given_name", before.given_name != after.given_name),
+            ("family_name", before.family_name != after.family_name),
             ("email_unverified", before.is_email_unverified != after.is_email_unverified),
             ("status", before.is_suspended != after.is_suspended),
             ("provisioned_by_id", before.provisioned_by != after.provisioned_by),
@@ -97,14 +102,17 @@ impl Revision {
         if before.display_name != after.display_name {
             WORDS.replace(change, id, &after.display_name).await?;
         }
+        if before.family_name != after.family_name && after.family_name.is_empty() {
+            bookkeeping::clear_last_name_keys(change, vec![id]).await?;
+        }
         let mut effect = AccountEffect::None;
         if before.is_email_unverified != after.is_email_unverified {
             effect = AccountEffect::of_restriction(after.is_email_unverified);
-        } else if !before.has(&after.email, &after.display_name) {
+        } else if !before.has(&after.email, &after.name()) {
             effect = AccountEffect::Claims;
         }
         if effect != AccountEffect::None {
-            bookkeeping::copy_name(change, id, &after.display_name, change.now).await?;
+            bookkeeping::copy_name(change, id, &after.name(), change.now).await?;
         }
         if before.is_suspended != after.is_suspended
             && bookkeeping::copy_suspension(change, id, after.is_suspended, change.now).await?

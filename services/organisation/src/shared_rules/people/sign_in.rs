@@ -69,7 +69,7 @@ pub(crate) async fn store_verification(
         return Ok(AccountEffect::None);
     };
     // As after a new address, the memberships count as changed and enter the feed.
-    bookkeeping::copy_name(tx, id, &changed.display_name, read_at).await?;
+    bookkeeping::copy_name(tx, id, &changed.name(), read_at).await?;
     Ok(AccountEffect::of_restriction(is_unverified))
 }
 

@@ -5,7 +5,10 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::E
 use testkit::TestInfra;
 
 use super::Trust;
-use crate::{directory_groups::groups::mass_removal_alert, entity::person, shared_rules::people};
+use crate::{
+    directory_groups::groups::mass_removal_alert, entity::person, shared_rules::people,
+    testing::whole_name,
+};
 
 testkit::on_both_databases!(
     the_21st_loss_is_a_mass_removal_and_is_not_delayed,
@@ -21,9 +24,10 @@ async fn crowd(trust: &Trust, count: u128) -> Vec<Uuid> {
     let now = trust.fixture.now();
     let tx = trust.fixture.service.database.begin().await.unwrap();
     for id in &ids {
-        let _ = people::remember(&tx, *id, &format!("{id}@example.com"), "Sam", now, now)
-            .await
-            .unwrap();
+        let _ =
+            people::remember(&tx, *id, &format!("{id}@example.com"), &whole_name("Sam"), now, now)
+                .await
+                .unwrap();
     }
     person::Entity::update_many()
         .col_expr(person::Column::ProvisionedBy, Expr::value(trust.directory))

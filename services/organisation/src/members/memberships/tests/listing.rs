@@ -5,7 +5,7 @@ use testkit::TestInfra;
 use super::*;
 use crate::{
     shared_rules::people,
-    testing::{TestService, reason, violations},
+    testing::{TestService, reason, violations, whole_name},
 };
 
 testkit::on_both_databases!(
@@ -91,9 +91,16 @@ async fn people_are_found_by_every_word_of_their_name(test_infra: TestInfra) {
     let database = fixture.service.database.write();
     let ada = fixture.person("ada@example.com");
     let name = "Augusta Ada King-Noël, Countess of Lovelace";
-    let _ = people::remember(database, ada.id, &ada.email, name, fixture.now(), fixture.now())
-        .await
-        .unwrap();
+    let _ = people::remember(
+        database,
+        ada.id,
+        &ada.email,
+        &whole_name(name),
+        fixture.now(),
+        fixture.now(),
+    )
+    .await
+    .unwrap();
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: child.clone(),

@@ -1,12 +1,24 @@
-//! An administrator proposes a corrected name.
+//! The names of members, and their correction.
 
-use api::{identity::v1::UserStatus, organisation::v1::ProposeMemberNameRequest};
+use api::{
+    identity::v1::UserStatus,
+    organisation::v1::{ListMembershipsRequest, ProposeMemberNameRequest},
+};
+use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 use tonic::Code;
 
-use crate::testing::{Account, TestService, reason};
+use crate::{
+    data_care::copies::users::{Trigger, follow},
+    entity::person,
+    testing::{Account, Replica, TestService, reason},
+};
 
-testkit::on_both_databases!(a_proposed_name_is_for_members_and_within_limits);
+testkit::on_both_databases!(
+    a_proposed_name_is_for_members_and_within_limits,
+    the_parts_of_a_name_follow_the_account,
+    an_earlier_release_leaves_no_outdated_parts
+);
 
 async fn a_proposed_name_is_for_members_and_within_limits(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
@@ -43,4 +55,58 @@ async fn a_proposed_name_is_for_members_and_within_limits(test_infra: TestInfra)
     propose(&owner, &ada, "Ada King", "").await.unwrap();
     assert_eq!(fixture.proposed_names(), ["Rob", "Robert", "Bert", "Ada King"]);
     assert_eq!(fixture.history("members.propose_name", &bob.id.to_string()).await, 3);
+}
+
+/// Renames an account without an event. A full sync must find that.
+async fn rename(fixture: &TestService, who: &Account, [display, given, family]: [&str; 3]) {
+    fixture.change_account(who, |user| {
+        user.display_name = display.to_owned();
+        user.given_name = given.to_owned();
+        user.family_name = family.to_owned();
+    });
+    assert!(follow(&fixture.service, who.id, Trigger::FullSync).await.unwrap());
+}
+
+async fn the_parts_of_a_name_follow_the_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Hillside").await;
+    let maria = fixture.member("maria@example.com", &root, &["user"]).await;
+    fixture.seal_feed().await;
+    let mut replica = Replica::new(owner.clone(), &root).await;
+    for (name, position) in [
+        (["Mia", "Maria", "Smit"], 1),
+        (["Mia", "Maria", "Berg"], 0),
+        (["Mia", "Marie", "Berg"], 0),
+        (["Mimi", "Marie", "Berg"], 0),
+        (["Mimi", "", ""], 1),
+    ] {
+        rename(&fixture, &maria, name).await;
+        let request = ListMembershipsRequest {
+            organisation_id: root.clone(),
+            order_by: "last_name".to_owned(),
+            ..Default::default()
+        };
+        let list = owner.memberships().list_memberships(request).await.unwrap().into_inner();
+        let member = &list.memberships[position];
+        assert_eq!([&member.display_name, &member.given_name, &member.family_name], name);
+        fixture.seal_feed().await;
+        assert_eq!(replica.differences().await.unwrap(), [""; 0], "{name:?}");
+    }
+}
+
+async fn an_earlier_release_leaves_no_outdated_parts(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let maria = fixture.person("maria@example.com");
+    let database = fixture.service.database.write();
+    for (name, expected) in
+        [("Maria Smit", ["", ""]), ("", ["", ""]), ("Maria Berg", ["Maria", "Berg"])]
+    {
+        rename(&fixture, &maria, ["Maria Berg", "Maria", "Berg"]).await;
+        database
+            .execute_unprepared(&format!("UPDATE people SET display_name = '{name}'"))
+            .await
+            .unwrap();
+        let copy = person::Entity::find_by_id(maria.id).one(database).await.unwrap().unwrap();
+        assert_eq!([copy.given_name, copy.family_name], expected, "{name}");
+    }
 }

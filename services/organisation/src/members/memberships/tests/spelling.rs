@@ -8,7 +8,7 @@ use crate::{
     entity::invitation,
     invitations::tests::{accept, invite_with},
     shared_rules::people,
-    testing::{Account, TestService},
+    testing::{Account, TestService, whole_name},
 };
 
 testkit::on_both_databases!(
@@ -55,7 +55,7 @@ impl School {
                     database,
                     who.id,
                     &email,
-                    &invited.display_name,
+                    &whole_name(&invited.display_name),
                     fixture.now(),
                     fixture.now(),
                 )
@@ -121,7 +121,7 @@ async fn people_are_found_in_any_spelling_and_sorted_by_last_name(test_infra: Te
         database.write(),
         zoe.id,
         &zoe.email,
-        "Zoe King",
+        &whole_name("Zoe King"),
         school.fixture.now(),
         school.fixture.now(),
     )
