@@ -23,13 +23,14 @@ use api::{
     operations::v1::purge_service_server::PurgeServiceServer,
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
-use kernel::{Clock, Duration, PersonName, Strength, Time, Uuid};
+use kernel::{Clock, Duration, Strength, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
 use testkit::{Connection, Served, TestInfra, eventually};
 use tonic::service::Routes;
 
 use accounts::Accounts;
+pub(crate) use accounts::whole_name;
 pub(crate) use applications::{ACTING, application_row};
 pub(crate) use dice::Dice;
 pub(crate) use events::ReceivedEvents;
@@ -345,17 +346,10 @@ impl TestService {
         let among = role::assignable_at(organisation);
         let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
         if !who.email.is_empty() {
-            let name = who.email.split('@').next().unwrap_or_default();
-            let _ = people::remember(
-                &tx,
-                who.id,
-                &who.email,
-                &whole_name(name),
-                self.now(),
-                self.now(),
-            )
-            .await
-            .unwrap();
+            let name = whole_name(who.email.split('@').next().unwrap_or_default());
+            let _ = people::remember(&tx, who.id, &who.email, &name, self.now(), self.now())
+                .await
+                .unwrap();
         }
         let offer = Holding::new(roles, Validity::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)
@@ -404,8 +398,4 @@ async fn start(test_infra: &TestInfra) -> (Organisations, Served) {
     let service = Organisations::new(&test_infra.infra, database).unwrap();
     let served = test_infra.serve(crate::module(&test_infra.infra, service.clone())).await;
     (service, served)
-}
-
-pub(crate) fn whole_name(name: &str) -> PersonName {
-    PersonName { display_name: name.to_owned(), ..PersonName::default() }
 }

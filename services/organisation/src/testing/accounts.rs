@@ -13,7 +13,7 @@ use api::operations::v1::{
     AccountUsage, PurgeAccountRequest, PurgeAccountResponse, PurgeOrganisationsRequest,
     PurgeOrganisationsResponse, purge_service_server::PurgeService,
 };
-use kernel::{Clock, Uuid};
+use kernel::{Clock, PersonName, Uuid};
 use service::{ACCESS_TOKEN_SECONDS, Claims, Signer};
 use tonic::{Request, Response, Status};
 
@@ -336,4 +336,8 @@ impl ServiceAccountService for Accounts {
         let account = account.ok_or_else(|| Status::not_found("no such service account"))?;
         Ok(Response::new(GetServiceAccountResponse { service_account: Some(account) }))
     }
+}
+
+pub(crate) fn whole_name(name: &str) -> PersonName {
+    PersonName { display_name: name.to_owned(), ..PersonName::default() }
 }
