@@ -132,7 +132,8 @@ pub struct Invitee {
     /// Email address of the person.
     #[arg(value_name = "ADDRESS")]
     invitee: String,
-    /// Role to offer. Repeatable. Defaults to the organisation's default role.
+    /// Role of the organisation, or else of the application. Repeatable. Without a role of the organisation, its
+    /// default role is offered.
     #[arg(long)]
     role: Vec<String>,
     /// First name of the person.

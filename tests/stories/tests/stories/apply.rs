@@ -148,7 +148,11 @@ async fn one_file_sets_up_one_process_and_five_services_alike() {
 
         assert_eq!(pipeline.ids().await["applications.shop"], SHOP);
 
-        assert!(pipeline.expect(0, &["--dry-run"]).await.contains("0 to change, 13 unchanged."));
+        let plan = pipeline.expect(0, &["--dry-run"]).await;
+        assert!(
+            plan.contains("0 to change, 13 unchanged.") && !plan.contains("other roles"),
+            "{plan}"
+        );
         pipeline.expect(0, &[]).await;
         expect_one_run(&owner).await;
         let link = platform.link_mailed_to("grace@example.com").await;

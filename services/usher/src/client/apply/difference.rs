@@ -1,6 +1,8 @@
 //! Finds the settings of an entry that differ from its resource.
 
-use api::organisation::v1::GetLogoRequest;
+use std::collections::BTreeSet;
+
+use api::organisation::v1::{GetLogoRequest, Invitation};
 use prost_reflect::{DynamicMessage, ReflectMessage as _, Value};
 
 use super::{
@@ -98,22 +100,27 @@ impl Remote {
 
 /// Returns true if the address or the roles in an entry are not those of the invitation that was made for it.
 pub(super) fn is_edited(entry: &Entry, invitation: &DynamicMessage) -> bool {
-    let mut settings = ["email", "roles"].into_iter().filter_map(|path| entry.setting(path));
-    settings.any(|setting| match (&setting.given, get(invitation, &setting.path)) {
-        (Given::Value(new), Some((_, Some(old)))) => !is_same(setting, &old, new),
-        _ => false,
-    })
+    let Ok(invitation) = invitation.transcode_to::<Invitation>() else { return false };
+    let fold = |keys: &[String]| BTreeSet::from_iter(keys.iter().map(|it| it.to_ascii_lowercase()));
+    let at_organisation = fold(&invitation.roles);
+    let in_application = fold(&invitation.application_roles);
+    let mut named =
+        BTreeSet::from_iter(entry.texts("roles").into_iter().map(str::to_ascii_lowercase));
+    // The service has moved the keys that only the application has. If none remained, it chose the default role.
+    named.retain(|key| at_organisation.contains(key) || !in_application.contains(key));
+    entry.text("email").is_some_and(|it| !it.eq_ignore_ascii_case(&invitation.email))
+        || !named.is_empty() && named != at_organisation
 }
 
-/// Compares two values. Addresses and the keys of roles ignore case, and lists of roles and scopes their order.
+/// Compares two values. The keys of roles ignore case, and lists of roles and scopes their order.
 fn is_same(setting: &Setting, old: &Value, new: &Value) -> bool {
     let keys = |value: &Value| {
         let all = value.as_list().unwrap_or(std::slice::from_ref(value)).iter();
         let keys = all.filter_map(Value::as_str).map(str::to_ascii_lowercase);
-        keys.collect::<std::collections::BTreeSet<_>>()
+        keys.collect::<BTreeSet<_>>()
     };
     match setting.path.rsplit('.').next() {
-        Some("email" | "roles" | "default_role" | "scopes") => keys(old) == keys(new),
+        Some("roles" | "default_role" | "scopes") => keys(old) == keys(new),
         _ => old == new,
     }
 }

@@ -179,10 +179,17 @@ impl Remote {
         named.retain(|it| !it.3.is_empty());
         let mut found = Vec::new();
         for (path, kind, owner, keys) in named {
-            let (known, may_be_deleted) = match owner {
+            let (mut known, may_be_deleted) = match owner {
                 Some(owner) => self.known_roles(file, kind, owner).await?,
                 None => (Vec::new(), false),
             };
+            // The `roles` of an invitation can also name those of its application.
+            if kind == Kind::Role
+                && let Some(application) = application
+            {
+                let (keys, _) = self.known_roles(file, Kind::ApplicationRole, application).await?;
+                known.extend(keys);
+            }
             let is_unknown = |key: &&str| !known.iter().any(|it| it.eq_ignore_ascii_case(key));
             let unknown = keys.into_iter().filter(is_unknown);
             let unknown: Vec<_> = unknown

@@ -30,7 +30,11 @@ pub(super) fn many(
             "" => kernel::full_name(&it.first_name, &it.last_name),
             name => name.to_owned(),
         };
-        let (roles, expires) = (it.roles.join(" "), format_time(it.expires_at.as_ref()));
+        let mut roles = it.roles.join(" ");
+        if !it.application_roles.is_empty() {
+            roles = format!("{roles} (application: {})", it.application_roles.join(" "));
+        }
+        let expires = format_time(it.expires_at.as_ref());
         table.row([&it.id, &it.email, &name, &roles, state(it), delivery_state(it), &expires]);
     }
     table.print(out)?;
