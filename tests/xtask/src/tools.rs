@@ -63,6 +63,12 @@ const TOOLS: &[Tool] = &[
         "USHER_TEST_AUTHLIB",
         PyPi("authlib", "1.10.0", &["flask==3.1.3", "requests==2.34.2"]),
     )]),
+    Tool::new("django-allauth", Scope::Clients, &[PYTHON, PIP]).with(&[(
+        "USHER_TEST_ALLAUTH",
+        PyPi("django-allauth", "65.23.4", &["django-allauth[socialaccount]", "django==5.2.20"]),
+    )]),
+    Tool::new("Auth.js", Scope::Clients, &[NPM])
+        .with(&[("USHER_TEST_AUTHJS", NodeModules("@auth/express", "0.12.3", &["express@5.3.0"]))]),
     Tool::new("oidc-client-ts", Scope::Clients, &[NPM]).with(&[(
         "USHER_TEST_OIDC_CLIENT_TS",
         Npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js"),

@@ -22,6 +22,10 @@ pub enum Library<'a> {
     Idpyoidc,
     /// Authlib, for Python.
     Authlib,
+    /// django-allauth, for Python.
+    Allauth,
+    /// Auth.js, for Node.js.
+    AuthJs,
     /// oidc-client-ts, for browsers. The page calls the API at this URL.
     OidcClientTs { api_url: &'a str },
     /// jose, for Node.js. The application is an API, and has no page.
@@ -39,6 +43,8 @@ impl Library<'_> {
                 ("python3", "idpyoidc_client.py", "PYTHONPATH", "USHER_TEST_IDPYOIDC")
             }
             Self::Authlib => ("python3", "authlib_client.py", "PYTHONPATH", "USHER_TEST_AUTHLIB"),
+            Self::Allauth => ("python3", "allauth_client.py", "PYTHONPATH", "USHER_TEST_ALLAUTH"),
+            Self::AuthJs => ("node", "authjs.mjs", "NODE_MODULES", "USHER_TEST_AUTHJS"),
             Self::OidcClientTs { .. } => {
                 ("node", "oidc-client-ts.mjs", "OIDC_CLIENT_TS", "USHER_TEST_OIDC_CLIENT_TS")
             }

@@ -4,6 +4,7 @@
 //! are in this binary so that it need not link another one.
 
 mod authlib;
+mod defaults;
 mod generated;
 mod oauth2_proxy;
 mod oidc_client_ts;

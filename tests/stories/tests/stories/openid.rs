@@ -3,6 +3,7 @@
 mod access_tokens;
 mod claims;
 mod client_credentials;
+mod invitee;
 mod just_joined;
 mod lost_access;
 mod prompts;
