@@ -85,6 +85,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     })
     .await;
 
+    let former = Box::pin(site.former_member(&provisioned.staff)).await;
     provisioned.staff.scim.set_active(&provisioned.id, false).await;
     let disputed = Box::pin(site.disputed_person()).await;
     Box::pin(site.bounced_invitee()).await;
@@ -95,6 +96,7 @@ async fn markers_are_in_the_download_and_nowhere_after_erasure(mut site: Site) {
     site.scene.platform.wait_for_deliveries().await;
     enrolled.post("/api/me/erase", &json!({ "password": PASSWORD })).await.expect(204);
     site.erase(&provisioned.id).await;
+    site.erase(&former).await;
     site.erase(&disputed).await;
     site.erase(&registered).await;
     for evidence in reviews {

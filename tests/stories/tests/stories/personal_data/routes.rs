@@ -69,8 +69,10 @@ impl Site {
         platform.sink = Some(sink);
         let scene = Scene::on(platform).await;
         let (webhooks, callback_url) = HttpSink::start(&["200 OK"]).await;
-        let wiki =
-            json!({ "subject_source": "old", "callback_hosts": [callback_url.split('/').nth(2)] });
+        let wiki = json!({
+            "subject_source": "old", "callback_hosts": [callback_url.split('/').nth(2)],
+            "attribute_keys": ["institution", "desk"],
+        });
         let wiki = scene.register(wiki).await;
         Self { scene, wiki, callback_url, _webhooks: webhooks }
     }
@@ -82,6 +84,7 @@ impl Site {
         self.scene.owner.set_state(&earlier, "revoked").await.expect(200);
         self.import(json!({
             "type": "person", "subject": "PlantedSubject", "display_name": "PlantedImported",
+            "given_name": "PlantedOldGiven", "family_name": "PlantedOldFamily",
             "email": PROVISIONED, "email_verified": true,
         }))
         .await;
@@ -90,6 +93,7 @@ impl Site {
         let mut user = json!({
             "schemas": [ScimClient::USER], "userName": PROVISIONED, "externalId": "PlantedExternal",
             "displayName": "PlantedGiven PlantedFamily",
+            "name": { "givenName": "PlantedScimGiven", "familyName": "PlantedScimFamily" },
             "emails": [{ "value": PROVISIONED, "type": "work", "primary": true }],
         });
         let id = staff.scim.create("/Users", &user).await;
@@ -102,6 +106,7 @@ impl Site {
         });
         staff.create_mapping(mapping).await;
         staff.expect_roles(&self.scene.trust, &id, &["user"]).await;
+        self.set_attributes(&self.scene.trust, &id, "Mapped").await;
         self.scene.cookie = sign_in_by_sso(&self.scene, &staff.issuer, PROVISIONED).await.0;
         self.scene.sign_in(&self.wiki, "scope=openid").await;
 
@@ -122,12 +127,18 @@ impl Site {
         self.confirm_address(ENROLLED, "plantedrecovery@example.com", true).await;
         let profile = json!({
             "display_name": "Plántedown PlantedName", "phone": "+442079460123", "locale": "de",
+            "given_name": "PlantedOwnGiven", "family_name": "PlantedOwnFamily",
             "time_zone": "Pacific/Chatham", "password": PASSWORD,
         });
         owner.sign_in(ENROLLED, PASSWORD).await.patch("/api/me", &profile).await.expect(200);
         self.use_devices().await;
 
         let person = owner.sign_in(ENROLLED, PASSWORD).await;
+        let id = text(&person.get("/api/me").await.expect(200)["id"]);
+        self.set_attributes(school, &id, "Member").await;
+        let name = json!({ "given_name": "PlantedNewGiven", "family_name": "PlantedNewFamily" });
+        let propose = format!("/api/organisations/{school}/members/{id}/propose-name");
+        owner.post(&propose, &name).await.expect(204);
         let request =
             json!({ "organisation_id": school, "role": "approver", "reason": "PlantedReason" });
         let request = self.create(&person, "/api/access-requests", &request).await;
@@ -214,6 +225,35 @@ impl Site {
         id
     }
 
+    /// Provisions a person who loses two memberships, whose attributes wait for a return. Returns their identifier.
+    pub async fn former_member(&self, staff: &Provisioning) -> String {
+        let Scene { owner, trust, school, .. } = &self.scene;
+        let id = staff.scim.create_user("plantedleaver@staff.example", "PlantedLeaver").await;
+        let group = staff.scim.create_group("Late shift", &[&id]).await;
+        staff.map("Late shift", trust, "user").await;
+        staff.expect_roles(trust, &id, &["user"]).await;
+        self.set_attributes(trust, &id, "Lapsed").await;
+
+        let members = format!("/api/organisations/{school}/members");
+        owner.post(&members, &json!({ "user_id": id, "roles": ["user"] })).await.expect(201);
+        self.set_attributes(school, &id, "Removed").await;
+        owner.delete(&format!("{members}/{id}")).await.expect(204);
+
+        let leave = json!([{ "op": "remove", "path": "members" }]);
+        assert!(staff.scim.patch(&format!("/Groups/{group}"), leave).await.status < 300);
+        staff.expect_roles(trust, &id, &[]).await;
+        id
+    }
+
+    /// Gives a member attributes. `label` makes the markers unique.
+    async fn set_attributes(&self, organisation: &str, member: &str, label: &str) {
+        let attributes = json!({
+            "institution": format!("Planted{label}Institution"), "desk": format!("Planted{label}Desk"),
+        });
+        let path = format!("/api/organisations/{organisation}/members/{member}");
+        self.scene.owner.patch(&path, &json!({ "attributes": attributes })).await.expect(200);
+    }
+
     /// Runs a statement on the database of a service.
     pub async fn execute(&self, service: &str, sql: &str) {
         let url = db::DatabaseUrl::parse(&self.scene.platform.data_url()).unwrap();
@@ -258,6 +298,7 @@ impl Site {
         let mut invitation = json!({
             "organisation_id": self.scene.trust, "email": email, "role": "user", "phone": "+442079460456",
             "application_id": self.wiki.id, "callback_url": format!("{}/PlantedCallback", self.callback_url),
+            "attributes": { "desk": format!("Planted{label}Desk") },
         });
         for field in [
             "display_name",
@@ -286,10 +327,14 @@ impl Site {
         let Scene { owner, school, .. } = &self.scene;
         let upper = email.to_uppercase();
         let content = format!(
-            "email,display_name,membership_expires_at\n{email},PlantedRow,\n{upper},PlantedRow,PlantedCell\n"
+            "email,display_name,institution,desk,membership_expires_at\n\
+             {email},PlantedRow,PlantedRowInstitution,PlantedRowDesk,\n\
+             {upper},PlantedRow,PlantedRowInstitution,PlantedRowDesk,PlantedCell\n"
         );
+        let columns = json!([{ "name": "attributes.desk", "header": "desk" }]);
         let path = format!("/api/organisations/{school}/invitation-imports");
-        let id = self.create(owner, &path, &json!({ "content": content })).await;
+        let id =
+            self.create(owner, &path, &json!({ "content": content, "columns": columns })).await;
         eventually("the list is checked", async || {
             let import = owner.get(&format!("/api/invitation-imports/{id}")).await.expect(200);
             (import["status"] != "checking").then_some(())
