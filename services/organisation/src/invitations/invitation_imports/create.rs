@@ -1,9 +1,9 @@
 use api::organisation::v1::{CreateInvitationImportRequest, CreateInvitationImportResponse};
-use kernel::{Country, Duration, Fields, Malformed, parse_id};
+use kernel::{Attributes, Country, Duration, Fields, Malformed, parse_id};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, PaginatorTrait as _, QueryFilter as _,
 };
-use sheet::{Content, Encoding, Sheet};
+use sheet::{Content, Encoding, Sheet, attribute_key};
 
 use super::{file, known_names, to_proto};
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     error::Error,
     foundation::{audit::write::Record, call::Call},
     invitations::offer::Offer,
-    shared_rules::people,
+    shared_rules::{attribute_upgrade_gate, people},
 };
 
 /// Retention of an invitation import, with the names and email addresses in its rows.
@@ -24,7 +24,7 @@ const IMPORT_RETENTION: Duration = Duration::days(30);
 /// Invitation imports of one organisation.
 const MAX_IMPORTS: u64 = 50;
 /// Mapped columns of an import file.
-const MAX_COLUMNS: usize = 32;
+const MAX_COLUMNS: usize = 40;
 /// The fields of the defaults.
 const DEFAULTS: [&str; 6] =
     ["roles", "institution", "locale", "application_id", "application_roles", "personal_message"];
@@ -58,7 +58,7 @@ pub(crate) async fn create(
         fields.reject("content", Malformed("at most 3 MiB"));
     }
     if columns.len() > MAX_COLUMNS {
-        fields.reject("columns", Malformed("at most 32 columns"));
+        fields.reject("columns", Malformed("at most 40 columns"));
     }
     let encoding = fields.read_optional("encoding", &encoding, |name| {
         name.parse::<Encoding>().map_err(|_| Malformed("Windows-1252, Windows-1250 or MacRoman"))
@@ -90,6 +90,11 @@ pub(crate) async fn create(
         rights.require(Permission::OrganisationsRead)?;
     }
     let database = service.database.read();
+    // An earlier release would invite the rows without their attributes.
+    let read = sheet.columns.iter().filter(|(_, header)| !header.is_empty());
+    if read.filter_map(|(name, _)| attribute_key(name)).any(|key| key != Attributes::INSTITUTION) {
+        attribute_upgrade_gate::require_open(database).await?;
+    }
     let application = parse_id(&defaults.application_id).ok();
     sheet.directory =
         known_names::load(database, organisation, application, with_organisations).await?.into();

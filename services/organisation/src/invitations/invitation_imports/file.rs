@@ -114,7 +114,10 @@ fn unusable(error: &SheetError) -> Error {
             "unreadable"
         }
         SheetError::UnknownColumn { .. } | SheetError::HeaderMissing(_) => {
-            return invalid("columns", "Usher's names, with headers that the file has");
+            return invalid(
+                "columns",
+                "Usher's names, such as email or attributes.staff_number, with headers that the file has",
+            );
         }
         SheetError::SheetMissing(_) => return invalid("sheet", "a visible sheet of the workbook"),
     };

@@ -1,5 +1,7 @@
 //! Files of other systems, and the choices that say how to read them.
 
+use sea_orm::ConnectionTrait as _;
+
 use super::*;
 use crate::invitations::tests::{application, policy};
 
@@ -10,6 +12,7 @@ testkit::on_both_databases!(
     a_role_above_the_default_that_is_named_in_words_is_given_only_if_confirmed,
     skipped_lines_and_unknown_languages_are_named,
     columns_and_the_encoding_can_be_chosen,
+    a_chosen_column_becomes_an_attribute,
     the_preview_counts_the_rows_that_give_no_access,
     a_sheet_can_be_chosen_and_its_hidden_rows_are_named,
     an_impossible_number_that_a_release_has_read_stops_no_row,
@@ -273,4 +276,27 @@ async fn the_preview_counts_the_rows_that_give_no_access(test_infra: TestInfra) 
     let invited = invite(&owner, &import.id, false).await;
     let no_access: Vec<_> = invited.iter().map(|it| it.gives_no_access).collect();
     assert_eq!(no_access, [true, true, false, false, false]);
+}
+
+async fn a_chosen_column_becomes_an_attribute(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let file = format!("Email,Room\na@example.com,7\nb@example.com,{}", "x".repeat(2_048));
+    let upload = request(&root, file.as_bytes(), &[("attributes.room", "Room")]);
+    let import = checked(&owner, upload).await;
+    assert_eq!(invite(&owner, &import.id, false).await[0].attributes["room"], "7");
+    assert_eq!(rows(&owner, &import.id, &[RowState::Refused]).await[0].column, "attributes");
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn an_attribute_column_waits_for_the_upgrade_on_postgres() {
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let released = fixture.service.database.begin().await.unwrap();
+    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
+    released.execute_unprepared(rename).await.unwrap();
+    let upload = request(&root, b"Email,Room\na@example.com,7", &[("attributes.room", "Room")]);
+    let refused = owner.invitation_imports().create_invitation_import(upload).await;
+    assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
 }
