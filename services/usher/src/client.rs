@@ -5,6 +5,7 @@
 
 mod applications;
 mod apply;
+mod attributes;
 mod audit;
 mod bulk;
 mod certificates;

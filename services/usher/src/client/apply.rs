@@ -12,6 +12,7 @@
 //! | `reconcile`, `people` | carries a plan out |
 //! | `example` | the data of `usher up --example` |
 
+mod attributes;
 mod check;
 mod difference;
 mod example;

@@ -19,6 +19,7 @@ use kernel::Permission;
 use self::key::InvitationKey;
 use super::{
     Options,
+    attributes::AttributeChanges,
     output::Out,
     paging::Limit,
     refusal::{response, to_error},
@@ -37,6 +38,7 @@ pub enum InvitationsCommand {
     /// `membership_valid_from`, `membership_expires_at` and
     /// `life_hours`. Common names for them in other languages work too, such as `Vorname`. With
     /// `--column organisation=HEADER`, each row can name a sub-organisation by its ID, `external_id` or name.
+    /// `--column attributes.KEY=HEADER` reads a column as an attribute.
     ///
     /// Separate multiple roles with commas. Without a role, the organisation's default role applies. Times look like
     /// 2026-01-31 or 2026-01-31T12:00:00Z. `life_hours` is the lifetime of the link, from 1 to 2160 hours. A day without
@@ -145,6 +147,8 @@ pub struct Invitee {
     /// Institution of the person, such as a school.
     #[arg(long, default_value = "")]
     institution: String,
+    #[command(flatten)]
+    attributes: AttributeChanges,
     /// Phone number with its country code, such as +442079460000. The person can correct it at enrolment.
     #[arg(long, default_value = "")]
     phone: String,

@@ -13,7 +13,9 @@ use kernel::Time;
 use prost_types::FieldMask;
 
 use super::{
-    Options, UsageError, lookup,
+    Options, UsageError,
+    attributes::AttributeChanges,
+    lookup,
     output::{Out, Output, Table, format_time, json_list, print_one, word},
     paging::Limit,
     refusal::response,
@@ -31,7 +33,7 @@ pub enum MembersCommand {
         #[command(flatten)]
         terms: Terms,
     },
-    /// Change a member's roles or dates. Those that you omit are left unchanged.
+    /// Change a member's roles, dates or attributes. Those that you omit are left unchanged.
     Update {
         #[command(flatten)]
         member: Member,
@@ -100,7 +102,7 @@ pub struct Member {
     organisation: String,
 }
 
-/// The roles and dates of a membership.
+/// The roles, dates and attributes of a membership.
 #[derive(Args, Debug)]
 pub struct Terms {
     /// Role of the member. Repeatable, and replaces all their roles. A new member defaults to the default role.
@@ -112,6 +114,8 @@ pub struct Terms {
     /// End of the membership.
     #[arg(long, value_name = "TIME")]
     expires_at: Option<Time>,
+    #[command(flatten)]
+    attributes: AttributeChanges,
 }
 
 impl MembersCommand {
@@ -136,6 +140,7 @@ impl MembersCommand {
                     roles: terms.role,
                     valid_from: terms.valid_from.map(api::timestamp),
                     expires_at: terms.expires_at.map(api::timestamp),
+                    attributes: terms.attributes.into_map(),
                     ..Default::default()
                 };
                 response(client.create_membership(request).await)?.membership
@@ -149,6 +154,7 @@ impl MembersCommand {
                     roles: terms.role,
                     valid_from: terms.valid_from.map(api::timestamp),
                     expires_at: terms.expires_at.map(api::timestamp),
+                    attributes: terms.attributes.into_map(),
                     ..Default::default()
                 });
                 let request = UpdateMembershipRequest { membership, update_mask, request_id };
@@ -245,6 +251,7 @@ impl Terms {
         paths.extend((!self.role.is_empty()).then(|| "roles".to_owned()));
         paths.extend(self.valid_from.is_some().then(|| "valid_from".to_owned()));
         paths.extend((no_expiry || self.expires_at.is_some()).then(|| "expires_at".to_owned()));
+        paths.extend(self.attributes.path());
         if paths.is_empty() {
             return Err(UsageError::new("name at least one change, such as --role"));
         }

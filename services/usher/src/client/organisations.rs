@@ -11,7 +11,9 @@ use clap::{Subcommand, builder::NonEmptyStringValueParser};
 use prost_types::FieldMask;
 
 use super::{
-    Options, lookup,
+    Options,
+    attributes::AttributeChanges,
+    lookup,
     output::{Out, Output, Table, json_list, print_one},
     paging::Limit,
     refusal::response,
@@ -34,7 +36,7 @@ pub enum OrganisationsCommand {
         #[command(flatten)]
         limit: Limit,
     },
-    /// Show one organisation. --output json adds its policies and branding.
+    /// Show one organisation. --output json adds its attributes, policies and branding.
     Show {
         /// Name, external ID or ID of the organisation.
         organisation: String,
@@ -49,17 +51,21 @@ pub enum OrganisationsCommand {
         /// Its identifier in another system, such as a customer number.
         #[arg(long, value_name = "TEXT", default_value = "")]
         external_id: String,
+        #[command(flatten)]
+        attributes: AttributeChanges,
     },
-    /// Change the name or the external ID of an organisation.
+    /// Change the name, the external ID or the attributes of an organisation.
     Update {
         /// Name, external ID or ID of the organisation.
         organisation: String,
         /// New display name.
-        #[arg(long, required_unless_present = "external_id")]
+        #[arg(long, required_unless_present_any = ["external_id", "attribute"])]
         name: Option<String>,
         /// New external ID. `--external-id=` clears it.
         #[arg(long, value_name = "TEXT")]
         external_id: Option<String>,
+        #[command(flatten)]
+        attributes: AttributeChanges,
     },
     /// Archive an organisation and its sub-organisations. Their members lose access until it is restored.
     Archive {
@@ -108,24 +114,27 @@ impl OrganisationsCommand {
                 let id = lookup::organisation(session, &organisation).await?;
                 response(client.get_organisation(GetOrganisationRequest { id }).await)?.organisation
             }
-            Self::Create { name, parent, external_id } => {
+            Self::Create { name, parent, external_id, attributes } => {
                 let request = CreateOrganisationRequest {
                     display_name: name,
                     parent_id: lookup::organisation(session, &parent.unwrap_or_default()).await?,
                     external_id,
+                    attributes: attributes.into_map(),
                     ..Default::default()
                 };
                 response(client.create_organisation(request).await)?.organisation
             }
-            Self::Update { organisation, name, external_id } => {
+            Self::Update { organisation, name, external_id, attributes } => {
                 let mut paths = Vec::new();
                 paths.extend(name.is_some().then(|| "display_name".to_owned()));
                 paths.extend(external_id.is_some().then(|| "external_id".to_owned()));
+                paths.extend(attributes.path());
                 let request = UpdateOrganisationRequest {
                     organisation: Some(Organisation {
                         id: lookup::organisation(session, &organisation).await?,
                         display_name: name.unwrap_or_default(),
                         external_id: external_id.unwrap_or_default(),
+                        attributes: attributes.into_map(),
                         ..Default::default()
                     }),
                     update_mask: Some(FieldMask { paths }),

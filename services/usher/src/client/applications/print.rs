@@ -85,6 +85,7 @@ pub(super) fn one(
         ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
         ("organisations claim", yes_or_no(application.organisations_claim).to_owned()),
         ("API application", application.api_application_id),
+        ("attribute keys", application.attribute_keys.join(" ")),
         ("subject source", application.subject_source),
         ("registration", registration.to_owned()),
         ("old secret expires", format_time(application.earlier_client_secret_expires_at)),

@@ -51,6 +51,9 @@ pub struct Settings {
     /// Whether users' JWT access tokens list their organisations, with their permissions in the audience.
     #[arg(long, value_name = "BOOL")]
     organisations_claim: Option<bool>,
+    /// Key of an attribute of members or organisations that the application gets, such as institution. Repeatable.
+    #[arg(long, value_name = "KEY")]
+    attribute_key: Vec<String>,
     /// Audience of JWT access tokens: an application of the same organisation. Empty means this application.
     #[arg(long, value_name = "NAME_OR_ID")]
     api_application: Option<String>,
@@ -138,6 +141,7 @@ impl NewApplication {
             callback_hosts: settings.callback_host,
             id_token_algorithm: settings.algorithm.unwrap_or_default(),
             scopes: settings.scope,
+            attribute_keys: settings.attribute_key,
             default_role: settings.default_role.unwrap_or_default(),
             for_organisations_below: settings.for_organisations_below,
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
@@ -182,6 +186,7 @@ impl Changes {
             ("callback_hosts", !settings.callback_host.is_empty()),
             ("id_token_algorithm", settings.algorithm.is_some()),
             ("scopes", !settings.scope.is_empty()),
+            ("attribute_keys", !settings.attribute_key.is_empty()),
             ("default_role", settings.default_role.is_some()),
             ("for_organisations_below", settings.for_organisations_below.is_some()),
             ("id_token_claims", settings.id_token_claims.is_some()),
@@ -212,6 +217,7 @@ impl Changes {
             callback_hosts: without_empty(settings.callback_host),
             id_token_algorithm: settings.algorithm.unwrap_or_default(),
             scopes: without_empty(settings.scope),
+            attribute_keys: without_empty(settings.attribute_key),
             default_role: settings.default_role.unwrap_or_default(),
             for_organisations_below: settings.for_organisations_below,
             id_token_claims: settings.id_token_claims.unwrap_or_default(),

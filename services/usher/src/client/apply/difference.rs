@@ -6,6 +6,7 @@ use api::organisation::v1::{GetLogoRequest, Invitation};
 use prost_reflect::{DynamicMessage, ReflectMessage as _, Value};
 
 use super::{
+    attributes::named_part,
     file::{Entry, Given, Setting},
     message::{get, put, resources, text},
     remote::Remote,
@@ -114,6 +115,9 @@ pub(super) fn is_edited(entry: &Entry, invitation: &DynamicMessage) -> bool {
 
 /// Compares two values. The keys of roles ignore case, and lists of roles and scopes their order.
 fn is_same(setting: &Setting, old: &Value, new: &Value) -> bool {
+    if let Value::Map(named) = new {
+        return named_part(old, named) == *new;
+    }
     let keys = |value: &Value| {
         let all = value.as_list().unwrap_or(std::slice::from_ref(value)).iter();
         let keys = all.filter_map(Value::as_str).map(str::to_ascii_lowercase);

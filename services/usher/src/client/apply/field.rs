@@ -36,6 +36,8 @@ pub(super) enum Form {
     Id,
     /// Tables with `roles`, under the keys of applications.
     Applications,
+    /// Texts under keys that the file chooses.
+    Attributes,
     Table(Vec<Field>),
 }
 
@@ -90,6 +92,7 @@ fn of_descriptor(field: FieldDescriptor) -> Option<Field> {
             about = format!("By its key in `{}`. {about}", kind.section()).trim_end().to_owned();
             Form::Reference { kind, is_list }
         }
+        _ if proto == "attributes" => Form::Attributes,
         (_, Some(inner)) if inner.name() == "MappedApplication" => Form::Applications,
         (_, Some(inner)) if inner.package_name().starts_with("usher.") => {
             Form::Table(of_message(inner))

@@ -352,6 +352,7 @@ impl Reader<'_> {
             Form::Secret | Form::Password => Given::Secret(source.secret(value)?),
             Form::Logo => Given::Logo(source.logo(value)?),
             Form::Applications => Given::Applications(source.applications(value)?),
+            Form::Attributes => Given::Value(source.attributes(value)?),
             Form::Id => {
                 let text = source.text(value)?;
                 if !text.is_empty() {

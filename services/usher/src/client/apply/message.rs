@@ -1,5 +1,7 @@
 //! Reads and writes the fields of messages by their paths, such as `invitation_policy.life_hours`.
 
+use std::collections::BTreeMap;
+
 use api::descriptors::{POOL, names};
 use prost_reflect::{
     DynamicMessage, FieldDescriptor, MessageDescriptor, ReflectMessage as _, Value,
@@ -57,6 +59,10 @@ pub(super) fn resources(response: &DynamicMessage) -> Vec<DynamicMessage> {
 pub(super) fn show(field: &FieldDescriptor, value: &Value) -> serde_json::Value {
     match value {
         Value::List(all) => all.iter().map(|it| show(field, it)).collect(),
+        Value::Map(all) => {
+            let pairs = all.iter().filter_map(|(key, it)| Some((key.as_str()?, it.as_str()?)));
+            json!(pairs.collect::<BTreeMap<_, _>>())
+        }
         Value::String(text) => json!(text),
         Value::Bool(flag) => json!(flag),
         Value::I32(number) => json!(number),

@@ -14,6 +14,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use super::{
+    attributes::named_part,
     check::check_file,
     difference::{FIXED, is_edited},
     file::{Entry, File, Given, Problems, Setting},
@@ -300,6 +301,9 @@ impl Remote {
         let empty = DynamicMessage::new(descriptor(entry.kind.message().0));
         let found = get(current.unwrap_or(&empty), &setting.path);
         let (mut old, new) = match (&setting.given, found) {
+            (Given::Value(new @ Value::Map(named)), Some((field, Some(old)))) => {
+                (show(&field, &named_part(&old, named)), show(&field, new))
+            }
             (Given::Value(new), Some((field, old))) => {
                 (json!(old.map(|it| show(&field, &it))), show(&field, new))
             }

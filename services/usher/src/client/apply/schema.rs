@@ -56,6 +56,9 @@ fn property(field: &Field) -> Value {
             let roles = object(Map::from_iter([("roles".to_owned(), list(text.clone()))]));
             json!({ "type": "object", "additionalProperties": roles })
         }
+        Form::Attributes => {
+            json!({ "type": "object", "additionalProperties": { "type": ["string", "object"] } })
+        }
         Form::Table(fields) => object(properties(fields)),
     };
     if !field.about.is_empty() {

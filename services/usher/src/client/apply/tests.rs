@@ -66,6 +66,19 @@ redirect_urls = "https://shop.example/"
     );
 }
 
+#[test]
+fn bad_attributes_are_named_with_their_line() {
+    for (table, expected) in [
+        ("'gold'", "expected a table"),
+        ("{ seats = 5 }", "seats: expected a text"),
+        ("{ Plan = 'gold' }", "expected keys of"),
+        ("{ a.b = '1', 'a.b' = '2' }", "a.b is named twice"),
+    ] {
+        let found = errors(&format!("[organisations.a]\nattributes = {table}")).concat();
+        assert!(found.contains(&format!(":2: organisations.a.attributes: {expected}")), "{found}");
+    }
+}
+
 const SHOP: &str = "[organisations.a]\n[applications.shop]\norganisation = 'a'\n";
 
 #[test]

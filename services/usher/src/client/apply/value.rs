@@ -177,7 +177,9 @@ impl Source<'_> {
 /// Returns true if a list allows nothing when it is empty. The others then allow everything, or a default.
 fn may_become_empty(field: &FieldDescriptor) -> bool {
     match field.name() {
-        "redirect_urls" | "logout_urls" | "callback_hosts" | "permissions" => true,
+        "redirect_urls" | "logout_urls" | "callback_hosts" | "permissions" | "attribute_keys" => {
+            true
+        }
         "scopes" => field.parent_message().name() == "CreateServiceAccountRequest",
         _ => false,
     }

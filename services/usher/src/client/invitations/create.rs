@@ -23,6 +23,7 @@ pub(super) async fn create(
             first_name: invitee.first_name,
             last_name: invitee.last_name,
             institution: invitee.institution,
+            attributes: invitee.attributes.into_map(),
             phone: invitee.phone,
             locale: invitee.locale,
             application_id,

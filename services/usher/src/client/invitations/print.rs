@@ -61,6 +61,7 @@ fn value(it: &Invitation) -> Value {
         "first_name": it.first_name,
         "last_name": it.last_name,
         "institution": it.institution,
+        "attributes": it.attributes,
         "phone": it.phone,
         "roles": it.roles,
         "state": state(it),
