@@ -1,5 +1,6 @@
 //! `usher apply`, as a pipeline and as a developer use it.
 
+mod attributes;
 mod client_id;
 mod workloads;
 

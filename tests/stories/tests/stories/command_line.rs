@@ -1,7 +1,7 @@
 //! Administrators and the help desk do their everyday jobs with the program `usher`, without copying IDs.
 
 use serde_json::{Value, json};
-use stories::{Client, Crowd, PASSWORD, Platform, Process};
+use stories::{Client, Crowd, OWNER, PASSWORD, Platform, Process};
 use testkit::eventually;
 
 const PLATFORM: &str = "00000000-0000-0000-0000-000000000000";
@@ -59,6 +59,35 @@ impl Terminal<'_> {
             self.id("organisations create Oakwood --parent NT-1").await,
         ]
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn attributes_travel_from_a_list_to_the_member_and_the_files() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let usher = Terminal(&platform, &owner);
+    let acme = usher.id("organisations create Acme --attribute a=1 --attribute b=2").await;
+    let changed = usher.json("organisations update Acme --attribute a=").await;
+    assert_eq!(changed["attributes"], json!({ "b": "2" }));
+
+    let list = platform.folder().join("list.csv");
+    std::fs::write(&list, format!("Email,School,Room\n{MARY},=Oak,7")).unwrap();
+    let options = "--organisation Acme --column attributes.room=Room";
+    usher.run(&format!("invitations import '{}' {options}", list.display()), 0).await;
+    let browser = platform.anonymous();
+    browser.enrol(&platform.link_mailed_to(MARY).await, "Mary", PASSWORD).await;
+    let member =
+        usher.json(&format!("members update {MARY} --organisation Acme --attribute desk=3")).await;
+    let expected = json!({ "desk": "3", "institution": "=Oak", "room": "7" });
+    assert_eq!(member["attributes"], expected);
+
+    let cookie = browser.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let file =
+        browser.open_with_cookie(&format!("/organisations/{acme}/members.csv"), &cookie).await;
+    assert!(file.contains(",'=Oak,\"desk = 3\nroom = 7\"\r\n"), "{file}");
+    let mary = browser.sign_in(MARY, PASSWORD).await;
+    let download = mary.get("/api/me/data").await.expect(200);
+    assert_eq!(download["memberships"][0]["attributes"], expected);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
