@@ -39,9 +39,9 @@ pub(crate) struct FederatedLogin {
     pub vouched_email: Option<String>,
     pub name: Option<String>,
     /// The parts of `name`. Releases up to 0.4.0 do not store them.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub given_name: String,
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "String::is_empty")]
     pub family_name: String,
     /// The language and the application for an account that is not in use yet.
     pub locale: String,
