@@ -209,6 +209,13 @@ impl Offer {
             let (name, is_empty) = match field {
                 "first_name" => (field, self.first_name.is_empty()),
                 "last_name" => (field, self.last_name.is_empty()),
+                // The role column of a list can name a role of the application.
+                "role"
+                    if self.has_requested_application_roles
+                        && !self.application_roles.is_empty() =>
+                {
+                    continue;
+                }
                 "role" => ("roles", self.roles.is_empty()),
                 _ => (field, self.institution.is_empty()),
             };

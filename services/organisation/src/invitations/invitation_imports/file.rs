@@ -2,10 +2,10 @@
 
 use std::collections::HashMap;
 
-use api::organisation::v1::{ImportInvitationsRequest, Invitation, InvitationImport};
+use api::organisation::v1::{ImportInvitationsRequest, Invitation, InvitationImport, Role};
 use kernel::{Clock, EmailAddress, Fields, Malformed, Uuid, misleads, visible};
 use prost::Message as _;
-use sheet::{InvalidRow, Row, RowError, Sheet, SheetError};
+use sheet::{Directory, InvalidRow, Row, RowError, Sheet, SheetError};
 
 use super::hidden;
 use crate::{
@@ -69,7 +69,10 @@ fn read_rows(
         let row = match row {
             Ok(row) => {
                 let name = names.get(&*row.invitation.organisation_id).copied().unwrap_or_default();
-                Model { organisation_name: name.to_owned(), ..invitable(row, defaults) }
+                Model {
+                    organisation_name: name.to_owned(),
+                    ..invitable(row, defaults, &sheet.directory)
+                }
             }
             Err(wrong) => refused(&wrong),
         };
@@ -124,7 +127,7 @@ fn unusable(error: &SheetError) -> Error {
     Error::ImportFileUnusable { problem }
 }
 
-fn invitable(row: Row, defaults: &Invitation) -> Model {
+fn invitable(row: Row, defaults: &Invitation, directory: &Directory) -> Model {
     let display_name = row.name();
     let time_zone = row.time_zone.name().to_owned();
     let Row { line, mut invitation, life, roles_to_confirm, application_roles, exclusion, .. } =
@@ -133,6 +136,12 @@ fn invitable(row: Row, defaults: &Invitation) -> Model {
     let email = searchable(&invitation.email);
     if invitation.roles.is_empty() {
         invitation.roles.clone_from(&defaults.roles);
+        let has_other_application = !invitation.application_id.is_empty()
+            && !invitation.application_id.eq_ignore_ascii_case(&defaults.application_id);
+        // A default that names a role of the application yields to the row's own.
+        if has_other_application || !invitation.application_roles.is_empty() {
+            invitation.roles.retain(|key| !is_application_role(directory, key));
+        }
     }
     if invitation.application_id.is_empty() && invitation.application_roles.is_empty() {
         invitation.application_roles.clone_from(&defaults.application_roles);
@@ -164,6 +173,13 @@ fn invitable(row: Row, defaults: &Invitation) -> Model {
         Some(exclusion) => hidden::leave_out(row, exclusion),
         None => row,
     }
+}
+
+/// Returns true if only the import's application has a role with this key.
+fn is_application_role(directory: &Directory, key: &str) -> bool {
+    let has_key = |roles: &[Role]| roles.iter().any(|it| it.key.eq_ignore_ascii_case(key));
+    directory.application.as_ref().is_some_and(|it| has_key(&it.roles))
+        && !has_key(&directory.roles)
 }
 
 fn refused(wrong: &InvalidRow) -> Model {

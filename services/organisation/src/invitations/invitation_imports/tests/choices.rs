@@ -16,6 +16,7 @@ testkit::on_both_databases!(
     the_preview_counts_the_rows_that_give_no_access,
     a_sheet_can_be_chosen_and_its_hidden_rows_are_named,
     an_impossible_number_that_a_release_has_read_stops_no_row,
+    a_rows_application_role_replaces_the_default,
     a_required_role_comes_from_the_row_or_from_the_upload,
     a_chosen_column_invites_into_the_organisations_below,
     an_erased_person_is_forgotten_in_the_file_of_an_organisation_above,
@@ -260,6 +261,29 @@ async fn an_impossible_number_that_a_release_has_read_stops_no_row(test_infra: T
     let content = sea_orm::sea_query::Expr::value(prost::Message::encode_to_vec(&stored));
     Entity::update_many().col_expr(Column::Content, content).exec(database).await.unwrap();
     assert_eq!(invite(&owner, &import.id, false).await[0].phone, "");
+}
+
+async fn a_rows_application_role_replaces_the_default(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    policy(&fixture, &root, |it| it.required_fields = "role".to_owned()).await;
+    let application_id = application(&fixture, &root, "Shop", false).await;
+    let club = application(&fixture, &root, "Club", false).await;
+    let head = api::organisation::v1::CreateRoleRequest {
+        application_id: application_id.clone(),
+        key: "head".to_owned(),
+        ..Default::default()
+    };
+    owner.roles().create_role(head).await.unwrap();
+    let file = format!(
+        "email,role,application_id\na@example.com,,\nb@example.com,customer,\nc@example.com,customer,{club}\n"
+    );
+    let mut request = request(&root, file.as_bytes(), &[]);
+    request.defaults =
+        Some(Invitation { application_id, roles: vec!["head".to_owned()], ..Default::default() });
+    let invited = invite(&owner, &checked(&owner, request).await.id, true).await;
+    let offered = Vec::from_iter(invited.iter().map(|it| it.application_roles.join(" ")));
+    assert_eq!(offered, ["head", "customer", "customer"]);
 }
 
 async fn the_preview_counts_the_rows_that_give_no_access(test_infra: TestInfra) {
