@@ -34,7 +34,7 @@ const COPY_MARKS: [&str; 3] = ["id", "created_at", "origin"];
 /// The fields that a caller may expect to change. Where one is read-only, another value in a copy is refused.
 ///
 /// Other read-only fields are ignored (AIP-203), because many change by themselves, such as `last_sign_in_at`.
-const NEVER_IGNORED: [&str; 18] = [
+const NEVER_IGNORED: [&str; 21] = [
     "id",
     "organisation_id",
     "parent_id",
@@ -44,15 +44,27 @@ const NEVER_IGNORED: [&str; 18] = [
     "key",
     "name",
     "display_name",
+    "given_name",
+    "family_name",
     "email",
     "status",
     "roles",
+    "applications",
     "expires_at",
     "public",
     "recursive",
     "language",
     "workload_issuer",
     "workload_subject",
+];
+
+/// Pairs of fields where a change of the first can replace the second, unless the request has both.
+const DEPENDENT: [(&str, &str); 5] = [
+    ("display_name", "given_name"),
+    ("display_name", "family_name"),
+    ("application_id", "application_roles"),
+    ("role", "application_roles"),
+    ("roles", "application_roles"),
 ];
 
 /// The endpoints that read and change one resource.
@@ -105,9 +117,11 @@ impl<S: Clone + Send + Sync + 'static> Resource<S> {
             return self.answer_unchanged(state, &parts).await;
         }
         for field in &self.change.operation.body {
-            // `PUT` clears what it does not name, and another application clears an invitation's roles.
+            // `PUT` clears what it does not name.
             let is_needed = self.change.operation.method == Method::Put
-                || field.name == "application_roles" && changes.contains_key("application_id");
+                || DEPENDENT
+                    .iter()
+                    .any(|(first, second)| field.name == *second && changes.contains_key(*first));
             if is_needed && let Some(value) = sent.get(&field.name) {
                 changes.insert(field.name.clone(), value.clone());
             }
