@@ -18,6 +18,8 @@ use crate::{
 pub(crate) struct Invitee {
     pub id: Uuid,
     pub email: String,
+    /// The name in this invitation. May be empty.
+    pub display_name: String,
     /// The number that the inviter has named. May be empty.
     pub phone: String,
     /// The policy of the invitation's organisation, and of those that the person is in.
@@ -47,6 +49,7 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
             Ok(Invitee {
                 id,
                 email: invitation.email,
+                display_name: invitation.display_name,
                 phone: invitation.phone,
                 policy,
                 wants_directory,

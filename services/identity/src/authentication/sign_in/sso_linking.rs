@@ -162,6 +162,9 @@ impl FederatedLogin {
     fn name_for(&self, user: &user::Model) -> PersonName {
         let offered = self.offered_name();
         let display_name = name_after_sso(user, self.name.as_deref());
+        if user.status == user::Status::Invited {
+            return PersonName { display_name: display_name.to_owned(), ..offered };
+        }
         let follows_sso = display_name != user.display_name
             || display_name == user.directory_name && !user.follows_scim();
         if follows_sso && display_name == offered.display_name {
@@ -239,12 +242,15 @@ pub(crate) async fn reaches(
 
 /// Returns the name that an account has after a sign-in in which the directory has offered this one.
 ///
-/// An edited name stays, and so does one from SCIM. Neither "Fox, Joan (HR)" nor an email address, as Auth0 sends it,
-/// replaces a plain name.
+/// An edited name stays, and so does one from SCIM. Only a [plain](is_plain) name replaces a plain one. The name of an
+/// invited account never stays, because another tenant may have typed it.
 pub(crate) fn name_after_sso<'a>(user: &'a user::Model, offered: Option<&'a str>) -> &'a str {
     let present = user.display_name.as_str();
     let local_part = user.email.split('@').next().unwrap_or_default();
-    if user.status != user::Status::Invited && present != user.directory_name {
+    if user.status == user::Status::Invited {
+        return offered.unwrap_or(local_part);
+    }
+    if present != user.directory_name {
         return present;
     }
     if present.is_empty() || present == local_part {
@@ -253,6 +259,24 @@ pub(crate) fn name_after_sso<'a>(user: &'a user::Model, offered: Option<&'a str>
     if user.follows_scim() {
         return present;
     }
-    let is_plain = |name: &str| !name.contains([',', '(', '[', '@']);
     offered.filter(|it| is_plain(it) || !is_plain(present)).unwrap_or(present)
+}
+
+/// Returns the directory's name, or for a new account that of the invitation whose link was used, if it is better.
+pub(crate) fn or_invited_name(
+    user: &user::Model,
+    offered: PersonName,
+    invited_name: String,
+) -> PersonName {
+    let is_better = offered.display_name.is_empty()
+        || is_plain(&invited_name) && !is_plain(&offered.display_name);
+    if !user.is_new() || invited_name.is_empty() || !is_better {
+        return offered;
+    }
+    with_fitting_parts(PersonName { display_name: invited_name, ..PersonName::default() }, &offered)
+}
+
+/// Returns false for a name like "Fox, Joan (HR)", and for an email address, as Auth0 sends it.
+fn is_plain(name: &str) -> bool {
+    !name.contains([',', '(', '[', '@'])
 }

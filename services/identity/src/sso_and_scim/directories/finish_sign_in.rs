@@ -22,7 +22,7 @@ use crate::{
             self, Challenge, ChallengeProgress, UpstreamSession,
             new_session::admit,
             remembered_browsers,
-            sso_linking::{FederatedLogin, MAX_CLOCK_SKEW},
+            sso_linking::{FederatedLogin, MAX_CLOCK_SKEW, or_invited_name},
         },
     },
     domain::required_factors::Goal,
@@ -170,6 +170,7 @@ async fn sign_in(
         has_link,
         needs_code,
         invited_phone,
+        invited_name,
         signed_up_with,
     } = match sign_in_account::find_account(identity, row, pending, &claims).await? {
         Ok(matched) => matched,
@@ -205,7 +206,7 @@ async fn sign_in(
     }
     progress.policy = policy.after(&progress.methods);
     progress.invited_phone = invited_phone;
-    let name = claims.name.unwrap_or_default();
+    let name = or_invited_name(&user, claims.name.unwrap_or_default(), invited_name);
     progress.federated_login = Some(FederatedLogin {
         directory: row.id,
         subject: claims.subject,

@@ -56,6 +56,8 @@ pub(super) struct AccountMatch {
     pub needs_code: bool,
     /// The number that the inviter has named. May be empty.
     pub invited_phone: String,
+    /// The name in the invitation whose link began the sign-in. May be empty.
+    pub invited_name: String,
     /// The application whose registration lets the person in.
     pub signed_up_with: Option<Uuid>,
 }
@@ -178,6 +180,7 @@ pub(super) async fn find_account(
             return Ok(Ok(AccountMatch {
                 policy: invitee.policy,
                 invited_phone: invitee.phone,
+                invited_name: invitee.display_name,
                 ..matched
             }));
         }

@@ -126,10 +126,11 @@ impl Update<'_> {
     async fn adopt(&self, account: &mut user::Model) -> Result<(), Refusal> {
         if account.status == Status::Invited {
             let local_part = account.email.split('@').next().unwrap_or_default();
-            let present = Some(account.display_name.as_str()).filter(|it| !it.is_empty());
-            let display_name = present.unwrap_or(local_part).to_owned();
-            let name =
-                self.new_name(account).unwrap_or(PersonName { display_name, ..account.name() });
+            // The stored name does not count, because another tenant may have typed it.
+            let name = scim_user::name_of(self.after).unwrap_or_else(|| PersonName {
+                display_name: local_part.to_owned(),
+                ..PersonName::default()
+            });
             self.rename(account, name).await?;
             account.status = Status::Active;
             account.has_password = false;

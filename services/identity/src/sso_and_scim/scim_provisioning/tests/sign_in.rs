@@ -22,6 +22,7 @@ testkit::on_both_databases!(
     the_first_sign_in_links_by_address_without_an_email,
     the_first_sign_in_links_by_a_unique_external_id,
     a_provisioned_invitee_signs_in_from_their_link,
+    another_inviters_name_never_stays,
     a_provisioned_account_gets_no_password_by_any_link,
     an_adopted_person_cannot_leave_their_directory,
     a_person_gets_their_own_scim_record_for_the_download,
@@ -126,6 +127,46 @@ async fn a_provisioned_invitee_signs_in_from_their_link(test_infra: TestInfra) {
         let person = Person::LinkToken("link".to_owned());
         let callback = scene.fixture.sso_callback_of(&scene.issuer, person).await;
         assert_eq!(scene.fixture.come_back(callback).await.unwrap().user.unwrap().id, id);
+    }
+}
+
+async fn another_inviters_name_never_stays(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let invite = async |email: &str| {
+        let id = scene.invite(email).await;
+        scene.store(&id, Column::DisplayName, Expr::value("Typed Elsewhere")).await;
+        id
+    };
+    let bob = invite(BOB).await;
+    scene.create(json!({"userName": BOB})).await;
+    assert_eq!(scene.user(&bob).await.display_name, "bob");
+
+    for (subject, invited_name, offered, expected) in [
+        ("a", "", None, "a"),
+        ("b", "", Some("Fox, Joan"), "Fox, Joan"),
+        ("c", "Jo Fox", None, "Jo Fox"),
+        ("d", "Jo Fox", Some("Fox, Joan"), "Jo Fox"),
+        ("e", "Jo Fox", Some("Joan Fox"), "Joan Fox"),
+    ] {
+        let email = format!("{subject}@staff.example");
+        let id = invite(&email).await;
+        let mut claims = vouched(subject, &email);
+        claims["name"] = json!(offered);
+        // The second invitation finds the account in use, and must not rename it.
+        for display_name in [invited_name, "Typed Later"] {
+            scene.fixture.organisations().invitation = Some(Invitation {
+                invitee_id: id.clone(),
+                email: email.clone(),
+                display_name: display_name.to_owned(),
+                state: InvitationState::Pending.into(),
+                ..Default::default()
+            });
+            scene.issuer.answer_with(claims.clone(), Signature::Genuine);
+            let person = Person::LinkToken("link".to_owned());
+            let callback = scene.fixture.sso_callback_of(&scene.issuer, person).await;
+            let user = scene.fixture.come_back(callback).await.unwrap().user.unwrap();
+            assert_eq!(user.display_name, expected, "{subject}");
+        }
     }
 }
 
