@@ -103,3 +103,48 @@ pub(crate) async fn complete(
     let device_token = identity.new_device(id, device.is_browser);
     Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
 }
+
+#[cfg(test)]
+mod tests {
+    use api::organisation::v1::{Application, ApplicationRegistration};
+    use sea_orm::IntoActiveModel as _;
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::{
+        foundation::links::link_token,
+        testing::{FakeClient, TestService, names},
+    };
+
+    testkit::on_both_databases!(sign_up_stores_the_name_parts);
+
+    async fn sign_up_stores_the_name_parts(test_infra: TestInfra) {
+        let fixture = TestService::without_jobs(test_infra).await;
+        let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+        let id = fixture.new_id();
+        let application = Application {
+            id: id.to_string(),
+            registration: ApplicationRegistration::Everybody.into(),
+            ..Default::default()
+        };
+        let client = FakeClient { application, secret: String::new(), access: Vec::new() };
+        fixture.organisations().clients.insert(id.to_string(), client);
+        let address = "maria@example.com".to_owned();
+        let link = ticket::Model {
+            application_id: Some(id),
+            ..ticket::Model::new(fixture.new_id(), Purpose::SignUp, address, identity.clock.now())
+        };
+        let insert = ticket::Entity::insert(link.clone().into_active_model());
+        insert.exec_without_returning(fixture.database.write()).await.unwrap();
+
+        let request = CompleteSignUpRequest {
+            link_token: link_token(&identity, link.id),
+            given_name: "Maria".to_owned(),
+            family_name: "van der Berg".to_owned(),
+            password: "an old grey mare".to_owned(),
+            ..Default::default()
+        };
+        let answer = fixture.links().complete_sign_up(request).await.unwrap().into_inner();
+        assert_eq!(names(&answer.user.unwrap()), ["Maria van der Berg", "Maria", "van der Berg"]);
+    }
+}
