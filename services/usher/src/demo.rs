@@ -211,7 +211,8 @@ impl Scenario<'_> {
 
     async fn enrol(&self, link: &str) -> anyhow::Result<()> {
         let form = [
-            ("display_name", "Ada Lovelace"),
+            ("given_name", "Ada"),
+            ("family_name", "Lovelace"),
             ("password", PASSWORD),
             ("password_again", PASSWORD),
         ];

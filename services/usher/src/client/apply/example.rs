@@ -36,7 +36,6 @@ const TRUST_OWNER: &str = "grace@northfield.example";
 /// The platform owner, as whom the manual's commands sign in.
 const PLATFORM_OWNER: &str = "owner@example.com";
 const PLATFORM_OWNER_PASSWORD: &str = "an owner called Grace";
-const PLATFORM_OWNER_NAME: &str = "Grace Young";
 
 /// The people whom the start banner offers, by their keys in the file.
 const PEOPLE: [(&str, &str); 5] = [
@@ -125,8 +124,14 @@ async fn act(
         let credentials = Credentials::Person { email: PLATFORM_OWNER.to_owned(), password };
         let mut owner = Remote::new(remote.session.with(credentials));
         let request = UpdateUserRequest {
-            user: Some(User { display_name: PLATFORM_OWNER_NAME.to_owned(), ..Default::default() }),
-            update_mask: Some(FieldMask { paths: vec!["display_name".to_owned()] }),
+            user: Some(User {
+                given_name: "Grace".to_owned(),
+                family_name: "Young".to_owned(),
+                ..Default::default()
+            }),
+            update_mask: Some(FieldMask {
+                paths: ["display_name", "given_name", "family_name"].map(str::to_owned).into(),
+            }),
             ..Default::default()
         };
         // An interrupted start may have set another password. The example works without the name.

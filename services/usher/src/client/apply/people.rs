@@ -82,7 +82,8 @@ impl Remote {
         entry: &Entry,
         invitation: &DynamicMessage,
     ) -> anyhow::Result<()> {
-        let Some(Invitation { id, issue, email, display_name, .. }) = pending(entry, invitation)
+        let Some(Invitation { id, issue, email, display_name, first_name, last_name, .. }) =
+            pending(entry, invitation)
         else {
             return Ok(());
         };
@@ -95,7 +96,12 @@ impl Remote {
             Reason::Identity(api::identity::v1::ErrorReason::LinkInvalid),
             Reason::Organisation(ErrorReason::LinkInvalid),
         ];
-        let credentials = match self.send(enrolment(entry, token, &display_name)).await {
+        let request = EnrolUserRequest {
+            given_name: first_name,
+            family_name: last_name,
+            ..enrolment(entry, token, &display_name)
+        };
+        let credentials = match self.send(request).await {
             Ok(enrolled) => Credentials::Token(text(&enrolled, "tokens.access_token").into()),
             // Another run may have accepted the invitation since.
             Err(error) if has_reason(&error, &already_enrolled) => Credentials::Person {
