@@ -24,7 +24,8 @@ async fn a_person_enrols_forgets_the_password_moves_and_leaves() {
 
     browser.open(&link(&platform, "ada@example.com", 1).await).await;
     browser.check("invitation").await;
-    browser.fill("display_name", "Ada Lovelace").await;
+    browser.fill("given_name", "Ada").await;
+    browser.fill("family_name", "Lovelace").await;
     browser.fill("password", "short").await;
     browser.press("Accept and join").await;
     browser.sees("Enter the same password twice.").await;

@@ -157,10 +157,15 @@ async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
     person.check("sign-up-sent").await;
     person.open(&service.platform.link_mailed_to("teacher@example.com").await).await;
     person.check("sign-up-complete").await;
-    person.fill("display_name", "Tess Teacher").await;
+    person.fill("given_name", "Tess").await;
+    person.fill("family_name", "Teacher").await;
     choose_password(&person, "Create my account").await;
     person.press("Continue").await;
     let teacher = claims(&person).await["userinfo"].clone();
+    assert_eq!(
+        [&teacher["name"], &teacher["given_name"], &teacher["family_name"]],
+        ["Tess Teacher", "Tess", "Teacher"]
+    );
     assert_eq!(teacher["roles"], json!([]));
 
     // "Subscribers can be linked to the owning service": the service creates the school, and adds the person.

@@ -30,6 +30,7 @@ mod leavers;
 mod links;
 mod lives;
 mod main_story;
+mod name_forms;
 mod numbers;
 mod openid;
 mod operators;
