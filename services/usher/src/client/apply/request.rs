@@ -116,7 +116,12 @@ impl Remote {
             Kind::Organisation => "parent_id",
             Kind::ServiceAccount | Kind::Directory | Kind::GroupMapping => "resource_key",
         };
-        let mut requests = vec![spoil(self.create_request(entry), path)];
+        let mut creation = self.create_request(entry);
+        // With a spoilt parent, a root could have no `platform.` keys. The reader of the file has checked them.
+        if entry.kind == Kind::Organisation && entry.text("parent_id").is_none() {
+            creation.clear_field_by_name("attributes");
+        }
+        let mut requests = vec![spoil(creation, path)];
         let is_value = |it: &&Setting| {
             matches!(it.given, Given::Value(_)) && it.path != "id" && !it.is_of_key()
         };
