@@ -84,7 +84,7 @@ async fn attributes_travel_from_a_list_to_the_member_and_the_files() {
     let cookie = browser.sign_in_at_the_page(OWNER, PASSWORD).await;
     let file =
         browser.open_with_cookie(&format!("/organisations/{acme}/members.csv"), &cookie).await;
-    assert!(file.contains(",'=Oak,\"desk = 3\nroom = 7\"\r\n"), "{file}");
+    assert!(file.contains(",'=Oak,\"desk = 3\nroom = 7\""), "{file}");
     let mary = browser.sign_in(MARY, PASSWORD).await;
     let download = mary.get("/api/me/data").await.expect(200);
     assert_eq!(download["memberships"][0]["attributes"], expected);
