@@ -16,7 +16,7 @@ async fn email_pages_and_application_agree() {
     });
     let studio =
         owner.post(&format!("/api/organisations/{root}/applications"), &studio).await.expect(201);
-    let studio = studio["id"].as_str().expect("an id");
+    let studio = studio["application"]["id"].as_str().expect("an id");
     for key in ["teacher", "admin"] {
         owner
             .post(&format!("/api/applications/{studio}/roles"), &json!({ "key": key }))

@@ -74,7 +74,8 @@ async fn send_back(owner: &Client, method: &str, (path, pointer, value): &Resour
 }
 
 async fn create(by: &Client, path: &str, body: Value) -> String {
-    by.post(path, &body).await.expect(201)["id"].as_str().expect("an id").to_owned()
+    let created = by.post(path, &body).await.expect(201);
+    created.get("application").unwrap_or(&created)["id"].as_str().expect("an id").to_owned()
 }
 
 async fn create_resources(platform: &Platform, owner: &Client, directory: &str) -> Vec<Resource> {
