@@ -134,7 +134,11 @@ pub(super) fn effects(
         }
         MembersUpdate => {
             let is_timed = has(DetailKind::Changed, &["valid_from", "expires_at"]);
-            let mut effects = make_if(&[(is_timed, Loss::Validity { member: id, organisation })]);
+            let has_attributes = has(DetailKind::Changed, &["attributes"]);
+            let mut effects = make_if(&[
+                (is_timed, Loss::Validity { member: id, organisation }),
+                (has_attributes, task(Task::Settings("the attributes of member"))),
+            ]);
             effects.extend(set(DetailKind::Roles).map(|set| (rights, set)));
             effects
         }

@@ -157,6 +157,7 @@ fn each_history_leaves_the_changes_in_the_table() {
         members.suspend invitation;state=revoked, members.remove access_request => Revocation
         members.suspend membership, members.remove membership, members.restore membership;roles=a => MemberSuspension Rights
         members.update membership;changed=expires_at;roles=a => Rights Validity
+        members.update membership;changed=attributes => Settings
         organisations.archive organisation, organisations.restore organisation =>
         group_mappings.delete group_mapping, group_mappings.undo group_mapping => Settings
         groups.update group;added=0;removed=1;scim => Provisioning
