@@ -130,6 +130,7 @@ async fn find_inviters(
         .group_by(Column::ApplicationId)
         .group_by(Column::ApplicationRoles)
         .group_by(Column::MembershipExpiresAt)
+        .group_by(Column::Attributes.eq(""))
         .limit(MAX_CHECKED_OFFERS as u64)
         .into_tuple()
         .all(connection)

@@ -137,6 +137,7 @@ async fn refuse_privileged_orphan(
     for access in offered.access.values_mut() {
         access.roles = access.roles.iter().filter(|it| was_offered(&it.key)).cloned().collect();
     }
+    offered.attributes = found.attributes();
     let chain = organisation::chain(change, found.organisation_id).await?;
     if offered.is_privileged(default_key(&chain)) && is_orphan(change, found, change.now).await? {
         return Err(Error::PrivilegedOrphan);

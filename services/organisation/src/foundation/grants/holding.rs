@@ -48,6 +48,7 @@ impl Holding {
     /// Returns true if it has more than `user`, this default role, and the default role of each application.
     ///
     /// A role that can grant rights always counts, because its grantor may have made it the default.
+    /// So do attributes, on which an application may rely.
     pub(crate) fn is_privileged(&self, default_key: &str) -> bool {
         const GRANTING: [Permission; 8] = [
             Permission::MembersCreate,
@@ -65,7 +66,7 @@ impl Holding {
         let has_default_access =
             self.access.values().all(|it| it.roles.iter().all(|role| role.id == it.default_role));
         let can_grant = GRANTING.into_iter().any(|it| self.roles.permissions().contains(it));
-        can_grant || !has_default_roles || !has_default_access
+        can_grant || !has_default_roles || !has_default_access || !self.attributes.is_empty()
     }
 
     /// Returns the holding with exactly these roles in an application.

@@ -60,6 +60,8 @@ pub(crate) async fn delete(tx: &db::Connection, ids: Vec<Uuid>) -> Result<(), Db
 }
 
 /// Records that a revoked invitation was meant for the invitee of `correction`, so that their erasure clears it.
+///
+/// It loses its attributes, which the holder of the wrong address could otherwise read.
 pub(crate) async fn set_correction(
     tx: &db::Connection,
     wrong: Uuid,
@@ -67,8 +69,9 @@ pub(crate) async fn set_correction(
 ) -> Result<(), DbErr> {
     let update = Update::keeping_etag(Entity, Column::Id.eq(wrong))
         .set(Column::CorrectionId, correction)
+        .set(Column::Attributes, "")
         .filter(Column::State.eq(State::Revoked));
-    // The API does not show the column, so the feed gets no entry.
+    // The revocation or the erasure adds the entry to the feed.
     update.run(tx).await.map(drop)
 }
 

@@ -266,7 +266,8 @@ impl AcceptanceContext {
             return Err(Error::MembershipSuspended);
         }
         let is_first_owner = self.first_owners.contains(&offer.id);
-        let offer = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        let rights = self.authorise(offer, inviter, now).ok_or(Error::InviterLostRight)?;
+        let offer = Holding { attributes: offer.attributes(), ..rights };
         let is_privileged = offer.is_privileged(default_key(chain));
         Ok(Acceptance { offer, policy, is_first_owner, is_privileged })
     }

@@ -106,6 +106,13 @@ async fn all_but_the_institution_wait_for_the_upgrade_on_postgres() {
         reason(owner.organisations().create_organisation(creation).await),
     ];
     assert_eq!(refusals, ["UPGRADE_IN_PROGRESS"; 7]);
+    let mut importer = Importer::open(&fixture.test_infra.infra, "other", true).await.unwrap();
+    let line = transfer::Organisation { attributes: pairs("room=8"), ..Default::default() };
+    assert!(importer.organisation(&line, &mut Vec::new()).await.is_err());
+    let membership = transfer::Membership { attributes: line.attributes, ..Default::default() };
+    let person = Person { memberships: vec![membership], ..Person::default() };
+    assert!(importer.check(&mut [Entry { person, ..Entry::default() }]).await.is_err());
+
     set_member(owner, school, ada, "room=").await.unwrap();
     accept(&maria, &id).await.unwrap();
     assert_eq!(scene.attributes_of(&maria).await, pairs("institution=Leiden"));

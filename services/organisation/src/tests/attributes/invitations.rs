@@ -1,13 +1,14 @@
 use kernel::{Duration, Sealed};
 
 use super::*;
-use crate::invitations::tests::{policy, reissue, renew};
+use crate::invitations::tests::{get, policy, reissue, renew};
 
 testkit::on_both_databases!(
     only_a_new_member_gets_them,
     the_inviter_needs_members_update_until_the_acceptance,
     nobody_invites_themselves_to_attributes,
     they_survive_a_correction_and_an_approval,
+    an_orphan_with_attributes_is_counted_as_privileged,
 );
 
 async fn only_a_new_member_gets_them(test_infra: TestInfra) {
@@ -123,8 +124,24 @@ async fn they_survive_a_correction_and_an_approval(test_infra: TestInfra) {
     };
     assert_eq!(reason(correct(owner).await), "OWN_ATTRIBUTES");
     let corrected = correct(&maria).await.unwrap().into_inner().invitation.unwrap();
+    assert_eq!(get(owner, &wrong.id).await.attributes, pairs(""));
     let id = accept(&maria, &corrected.id).await.unwrap().access_request_id;
     let request = ApproveAccessRequestRequest { id, ..Default::default() };
     approver.access_requests().approve_access_request(request).await.unwrap();
     assert_eq!(scene.attributes_of(&maria).await, pairs("institution=Leiden room=7"));
+}
+
+async fn an_orphan_with_attributes_is_counted_as_privileged(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, school, .. } = &scene;
+    scene.clerk().await;
+    let id = orphan(&scene, &fixture.person("bob@example.com")).await;
+    // The first address of the same inviter stays acceptable.
+    fixture.invite(&fixture.person("admin@example.com"), school, "abe@example.com").await;
+    let request =
+        CountOrphanedInvitationsRequest { organisation_id: school.clone(), ..Default::default() };
+    let counted =
+        owner.invitations().count_orphaned_invitations(request).await.unwrap().into_inner();
+    assert_eq!((counted.count, counted.privileged_count), (1, 1));
+    assert_eq!(reason(set_invitation(owner, &id, "").await), "INVITER_LOST_RIGHT");
 }

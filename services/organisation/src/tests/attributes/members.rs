@@ -29,6 +29,8 @@ async fn an_update_changes_only_the_named_keys(test_infra: TestInfra) {
         request_id: fixture.service.clock.new_id().to_string(),
         ..Default::default()
     };
+    let by_clerk = scene.clerk().await.memberships().create_membership(request.clone()).await;
+    assert_eq!(reason(by_clerk), "PERMISSION_MISSING");
     for _retry in 0..2 {
         owner.memberships().create_membership(request.clone()).await.unwrap();
     }
