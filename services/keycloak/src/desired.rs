@@ -64,6 +64,9 @@ fn names(person: &GetPersonAccessResponse) -> [String; 2] {
         });
     let (first, last) = match (&*given, &*family) {
         ("", "") => whole.rsplit_once(' ').unwrap_or((&whole, "")),
+        // Beside one part, the rest of the display name stands in for the other.
+        (given, "") => (given, whole.strip_prefix(&format!("{given} ")).unwrap_or_default()),
+        ("", family) => (whole.strip_suffix(&format!(" {family}")).unwrap_or_default(), family),
         parts => parts,
     };
     // Keycloak asks people for a missing name at their sign-in.
@@ -288,7 +291,8 @@ mod tests {
         for (given, family, expected) in [
             ("Maria", "van der Berg", ["Maria", "van der Berg"]),
             ("Maria (Mia)", "", ["Maria Mia", "-"]),
-            ("", "van der Berg", ["-", "van der Berg"]),
+            ("", "van der Berg", ["Maria", "van der Berg"]),
+            ("Maria", "", ["Maria", "van der Berg"]),
         ] {
             let person = GetPersonAccessResponse {
                 display_name: "Maria van der Berg".to_owned(),
