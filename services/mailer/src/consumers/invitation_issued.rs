@@ -82,8 +82,9 @@ pub(super) async fn invitation_issued(
         &mail.organisation_display_name,
         &mail.application_display_name,
     );
-    let name =
-        if user.display_name.is_empty() { invitation.display_name } else { user.display_name };
+    // Until the person enrols, their account has a name that another tenant may have typed.
+    let has_own_name = user.status() != UserStatus::Invited && !user.display_name.is_empty();
+    let name = if has_own_name { user.display_name } else { invitation.display_name };
     let mut variables = vec![
         ("recipient_name", name.clone()),
         ("organisation_name", mail.organisation_display_name),
@@ -237,6 +238,15 @@ mod tests {
         assert_eq!(mail.date().unwrap().to_rfc3339(), "2026-06-01T12:00:00Z");
         assert_eq!(mail.message_id(), Some(format!("delivery-{}@usher", event.id).as_str()));
         assert_eq!(mail.header_raw("Auto-Submitted").map(str::trim), Some("auto-generated"));
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_invitee_is_not_greeted_by_another_tenants_name() {
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().user.set_status(UserStatus::Invited);
+        fixture.world().user.display_name = "Foreign".to_owned();
+        fixture.consume(fixture.event()).await.unwrap();
+        assert_ne!(fixture.world().filled[0].variables["recipient_name"], "Foreign");
     }
 
     #[tokio::test(flavor = "multi_thread")]
