@@ -102,7 +102,7 @@ pub(crate) async fn save(
         ..Default::default()
     };
     let is_mask_refused = |status: &Status| {
-        Problem::from(status.clone()).errors.iter().any(|it| it.field == "update_mask")
+        Problem::from(status.clone()).errors.iter().any(|it| it.field.starts_with("update_mask"))
     };
     let mut users = gateway.users(person.clone());
     // The forms and the identity service of 0.4.0 know only the display name.

@@ -59,7 +59,7 @@ async fn a_wrong_part_of_a_name_is_marked_and_kept() {
 #[tokio::test]
 async fn a_name_is_saved_beside_an_earlier_identity_service() {
     let double = Double::start().await;
-    let unknown = kernel::Fields::rejected("update_mask", "expected other fields");
+    let unknown = kernel::Fields::rejected("update_mask[1]", "expected other fields");
     double.refuse("UpdateUser", service::invalid(&unknown));
     submit_signed_in(&double.gateway, "/account", "given_name=Ada&family_name=King").await;
     let request = double.last_request::<UpdateUserRequest>();
