@@ -39,7 +39,7 @@ async fn a_name_is_confirmed_changed_and_corrected() {
         owner.submit_with_cookie(&format!("{link}/enrol"), &form, "").await.cookie.unwrap();
     let members = format!("/organisations/{school}/members");
     let member = async || {
-        owner.get(&format!("/api{members}?query=maria@")).await.expect(200)["memberships"][0].take()
+        owner.get(&format!("/api{members}?query=maria@")).await.expect(200)["members"][0].take()
     };
     let joined = member().await;
     assert_eq!(name(&joined), "Maria|van der Berg|Maria van der Berg", "at once");

@@ -146,11 +146,14 @@ impl Invite {
                 "institution" => typed.institution.is_empty(),
                 _ => false,
             };
-            let is_missing = is_empty && self.is_required(field);
-            errors.add(
-                field,
-                if is_missing { translate("invite-required") } else { sentence.to_owned() },
-            );
+            if !is_empty || !self.is_required(field) {
+                errors.add(field, sentence.to_owned());
+            } else if field == "institution" || self.results.left.len() < 2 {
+                errors.add(field, translate("invite-required"));
+            } else if errors.of("email").is_none() {
+                // The fields for a name fit only one person.
+                errors.add("email", translate("invite-name-required"));
+            }
         }
         self.errors = errors;
         self
