@@ -347,9 +347,8 @@ impl TestService {
         let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
         if !who.email.is_empty() {
             let name = whole_name(who.email.split('@').next().unwrap_or_default());
-            let _ = people::remember(&tx, who.id, &who.email, &name, self.now(), self.now())
-                .await
-                .unwrap();
+            let now = self.now();
+            let _ = people::remember(&tx, who.id, &who.email, &name, now, now).await.unwrap();
         }
         let offer = Holding::new(roles, Validity::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)

@@ -113,10 +113,7 @@ impl Offer {
             name.map(String::from).unwrap_or_default()
         };
         match field {
-            "first_name" => {
-                self.may_have_split_name &= self.first_name == from.first_name;
-                self.first_name = name(&from.first_name);
-            }
+            "first_name" => self.first_name = name(&from.first_name),
             "last_name" => {
                 self.may_have_split_name &= self.last_name == from.last_name;
                 self.last_name = name(&from.last_name);

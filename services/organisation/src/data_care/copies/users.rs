@@ -198,6 +198,16 @@ impl<'a> AccountRead<'a> {
         };
         let is_missing = user.status() == UserStatus::Unspecified;
         let copied_at = copy.as_ref().and_then(|it| it.suspension_as_of);
+        // An identity service of 0.4.0 leaves out the given and family name of an unchanged account.
+        if let (Trigger::Refresh, Some(copy)) = (trigger, &copy)
+            && user.updated_at.as_ref().and_then(api::time) == Some(copy.as_of)
+            && user.display_name == copy.display_name
+            && user.given_name.is_empty()
+            && user.family_name.is_empty()
+        {
+            user.given_name.clone_from(&copy.given_name);
+            user.family_name.clone_from(&copy.family_name);
+        }
         let is_older = user.status() != UserStatus::Disposed
             && user.updated_at.as_ref().and_then(api::time).is_some_and(|it| Some(it) < copied_at);
         let is_trusted = match trigger {

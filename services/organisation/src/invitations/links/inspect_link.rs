@@ -214,7 +214,7 @@ mod tests {
         let id = corrected.into_inner().invitation.unwrap().id;
 
         for (first, last, display, expected) in [
-            ("Maria van der", "Berg", "Mia", "||Mia"),
+            ("Marie van der", "Berg", "Mia", "||Mia"),
             ("Maria", "van der Berg", "Mia", "Maria|van der Berg|Mia"),
             ("Maria", "Berg", "", "Maria|Berg|Maria Berg"),
             ("Maria", "Smit", "Maria Berg", "Maria|Smit|Maria Smit"),

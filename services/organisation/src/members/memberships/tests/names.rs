@@ -17,6 +17,7 @@ use crate::{
 testkit::on_both_databases!(
     a_proposed_name_is_for_members_and_within_limits,
     the_parts_of_a_name_follow_the_account,
+    a_sign_in_beside_an_earlier_release_keeps_the_parts,
     an_earlier_release_leaves_no_outdated_parts
 );
 
@@ -74,7 +75,7 @@ async fn the_parts_of_a_name_follow_the_account(test_infra: TestInfra) {
     fixture.seal_feed().await;
     let mut replica = Replica::new(owner.clone(), &root).await;
     for (name, position) in [
-        (["Mia", "Maria", "Smit"], 1),
+        (["Mia", "Maria", "Smit"], 2),
         (["Mia", "Maria", "Berg"], 0),
         (["Mia", "Marie", "Berg"], 0),
         (["Mimi", "Marie", "Berg"], 0),
@@ -108,5 +109,16 @@ async fn an_earlier_release_leaves_no_outdated_parts(test_infra: TestInfra) {
             .unwrap();
         let copy = person::Entity::find_by_id(maria.id).one(database).await.unwrap().unwrap();
         assert_eq!([copy.given_name, copy.family_name], expected, "{name}");
+    }
+}
+
+async fn a_sign_in_beside_an_earlier_release_keeps_the_parts(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let maria = fixture.person("maria@example.com");
+    fixture.change_account(&maria, |user| user.updated_at = Some(api::timestamp(fixture.now())));
+    rename(&fixture, &maria, ["Maria", "Maria", ""]).await;
+    fixture.change_account(&maria, |user| user.given_name.clear());
+    for (trigger, differs) in [(Trigger::Refresh, false), (Trigger::FullSync, true)] {
+        assert_eq!(follow(&fixture.service, maria.id, trigger).await.unwrap(), differs);
     }
 }
