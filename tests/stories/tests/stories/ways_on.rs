@@ -230,10 +230,8 @@ async fn a_sign_in_reaches_the_members_and_their_export_still_imports() {
     let upload = json!({ "file_name": "members.csv", "content": file });
     let import = scene.owner.post(&imports, &upload).await.expect(201);
     let ignored = import["ignored_columns"].as_array().expect("a list");
-    assert!(
-        ignored.ends_with(&[json!("Last sign-in"), json!("Two-step verification")]),
-        "{import}"
-    );
+    let last = ["Last sign-in", "Two-step verification", "Attributes"].map(Value::from);
+    assert!(ignored.ends_with(&last), "{import}");
     assert_eq!(import["refused_rows"], 0, "{import}");
 }
 
