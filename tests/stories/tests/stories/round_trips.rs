@@ -68,7 +68,8 @@ async fn send_back(owner: &Client, method: &str, (path, pointer, value): &Resour
     }
     send(&changed, 200).await;
     assert_eq!(owner.get(path).await.expect(200), changed, "{path}");
-    if read.get("etag").is_some() {
+    // An inherited sender has no version.
+    if read.get("etag").is_some_and(|it| it != "") {
         send(&read, 409).await;
     }
 }

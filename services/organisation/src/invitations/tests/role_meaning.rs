@@ -43,12 +43,12 @@ async fn a_key_means_the_organisations_role_first(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC").await;
     let studio = studio(&fixture, &owner, &root).await;
-    policy(&fixture, &root, |it| it.default_role = "auditor".to_owned()).await;
+    policy(&fixture, &root, |it| it.default_role = "approver".to_owned()).await;
     let cases = [
-        ("Teacher/", "auditor/teacher", ""),
+        ("Teacher/", "approver/teacher", ""),
         ("admin/", "admin/", "Customer"),
         ("teacher admin/", "admin/teacher", ""),
-        ("teacher/admin TEACHER", "auditor/admin teacher", ""),
+        ("teacher/admin TEACHER", "approver/admin teacher", ""),
     ];
     for (index, (requested, expected, assigned)) in cases.into_iter().enumerate() {
         let email = format!("{index}@example.com");
@@ -60,7 +60,7 @@ async fn a_key_means_the_organisations_role_first(test_infra: TestInfra) {
         assert_eq!(read.assigned_role_display_name, assigned);
 
         let edit = Invitation { roles: keys("customer"), ..read };
-        assert_eq!(offered(&update(&owner, edit, &["roles"]).await.unwrap()), "auditor/customer");
+        assert_eq!(offered(&update(&owner, edit, &["roles"]).await.unwrap()), "approver/customer");
     }
 
     // Later rows of a batch reuse the roles of the first. The last row repeats it in the other spelling.
