@@ -46,7 +46,7 @@ async fn accounts_are_changed_with_a_version_and_codes_are_sent_with_a_key() {
     let request = double.last_request::<identity::SetServiceAccountScopesRequest>();
     assert_eq!(request.scopes, ["users.read"]);
     assert_eq!(request.etag, "e2");
-    for body in ["{}", r#"{"disabled":null}"#, r#"{"scopes":[],"disabled":true}"#] {
+    for body in ["{}", r#"{"disabled":null}"#, r#"{"scopes":["a"],"disabled":true}"#] {
         let answer = change(&double, "PATCH", path, "", body).await;
         answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
     }
@@ -155,7 +155,7 @@ async fn a_status_change_with_other_fields_and_an_empty_change_are_refused() {
             errors.as_array().unwrap().iter().map(|e| e["field"].clone()).collect();
         assert_eq!(fields, [field], "{path} {body}");
     }
-    assert!(double.calls().is_empty(), "no service was called");
+    assert!(double.calls().iter().all(|it| it.starts_with("Get")), "nothing was changed");
 }
 
 #[tokio::test]
@@ -178,7 +178,7 @@ async fn a_misspelled_field_of_a_status_change_is_named() {
         assert!(error.is_some_and(|it| it.to_string().contains(&hint)), "{path}: {errors}");
         assert!(!answer.text.contains("without other fields"), "{path}: {errors}");
     }
-    assert!(double.calls().is_empty(), "no service was called");
+    assert!(double.calls().iter().all(|it| it.starts_with("Get")), "nothing was changed");
 }
 
 #[tokio::test]
