@@ -155,7 +155,10 @@ async fn a_status_change_with_other_fields_and_an_empty_change_are_refused() {
             errors.as_array().unwrap().iter().map(|e| e["field"].clone()).collect();
         assert_eq!(fields, [field], "{path} {body}");
     }
-    assert!(double.calls().iter().all(|it| it.starts_with("Get")), "nothing was changed");
+    assert!(
+        double.calls().iter().all(|it| it.to_lowercase().starts_with("get")),
+        "nothing was changed"
+    );
 }
 
 #[tokio::test]
@@ -178,7 +181,10 @@ async fn a_misspelled_field_of_a_status_change_is_named() {
         assert!(error.is_some_and(|it| it.to_string().contains(&hint)), "{path}: {errors}");
         assert!(!answer.text.contains("without other fields"), "{path}: {errors}");
     }
-    assert!(double.calls().iter().all(|it| it.starts_with("Get")), "nothing was changed");
+    assert!(
+        double.calls().iter().all(|it| it.to_lowercase().starts_with("get")),
+        "nothing was changed"
+    );
 }
 
 #[tokio::test]
