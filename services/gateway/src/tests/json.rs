@@ -36,7 +36,8 @@ fn an_answer_has_all_public_fields_in_the_order_of_the_proto() {
             r#""expires_at":null,"etag":"","invitation_id":null,"is_service_account":false,"#,
             r#""organisation_display_name":"ABC","role_display_names":[],"applications":[],"#,
             r#""last_sign_in_date":null,"has_mfa":null,"updated_at":null,"email_unverified":false,"#,
-            r#""role_origins":[],"invitation_diagnosis":null}"#
+            r#""role_origins":[],"invitation_diagnosis":null,"#,
+            r#""given_name":"","family_name":"","attributes":{}}"#
         )
     );
 }
