@@ -71,6 +71,7 @@ async fn a_members_page_saves_only_the_changed_attributes() {
 #[tokio::test]
 async fn a_tenant_only_reads_the_platforms_attributes() {
     let double = Double::start().await;
+    double.permissions_are(&["organisations.read", "organisations.update"]);
     let path = "/organisations/o1/settings/attributes";
     let page = browse_signed_in(&double.gateway, path).await;
     page.says(">region = North</textarea>");
@@ -95,4 +96,19 @@ async fn an_applications_form_sends_its_keys_only_if_changed() {
         let keys = request.application.unwrap().attribute_keys;
         assert_eq!(is_sent.then_some(keys.len()), expected, "{form}");
     }
+}
+
+#[tokio::test]
+async fn inviting_again_keeps_the_attributes() {
+    let double = Double::start().await;
+    double.change(|it| it.attributes = pairs(&[("room", "7")]));
+    browse_signed_in(&double.gateway, "/organisations/o1/invitations/i1")
+        .await
+        .says("room = <bdi>7");
+    browse_signed_in(&double.gateway, "/invite/o1?again=i1").await.says(">room = 7</textarea>");
+    let form = "email=ada@example.com&role=user&attributes=room";
+    submit_signed_in(&double.gateway, "/invite/o1", form).await.says("an equals sign");
+    submit_signed_in(&double.gateway, "/invite/o1", &format!("{form}=7")).await;
+    let invitation = double.created().remove(0).invitation.unwrap();
+    assert_eq!(invitation.attributes, pairs(&[("room", "7")]));
 }

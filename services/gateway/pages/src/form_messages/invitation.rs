@@ -33,6 +33,17 @@ pub(crate) const OFFER: &[Row] = &[
     (Reason(ApplicationWithoutRedirect), "application", "invite-no-redirect"),
 ];
 
+/// The attributes of a new invitation.
+pub(crate) const OFFERED_ATTRIBUTES: &[Row] = &[
+    (Field("attributes"), "attributes", "invite-attributes-wrong"),
+    (Reason(OwnAttributes), "attributes", "attributes.own"),
+    (
+        ReasonWith(PermissionMissing, kernel::Permission::MembersUpdate.as_str()),
+        "attributes",
+        "invite-attributes-forbidden",
+    ),
+];
+
 /// Changing, reissuing or revoking an invitation.
 pub(crate) const EXISTING_INVITATION: &[Row] = &[
     (Reason(EtagMismatch), "changed", "invitation-changed"),

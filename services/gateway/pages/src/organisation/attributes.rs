@@ -85,7 +85,7 @@ pub(super) fn write_lines(attributes: &Pairs) -> String {
     Vec::from_iter(attributes.iter().map(|(key, value)| format!("{key} = {value}"))).join("\n")
 }
 
-fn parse_lines(text: &str) -> Result<Pairs, FormErrors> {
+pub(super) fn parse_lines(text: &str) -> Result<Pairs, FormErrors> {
     let mut pairs = Pairs::new();
     for (index, line) in text.lines().enumerate().filter(|(_, it)| !it.trim().is_empty()) {
         let wrong = |message| {

@@ -6,7 +6,7 @@ use gateway_web::{
 use service::Auth;
 
 use super::{TypedInvitation, name::Name, recipients::Recipient};
-use crate::tabs::Tabs;
+use crate::{organisation::attributes::write_lines, tabs::Tabs};
 
 /// Reads an earlier invitation as text for the form, to invite the same person again.
 ///
@@ -34,6 +34,7 @@ pub(super) async fn read_earlier(
         first_name: earlier.first_name,
         last_name: earlier.last_name,
         institution: earlier.institution,
+        attributes: write_lines(&earlier.attributes),
         phone: earlier.phone,
         asks_for_phone: false,
         role: earlier.roles.into_iter().next().unwrap_or_default(),

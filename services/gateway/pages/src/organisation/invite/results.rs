@@ -18,7 +18,7 @@ use service::Auth;
 use super::{
     TypedInvitation, member::give_at_once, name::Name, offers::Offers, recipients::Recipient,
 };
-use crate::{form_messages, tabs::Tabs};
+use crate::{form_messages, organisation::attributes::parse_lines, tabs::Tabs};
 
 /// The result for each person whom a form invites.
 #[derive(Default)]
@@ -107,7 +107,8 @@ pub(super) async fn invite(
             }
             Err(problem) => problem,
         };
-        let of_fields = sentences(&problem, form_messages::OFFER);
+        let rows = [form_messages::OFFER, form_messages::OFFERED_ATTRIBUTES].concat();
+        let of_fields = sentences(&problem, &rows);
         match sentences(&problem, form_messages::INVITED_ADDRESS).of("email") {
             Some(why) => refused.entry(why.to_owned()).or_default().push(recipient.email.clone()),
             None if of_fields.is_empty() => other = Some(problem),
@@ -174,6 +175,8 @@ async fn create(
             last_name: name.last,
             display_name: name.whole,
             institution: typed.institution.clone(),
+            // `TypedInvitation::errors` has refused wrong lines.
+            attributes: parse_lines(&typed.attributes).unwrap_or_default(),
             phone: typed.phone.clone(),
             roles: given(&typed.role).into_iter().collect(),
             application_id: typed.application.clone(),

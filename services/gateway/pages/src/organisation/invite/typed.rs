@@ -4,6 +4,7 @@ use super::{
     application_field,
     recipients::{MAX_PEOPLE, Recipient},
 };
+use crate::organisation::attributes::parse_lines;
 
 /// The typed text of the form.
 #[derive(Default)]
@@ -15,6 +16,8 @@ pub(super) struct TypedInvitation {
     pub first_name: String,
     pub last_name: String,
     pub institution: String,
+    /// The form has this field only if it repeats an invitation with attributes.
+    pub attributes: String,
     pub phone: String,
     /// True if the organisation requires a phone number, so that the form has asked for one.
     pub asks_for_phone: bool,
@@ -48,6 +51,7 @@ impl TypedInvitation {
             first_name: text("first_name"),
             last_name: text("last_name"),
             institution: text("institution"),
+            attributes: text("attributes"),
             phone: text("phone"),
             asks_for_phone: form.texts("phone").next().is_some(),
             role: text("role"),
@@ -75,7 +79,7 @@ impl TypedInvitation {
 
     /// Checks the rules that the service does not know.
     pub fn errors(&self, recipients: &[Recipient]) -> FormErrors {
-        let mut errors = FormErrors::default();
+        let mut errors = parse_lines(&self.attributes).err().unwrap_or_default();
         match recipients.len() {
             0 => errors.add("email", translate("invite-enter-address")),
             1 => {}
