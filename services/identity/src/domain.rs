@@ -5,6 +5,7 @@ pub(crate) mod client_scope;
 pub(crate) mod etag;
 pub(crate) mod exact_redirect_urls;
 pub(crate) mod issuer;
+pub(crate) mod mfa_reset_periods;
 pub(crate) mod name_parts;
 pub(crate) mod password_policy;
 pub(crate) mod required_factors;

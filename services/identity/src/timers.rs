@@ -10,11 +10,14 @@ use crate::{
     Identity,
     accounts::{email_changes, users},
     authentication::{
-        authenticators::totp, factors, passwords, sessions, sign_in, sign_in_history,
+        authenticators::totp,
+        factors, passwords, sessions,
+        sign_in::{self, remembered_browsers},
+        sign_in_history,
     },
     clients::{openid, service_accounts},
     consumers::lost_access,
-    entity::{self, client_session, device_login, remembered_browser, session, ticket},
+    entity::{self, client_session, device_login, session, ticket},
     error::Error,
     sso_and_scim::{directories, scim_provisioning},
 };
@@ -47,7 +50,7 @@ pub(crate) fn all(identity: &Identity) -> Vec<Timer> {
             Box::pin(entity::scim_request::prune_names(it, now))
         }),
         prune("identity.device-logins-prune", |it, now| Box::pin(device_login::prune(it, now))),
-        prune("identity.browsers-prune", |it, now| Box::pin(remembered_browser::prune(it, now))),
+        prune("identity.browsers-prune", |it, now| Box::pin(remembered_browsers::prune(it, now))),
         hourly("identity.sign-ins-prune", |it| {
             Box::pin(entity::sign_in::prune(&it.database, it.clock.now(), it.sign_in_retention))
         }),

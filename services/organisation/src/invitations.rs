@@ -50,6 +50,7 @@ pub(crate) mod links {
     pub(crate) mod renew_by_invitee;
     pub(super) mod replace_old_link;
     pub(crate) mod resend_by_help_desk;
+    mod superseded;
 }
 
 /// Lists and counts.

@@ -10,9 +10,9 @@ use service::{Drain, HttpClient, Infra, Peers, batch::Batches};
 
 use crate::{
     consumers,
-    domain::{self, access_request::RequestPeriods, rights::Rights},
+    domain::{access_request::RequestPeriods, rights::Rights},
     foundation::call::Call,
-    invitations,
+    invitations::{self, emails::remind},
     members::permissions::check::RightsQuery,
     outbound::mail_queue,
     rate_limits::InvitationLimits,
@@ -97,7 +97,7 @@ impl Organisations {
 
     /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
     pub(crate) fn remind_at(&self, now: Time, expires_at: Time) -> Option<Time> {
-        domain::invitation_lifetime::remind_at(now, expires_at, self.reminder)
+        remind::remind_at(now, expires_at, self.reminder)
     }
 
     /// Returns the caller's current rights at an organisation.

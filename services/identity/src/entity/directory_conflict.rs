@@ -10,7 +10,9 @@ use crate::{
     domain::account_matching::Doubt,
     entity::{
         directory_domain,
-        scim_user::{self, exact_hash, is_address_given_up, is_linked_to_other},
+        scim_user::{
+            self, exact_hash, given_up_addresses::is_address_given_up, is_linked_to_other,
+        },
         user::{self, Cause, Status},
     },
 };

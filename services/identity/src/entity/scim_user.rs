@@ -1,13 +1,16 @@
-use std::collections::HashSet;
+mod account_address;
+pub(crate) mod given_up_addresses;
 
 use api::identity::v1::{ScimContact, ScimName, ScimRecord};
-use kernel::{Clock, DisplayName, EmailAddress, PersonName};
+use kernel::{Clock, DisplayName, PersonName};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
     domain::{account_matching::IdentifierPair, issuer::IssuerKind, name_parts},
-    entity::{directory, directory_domain, user},
+    entity::{directory, user},
 };
+
+pub(crate) use account_address::{address_of, addresses_at, main_addresses, new_address};
 
 /// A user as a directory has sent them with SCIM. Their SCIM `id` is that of their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -67,23 +70,6 @@ impl Model {
 
     pub(crate) fn parse_record(&self) -> Result<scim::User, DbErr> {
         serde_json::from_str(&self.record).map_err(|_| unreadable())
-    }
-
-    /// Returns true if the account has an address that this record has given up, or keeps only as an alias.
-    ///
-    /// The mailbox may be somebody else's by now. So that address links nobody, and gets no password reset link.
-    pub(crate) fn has_given_up(
-        &self,
-        account: &user::Model,
-        domains: &[String],
-    ) -> Result<bool, DbErr> {
-        let record = self.parse_record()?;
-        // A user whom Entra ID has renamed for deletion may have no address at all.
-        Ok(self.is_active
-            && account.provisioned_by == Some(self.directory_id)
-            && account.is_at(domains)
-            && record.addresses().iter().any(|it| it.contains('@'))
-            && !main_addresses(&record, domains).contains(&account.email))
     }
 
     /// Returns true if this record is known to be another person's than the one with this SSO subject.
@@ -153,69 +139,6 @@ pub(crate) fn name_of(record: &scim::User) -> Option<PersonName> {
     Some(name_parts::from_directory(name, given_name, family_name))
 }
 
-/// Returns the address for the account of a record: the first of its addresses that is at one of the domains.
-pub(crate) fn address_of(record: &scim::User, domains: &[String]) -> Option<EmailAddress> {
-    addresses_at(record, domains).next()
-}
-
-/// Returns the addresses of a record that are at one of the domains, the primary one first.
-pub(crate) fn addresses_at(
-    record: &scim::User,
-    domains: &[String],
-) -> impl Iterator<Item = EmailAddress> {
-    let valid = record.addresses().into_iter().filter_map(|it| EmailAddress::parse(it).ok());
-    valid.filter(|it| user::has_domain(it.as_str(), domains))
-}
-
-/// Returns the addresses by which a record adopts an account: the primary one, and `userName`.
-pub(crate) fn main_addresses(record: &scim::User, domains: &[String]) -> Vec<String> {
-    let user_name = EmailAddress::parse(&record.user_name).ok();
-    let all = addresses_at(record, domains).enumerate();
-    let main = all.filter(|(index, it)| *index == 0 || Some(it) == user_name.as_ref());
-    main.map(|(_, it)| it.into()).collect()
-}
-
-/// Returns true if an account's directory has [given up](Model::has_given_up) its address.
-pub(crate) async fn is_address_given_up(
-    connection: &db::Connection,
-    account: &user::Model,
-) -> Result<bool, DbErr> {
-    Ok(!find_given_up(connection, std::slice::from_ref(account)).await?.is_empty())
-}
-
-/// Returns those of the accounts whose address is given up. Only provisioned accounts cost a query.
-pub(crate) async fn find_given_up(
-    connection: &db::Connection,
-    accounts: &[user::Model],
-) -> Result<HashSet<Uuid>, DbErr> {
-    let mut found =
-        HashSet::from_iter(accounts.iter().filter(|it| was_given_up(it)).map(|it| it.id));
-    let keys = accounts.iter().filter_map(|it| Some((it.id, it.provisioned_by?)));
-    let records = by_keys(connection, keys.collect()).await?;
-    if records.is_empty() {
-        return Ok(found);
-    }
-    let column = [directory_domain::Column::DirectoryId];
-    let directories = Vec::from_iter(records.iter().map(|it| it.directory_id));
-    let domains = db::by_keys::<directory_domain::Entity, _>(connection, &column, directories);
-    let domains = domains.all(connection).await?;
-    for record in records {
-        let own = domains.iter().filter(|it| it.directory_id == record.directory_id);
-        let own = Vec::from_iter(own.map(|it| it.domain.clone()));
-        if let Some(account) = accounts.iter().find(|it| it.id == record.user_id)
-            && record.has_given_up(account, &own)?
-        {
-            found.insert(account.id);
-        }
-    }
-    Ok(found)
-}
-
-/// Returns true if a directory had given up the address of an account before it lost the domain.
-pub(crate) fn was_given_up(account: &user::Model) -> bool {
-    account.given_up_email.as_ref() == Some(&account.email)
-}
-
 /// Returns true if an account is known to be linked to another person than the one with this `externalId`.
 pub(crate) async fn is_linked_to_other(
     connection: &db::Connection,
@@ -265,18 +188,6 @@ pub(crate) async fn batch_after(
     const BATCH: u64 = 200;
     let later = of(directory).filter(Column::SortKey.gt(after));
     later.order_by_asc(Column::SortKey).limit(BATCH).all(connection).await
-}
-
-/// Returns the address in the record of a provisioned account, if the account has another one.
-pub(crate) async fn new_address(
-    connection: &db::Connection,
-    account: &user::Model,
-) -> Result<Option<EmailAddress>, DbErr> {
-    let Some(directory) = account.provisioned_by else { return Ok(None) };
-    let record = Entity::find_by_id((account.id, directory)).one(connection).await?;
-    let Some(record) = record else { return Ok(None) };
-    let domains = directory_domain::of(connection, directory).await?;
-    Ok(address_of(&record.parse_record()?, &domains).filter(|it| it.as_str() != account.email))
 }
 
 /// Returns records by the identifiers of their account and their directory.

@@ -1,5 +1,6 @@
 mod changes;
 mod name;
+mod sso_only_accounts;
 
 use api::identity::v1 as proto;
 use db::{Transaction, Words};
@@ -137,21 +138,6 @@ impl Model {
         self.first_factor_at.is_some()
     }
 
-    /// Returns true if every session of the person must begin at their identity provider, because leavers are locked
-    /// out there.
-    ///
-    /// The platform owner keeps their password, so that they can fix an unavailable identity provider.
-    pub(crate) fn needs_directory(&self) -> bool {
-        (self.directory_id.is_some() || self.is_provisioned_without_password())
-            && !self.is_platform_owner
-    }
-
-    /// Returns true if a directory provisions the account, and it has no password. Then no link can give it one, even
-    /// if it is not linked to the identity provider.
-    pub(crate) fn is_provisioned_without_password(&self) -> bool {
-        self.provisioned_by.is_some() && !self.has_password
-    }
-
     /// Returns true if the person has neither enrolled nor signed in with SSO: they were only invited or provisioned.
     pub(crate) fn is_new(&self) -> bool {
         self.status == Status::Invited
@@ -161,16 +147,6 @@ impl Model {
     /// Returns true if SCIM keeps the name and the address up to date, so that SSO must leave them alone.
     pub(crate) fn follows_scim(&self) -> bool {
         self.provisioned_by.is_some_and(|by| self.directory_id.is_none_or(|linked| linked == by))
-    }
-
-    /// Replaces the password with one that nobody knows, and removes the recovery address. The caller stores the row.
-    pub(crate) fn remove_password(&mut self, random_hash: String, now: Time) {
-        self.has_password = false;
-        self.password_hash = Some(random_hash);
-        // A sign-in that is checking the earlier password at this moment notices the new time.
-        self.password_changed_at = Some(now);
-        self.must_change_password = false;
-        self.recovery_email.clear();
     }
 
     /// Returns true if the account's address is at one of these domains.
@@ -256,29 +232,6 @@ pub(crate) async fn set_password(
         .exec(&**tx)
         .await?;
     Ok(())
-}
-
-/// Sets the causes of a suspension, and the status that follows from them. The user's row must be locked ([`lock`]).
-///
-/// An administrator or a directory does this. So a dispute about the account does not end by itself any more.
-pub(crate) async fn set_causes(
-    tx: &Transaction,
-    user: &mut Model,
-    causes: i32,
-    now: Time,
-) -> Result<(), DbErr> {
-    let before = user.clone();
-    user.updated_at = user.next_update(now);
-    if causes & Cause::Directory as i32 != 0 && !user.has_cause(Cause::Directory) {
-        user.deactivated_at = Some(user.updated_at);
-    }
-    if causes & !user.causes() != 0 {
-        user.suspended_at = Some(user.updated_at);
-    }
-    user.status = if causes == 0 { Status::Active } else { Status::Suspended };
-    user.suspension_causes = causes;
-    user.dispute_ends_at = None;
-    save(tx, &before, user).await
 }
 
 /// Selects the account that has this identity in a directory.

@@ -15,7 +15,7 @@ use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 use crate::{
     Identity,
     entity::{
-        scim_user,
+        scim_user::given_up_addresses,
         ticket::{self, Purpose},
         user,
     },
@@ -68,7 +68,8 @@ pub(crate) async fn is_undo_obsolete(
     Ok(link.address == user.email
         && link.replacement.is_empty()
         && !user.is_disputed()
-        && (user.needs_directory() || scim_user::is_address_given_up(connection, user).await?))
+        && (user.needs_directory()
+            || given_up_addresses::is_address_given_up(connection, user).await?))
 }
 
 /// Stores a ticket, and asks the mailer to send its message.

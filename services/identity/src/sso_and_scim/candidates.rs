@@ -20,7 +20,7 @@ use crate::{
         scim_user::{
             self,
             Column::{DirectoryId, EmailHash, ExternalIdHash, UserNameHash},
-            caseless_hash, exact_hash, is_linked_to_other,
+            caseless_hash, exact_hash, given_up_addresses, is_linked_to_other,
         },
         user::{self, Column, Status},
     },
@@ -322,7 +322,7 @@ fn main_or_given_up(
     domains: &[String],
 ) -> Result<Address, DbErr> {
     let is_given_up = record.map(|it| it.has_given_up(user, domains)).transpose()?;
-    let is_given_up = is_given_up.unwrap_or_else(|| scim_user::was_given_up(user));
+    let is_given_up = is_given_up.unwrap_or_else(|| given_up_addresses::was_given_up(user));
     Ok(if is_given_up { Address::GivenUp } else { Address::Main })
 }
 

@@ -23,7 +23,6 @@ pub(crate) mod find;
 mod findings;
 pub(crate) mod finish_sign_in;
 pub(crate) mod get;
-mod given_up;
 pub(crate) mod health;
 pub(crate) mod index;
 mod ldap;

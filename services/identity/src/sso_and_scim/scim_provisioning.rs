@@ -7,6 +7,7 @@
 //! | `account_updates` | the effect of a record on its account |
 //! | `reachable_accounts` | the accounts that a directory may change |
 //! | `deactivation` | the suspension of leavers |
+//! | `late_deletes` | deletions that may mean an earlier user |
 //! | `conflicts` | the accounts that may or may not be a record's |
 //! | `groups` | `/Groups`, which the organisation service stores |
 //! | `outcome`, `metrics` | replies and refusals, and their count |
@@ -20,6 +21,7 @@ pub(crate) mod fill_name_parts;
 pub(crate) mod find_twins;
 pub(crate) mod get_status;
 mod groups;
+mod late_deletes;
 pub(crate) mod metrics;
 mod outcome;
 pub(crate) mod people;

@@ -3,11 +3,13 @@
 use api::organisation::v1::{Application, ApplicationRegistration};
 use kernel::{Attributes, DisplayName, Fields, Malformed, Mask, parse_id, parse_key};
 use sea_orm::ActiveValue::Set;
-use url::{Host, Url};
+use service::HttpClient;
+use url::{Host, Position, Url};
 
 use crate::{
     domain::{client_scope, role::RoleKey},
     entity::application::{ActiveModel, IdTokenAlgorithm, Model},
+    error::Error,
     outbound::webhooks::url_syntax::{CallbackUrl, parse_exact_url, parse_plain_url},
 };
 
@@ -242,4 +244,24 @@ fn parse_algorithm(text: &str) -> Result<IdTokenAlgorithm, Malformed> {
         "ES256" => Ok(IdTokenAlgorithm::Es256),
         _ => Err(Malformed("RS256 or ES256")),
     }
+}
+
+/// Refuses a server that Usher may not call. Those that `stored` already has can stay.
+pub(super) fn require_callable(
+    webhooks: &HttpClient,
+    row: &ActiveModel,
+    stored: Option<&Model>,
+) -> Result<(), Error> {
+    let hosts = row.callback_hosts.try_as_ref().into_iter().flat_map(|hosts| hosts.lines());
+    let hosts = hosts.filter(|host| stored.is_none_or(|it| !it.takes_callbacks_at(host)));
+    let is_new = |url: &&String| stored.is_none_or(|it| it.backchannel_logout_url != **url);
+    let backchannel_url = row.backchannel_logout_url.try_as_ref().filter(is_new).cloned();
+    let urls = hosts.map(|host| format!("https://{host}")).chain(backchannel_url);
+    for url in urls.filter_map(|url| Url::parse(&url).ok()) {
+        webhooks.check(&url).map_err(|why| {
+            let host = url[Position::BeforeHost..Position::AfterPort].to_owned();
+            Error::AddressForbidden { host, why }
+        })?;
+    }
+    Ok(())
 }

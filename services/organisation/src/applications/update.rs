@@ -8,9 +8,8 @@ use service::Event;
 use super::{
     api_of_same_organisation::{OWN_API, lock_api},
     platform_only_settings::{require_api, require_subject_source, settle_registration},
-    public_webhook_addresses::require_callable,
     require_attribute_support, require_claim_support, require_upgrade,
-    settings::{FIELDS, Settings, check_access_host},
+    settings::{FIELDS, Settings, check_access_host, require_callable},
 };
 use crate::{
     Organisations,

@@ -5,7 +5,7 @@
 //! | `draft` | a requested mapping, checked against the grant ceiling |
 //! | `store` | writes a change, queues the members, and keeps what undoing it needs |
 //! | `impact` | how many people gain and lose |
-//! | `subtree` | follows a move or a restore of the mapped organisations |
+//! | `moved_subtree` | follows a move or a restore of the mapped organisations |
 //! | `view` | the protobuf form |
 
 pub(crate) mod confirm;
@@ -16,8 +16,8 @@ pub(crate) mod get;
 pub(crate) mod get_notices;
 mod impact;
 pub(crate) mod list;
+pub(crate) mod moved_subtree;
 mod store;
-pub(crate) mod subtree;
 pub(crate) mod take_over;
 pub(crate) mod undo;
 pub(crate) mod update;

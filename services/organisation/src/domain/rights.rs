@@ -118,33 +118,6 @@ impl Rights {
         self.permissions().contains(permission)
     }
 
-    /// Requires the right to move the organisation away: `organisations.move` at its parent.
-    pub(crate) fn require_to_move(&self) -> Result<(), Denied> {
-        let needed = Permission::OrganisationsMove;
-        if self.allow_from(1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
-    }
-
-    /// Requires the right to set an external identifier: `organisations.update` at the root. The organisation has
-    /// this depth, which is 1 for a root.
-    ///
-    /// `is_delegated` is true if it has none yet, and its root delegates them. Then `organisations.create` at its
-    /// parent is enough.
-    pub(crate) fn require_to_set_external_id(
-        &self,
-        depth: i32,
-        is_delegated: bool,
-    ) -> Result<(), Denied> {
-        let needed = Permission::OrganisationsUpdate;
-        let is_allowed = self.allow_from(depth - 1, needed)
-            || is_delegated && self.allow_from(1, Permission::OrganisationsCreate);
-        if is_allowed { Ok(()) } else { Err(Denied::Missing(needed)) }
-    }
-
-    /// Returns true if the subject may set a sign-in policy that is looser than the inherited one.
-    pub(crate) fn allow_to_loosen(&self) -> bool {
-        self.allow_from(1, Permission::OrganisationsUpdate)
-    }
-
     /// Returns true if the subject has the permission at the organisation that is this many tiers above.
     ///
     /// It does not consider whether that organisation is archived.

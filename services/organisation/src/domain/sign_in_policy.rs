@@ -2,6 +2,8 @@
 
 use kernel::Strength;
 
+use super::{permission::Permission, rights::Rights};
+
 /// The level of a setting that leaves the decision to the organisation above.
 pub(crate) const INHERIT: i32 = 0;
 
@@ -123,6 +125,13 @@ impl SignInPolicy {
             2 => Strength::Code,
             _ => Strength::Strong,
         }
+    }
+}
+
+impl Rights {
+    /// Returns true if the subject may set a sign-in policy that is looser than the inherited one.
+    pub(crate) fn allow_to_loosen(&self) -> bool {
+        self.allow_from(1, Permission::OrganisationsUpdate)
     }
 }
 

@@ -31,7 +31,7 @@ use crate::{
         call::Call,
         grants::{Grantor, ResolvedOffer},
     },
-    shared_rules::{attribute_upgrade_gate, offers::allowed_domains},
+    shared_rules::{attribute_upgrade_gate, offers},
 };
 
 /// An invitation that was checked and may be created.
@@ -175,8 +175,7 @@ impl Draft {
         }
         offer.require_registered_urls(&resolved)?;
         if !domains.contains(email.domain()) {
-            allowed_domains::require_address(service.database.read(), policy, email.as_str())
-                .await?;
+            offers::require_address(service.database.read(), policy, email.as_str()).await?;
             domains.insert(email.domain().to_owned());
         }
         let inviter = (call.subject, call.grantor_kind());

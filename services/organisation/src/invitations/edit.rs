@@ -5,7 +5,10 @@ use kernel::{AuditDetail, Fields, Mask, Time};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Event;
 
-use super::{answers::acceptance::inviter_recheck::is_orphan, offer::Offer, platform_callback};
+use super::{
+    answers::acceptance::inviter_recheck::is_orphan, offer::Offer,
+    orphans::refuse_privileged_orphan, platform_callback,
+};
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Rights},
@@ -15,11 +18,8 @@ use crate::{
         invitation_word, membership, organisation, person, role,
     },
     error::Error,
-    foundation::{
-        audit::write::Record, call::Call, change::Change, grants::Holding, writers::Update,
-    },
+    foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
     invitations,
-    members::roles::default_key,
     outbound::mail_queue,
     shared_rules::{attribute_upgrade_gate, people},
 };
@@ -122,27 +122,6 @@ pub(crate) async fn apply(
     let record = record.detail(AuditDetail::Changed(Mask::of(&paths)));
     change.record(invitations::with_offer(record, &changed)).await?;
     Ok(changed)
-}
-
-/// Refuses to revive more than default roles as a side effect. `offered` is the offer after the edit.
-async fn refuse_privileged_orphan(
-    change: &Change<'_>,
-    found: &invitation::Model,
-    mut offered: Holding,
-) -> Result<(), Error> {
-    // The roles that the edit adds are the caller's own choice.
-    let was_offered = |key: &str| {
-        found.application_roles.split_whitespace().any(|it| it.eq_ignore_ascii_case(key))
-    };
-    for access in offered.access.values_mut() {
-        access.roles = access.roles.iter().filter(|it| was_offered(&it.key)).cloned().collect();
-    }
-    offered.attributes = found.attributes();
-    let chain = organisation::chain(change, found.organisation_id).await?;
-    if offered.is_privileged(default_key(&chain)) && is_orphan(change, found, change.now).await? {
-        return Err(Error::PrivilegedOrphan);
-    }
-    Ok(())
 }
 
 /// Returns the offer of an invitation with the fields that the mask names.

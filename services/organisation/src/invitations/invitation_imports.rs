@@ -9,7 +9,7 @@ pub(crate) mod hidden;
 pub(crate) mod known_names;
 pub(crate) mod list;
 pub(crate) mod list_rows;
-pub(crate) mod roles;
+pub(crate) mod role_confirmation;
 pub(crate) mod run;
 pub(crate) mod start;
 pub(crate) mod stop;
@@ -77,7 +77,7 @@ async fn to_proto(
 ) -> Result<Option<InvitationImport>, Error> {
     let inviters = person::of(connection, &[import.inviter_id]).await?;
     let inviter = inviters.get(&import.inviter_id);
-    let role_counts = roles::count(connection, import.id).await?;
+    let role_counts = role_confirmation::count(connection, import.id).await?;
     let hidden_rows = hidden::count(connection, import.id).await?;
     let stored = InvitationImport::decode(import.notices.as_deref().unwrap_or_default());
     let notices = stored.map_err(|error| Error::Internal(error.to_string()))?.notices;

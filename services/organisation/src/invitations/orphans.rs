@@ -5,16 +5,17 @@ use std::collections::BTreeSet;
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::answers::acceptance::{self, Acceptance};
+use super::answers::acceptance::{self, Acceptance, inviter_recheck::is_orphan};
 use crate::{
     Organisations,
     entity::{
         invitation::{BATCH, Column, Entity, Model, State},
         membership,
-        organisation::open_subtree,
+        organisation::{self, open_subtree},
     },
     error::Error,
-    foundation::call::Call,
+    foundation::{call::Call, change::Change, grants::Holding},
+    members::roles::default_key,
 };
 
 /// Inviters or invitations that one take-over can name, and privileged invitations that are listed for it.
@@ -126,4 +127,25 @@ async fn evaluate(
     let pairs = BTreeSet::from_iter(offers.iter().map(|it| (it.inviter_id, it.organisation_id)));
     let inviters = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
     acceptance::evaluate(connection, offers, &inviters, now).await
+}
+
+/// Refuses to revive more than default roles as a side effect. `offered` is the offer after the edit.
+pub(super) async fn refuse_privileged_orphan(
+    change: &Change<'_>,
+    found: &Model,
+    mut offered: Holding,
+) -> Result<(), Error> {
+    // The roles that the edit adds are the caller's own choice.
+    let was_offered = |key: &str| {
+        found.application_roles.split_whitespace().any(|it| it.eq_ignore_ascii_case(key))
+    };
+    for access in offered.access.values_mut() {
+        access.roles = access.roles.iter().filter(|it| was_offered(&it.key)).cloned().collect();
+    }
+    offered.attributes = found.attributes();
+    let chain = organisation::chain(change, found.organisation_id).await?;
+    if offered.is_privileged(default_key(&chain)) && is_orphan(change, found, change.now).await? {
+        return Err(Error::PrivilegedOrphan);
+    }
+    Ok(())
 }

@@ -30,7 +30,7 @@ use crate::{
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::Holding},
-    shared_rules::{approvals::who_may_decide::RequestFacts, offers::allowed_domains},
+    shared_rules::{approvals::who_may_decide::RequestFacts, offers},
 };
 
 /// Checks that the caller may decide on the request: see [`RequestFacts::require`].
@@ -58,8 +58,7 @@ async fn require_domain(
     }
     let policy = organisation::invitation_policy(change, organisation).await?;
     let person = person::Entity::find_by_id(requester).one(change.connection()).await?;
-    allowed_domains::require_address(change, &policy, &person.ok_or(Error::UserNotFound)?.email)
-        .await
+    offers::require_address(change, &policy, &person.ok_or(Error::UserNotFound)?.email).await
 }
 
 /// Refuses requests that are settled or expired.

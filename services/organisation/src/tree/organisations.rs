@@ -1,7 +1,6 @@
 //! The tree of organisations: roots and sub-organisations.
 
 pub(crate) mod archive;
-mod bound_service_accounts;
 pub(crate) mod create;
 pub(crate) mod depth_limit;
 pub(crate) mod external_id;
@@ -14,6 +13,7 @@ pub(crate) mod invitation_policy_fields;
 pub(crate) mod list;
 pub(crate) mod logo_file;
 pub(crate) mod move_plan;
+mod move_service_accounts;
 pub(crate) mod move_to;
 pub(crate) mod platform_attributes;
 pub(crate) mod preview_move;

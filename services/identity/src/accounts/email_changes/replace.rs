@@ -5,7 +5,7 @@ use service::Caller;
 
 use crate::{
     Identity,
-    authentication::passwords::current::parse_current,
+    authentication::passwords::reauthentication::parse_current,
     entity::{
         ticket::{self, Column, Purpose},
         user,

@@ -5,7 +5,7 @@ use service::Caller;
 use crate::{
     Identity,
     authentication::{
-        passwords::current::{lock_own, parse_current},
+        passwords::reauthentication::{lock_own, parse_current},
         sign_in::recent_factor_step_up::require_recent_factor,
     },
     entity::ticket::{self, Purpose},

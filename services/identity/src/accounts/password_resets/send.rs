@@ -6,7 +6,7 @@ use service::Caller;
 use crate::{
     Identity,
     entity::{
-        scim_user,
+        scim_user::given_up_addresses,
         ticket::Purpose,
         user::{self, Status},
     },
@@ -50,7 +50,7 @@ pub(crate) async fn send(
         return Ok(first);
     }
     let user = resettable(user::lock(&tx, id).await?)?;
-    if scim_user::is_address_given_up(&tx, &user).await? {
+    if given_up_addresses::is_address_given_up(&tx, &user).await? {
         return Err(Error::ProvisionedByDirectory);
     }
     links::send_password_link(identity, &tx, &user).await?;

@@ -5,7 +5,7 @@ use service::{Caller, CallerKind};
 use crate::{
     Identity,
     authentication::{
-        passwords::current::{lock_own, parse_current},
+        passwords::reauthentication::{lock_own, parse_current},
         sessions::own_session,
         sign_in::recent_factor_step_up::require_recent_factor,
     },

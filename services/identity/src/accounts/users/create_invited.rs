@@ -18,7 +18,7 @@ use super::activation::new_row;
 use crate::{
     Identity,
     domain::password_policy,
-    entity::{scim_user, user},
+    entity::{scim_user::given_up_addresses, user},
     error::Error,
     foundation::{device::network::ClientNetwork, idempotency::request_key},
 };
@@ -71,7 +71,7 @@ pub(crate) async fn create_many(
 }
 
 async fn describe(identity: &Identity, accounts: Vec<user::Model>) -> Result<Vec<User>, DbErr> {
-    let given_up = scim_user::find_given_up(identity.database.read(), &accounts).await?;
+    let given_up = given_up_addresses::find_given_up(identity.database.read(), &accounts).await?;
     let user = |it: user::Model| User { email_given_up: given_up.contains(&it.id), ..it.into() };
     Ok(accounts.into_iter().map(user).collect())
 }

@@ -11,7 +11,8 @@ use super::{code_host, organisation_path, removal::unused_accounts};
 use crate::{
     Identity,
     entity::{
-        scim_user, session,
+        scim_user::given_up_addresses,
+        session,
         ticket::{self, Purpose},
         user::{self, Status},
     },
@@ -82,7 +83,7 @@ async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
         return Ok(None);
     }
     if link.address == user.email
-        && scim_user::is_address_given_up(identity.database.read(), &user).await?
+        && given_up_addresses::is_address_given_up(identity.database.read(), &user).await?
     {
         return Ok(None);
     }

@@ -2,11 +2,11 @@
 
 use api::identity::v1::UserChange;
 use db::{DbErr, Transaction};
-use kernel::Uuid;
+use kernel::{Time, Uuid};
 
 use crate::{
     Identity,
-    entity::user::{self, Cause},
+    entity::user::{self, Cause, Status},
     foundation::{
         events::{Actor, publish_as},
         links::revocation,
@@ -29,7 +29,7 @@ pub(crate) async fn add_cause(
     }
     let now = identity.clock.now();
     let causes = user.causes() | cause_of(by) as i32;
-    user::set_causes(tx, user, causes, now).await?;
+    set_causes(tx, user, causes, now).await?;
     revocation::end_all(tx, user.id, now).await?;
     let ended = identity.end_sessions(tx, user.id, None).await?;
     publish_as(identity, tx, UserChange::Suspended, user.id, Vec::new(), Some(by)).await?;
@@ -49,7 +49,7 @@ pub(crate) async fn lift_cause(
         return Ok(());
     }
     let causes = user.causes() & !(cause_of(by) as i32);
-    user::set_causes(tx, user, causes, identity.clock.now()).await?;
+    set_causes(tx, user, causes, identity.clock.now()).await?;
     publish_as(identity, tx, UserChange::Resumed, user.id, Vec::new(), Some(by)).await
 }
 
@@ -58,4 +58,27 @@ fn cause_of(actor: Actor<'_>) -> Cause {
         Actor::Caller(_) => Cause::Administrator,
         Actor::Directory(_) => Cause::Directory,
     }
+}
+
+/// Sets the causes of a suspension, and the status that follows from them. The user's row must be locked.
+///
+/// An administrator or a directory does this. So a dispute about the account does not end by itself any more.
+async fn set_causes(
+    tx: &Transaction,
+    user: &mut user::Model,
+    causes: i32,
+    now: Time,
+) -> Result<(), DbErr> {
+    let before = user.clone();
+    user.updated_at = user.next_update(now);
+    if causes & Cause::Directory as i32 != 0 && !user.has_cause(Cause::Directory) {
+        user.deactivated_at = Some(user.updated_at);
+    }
+    if causes & !user.causes() != 0 {
+        user.suspended_at = Some(user.updated_at);
+    }
+    user.status = if causes == 0 { Status::Active } else { Status::Suspended };
+    user.suspension_causes = causes;
+    user.dispute_ends_at = None;
+    user::save(tx, &before, user).await
 }

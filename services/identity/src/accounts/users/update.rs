@@ -9,7 +9,7 @@ use crate::{
     Identity,
     authentication::{
         authenticators::changes::{self, Change},
-        passwords::current::lock_own,
+        passwords::reauthentication::lock_own,
         sign_in::{PHONE_REQUIRED, recent_factor_step_up::require_recent_factor},
     },
     domain::{etag, name_parts::NameUpdate},

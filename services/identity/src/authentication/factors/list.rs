@@ -5,8 +5,8 @@ use service::Caller;
 use super::reset_state;
 use crate::{
     Identity,
-    authentication::sign_in::Policy,
-    entity::{factor, remembered_browser, user},
+    authentication::sign_in::{Policy, remembered_browsers},
+    entity::{factor, user},
     error::Error,
     foundation::permissions::own_or_supported,
 };
@@ -24,7 +24,7 @@ pub(crate) async fn list(
     let now = identity.clock.now();
     let user = user::Entity::find_by_id(id).one(database).await?.ok_or(Error::UserNotFound)?;
     let rows = factor::of_user(database, id).await?;
-    let browsers = remembered_browser::of_user(id, now).count(database).await?;
+    let browsers = remembered_browsers::of_user(id, now).count(database).await?;
     let convert = |row: &factor::Model| {
         Some(Factor {
             id: row.id.to_string(),

@@ -7,7 +7,7 @@ use api::{
     },
 };
 use db::Transaction;
-use kernel::{Duration, Time, Uuid};
+use kernel::{Time, Uuid};
 use sea_orm::{ColumnTrait, DbErr, EntityTrait, QueryFilter};
 use service::Caller;
 use tonic::Code;
@@ -15,13 +15,11 @@ use tonic::Code;
 use crate::{
     Identity,
     authentication::authenticators::changes::{self, Change},
+    domain::mfa_reset_periods::RESET_REQUEST_LIFETIME,
     entity::{factor, ticket::Purpose, user},
     error::Error,
     foundation::{events::publish_names, links::revocation},
 };
-
-/// Lifetime of an MFA reset request that waits for a second administrator.
-const RESET_REQUEST_LIFETIME: Duration = Duration::days(7);
 
 /// Returns the reset that waits for a second administrator, or for its time.
 pub(super) fn of(user: &user::Model, now: Time) -> Option<FactorReset> {

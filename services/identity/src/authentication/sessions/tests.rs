@@ -12,7 +12,7 @@ use tonic::Status;
 use crate::{
     Identity,
     accounts::password_resets::request::request as request_password_reset,
-    authentication::passwords::current::lock_own,
+    authentication::passwords::reauthentication::lock_own,
     entity::{session, user},
     error::Error,
     foundation::device::{Device, network::ClientNetwork},

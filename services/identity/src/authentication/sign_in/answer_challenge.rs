@@ -15,7 +15,7 @@ use crate::{
     Identity,
     authentication::{
         authenticators::{passkey, recovery_codes, totp},
-        passwords::current::parse_current,
+        passwords::reauthentication::parse_current,
         sessions::methods::Method,
     },
     domain::required_factors::Step,

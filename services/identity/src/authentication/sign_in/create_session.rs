@@ -12,7 +12,7 @@ use super::{
 use crate::{
     Identity,
     authentication::{
-        passwords::{current::parse_current, lockout::Attempt},
+        passwords::{lockout::Attempt, reauthentication::parse_current},
         sessions::methods::Method,
         sign_in_history::entries::outcome_of,
     },

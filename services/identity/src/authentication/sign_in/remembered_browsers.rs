@@ -1,8 +1,8 @@
 //! Remembered browsers, which skip MFA.
 
-use db::Transaction;
-use kernel::{Sealed, Strength, Uuid};
-use sea_orm::{ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder};
+use db::{Database, Transaction};
+use kernel::{Duration, Sealed, Strength, Time, Uuid};
+use sea_orm::{ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder, Select};
 
 use super::{Challenge, Proof};
 use crate::{
@@ -12,6 +12,9 @@ use crate::{
     entity::remembered_browser::{self, Column, Entity},
     foundation::device::Device,
 };
+
+/// Time for which a remembered browser skips MFA.
+const REMEMBERED_BROWSER_LIFETIME: Duration = Duration::days(30);
 
 /// Remembered browsers of one person. A further one replaces the oldest.
 const MAX_BROWSERS: usize = 20;
@@ -35,7 +38,7 @@ pub(super) async fn remember(
         created_at: identity.clock.now(),
     };
     Entity::insert(row.into_active_model()).exec_without_returning(&**tx).await?;
-    let own = remembered_browser::of_user(user_id, identity.clock.now()).order_by_desc(Column::Id);
+    let own = of_user(user_id, identity.clock.now()).order_by_desc(Column::Id);
     if let Some(oldest) = own.all(&**tx).await?.get(MAX_BROWSERS) {
         Entity::delete_by_id(oldest.id).exec(&**tx).await?;
     }
@@ -54,7 +57,7 @@ pub(crate) async fn apply(
     let Some(sealed) = identity.remembered_key.open(&device.remembered_token) else {
         return Ok(());
     };
-    let own = remembered_browser::of_user(challenge.user.id, identity.clock.now());
+    let own = of_user(challenge.user.id, identity.clock.now());
     let Some(browser) = own.filter(Column::Id.eq(sealed.id)).one(&**tx).await? else {
         return Ok(());
     };
@@ -69,4 +72,20 @@ pub(crate) async fn apply(
         challenge.progress = progress;
     }
     Ok(())
+}
+
+/// Selects the browsers that are remembered for a user.
+pub(crate) fn of_user(user: Uuid, now: Time) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::UserId.eq(user))
+        .filter(Column::CreatedAt.gt(now - REMEMBERED_BROWSER_LIFETIME))
+}
+
+/// Deletes the browsers whose time is over.
+pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
+    db::prune(
+        database,
+        Entity::find().filter(Column::CreatedAt.lt(now - REMEMBERED_BROWSER_LIFETIME)),
+    )
+    .await
 }

@@ -5,7 +5,7 @@ use super::{Challenge, ChallengeProgress, Policy};
 use crate::{
     Identity,
     authentication::sessions::methods::Method,
-    entity::{scim_user, ticket, user},
+    entity::{scim_user::given_up_addresses, ticket, user},
     error::Error,
     foundation::links::single_use::require_pending,
 };
@@ -32,7 +32,7 @@ pub(crate) async fn lock(
         return Err(Error::LinkInvalid);
     }
     let is_emailed = link.state != PRINTED && link.address == user.email;
-    if is_emailed && scim_user::is_address_given_up(tx, &user).await? {
+    if is_emailed && given_up_addresses::is_address_given_up(tx, &user).await? {
         return Err(Error::LinkInvalid);
     }
     let mut progress = ChallengeProgress::of_link(policy, &user, &link.address, now);

@@ -3,6 +3,7 @@
 use kernel::Duration;
 
 use super::Purpose;
+use crate::domain::mfa_reset_periods::KEEP_FACTORS_LIFETIME;
 
 /// Lifetime of an emailed password reset link.
 const PASSWORD_RESET_LIFETIME: Duration = Duration::hours(1);
@@ -16,8 +17,6 @@ const CODE_LIFETIME: Duration = Duration::minutes(10);
 const CHALLENGE_LIFETIME: Duration = Duration::minutes(30);
 /// Lifetime of an SSO sign-in while the browser is at the identity provider.
 const PENDING_SSO_LIFETIME: Duration = Duration::minutes(15);
-/// Lifetime of the link that stops an MFA reset, which takes effect when the link expires.
-const KEEP_FACTORS_LIFETIME: Duration = Duration::days(1);
 /// Lifetime of an emailed sign-up or registration link.
 const SIGN_UP_LINK_LIFETIME: Duration = Duration::hours(48);
 /// Lifetime of a link that confirms a proposed name.

@@ -3,10 +3,10 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, sea_query::Expr};
 use service::Caller;
 
-use super::{given_up, publish_change};
+use super::publish_change;
 use crate::{
     Identity,
-    entity::{directory, user},
+    entity::{directory, scim_user::given_up_addresses, user},
     error::Error,
     foundation::permissions::require_owner,
 };
@@ -30,7 +30,7 @@ pub(crate) async fn delete(
     let Some(mut row) = directory::lock(&tx, id).await? else {
         return Ok(DeleteDirectoryResponse {});
     };
-    given_up::change_domains(&tx, &row, &[]).await?;
+    given_up_addresses::change_domains(&tx, &row, &[]).await?;
     let people =
         user::separate(&tx, user::Column::DirectoryId.eq(id), identity.clock.now()).await?;
     let ended = identity

@@ -36,7 +36,8 @@ use crate::{
     entity::{
         directory,
         directory_conflict::{self, Claimant},
-        scim_user, user,
+        scim_user::given_up_addresses,
+        user,
     },
     error::Error,
     sso_and_scim::candidates::Candidates,
@@ -128,7 +129,7 @@ pub(super) async fn find_account(
             }
             None => {
                 claims.email.as_ref().is_some_and(|it| it.as_str() == user.email)
-                    && !scim_user::is_address_given_up(database, &user).await?
+                    && !given_up_addresses::is_address_given_up(database, &user).await?
             }
         };
         if !is_same_person {
@@ -247,7 +248,7 @@ async fn find_by_rule(
     let needs_code = !is_vouched && !user.is_new() && !candidates.is_confirmed(user.id);
     let mut conflict = None;
     // The code would go to a mailbox that may be somebody else's.
-    if needs_code && scim_user::is_address_given_up(database, &user).await? {
+    if needs_code && given_up_addresses::is_address_given_up(database, &user).await? {
         conflict = Some(Box::new(candidates.claimant.conflict(
             &identity.clock,
             Doubt::Renamed,

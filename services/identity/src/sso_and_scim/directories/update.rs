@@ -4,10 +4,15 @@ use sea_orm::{ActiveModelTrait, IntoActiveModel};
 use service::Caller;
 
 use super::{
-    describe, given_up, index, publish_change,
+    describe, index, publish_change,
     settings::{CHANGEABLE, Settings, parse_issuer},
 };
-use crate::{Identity, entity::directory, error::Error, foundation::permissions::require_operator};
+use crate::{
+    Identity,
+    entity::{directory, scim_user::given_up_addresses},
+    error::Error,
+    foundation::permissions::require_operator,
+};
 
 /// Changes the fields of a directory that the mask names. Only the operator may do this.
 ///
@@ -63,7 +68,7 @@ pub(crate) async fn update(
     }
     saved?;
     index::store(&tx, &settings.row, &settings.domains).await?;
-    given_up::change_domains(&tx, &before, &settings.domains).await?;
+    given_up_addresses::change_domains(&tx, &before, &settings.domains).await?;
     settings.save_domains(&tx).await?;
     let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;

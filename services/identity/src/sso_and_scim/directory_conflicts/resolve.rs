@@ -13,7 +13,8 @@ use crate::{
     authentication::{factors::reset_state, passwords::hashing::random_hash},
     entity::{
         directory_conflict::{Entity, Model},
-        former_address, scim_user,
+        former_address,
+        scim_user::{self, given_up_addresses},
         user::{self, Cause, Status},
     },
     error::Error,
@@ -237,7 +238,7 @@ impl Change<'_> {
         while others.len() + 1 < MAX_SWAP_ACCOUNTS
             && let Some(holder) = user::of_email(&wanted).lock_exclusive().one(&**self.tx).await?
             && !holder.is_disputed()
-            && scim_user::is_address_given_up(self.tx, &holder).await?
+            && given_up_addresses::is_address_given_up(self.tx, &holder).await?
             && let Some(next) = scim_user::new_address(self.tx, &holder).await?
         {
             others.push((holder, next.clone()));

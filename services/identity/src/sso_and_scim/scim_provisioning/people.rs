@@ -4,7 +4,7 @@
 //! domains cannot change in between.
 
 use db::Transaction;
-use kernel::{Duration, Uuid};
+use kernel::Uuid;
 use scim::{Page, UserChange, UserFilter};
 use sea_orm::{
     ActiveModelTrait as _, ColumnTrait as _, Condition, EntityTrait as _, IntoActiveModel as _,
@@ -16,6 +16,7 @@ use super::{
     Call,
     account_updates::{Applied, Update},
     conflicts, deactivation, groups,
+    late_deletes::defer_late_delete,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
     reachable_accounts,
 };
@@ -31,9 +32,6 @@ use crate::{
     foundation::email_addresses::placeholder,
     sso_and_scim::candidates::Candidates,
 };
-
-/// Time for which the `DELETE` of a soft-deleted SCIM user is expected, after a new user has got their account.
-const LATE_DELETE_TIMEOUT: Duration = Duration::days(35);
 
 const USER_NAME_TAKEN: scim::Error = scim::Error::uniqueness("Another user has this userName.");
 
@@ -213,26 +211,6 @@ pub(super) async fn delete(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> 
     Ok(Reply::no_content().with_detail(commit(call, tx, applied).await?))
 }
 
-/// Lists a conflict and returns true, once, if a `DELETE` may mean the soft-deleted user who had this `id` before.
-///
-/// Entra ID usually deactivates a user before it deletes them, but only the employer knows who was meant.
-async fn defer_late_delete(call: &Call<'_>, tx: &Transaction, id: Uuid) -> Result<bool, Refusal> {
-    let clock = &call.identity.clock;
-    let expected = Entity::find_by_id((id, call.directory))
-        .filter(Column::ReplacesSoftDeleted.eq(true))
-        .filter(Column::IsActive.eq(true))
-        .filter(Column::CreatedAt.gt(clock.now() - LATE_DELETE_TIMEOUT));
-    lock_domains(tx, call.directory).await?;
-    let account = user::lock(tx, id).await?;
-    let Some((account, row)) = account.zip(expected.one(&**tx).await?) else { return Ok(false) };
-    let record = row.parse_record()?;
-    let conflict = directory_conflict::Model::late_delete(clock, call.directory, &account, &record);
-    directory_conflict::store(tx, conflict).await?;
-    let row = Model { replaces_soft_deleted: false, ..row };
-    row.into_active_model().reset_all().update(&**tx).await?;
-    Ok(true)
-}
-
 /// Deactivates a user as a request of their directory would.
 pub(crate) async fn deactivate(
     identity: &Identity,
@@ -339,7 +317,7 @@ async fn user_name_holder(
 }
 
 /// Returns the domains of a directory. Until the end of the transaction, nobody changes or deletes it.
-async fn lock_domains(tx: &Transaction, id: Uuid) -> Result<Vec<String>, Refusal> {
+pub(super) async fn lock_domains(tx: &Transaction, id: Uuid) -> Result<Vec<String>, Refusal> {
     let found = directory::Entity::find_by_id(id).lock(LockType::KeyShare).one(&**tx).await?;
     found.ok_or(UNAUTHENTICATED)?;
     Ok(directory_domain::of(tx, id).await?)

@@ -1,3 +1,4 @@
+mod for_organisations_below;
 mod landing_url;
 
 use std::collections::HashMap;
@@ -6,13 +7,14 @@ use api::organisation::v1 as proto;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::Words;
 use kernel::{SealKey, Sealed, Time, Uuid};
-use sea_orm::{
-    ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _,
-    entity::prelude::*,
-    sea_query::{Func, LockType},
-};
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
-use crate::entity::{ancestor, organisation, role};
+use crate::entity::{organisation, role};
+
+pub(crate) use for_organisations_below::{
+    UsableApplication, find_at_or_above, find_usable, find_usable_at_each, usable, usable_at,
+    with_organisation,
+};
 
 /// An application that people sign in to. It belongs to an organisation, or to the platform.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -153,21 +155,6 @@ impl Model {
             && self.registration_closed_at.is_none_or(|closed_at| closed_at < time)
     }
 
-    /// Returns true if this is the application's client secret, or the earlier one while it is still valid.
-    ///
-    /// A public application has none, so the text must be empty. The hashes are those of 256 random bits,
-    /// so the time of the comparison reveals nothing useful.
-    pub(crate) fn accepts_client_secret(&self, secret: &str, now: Time) -> bool {
-        if self.is_public {
-            return secret.is_empty();
-        }
-        let hash = hash_client_secret(secret);
-        let ends_at = self.earlier_client_secret_expires_at;
-        let earlier = self.earlier_client_secret_hash.as_ref();
-        let earlier = earlier.filter(|_| ends_at.is_some_and(|end| end > now));
-        self.client_secret_hash.as_ref() == Some(&hash) || earlier == Some(&hash)
-    }
-
     /// Derives the key that a new callback secret contains. `key` is the service's callback key.
     pub(crate) fn callback_key(&self, key: &SealKey) -> [u8; 32] {
         let seed = self.callback_seed();
@@ -261,91 +248,6 @@ pub(crate) fn admits_invitee(usable: Option<&Model>, names_roles: bool) -> bool 
 /// The hash of a client secret, which is stored in its place.
 pub(crate) fn hash_client_secret(secret: &str) -> Vec<u8> {
     kernel::sha256(secret.as_bytes()).to_vec()
-}
-
-/// An application that an organisation can use.
-#[derive(Clone, Debug, FromQueryResult)]
-pub(crate) struct UsableApplication {
-    #[sea_orm(nested)]
-    pub application: Model,
-    /// The number of tiers between the organisation and the one that runs the application. 0 if it is the same.
-    pub distance: i32,
-    /// The name of the organisation that runs the application.
-    pub organisation_name: String,
-}
-
-/// Selects the applications that an organisation can use: its own, and those of the organisations above it that
-/// are for organisations below.
-pub(crate) fn usable_at(organisation: Uuid) -> Select<Entity> {
-    usable().filter(ancestor::Column::OrganisationId.eq(organisation))
-}
-
-/// Selects each application once for each organisation that can use it.
-pub(crate) fn usable() -> Select<Entity> {
-    at_or_above()
-        .filter(Column::ForOrganisationsBelow.eq(true).or(ancestor::Column::Distance.eq(0)))
-}
-
-fn at_or_above() -> Select<Entity> {
-    // `coalesce` hides the index of ancestors. By it, a platform application would read every organisation.
-    let above = ancestor::Column::AncestorId.into_expr();
-    let is_above = Column::OrganisationId.into_expr().eq(Func::coalesce([above.clone(), above]));
-    let mut rows = Entity::find();
-    sea_orm::QuerySelect::query(&mut rows).inner_join(ancestor::Entity, is_above);
-    rows
-}
-
-/// Adds the further columns of a [`UsableApplication`].
-pub(crate) fn with_organisation(usable: Select<Entity>) -> Select<Entity> {
-    usable
-        .join(JoinType::InnerJoin, Relation::Organisation.def())
-        .column(ancestor::Column::Distance)
-        .column_as(organisation::Column::DisplayName, "organisation_name")
-}
-
-/// Finds an application that an organisation can use.
-pub(crate) async fn find_usable(
-    connection: &db::Connection,
-    id: Uuid,
-    organisation: Uuid,
-) -> Result<Option<UsableApplication>, DbErr> {
-    let found = with_organisation(usable_at(organisation)).filter(Column::Id.eq(id));
-    found.into_model().one(connection).await
-}
-
-/// Finds an application of an organisation or of one above it, even while it is closed to those below.
-pub(crate) async fn find_at_or_above(
-    connection: &db::Connection,
-    id: Uuid,
-    organisation: Uuid,
-) -> Result<Option<UsableApplication>, DbErr> {
-    let near = at_or_above().filter(ancestor::Column::OrganisationId.eq(organisation));
-    with_organisation(near).filter(Column::Id.eq(id)).into_model().one(connection).await
-}
-
-/// Finds the applications that these organisations can use, with one query. The keys are an organisation and an
-/// application.
-pub(crate) async fn find_usable_at_each(
-    connection: &db::Connection,
-    places: &[(Uuid, Uuid)],
-) -> Result<HashMap<(Uuid, Uuid), UsableApplication>, DbErr> {
-    #[derive(FromQueryResult)]
-    struct Row {
-        used_at: Uuid,
-        #[sea_orm(nested)]
-        usable: UsableApplication,
-    }
-    if places.is_empty() {
-        return Ok(HashMap::new());
-    }
-    let rows = with_organisation(usable())
-        .column_as(ancestor::Column::OrganisationId, "used_at")
-        .filter(ancestor::Column::OrganisationId.is_in(places.iter().map(|(at, _)| *at)))
-        .filter(Column::Id.is_in(places.iter().map(|(_, application)| *application)))
-        .into_model::<Row>()
-        .all(connection)
-        .await?;
-    Ok(rows.into_iter().map(|row| ((row.used_at, row.usable.application.id), row.usable)).collect())
 }
 
 /// Returns the names of applications.

@@ -1,5 +1,5 @@
+mod already_granted;
 mod attributes;
-mod cover;
 mod delivery;
 mod details;
 mod filters;
@@ -18,8 +18,8 @@ use crate::{
     entity::{pruned_locale, queued_mail, role},
 };
 
+pub(crate) use already_granted::{Cover, find_covered, has_offered_roles};
 pub(crate) use attributes::with_institution;
-pub(crate) use cover::{Cover, find_covered, has_offered_roles};
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, delayed, paced, queued_except, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{

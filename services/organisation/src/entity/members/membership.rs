@@ -18,7 +18,7 @@ use crate::{
 
 mod batch;
 mod inherited_permissions;
-mod sign_in;
+mod sign_in_visibility;
 
 pub(crate) use batch::{
     lock_invitees_and_read_roles, read_rights_of_all, rights_of_all, roles_not_ended,
@@ -26,7 +26,7 @@ pub(crate) use batch::{
 pub(crate) use inherited_permissions::{
     join_held_roles, join_membership, lock_rights, read_rights, rights, rights_and_chain,
 };
-pub(crate) use sign_in::{is_inactive, lacks_mfa};
+pub(crate) use sign_in_visibility::{is_inactive, lacks_mfa};
 
 /// The membership of a user or service account in an organisation.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -95,14 +95,6 @@ impl Model {
         let validity = Validity { valid_from: self.valid_from, expires_at: self.expires_at };
         let state = if self.is_account_suspended { State::Suspended } else { self.state };
         state.at(now, validity)
-    }
-
-    /// Returns true if the subject is a permanent owner: the membership is active, has no end, and has the
-    /// role `owner`. A suspended account counts, because it can be resumed.
-    pub(crate) fn is_permanent_owner(&self, roles: &Roles, now: Time) -> bool {
-        let validity = Validity { valid_from: self.valid_from, expires_at: self.expires_at };
-        let active = self.state.at(now, validity) == proto::MembershipState::Active;
-        active && self.expires_at.is_none() && roles.contains(BuiltIn::Owner.id())
     }
 }
 

@@ -1,4 +1,5 @@
 mod attributes;
+mod inherited_branding;
 mod locks;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -11,10 +12,6 @@ use sea_orm::{
     entity::prelude::*, sea_query::SelectStatement,
 };
 
-pub(crate) use self::locks::{
-    lock_all_trees, lock_organisation, lock_roles, lock_roles_of_roots, lock_trees,
-    lock_trees_shared,
-};
 use crate::{
     domain::{
         invitation_policy::{InvitationPolicy, NodePolicy},
@@ -22,6 +19,12 @@ use crate::{
         sign_in_policy::SignInPolicy,
     },
     entity::{ancestor, sign_in_policy},
+};
+
+pub(crate) use inherited_branding::{appearance, help_text};
+pub(crate) use locks::{
+    lock_all_trees, lock_organisation, lock_roles, lock_roles_of_roots, lock_trees,
+    lock_trees_shared,
 };
 
 /// The platform: the node above all roots. Rights held there apply everywhere.
@@ -192,33 +195,6 @@ impl From<Model> for NodePolicy {
             },
         }
     }
-}
-
-/// Returns the branding of the first organisation of a [`chain_with_platform`]: the nearest value of each field.
-pub(crate) fn appearance(chain: &[Model]) -> proto::Appearance {
-    let nearest = |field: fn(&Model) -> &String| {
-        chain.iter().map(field).find(|text| !text.is_empty()).cloned().unwrap_or_default()
-    };
-    let logo = chain.iter().find_map(|it| it.logo_id);
-    proto::Appearance {
-        colour: nearest(|it| &it.colour),
-        time_zone: nearest(|it| &it.time_zone),
-        logo_id: logo.map(|id| id.to_string()).unwrap_or_default(),
-    }
-}
-
-/// Returns the nearest text for links that do not work: that of an organisation, of one above it, or of the platform.
-pub(crate) async fn help_text(connection: &db::Connection, id: Uuid) -> Result<String, DbErr> {
-    let to_ancestor =
-        Entity::belongs_to(ancestor::Entity).from(Column::Id).to(ancestor::Column::AncestorId);
-    let nearest = Entity::find()
-        .select_only()
-        .column(Column::HelpText)
-        .join(JoinType::InnerJoin, to_ancestor.into())
-        .filter(ancestor::Column::OrganisationId.eq(id))
-        .filter(Column::HelpText.ne(""))
-        .order_by_asc(ancestor::Column::Distance);
-    Ok(nearest.into_tuple().one(connection).await?.unwrap_or_default())
 }
 
 /// Returns the platform in its protobuf form.

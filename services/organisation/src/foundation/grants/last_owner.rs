@@ -1,11 +1,15 @@
 //! The rule that a root keeps a permanent owner.
 
+use api::organisation::v1 as proto;
 use kernel::Time;
 use sea_orm::{ColumnTrait as _, DbErr, QueryFilter as _};
 
 use super::Member;
 use crate::{
-    domain::role::Roles,
+    domain::{
+        role::{BuiltIn, Roles},
+        validity::Validity,
+    },
     entity::{
         membership::{self, Column, Model},
         organisation,
@@ -59,4 +63,14 @@ pub(crate) async fn require_other_owner(
         others.one(&**tx).await?.ok_or(Error::LastOwner)?;
     }
     Ok(())
+}
+
+impl Model {
+    /// Returns true if the subject is a permanent owner: the membership is active, has no end, and has the
+    /// role `owner`. A suspended account counts, because it can be resumed.
+    fn is_permanent_owner(&self, roles: &Roles, now: Time) -> bool {
+        let validity = Validity { valid_from: self.valid_from, expires_at: self.expires_at };
+        let active = self.state.at(now, validity) == proto::MembershipState::Active;
+        active && self.expires_at.is_none() && roles.contains(BuiltIn::Owner.id())
+    }
 }

@@ -21,7 +21,7 @@ use crate::{
     members::memberships::accounts::account_of,
     shared_rules::{
         consequences::settlement::{self, Settlement, lock_offered},
-        offers::{allowed_domains, recipient::fulfil_invitation},
+        offers::{self, recipient::fulfil_invitation},
         people,
     },
 };
@@ -82,7 +82,7 @@ pub(crate) async fn accept(
     let Acceptance { offer, policy, is_first_owner, .. } =
         evaluate(&change, &found, &inviter).await?;
     // The person's address may have changed since the invitation.
-    allowed_domains::require_domain(&policy, email.as_str())?;
+    offers::require_domain(&policy, email.as_str())?;
     if needs_directory {
         return Err(Error::DirectoryRequired);
     }

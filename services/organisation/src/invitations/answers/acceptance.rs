@@ -33,7 +33,7 @@ use crate::{
     },
     invitations::platform_callback,
     members::roles::default_key,
-    shared_rules::offers::allowed_domains::require_domain,
+    shared_rules::offers::require_domain,
 };
 
 /// The result of accepting an offer: the rights that it gives, and the organisation's invitation policy.

@@ -1,4 +1,4 @@
-use kernel::{AuditAction, Time};
+use kernel::{AuditAction, Duration, Time};
 use sea_orm::entity::prelude::*;
 use service::Timer;
 
@@ -45,10 +45,18 @@ pub(crate) async fn remind(service: &Organisations) -> Result<bool, DbErr> {
     Ok(waiting.len() == BATCH)
 }
 
+/// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
+///
+/// The reminder comes `before` the end, and never if `before` is zero. An invitation that lasts less than
+/// twice as long has no reminder: people would take it for a second invitation.
+pub(crate) fn remind_at(now: Time, expires_at: Time, before: Duration) -> Option<Time> {
+    let lives_long = !before.is_zero() && expires_at - now >= before * 2;
+    lives_long.then(|| expires_at - before)
+}
+
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::{InvitationReminded, ReissueInvitationRequest};
-    use kernel::Duration;
     use prost::Message as _;
     use testkit::{TestInfra, eventually};
 
@@ -118,5 +126,16 @@ mod tests {
         eventually("a reminder", async || (reminded(&received, &waits) == [1]).then_some(())).await;
         fixture.wait_for_relay().await;
         assert!(reminded(&received, &id).is_empty());
+    }
+
+    #[test]
+    fn only_an_invitation_that_lasts_twice_as_long_has_a_reminder() {
+        let (now, hours) = (Time::UNIX_EPOCH, Duration::hours);
+        for (life, before, reminded_after) in
+            [(48, 24, Some(24)), (47, 24, None), (72, 24, Some(48)), (48, 0, None), (1, 24, None)]
+        {
+            let at = remind_at(now, now + hours(life), hours(before));
+            assert_eq!(at.map(|at| at - now), reminded_after.map(hours), "{life} h, {before} h");
+        }
     }
 }

@@ -2,7 +2,7 @@ use api::organisation::v1::{StartInvitationImportRequest, StartInvitationImportR
 use kernel::{Fields, parse_id};
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 
-use super::{hidden, lock_visible_to, roles, to_proto};
+use super::{hidden, lock_visible_to, role_confirmation, to_proto};
 use crate::{
     Organisations,
     entity::invitation_import::{Entity, State},
@@ -41,7 +41,7 @@ pub(crate) async fn start(
             state => return Err(Error::ImportNotReady { state: state.as_str() }),
         };
         if import.state == State::Running {
-            roles::decide(&change, &mut import, confirm_roles).await?;
+            role_confirmation::decide(&change, &mut import, confirm_roles).await?;
         }
         import.stop_reason = String::new();
         (import.inviter_id, import.inviter_kind) = (call.subject, call.grantor_kind().into());

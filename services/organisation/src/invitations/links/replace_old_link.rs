@@ -1,7 +1,5 @@
 //! The next link of an invitation. An administrator, the help desk or the invitee can ask for it.
 
-use std::collections::BTreeSet;
-
 use kernel::{AuditDetail, Time};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
@@ -13,18 +11,14 @@ use crate::{
         membership, organisation, person, queued_mail,
     },
     error::Error,
-    foundation::{
-        audit::write::Record,
-        change::Change,
-        facts::{has_changed_member, has_reduced_access, has_withdrawn_access},
-        writers::Update,
-    },
+    foundation::{audit::write::Record, change::Change, writers::Update},
     invitations::{
         answers::acceptance::{self, InviterRights},
         invitee::Invitee,
+        links::superseded::is_superseded,
     },
     outbound::mail_queue,
-    shared_rules::{consequences::settlement, offers::allowed_domains},
+    shared_rules::{consequences::settlement, offers},
 };
 
 /// The inviter of the new link, with their rights at the organisation.
@@ -59,45 +53,6 @@ pub(crate) async fn keep_inviter(
         Model { state: State::Pending, expires_at: now + service.link_lifetime, ..found.clone() };
     acceptance::evaluate(connection, &[renewed], &inviters, now).await?.pop().transpose()?;
     Ok(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights })
-}
-
-/// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
-/// their membership, or by taking away access to the offered application. An old email must not undo that.
-///
-/// Only a withdrawal supersedes a pending invitation. Releases up to 0.4.0 left it pending.
-async fn is_superseded(
-    connection: &db::Connection,
-    found: &Model,
-    has_expired: bool,
-) -> Result<bool, DbErr> {
-    if !has_expired && found.application_id.is_none() {
-        return Ok(false);
-    }
-    let later = invitation::Entity::find()
-        .filter(Column::OrganisationId.eq(found.organisation_id))
-        .filter(Column::Email.eq(&found.email))
-        .filter(Column::Id.gt(found.id));
-    if has_expired && later.one(connection).await?.is_some() {
-        return Ok(true);
-    }
-    // The new link can go to the account that has the address now.
-    let holders = person::of_emails(connection, &[found.email.as_str()]).await?;
-    let invitees =
-        BTreeSet::from_iter(holders.values().map(|it| it.user_id).chain([found.invitee_id]));
-    let place = found.organisation_id;
-    for invitee in invitees {
-        if has_expired && has_changed_member(connection, invitee, place, found.id).await? {
-            return Ok(true);
-        }
-        let Some(application) = found.application_id else { continue };
-        if has_withdrawn_access(connection, invitee, place, application, found.id).await?
-            || has_expired
-                && has_reduced_access(connection, invitee, place, application, found.id).await?
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 /// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.
@@ -164,7 +119,7 @@ pub(crate) async fn begin<'a>(
         return Err(error);
     }
     if has_expired {
-        allowed_domains::require_address(&change, &policy, &found.email).await?;
+        offers::require_address(&change, &policy, &found.email).await?;
     }
     mail_queue::supersede(&change, id).await?;
     mail_queue::add(&change, vec![queued_mail::Model::link(&found, policy.root(), now)]).await?;

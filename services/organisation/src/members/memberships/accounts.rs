@@ -8,7 +8,7 @@ use api::identity::v1::{
 use kernel::{Time, Uuid};
 use tonic::{Code, Status};
 
-use crate::{Organisations, entity::organisation, error::Error};
+use crate::{Organisations, error::Error};
 
 /// The name and address of an account.
 #[derive(Default)]
@@ -35,19 +35,6 @@ impl Account {
     pub(super) fn signed_up_at(&self) -> Option<Time> {
         api::time(self.sign_up.as_ref()?.created_at.as_ref()?)
     }
-}
-
-/// Refuses a service account that was made for another organisation. It can be a member there and below.
-pub(super) async fn require_bound_above(
-    connection: &db::Connection,
-    account: &Account,
-    organisation: Uuid,
-) -> Result<(), Error> {
-    if account.made_for.is_empty() {
-        return Ok(());
-    }
-    let path = organisation::path(connection, organisation).await?;
-    if path.contains(&account.made_for) { Ok(()) } else { Err(Error::ServiceAccountBound) }
 }
 
 /// Gets an account from the identity service. Fails if it cannot sign in.

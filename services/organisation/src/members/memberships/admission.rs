@@ -4,7 +4,8 @@ use api::organisation::v1::MembershipMailDue;
 use kernel::{Duration, PersonName, Time, Uuid};
 
 use super::{
-    accounts::{Account, account_of, require_bound_above},
+    accounts::{Account, account_of},
+    bound_service_accounts::require_bound_above,
     consent::Addition,
 };
 use crate::{
@@ -25,8 +26,7 @@ use crate::{
     },
     shared_rules::{
         consequences::{self, Cause, settlement::Offered},
-        offers::allowed_domains,
-        people,
+        offers, people,
     },
 };
 
@@ -69,7 +69,7 @@ impl Admission {
         let addition = Addition { call, rights, subject, organisation, now: service.clock.now() };
         let terms = addition.require_no_invitation(database, account.as_ref().ok()).await?;
         let account = account?;
-        allowed_domains::require_address(database, &terms.policy, &account.email).await?;
+        offers::require_address(database, &terms.policy, &account.email).await?;
         service.count_invitation(call, organisation, &account.email).await?;
         Ok(Self { key, is_service_account, account, read_at })
     }
@@ -91,7 +91,7 @@ impl Admission {
             let addition =
                 Addition { call, rights: &rights, subject, organisation, now: change.now };
             let terms = addition.require_no_invitation(change, Some(&account)).await?;
-            allowed_domains::require_address(change, &terms.policy, &account.email).await?;
+            offers::require_address(change, &terms.policy, &account.email).await?;
             lacks_consent = terms.lacks_consent;
         }
         let new = change.new_member(subject, organisation);

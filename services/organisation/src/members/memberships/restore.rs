@@ -2,8 +2,7 @@ use api::organisation::v1::{RestoreMembershipRequest, RestoreMembershipResponse}
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
-    accounts::{account_of, require_bound_above},
-    departure::lock_holding,
+    accounts::account_of, bound_service_accounts::require_bound_above, departure::lock_holding,
     parse_key, view,
 };
 use crate::{
@@ -14,7 +13,7 @@ use crate::{
     foundation::{call::Call, grants::NewMember},
     shared_rules::{
         consequences::{self, Cause, settlement},
-        offers::allowed_domains,
+        offers,
     },
 };
 
@@ -72,7 +71,7 @@ pub(crate) async fn restore(
     }
     if !found.is_service_account {
         let policy = organisation::invitation_policy(&change, organisation).await?;
-        allowed_domains::require_address(&change, &policy, &account.email).await?;
+        offers::require_address(&change, &policy, &account.email).await?;
         if policy.approval_required() && found.removed_by != call.subject {
             return Err(Error::ApprovalRequired);
         }

@@ -13,7 +13,7 @@ use crate::{
     error::Error,
     foundation::{call::Call, change::Change},
     invitations::{draft::Draft, store::create_one},
-    shared_rules::{attribute_upgrade_gate, offers::allowed_domains},
+    shared_rules::{attribute_upgrade_gate, offers},
 };
 
 const FIELD: &str = "owner.";
@@ -75,7 +75,7 @@ pub(super) async fn invite(
         attribute_upgrade_gate::require_open(change).await?;
     }
     add_access(change, &mut draft).await?;
-    allowed_domains::require_address(change, &policy, draft.email.as_str()).await?;
+    offers::require_address(change, &policy, draft.email.as_str()).await?;
     draft.root = policy.root();
     draft.life = policy.life().unwrap_or(draft.life);
     let mut inviting = call.for_row();

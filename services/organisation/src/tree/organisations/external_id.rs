@@ -4,7 +4,10 @@ use kernel::{Malformed, Time};
 use sea_orm::entity::prelude::*;
 
 use crate::{
-    domain::permission::Permission,
+    domain::{
+        permission::Permission,
+        rights::{Denied, Rights},
+    },
     entity::organisation::{self, Column, Entity},
     error::Error,
     foundation::{call::Call, change::Change},
@@ -57,5 +60,23 @@ pub(super) fn write_error(error: DbErr, external_id: &str) -> Error {
     match db::is_unique_violation(&error) {
         true => Error::ExternalIdExists { external_id: external_id.to_owned(), organisation: None },
         false => error.into(),
+    }
+}
+
+impl Rights {
+    /// Requires the right to set an external identifier: `organisations.update` at the root. The organisation has
+    /// this depth, which is 1 for a root.
+    ///
+    /// `is_delegated` is true if it has none yet, and its root delegates them. Then `organisations.create` at its
+    /// parent is enough.
+    pub(crate) fn require_to_set_external_id(
+        &self,
+        depth: i32,
+        is_delegated: bool,
+    ) -> Result<(), Denied> {
+        let needed = Permission::OrganisationsUpdate;
+        let is_allowed = self.allow_from(depth - 1, needed)
+            || is_delegated && self.allow_from(1, Permission::OrganisationsCreate);
+        if is_allowed { Ok(()) } else { Err(Denied::Missing(needed)) }
     }
 }

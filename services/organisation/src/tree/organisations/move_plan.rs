@@ -7,10 +7,10 @@ use sea_orm::{
     entity::prelude::*,
 };
 
-use super::{bound_service_accounts::Bindings, depth_limit::require_depth, external_id::taken_by};
+use super::{depth_limit::require_depth, external_id::taken_by, move_service_accounts::Bindings};
 use crate::{
     Organisations,
-    directory_groups::group_mappings::subtree,
+    directory_groups::group_mappings::moved_subtree,
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
@@ -244,7 +244,7 @@ async fn refuse(
         if let Some(other) = shared {
             return Err(taken_by(connection, call, other, service.clock.now()).await?);
         }
-        let has_mappings = !subtree::enabled(connection, moved.id).await?.is_empty();
+        let has_mappings = !moved_subtree::enabled(connection, moved.id).await?.is_empty();
         if has_mappings && is_blocked(connection, Feature::DisabledGroupMappings).await? {
             return Err(Error::UpgradeInProgress);
         }
@@ -258,4 +258,12 @@ async fn refuse(
         staying.one(connection).await?.ok_or(Error::LastOwner)?;
     }
     Ok(())
+}
+
+impl Rights {
+    /// Requires the right to move the organisation away: `organisations.move` at its parent.
+    pub(crate) fn require_to_move(&self) -> Result<(), Denied> {
+        let needed = Permission::OrganisationsMove;
+        if self.allow_from(1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
+    }
 }

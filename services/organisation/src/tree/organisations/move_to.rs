@@ -8,13 +8,13 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    bound_service_accounts::Bindings,
     move_plan::{self, MovePlan},
+    move_service_accounts::Bindings,
     view::find_proto,
 };
 use crate::{
     Organisations,
-    directory_groups::group_mappings::subtree,
+    directory_groups::group_mappings::moved_subtree,
     entity::{
         access_request, ancestor, application, application_access,
         organisation::{self, Column, PLATFORM},
@@ -66,7 +66,7 @@ pub(crate) async fn move_to(
 
     let mut change = service.begin(call).await?;
     move_plan::authorise(service, call, &change, id, new_parent).await?;
-    subtree::lock_directories(&change, id).await?;
+    moved_subtree::lock_directories(&change, id).await?;
     // A new root needs no lock: until the commit, others find the old one.
     let trees = [id, new_parent.unwrap_or(id)];
     change.lock_trees(&trees).await?;
@@ -95,9 +95,9 @@ pub(crate) async fn move_to(
     }
     delete_roles(&change, &plan).await?;
     // Also within a root, an application may be in reach again.
-    subtree::queue_members(&change, id).await?;
+    moved_subtree::queue_members(&change, id).await?;
     if plan.root_left().is_some() {
-        subtree::disable(&change, id).await?;
+        moved_subtree::disable(&change, id).await?;
         // Claims name the root.
         consequences::notify(&change, Outdated::UsedInSubtree(id)).await?;
     }

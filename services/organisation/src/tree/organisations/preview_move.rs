@@ -6,12 +6,12 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
 
 use super::{
-    bound_service_accounts::Bindings,
     move_plan::{self, MovePlan},
+    move_service_accounts::Bindings,
 };
 use crate::{
     Organisations,
-    directory_groups::group_mappings::{self, subtree},
+    directory_groups::group_mappings::{self, moved_subtree},
     domain::permission::Permission,
     entity::{membership, organisation, reach},
     error::Error,
@@ -49,7 +49,7 @@ pub(crate) async fn preview_move(
     if page.after.is_none() {
         ending = view::build_protos(database, plan.ending.clone(), service.clock.now()).await?;
         if plan.root_left().is_some() {
-            let mappings = subtree::enabled(database, id).await?;
+            let mappings = moved_subtree::enabled(database, id).await?;
             disabled_group_mappings = group_mappings::view::all(database, mappings).await?;
         }
     }

@@ -7,7 +7,7 @@ use service::Event;
 use super::view::find_proto;
 use crate::{
     Organisations,
-    directory_groups::group_mappings::subtree,
+    directory_groups::group_mappings::moved_subtree,
     domain::{permission::Permission, rights::Denied},
     entity::{organisation, root_deletion},
     error::Error,
@@ -32,7 +32,7 @@ pub(crate) async fn restore(
 
     let mut change = service.begin(call).await?;
     service.rights(call, &change, id).await?.require(Permission::OrganisationsArchive)?;
-    subtree::lock_directories(&change, id).await?;
+    moved_subtree::lock_directories(&change, id).await?;
     change.lock_trees(&[id]).await?;
     let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
@@ -49,7 +49,7 @@ pub(crate) async fn restore(
         return change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await;
     }
     let outdated = writers::organisations::restore(&change, id, change.now).await?;
-    subtree::queue_members(&change, id).await?;
+    moved_subtree::queue_members(&change, id).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_RESTORED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;

@@ -7,7 +7,8 @@ use super::erasure::{erase_account, erase_removed, remove_memberships};
 use crate::{
     Identity,
     authentication::{
-        passwords::current::lock_own, sign_in::recent_factor_step_up::require_recent_factor,
+        passwords::reauthentication::lock_own,
+        sign_in::recent_factor_step_up::require_recent_factor,
     },
     entity::{former_user, user},
     error::Error,

@@ -1,3 +1,5 @@
+//! Before a sensitive change, a signed-in person enters their password again, or has just signed in.
+
 use db::Transaction;
 use kernel::{EmailAddress, Fields, Malformed, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
