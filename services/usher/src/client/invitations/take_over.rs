@@ -88,8 +88,15 @@ impl TakeOver {
 
 /// Prints the invitations that a warning is about.
 fn list(invitations: &[Invitation]) -> anyhow::Result<()> {
-    let mut table =
-        Table::new(["ID", "EMAIL", "ORGANISATION", "ROLES", "APPLICATION", "APPLICATION ROLES"]);
+    let mut table = Table::new([
+        "ID",
+        "EMAIL",
+        "ORGANISATION",
+        "ROLES",
+        "APPLICATION",
+        "APPLICATION ROLES",
+        "ATTRIBUTES",
+    ]);
     for it in invitations {
         table.row([
             it.id.as_str(),
@@ -98,6 +105,7 @@ fn list(invitations: &[Invitation]) -> anyhow::Result<()> {
             &it.roles.join(" "),
             &it.application_display_name,
             &it.application_roles.join(" "),
+            &Vec::from_iter(it.attributes.keys().cloned()).join(" "),
         ]);
     }
     Ok(table.print(&mut std::io::stderr())?)
