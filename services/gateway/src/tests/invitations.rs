@@ -85,7 +85,7 @@ async fn a_person_whose_invitation_has_ended_can_be_invited_again() {
     }
     let form = browse_signed_in(&double.gateway, again).await;
     form.is_page(StatusCode::OK);
-    for filled in [">ada@example.com</textarea>", "value=\"Ada\"", "value=\"approver\" checked"] {
+    for filled in [">Ada &#60;ada@example.com&#62;</textarea>", "value=\"approver\" checked"] {
         form.says(filled);
     }
     // A link from a stranger does not fill in the form with an invitation from elsewhere.
@@ -394,7 +394,7 @@ async fn the_second_of_two_editors_sees_what_has_changed_and_keeps_their_text() 
     double.refuse("UpdateInvitation", refusal(Code::Aborted, "ETAG_MISMATCH", &[]));
     let form = "etag=3&role=approver&role=user&before.role=approver+user&institution=Old\
                 &before.institution=Old&message=Mine&before.message=&before.valid_until=2026-05-28\
-                &valid_until=2026-05-28";
+                &valid_until=2026-05-28&before.display_name=Ada&display_name=Ada";
     let page = submit_signed_in(&double.gateway, CHANGE, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("Somebody else has changed: Institution");
