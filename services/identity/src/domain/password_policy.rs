@@ -9,7 +9,7 @@ const MAX_PASSWORD_LENGTH: usize = 128;
 
 /// A new password that a person may choose.
 ///
-/// Rule: 15 to 128 characters as long as there is no second factor. There are no composition rules (NIST SP
+/// Rule: 15 to 128 characters, also beside a second factor. There are no composition rules (NIST SP
 /// 800-63B-4). [`Hashing::hash_new`](crate::authentication::passwords::hashing::Hashing::hash_new) refuses those that
 /// are easily guessed.
 pub(crate) struct NewPassword(String);
