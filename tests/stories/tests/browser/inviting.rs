@@ -25,7 +25,7 @@ async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
 
     let address = |n: usize| format!("person{n}@example.com");
     let mut people: Vec<_> = (2..=10).map(address).collect();
-    people.extend(["Ada Lovelace <person1@example.com>".to_owned(), "somebody".to_owned()]);
+    people.extend(["Lovelace, Ada <person1@example.com>".to_owned(), "somebody".to_owned()]);
     browser.fill("email", &people.join("\n")).await;
     browser.press("Invite").await;
     browser.sees("10 people are invited").await;

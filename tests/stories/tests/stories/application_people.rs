@@ -395,7 +395,7 @@ async fn the_people_export_has_the_sign_ins_of_members_but_not_of_invitees() {
     })
     .await;
     assert!(file.contains(",Date,Last sign-in,Two-step verification"), "{file}");
-    assert!(file.lines().any(|it| it.contains(EVE) && it.ends_with(",,")), "{file}");
+    assert!(file.lines().any(|it| it.contains(EVE) && it.ends_with(",,,,")), "{file}");
 
     let member = format!("/api/organisations/{}/members/{}", scene.school, scene.ada);
     scene.owner.patch(&member, &json!({ "status": "suspended" })).await.expect(200);

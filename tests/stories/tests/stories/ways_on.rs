@@ -163,7 +163,7 @@ async fn an_organisation_requires_fields_of_invitations() {
     let refused = scene.owner.try_invite(&scene.school, EVE, "user").await.expect(400);
     assert_eq!(texts(&refused["errors"], "field"), ["first_name", "last_name", "institution"]);
     let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
-    let form = [("email", "Eve Example <eve@example.com>"), ("role", "user")];
+    let form = [("email", "Example, Eve <eve@example.com>"), ("role", "user")];
     let page = scene
         .owner
         .submit_with_cookie(&scene.owner.url(&format!("/invite/{}", scene.school)), &form, &cookie)
