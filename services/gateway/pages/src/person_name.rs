@@ -129,6 +129,10 @@ impl NameFields<'_> {
         if self.form == NameForm::OtherPerson { "off" } else { purpose }
     }
 
+    fn is_compact(&self) -> bool {
+        self.form == NameForm::NewAccount
+    }
+
     fn has_focus(&self) -> bool {
         self.form == NameForm::NewAccount && self.errors.is_empty()
     }
