@@ -57,9 +57,15 @@ pub(crate) async fn copy_name(
         return Ok(());
     }
     feed_queue::add_members(tx, Column::SubjectId.eq(subject), None).await?;
+    if !name.family_name.is_empty() {
+        return Ok(());
+    }
     // A person can have thousands of memberships. The timer sets the keys of the rest.
     let first = Entity::find().filter(Column::SubjectId.eq(subject)).limit(20).all(tx).await?;
-    set_last_name_keys(tx, first).await
+    for member in first {
+        set_last_name_key(tx, &member, None).await?;
+    }
+    Ok(())
 }
 
 /// Brings the keys that sort memberships by last name up to date.
@@ -69,13 +75,19 @@ pub(crate) async fn set_last_name_keys(
 ) -> Result<(), DbErr> {
     let people = person::of(tx, &Vec::from_iter(members.iter().map(|it| it.subject_id))).await?;
     for member in members {
-        let key = last_name::key_of_member(tx, &member, people.get(&member.subject_id)).await?;
-        let set = Entity::update_many()
-            .col_expr(Column::LastNameKey, Expr::value(key))
-            .filter(is_row(&member));
-        set.exec(tx).await?;
+        set_last_name_key(tx, &member, people.get(&member.subject_id)).await?;
     }
     Ok(())
+}
+
+async fn set_last_name_key(
+    tx: &db::Connection,
+    member: &Model,
+    person: Option<&person::Model>,
+) -> Result<(), DbErr> {
+    let key = last_name::key_of_member(tx, member, person).await?;
+    let set = Entity::update_many().col_expr(Column::LastNameKey, Expr::value(key));
+    set.filter(is_row(member)).exec(tx).await.map(drop)
 }
 
 /// Clears the keys that sort these people by last name, so that the timer sets them again.
