@@ -33,15 +33,13 @@ pub(crate) const OFFER: &[Row] = &[
     (Reason(ApplicationWithoutRedirect), "application", "invite-no-redirect"),
 ];
 
+const MEMBERS_UPDATE: &str = kernel::Permission::MembersUpdate.as_str();
+
 /// The attributes of a new invitation.
 pub(crate) const OFFERED_ATTRIBUTES: &[Row] = &[
     (Field("attributes"), "attributes", "invite-attributes-wrong"),
     (Reason(OwnAttributes), "attributes", "attributes.own"),
-    (
-        ReasonWith(PermissionMissing, kernel::Permission::MembersUpdate.as_str()),
-        "attributes",
-        "invite-attributes-forbidden",
-    ),
+    (ReasonWith(PermissionMissing, MEMBERS_UPDATE), "attributes", "invite-attributes-forbidden"),
 ];
 
 /// Changing, reissuing or revoking an invitation.

@@ -63,7 +63,9 @@ impl UserService for FakeServices {
         &self,
         request: Request<identity::UpdateUserRequest>,
     ) -> Answer<identity::UpdateUserResponse> {
-        self.keep("UpdateUser", request)?;
+        // A refused request is kept too, because the gateway repeats it with fewer fields.
+        self.remember(request.get_ref().clone());
+        self.note("UpdateUser", "", &request)?;
         Ok(Response::new(identity::UpdateUserResponse { user: self.user() }))
     }
 

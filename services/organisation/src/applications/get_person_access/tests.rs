@@ -102,7 +102,7 @@ async fn copy(fixture: &TestService, original: Uuid, count: usize) {
     let ids: Vec<_> = (0..count).map(|_| fixture.service.clock.new_id()).collect();
     let nodes =
         ids.iter().map(|&id| organisation::Model { id, ..node.clone() }.into_active_model());
-    organisation::Entity::insert_many(nodes).exec_without_returning(database).await.unwrap();
+    assert!(db::insert_all(database, nodes.collect()).await.unwrap());
     let links = ids.iter().map(|&organisation_id| {
         ancestor::Model { organisation_id, ancestor_id: node.root_id, distance: 1 }
             .into_active_model()

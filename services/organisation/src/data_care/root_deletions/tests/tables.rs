@@ -49,7 +49,7 @@ const ROWS: &str = "
         SELECT id, organisation_id, '', '', '', id, '', '', 0, 0, 0, 0, 0, 0, 0, created_at, created_at INVITATION;
     INSERT INTO invitation_import_rows (id, import_id, line, email, display_name, content, state, reason,
         wrong_column, message) SELECT id, id, 1, email, '', search_name, '', '', '', '' INVITATION;
-    INSERT INTO lapsed_memberships SELECT id, organisation_id, false, '', created_at INVITATION;
+    INSERT INTO lapsed_memberships SELECT id, organisation_id, false, '', created_at, '' INVITATION;
     INSERT INTO logos SELECT organisation_id, search_name INVITATION;
     UPDATE organisations SET logo_id = id WHERE id IN (SELECT organisation_id INVITATION);
     INSERT INTO mail_queue (id, kind, invitation_id, issue, organisation_id, root_id, is_bulk, is_resend, created_at,
@@ -59,7 +59,7 @@ const ROWS: &str = "
     INSERT INTO onboardings SELECT organisation_id, id, id, true INVITATION;
     INSERT INTO ownerless_roots SELECT organisation_id, id, created_at INVITATION;
     INSERT INTO removals
-        SELECT id, organisation_id, 'active', false, '', '', created_at, created_at, created_at, id, created_at, false
+        SELECT id, organisation_id, 'active', false, '', '', created_at, created_at, created_at, id, created_at, false, ''
         INVITATION";
 
 #[test]

@@ -110,7 +110,7 @@ async fn columns_and_the_encoding_can_be_chosen(test_infra: TestInfra) {
     for (wrong, field) in [
         (chosen, "encoding"),
         (request(&root, file, &[("email", "Aunt")]), "columns"),
-        (request(&root, file, &[("email", "#3"); 33]), "columns"),
+        (request(&root, file, &[("email", "#3"); 41]), "columns"),
     ] {
         assert_eq!(
             violations(owner.invitation_imports().create_invitation_import(wrong).await),

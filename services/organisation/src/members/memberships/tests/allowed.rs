@@ -37,6 +37,7 @@ async fn the_allowed_roles_are_those_that_can_be_given_and_taken(test_infra: Tes
         may_suspend: true,
         may_resume: true,
         may_remove: true,
+        may_set_attributes: true,
         ..Default::default()
     };
     assert_eq!(allowed(&admin, &root, &ada).await, everything);
