@@ -74,6 +74,7 @@ pub mod events {
 
     /// The events that their service also keeps in its event log, so that Usher's own consumers can catch up.
     pub const LOGGED: &[&str] = &[
+        APPLICATION_ACCESS_REDUCED,
         APPLICATION_ACCESS_WITHDRAWN,
         APPLICATION_UPDATED,
         DIRECTORY_CHANGED,

@@ -86,6 +86,8 @@ pub struct Access {
     pub roles: Vec<String>,
     /// The application's permissions that these roles have.
     pub permissions: Vec<String>,
+    /// The organisation above from which the caller inherits access.
+    pub inherited_from: Option<String>,
     /// The attributes of the caller's membership that the application names. See [`Claims::more_attributes`].
     #[serde(default)]
     pub member_attributes: BTreeMap<String, String>,
@@ -101,6 +103,8 @@ impl Claims {
     }
 
     /// Returns true if the token lists a permission at exactly this organisation.
+    ///
+    /// A token lists about twenty. If it has [`Self::more_organisations`], ask `CheckPermission` before you refuse.
     pub fn allows(&self, organisation_id: &str, permission: &str) -> bool {
         let there = self.organisations.iter().filter(|it| it.id == organisation_id);
         there.flat_map(|it| &it.permissions).any(|it| it == permission)

@@ -112,6 +112,7 @@ actions! {
     MembersListOwn = "members.list_own",
     MembersProposeName = "members.propose_name",
     MembersRemove = "members.remove",
+    MembersRequestFactorReset = "members.request_factor_reset",
     MembersRequestPhone = "members.request_phone",
     MembersRestore = "members.restore",
     MembersResume = "members.resume",

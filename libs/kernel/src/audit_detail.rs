@@ -59,6 +59,7 @@ details! {
     Application(id: Uuid) = "application=" + id,
     ApplicationAccessWithdrawn(count: usize) = "application_access_withdrawn=" + count,
     ApplicationRoles(keys: String) = "application_roles=" + keys,
+    AppliesBelow(flag: bool) = "applies_below=" + flag,
     /// The roles before the change.
     Before(keys: String) = "before=" + keys,
     /// The application that has acted for the actor.
@@ -285,6 +286,7 @@ mod tests {
             (Application(ID), "application=ID"),
             (ApplicationAccessWithdrawn(2), "application_access_withdrawn=2"),
             (ApplicationRoles("admin user".into()), "application_roles=admin user"),
+            (AppliesBelow(true), "applies_below=true"),
             (Before("admin user".into()), "before=admin user"),
             (ByApplication(ID), "by_application=ID"),
             (ByLink, "by=link"),

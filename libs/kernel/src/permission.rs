@@ -37,7 +37,7 @@ permissions! {
     MembersSuspend = 14, "members.suspend", "Suspend and resume memberships, within the grant ceiling.";
     MembersRemove = 15, "members.remove", "Remove members, within the grant ceiling.";
     InvitationsRead = 4, "invitations.read", "See and count invitations.";
-    InvitationsCreate = 5, "invitations.create", "Invite people, singly or by import, within the grant ceiling.";
+    InvitationsCreate = 5, "invitations.create", "Invite people, singly or by import, within the grant ceiling. See, resend and revoke your own invitations.";
     InvitationsUpdate = 16, "invitations.update", "Change pending invitations and take over those of another inviter, within the grant ceiling.";
     InvitationsReissue = 6, "invitations.reissue", "Resend an invitation with a new link, within the grant ceiling.";
     InvitationsRevoke = 7, "invitations.revoke", "Revoke pending and expired invitations.";

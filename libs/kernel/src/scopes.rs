@@ -25,5 +25,5 @@ pub const SCOPES: [&str; 18] = [
 ];
 
 /// All scopes that an application can ask people for, in the order in which pages offer them.
-pub const CLIENT_SCOPES: [&str; 7] =
-    ["openid", "profile", "email", "phone", "organisations", "offline_access", "api"];
+pub const CLIENT_SCOPES: [&str; 8] =
+    ["openid", "profile", "email", "phone", "organisations", "offline_access", "api", "api.manage"];

@@ -61,6 +61,8 @@ pub struct Role {
     pub invitable: bool,
     #[serde(skip_serializing_if = "is_default")]
     pub given_below: Option<bool>,
+    #[serde(skip_serializing_if = "is_default")]
+    pub applies_below: bool,
 }
 
 /// A person. A line without `email` adds memberships to a person who was imported before.

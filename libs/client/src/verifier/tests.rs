@@ -59,7 +59,7 @@ async fn a_permission_counts_only_at_its_organisation() {
     let key = Key::new("first");
     let (_, verifier) = start(&key).await;
     let organisations = json!([
-        {"id": "a", "root_id": "r", "display_name": "A", "roles": [], "permissions": ["read"]},
+        {"id": "a", "root_id": "r", "display_name": "A", "roles": [], "permissions": ["read"], "inherited_from": "r"},
         {"id": "b", "root_id": "s", "display_name": "B", "roles": [], "permissions": ["pay"]},
     ]);
     let token = key.sign("at+jwt", json!({"kind": "service", "organisations": organisations}));
@@ -67,6 +67,7 @@ async fn a_permission_counts_only_at_its_organisation() {
     assert!(claims.is_service_account() && claims.allows("a", "read"));
     assert!(!claims.allows("a", "pay") && !claims.allows("r", "read"));
     assert_eq!(claims.organisations[1].root_id, "s");
+    assert_eq!(claims.organisations[0].inherited_from.as_deref(), Some("r"));
     let claims = verifier.verify(&key.sign("at+jwt", json!({}))).await.unwrap();
     assert!(!claims.is_service_account() && !claims.allows("a", "read"));
 }

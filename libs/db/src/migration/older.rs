@@ -38,8 +38,14 @@ pub enum Feature {
     DraftDirectories,
     /// Their lost events cannot be fetched again.
     EventLog,
+    /// They ignore `applies_below`, and end the sign-ins that rely on it.
+    InheritedRoles,
+    /// They know neither the scope `api.manage` nor its consent.
+    ManageScope,
     /// They hide all directories after the 100th.
     ManyDirectories,
+    /// They neither show nor count an organisation's request, and drop its email.
+    MemberFactorResets,
     /// They do not copy the given and family names that existing accounts get from their SCIM records.
     NameParts,
     /// They leave the claim out of some tokens.
@@ -52,6 +58,8 @@ pub enum Feature {
     PrehashedBcrypt,
     /// They ignore `protected` of `usher apply`.
     ProtectedResources,
+    /// They let a tenant grant a role that the platform has reserved.
+    ReservedRoles,
     /// They rely on old rows, and do not read what pruning keeps of them.
     Retention,
     /// They let the tenant restore the root.
@@ -97,9 +105,14 @@ impl Feature {
             | Self::TextClientIds
             | Self::WebhookSecretVersions
             | Self::WorkloadBindings => Version(0, 4),
-            Self::Attributes | Self::NameParts | Self::RootErasure | Self::SelectiveTakeOver => {
-                Version(0, 5)
-            }
+            Self::Attributes
+            | Self::InheritedRoles
+            | Self::ManageScope
+            | Self::MemberFactorResets
+            | Self::NameParts
+            | Self::ReservedRoles
+            | Self::RootErasure
+            | Self::SelectiveTakeOver => Version(0, 5),
         }
     }
 }

@@ -6,7 +6,10 @@ use api::Reason;
 use kernel::{EmailAddress, Strength, Time, Uuid};
 use tonic::{Code, Request, Status};
 
-use crate::{Auth, Claims, Keys, auth::token::ACCESS_TOKEN_LIFETIME};
+use crate::{
+    Auth, Claims, Keys,
+    auth::token::{ACCESS_TOKEN_LIFETIME, MANAGING_APPLICATION},
+};
 
 /// The caller of an RPC. All its data comes from a verified access token.
 #[derive(Clone, Debug)]
@@ -21,11 +24,12 @@ pub struct Caller {
     pub family_name: String,
     /// The session that the token belongs to. Every person has one, but not Usher's own services.
     pub session: Option<Uuid>,
-    /// The only organisation in which an application may act for this person. `None` if the caller is not an
-    /// application.
+    /// The organisation that this person has chosen for an application. `None` if the caller is not an application.
     pub acts_only_in: Option<Uuid>,
     /// The application that acts for this person.
     pub application: Option<Uuid>,
+    /// True if the application has the scope `api.manage`, with which it also acts below the chosen organisation.
+    pub manages: bool,
     /// The authentication strength (`acr`) of the person's sign-in.
     pub strength: Strength,
     /// The token, for further calls in the name of the caller.
@@ -58,11 +62,17 @@ impl Caller {
     /// Returns the caller that a verified access token names. `None` if the token of a person names no
     /// session, or that of an application no organisation.
     pub fn from_claims(claims: Claims, token: &str) -> Option<Self> {
+        let manages = claims.kind == MANAGING_APPLICATION;
+        if manages && claims.client_id.is_none() {
+            return None;
+        }
         let kind = match (claims.kind.as_str(), claims.sid, claims.organisation) {
-            ("person", Some(_), None) | ("application", _, Some(_)) => CallerKind::Person {
-                email: EmailAddress::parse(&claims.email).ok()?,
-                display_name: claims.name,
-            },
+            ("person", Some(_), None) | ("application" | MANAGING_APPLICATION, _, Some(_)) => {
+                CallerKind::Person {
+                    email: EmailAddress::parse(&claims.email).ok()?,
+                    display_name: claims.name,
+                }
+            }
             ("service", ..) => CallerKind::Service {
                 scopes: claims.scope.split_whitespace().map(str::to_owned).collect(),
             },
@@ -77,6 +87,7 @@ impl Caller {
             session: claims.sid,
             acts_only_in: claims.organisation,
             application: claims.client_id,
+            manages,
             strength: Strength::of_acr(&claims.acr).unwrap_or_default(),
             token: token.into(),
             expires_at,
@@ -104,6 +115,7 @@ impl Caller {
             session: None,
             acts_only_in: None,
             application: None,
+            manages: false,
             strength: Strength::Password,
             token: "".into(),
             expires_at,

@@ -17,6 +17,9 @@ pub(crate) const ISSUER: &str = "usher";
 /// The `typ` in the header of an access token (RFC 9068).
 pub(crate) const TOKEN_TYPE: &str = "at+jwt";
 
+/// The `kind` of the token of an application with the scope `api.manage`.
+pub(crate) const MANAGING_APPLICATION: &str = "managing_application";
+
 /// Internal: the bytes of the given and the family name in a token.
 const MAX_NAME_PARTS_BYTES: usize = 400;
 
@@ -29,7 +32,7 @@ pub struct Claims {
     pub aud: String,
     /// The user or service account.
     pub sub: Uuid,
-    /// `person`, `service` or `application`.
+    /// `person`, `service`, `application` or `managing_application`.
     pub kind: String,
     /// The session. Usher's own services have none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -37,7 +40,7 @@ pub struct Claims {
     /// The application that acts for the person (RFC 9068, 2.2). Other tokens have none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub client_id: Option<Uuid>,
-    /// The only organisation where an application may act for the person. Other tokens have none.
+    /// The organisation that the person has chosen for an application. Other tokens have none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub organisation: Option<Uuid>,
     /// The email address of the person; empty for a service account.
@@ -159,6 +162,14 @@ impl Claims {
         let claims = Self::empty(user, "application", name, jti);
         let (client_id, organisation) = (Some(application), Some(organisation));
         Self { client_id, organisation, email, ..claims }
+    }
+
+    /// Gives the claims of [`Self::application`] the scope `api.manage`.
+    ///
+    /// The token has its own kind, so that releases which do not know the scope's limits refuse it.
+    #[must_use]
+    pub fn managing(self) -> Self {
+        Self { kind: MANAGING_APPLICATION.to_owned(), ..self }
     }
 
     /// Returns the claims of a service account. The tokens become invalid when their session ends.

@@ -180,7 +180,7 @@ proptest! {
         };
         let records = [
             Record::Organisation(Organisation { key: text(0), display_name: text(1), ..Default::default() }),
-            Record::Role(Role { permissions: texts.clone(), given_below: Some(flag), ..Role::default() }),
+            Record::Role(Role { permissions: texts.clone(), given_below: Some(flag), applies_below: flag, ..Role::default() }),
             Record::Person(Box::new(Person {
                 subject: text(0),
                 email: text(1),

@@ -64,6 +64,7 @@ pub(super) async fn introspect(
         client_id: client.id.clone(),
         client_secret: client.secret,
         token: parameters.text("token").to_owned(),
+        organisation_id: Default::default(),
     };
     if request.token.is_empty() {
         return Err(OAuthError::invalid_request("The parameter token is missing."));

@@ -165,6 +165,7 @@ impl From<SignInOrganisation> for Organisation {
             permissions,
             member_attributes,
             organisation_attributes,
+            inherited_from: _,
         } = organisation;
         Self {
             id,

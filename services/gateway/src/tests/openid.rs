@@ -289,7 +289,8 @@ async fn a_person_chooses_an_organisation_or_asks_for_access() {
         display_name: name.to_owned(),
         ..Default::default()
     });
-    let needed = OrganisationNeeded { organisations: organisations.to_vec() };
+    let needed =
+        OrganisationNeeded { organisations: organisations.to_vec(), has_more: Default::default() };
     double.authorisation_is(Next::Organisation(needed));
     let page = browse_signed_in(&double.gateway, &path).await;
     page.is_page(StatusCode::OK);

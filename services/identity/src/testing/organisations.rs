@@ -75,8 +75,14 @@ pub(crate) struct FakeClient {
 
 impl Organisations {
     fn client(&mut self, request: GetClientRequest) -> Option<GetClientResponse> {
-        let GetClientRequest { client_id, client_secret, user_id, organisation_id, access_only } =
-            request;
+        let GetClientRequest {
+            client_id,
+            client_secret,
+            user_id,
+            organisation_id,
+            access_only,
+            query: _,
+        } = request;
         self.whole_lookups += usize::from(!access_only);
         let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
         let mut client = self.clients.get(&client_id)?.clone();
@@ -188,6 +194,7 @@ impl MembershipService for FakeOrganisations {
                 sign_in_policy: Some(state.sign_in_policy),
                 factor_demanded_by: "School A".to_owned(),
                 phone_demanded_by: "School B".to_owned(),
+                help_text: String::new(),
             })),
         }
     }

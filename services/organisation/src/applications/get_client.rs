@@ -164,8 +164,14 @@ struct ClientQuery {
 }
 
 fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
-    let GetClientRequest { client_id, client_secret, user_id, organisation_id, access_only } =
-        request;
+    let GetClientRequest {
+        client_id,
+        client_secret,
+        user_id,
+        organisation_id,
+        access_only,
+        query: _,
+    } = request;
     let mut fields = Fields::default();
     let Some(user) = fields.read_optional("user_id", &user_id, parse_id) else {
         return Err(Error::Invalid(fields));

@@ -12,7 +12,7 @@ use crate::{
     foundation::{call::Call, change::Change},
 };
 
-/// Checks that the caller may add the scope `api` to an application, if a change does that.
+/// Checks that the caller may add the scope `api` or `api.manage` to an application, if a change does that.
 ///
 /// The application then acts for everybody who signs in to it. So this needs `applications.manage` at the
 /// platform, and not only at the application's organisation. `before` and `after` have one scope on each
@@ -24,8 +24,9 @@ pub(super) async fn require_api(
     before: &str,
     after: &str,
 ) -> Result<(), Error> {
-    let has_api = |scopes: &str| scopes.lines().any(|scope| scope == client_scope::API);
-    if !has_api(after) || has_api(before) {
+    let is_added =
+        |scope: &str| after.lines().any(|it| it == scope) && before.lines().all(|it| it != scope);
+    if !client_scope::FOR_API.into_iter().any(is_added) {
         return Ok(());
     }
     let rights = service.rights(call, change, PLATFORM).await?;

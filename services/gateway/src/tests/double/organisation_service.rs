@@ -218,8 +218,7 @@ answering!(RoleService as services {
     list_roles(ListRolesRequest) -> ListRolesResponse =
         ListRolesResponse {
             roles: services.0.lock().unwrap().roles.iter().map(|key| named_role(key)).collect(),
-            next_page_token: next(),
-        };
+            next_page_token: next(), roles_to_confirm: Default::default(),};
     update_role(UpdateRoleRequest) -> UpdateRoleResponse = UpdateRoleResponse { role: role() };
     delete_role(DeleteRoleRequest) -> DeleteRoleResponse = DeleteRoleResponse {};
 });
@@ -378,8 +377,7 @@ answering!(ApplicationService as services {
             access: services.repeat(access()),
             people: None,
             next_page_token: next(),
-            total_size: 12,
-        };
+            total_size: 12, may_have_access_from_above: Default::default(),};
 });
 
 answering!(ChangeService {

@@ -34,6 +34,7 @@ pub fn to_request(parameters: &Parameters) -> AuthoriseRequest {
         id_token_hint: text("id_token_hint"),
         claims: text("claims"),
         acr_values: text("acr_values"),
+        organisation_search: Default::default(),
     }
 }
 

@@ -45,5 +45,6 @@ pub(crate) async fn list(
         sign_in_policy: Some(Policy::fetch_proto(identity, id, None).await?),
         reset: reset_state::of(&user, now),
         reset_needs_operator,
+        reset_proposals: Vec::new(),
     })
 }

@@ -67,6 +67,7 @@ impl Policy {
         let request = GetSignInPolicyRequest {
             user_id: user.to_string(),
             organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
+            show_help_text: false,
         };
         match memberships.get_sign_in_policy(request).await {
             Ok(answer) => Ok(answer.into_inner()),

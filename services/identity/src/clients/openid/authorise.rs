@@ -52,6 +52,7 @@ pub(crate) async fn authorise(
         user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
         organisation_id: request.organisation_id.clone(),
         access_only: false,
+        query: Default::default(),
     };
     let client = client::find_by_client_id(identity, client_request.clone())
         .await?
@@ -186,7 +187,10 @@ async fn admit(
     let organisation_id = match &*client.access {
         [_, _, ..] if is_for_one => {
             let organisations = client.organisations();
-            let page = Next::Organisation(OrganisationNeeded { organisations });
+            let page = Next::Organisation(OrganisationNeeded {
+                organisations,
+                has_more: Default::default(),
+            });
             return Ok(wanted.ask(
                 page,
                 "interaction_required",

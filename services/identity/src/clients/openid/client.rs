@@ -191,6 +191,7 @@ impl Client {
             permissions: access.permissions.clone(),
             member_attributes: access.member_attributes.clone(),
             organisation_attributes: access.organisation_attributes.clone(),
+            inherited_from: Default::default(),
         };
         self.access.iter().map(convert).collect()
     }

@@ -174,6 +174,7 @@ async fn find_access(
         user_id: account.id.to_string(),
         organisation_id: organisation.to_owned(),
         access_only: false,
+        query: Default::default(),
     };
     let why = match organisation {
         "" => "the service account has no access to this application",

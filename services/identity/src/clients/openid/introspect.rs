@@ -32,7 +32,7 @@ pub(crate) async fn introspect(
     identity: &Identity,
     request: IntrospectTokenRequest,
 ) -> Result<IntrospectTokenResponse, Error> {
-    let IntrospectTokenRequest { client_id, client_secret, token } = request;
+    let IntrospectTokenRequest { client_id, client_secret, token, organisation_id: _ } = request;
     let id = parse_client_id(&client_id).ok();
     let access = access_token::read(identity, &token).await?;
     if access.is_none()
@@ -139,6 +139,7 @@ async fn introspect_service_token(
         user_id: token.sub.to_string(),
         organisation_id: organisation_id.clone(),
         access_only: true,
+        query: Default::default(),
     };
     let mut client = authenticate(identity, request).await?;
     if client.access.is_empty() {

@@ -71,6 +71,7 @@ impl Parameters {
             id_token_hint,
             claims,
             acr_values,
+            organisation_search: _,
         } = request;
         let claims = ClaimsRequest::parse(&claims)
             .ok_or_else(|| refusal("invalid_request", "claims must be a JSON object"))?;

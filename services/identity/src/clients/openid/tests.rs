@@ -184,6 +184,7 @@ fn access(organisation: u128) -> ClientAccess {
         root_id: Uuid::from_u128(1000 + organisation).to_string(),
         member_attributes: Default::default(),
         organisation_attributes: Default::default(),
+        inherited_from: Default::default(),
     }
 }
 

@@ -213,6 +213,7 @@ pub(super) fn effects(
         | InvitationsReplaceOwner
         | InvitationsTakeOver
         | MembersProposeName
+        | MembersRequestFactorReset
         | MembersRequestPhone
         | OrganisationsCreate
         | OrganisationsLoseLastOwner

@@ -239,6 +239,7 @@ impl Model {
             gives_no_access: false,
             may_reissue: false,
             may_update: false,
+            may_revoke: false,
             acceptable: state == proto::InvitationState::Pending,
             obstacle: String::new(),
             diagnosis: proto::DiagnosisReason::Unspecified.into(),

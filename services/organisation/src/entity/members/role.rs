@@ -112,10 +112,12 @@ impl Model {
             permissions: permissions.split_whitespace().map(str::to_owned).collect(),
             invitable: self.invitable,
             built_in,
+            is_reserved: false,
             created_at: Some(api::timestamp(self.created_at)),
             updated_at: Some(api::timestamp(self.updated_at)),
             etag: db::etag(self.version),
             given_below: self.given_below,
+            applies_below: Default::default(),
         }
     }
 }

@@ -130,6 +130,8 @@ impl Model {
             attributes: self.attributes().into(),
             inherited_attributes: BTreeMap::new(),
             may_set_platform_attributes: false,
+            reserved_roles: Vec::new(),
+            may_reserve_roles: false,
             appearance: Some(appearance(std::slice::from_ref(&self))),
             effective_appearance: None,
             sign_in_policy: Some(sign_in_policy::own(&self)),

@@ -42,6 +42,7 @@ pub(crate) async fn list_own(
         application_id,
         user_id,
         order_by,
+        related_invitation_id: _,
     } = request;
     let mut fields = Fields::default();
     let state = InvitationState::try_from(state).map_err(|_| Malformed("a state of an invitation"));
@@ -85,7 +86,11 @@ pub(crate) async fn list_own(
         let may_resend = other.is_some() && can_be_resent(service, row).await?;
         invitations.push(OwnInvitation { may_resend, ..build_own(shown, &names) });
     }
-    Ok(ListOwnInvitationsResponse { invitations, next_page_token: page.next_page_token })
+    Ok(ListOwnInvitationsResponse {
+        invitations,
+        next_page_token: page.next_page_token,
+        redirect_url: String::new(),
+    })
 }
 
 async fn can_be_resent(service: &Organisations, row: &invitation::Model) -> Result<bool, Error> {

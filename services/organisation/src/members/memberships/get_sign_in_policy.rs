@@ -12,7 +12,7 @@ pub(crate) async fn get_sign_in_policy(
     call: &Call,
     request: GetSignInPolicyRequest,
 ) -> Result<GetSignInPolicyResponse, Error> {
-    let GetSignInPolicyRequest { user_id, organisation_id } = request;
+    let GetSignInPolicyRequest { user_id, organisation_id, show_help_text: _ } = request;
     let mut fields = Fields::default();
     let user = fields.read("user_id", parse_id(&user_id));
     let joined = fields.read_optional("organisation_id", &organisation_id, parse_id);
@@ -30,5 +30,6 @@ pub(crate) async fn get_sign_in_policy(
         sign_in_policy: Some(policy.into()),
         factor_demanded_by: demands.name_of_strictest(|it| it.factor),
         phone_demanded_by: demands.name_of_strictest(|it| it.phone),
+        help_text: String::new(),
     })
 }

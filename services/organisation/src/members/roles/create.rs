@@ -46,6 +46,7 @@ pub(crate) async fn create(
         invitable,
         request_id: _,
         given_below,
+        applies_below: _,
     } = request;
     let mut fields = Fields::default();
     let owner = read_owner(&mut fields, &organisation_id, &application_id);

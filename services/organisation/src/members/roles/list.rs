@@ -105,6 +105,7 @@ pub(crate) async fn list(
     Ok(ListRolesResponse {
         roles: page.rows.into_iter().map(to_proto).collect(),
         next_page_token: page.next_page_token,
+        roles_to_confirm: Vec::new(),
     })
 }
 

@@ -76,6 +76,7 @@ pub(crate) async fn preview_move(
         organisation_id: it.organisation_id,
         roles: it.roles,
         role_display_names: it.role_display_names,
+        applications: it.applications,
     };
     Ok(PreviewOrganisationMoveResponse {
         changes: members.into_iter().map(to_change).collect(),

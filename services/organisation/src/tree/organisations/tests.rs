@@ -51,6 +51,8 @@ fn as_listed(organisation: Organisation) -> Organisation {
         has_sub_organisations: false,
         may_set_external_id: false,
         may_set_platform_attributes: false,
+        reserved_roles: Vec::new(),
+        may_reserve_roles: false,
         ..organisation
     }
 }

@@ -49,7 +49,8 @@ fn is_own_target(action: AuditAction, kind: &str) -> bool {
         InvitationImportsCreate | InvitationImportsDelete | InvitationImportsStart
         | InvitationImportsStop => kind == "invitation_import",
         InvitationsAccept | MembersCreate | MembersEnd | MembersProposeName | MembersRemove | MembersRestore
-        | MembersRequestPhone | MembersResume | MembersSuspend | MembersUpdate => kind == "membership",
+        | MembersRequestFactorReset | MembersRequestPhone | MembersResume | MembersSuspend
+        | MembersUpdate => kind == "membership",
         OrganisationsArchive | OrganisationsCreate | OrganisationsLoseLastOwner | OrganisationsMove
         | OrganisationsCancelDeletion | OrganisationsDelete | OrganisationsScheduleDeletion
         | OrganisationsRestore | OrganisationsUpdate | PlatformRestore | UsersExport => kind == "organisation",

@@ -193,6 +193,7 @@ async fn apply(
             invitable: typed.invitable,
             given_below: None,
             request_id,
+            applies_below: Default::default(),
         };
         roles.create_role(request).await?;
     } else {

@@ -41,6 +41,7 @@ async fn introspect(
         client_id: application.to_owned(),
         client_secret: format!("the secret of {application}"),
         token: token.to_owned(),
+        organisation_id: Default::default(),
     };
     Ok(scene.fixture.open_id().introspect_token(request).await?.into_inner())
 }
