@@ -8,8 +8,8 @@
 //!
 //! Codes and tokens are sealed, so none of them is stored. All that belong to one sign-in have one row
 //! ([`crate::entity::client_session`]). They are invalid as soon as it is revoked. Usher's own API refuses
-//! them, except access tokens with the scope `api` ([`exchange_access_token`]). An application can get its access
-//! tokens as JWTs instead ([`access_token`]).
+//! them, except access tokens with the scope `api` or `api.manage` ([`exchange_access_token`]). An application can get
+//! its access tokens as JWTs instead ([`access_token`]).
 //!
 //! When the session of the person ends, or they lose their access, the application gets a logout token
 //! ([`logout_token`]).
@@ -22,6 +22,7 @@
 mod access_token;
 pub(crate) mod authorise;
 mod batch;
+pub(crate) mod check_confirmation;
 pub(crate) mod check_logout;
 mod claims_by_scope;
 pub(crate) mod client;

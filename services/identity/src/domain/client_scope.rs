@@ -7,6 +7,9 @@ pub(crate) const OFFLINE: &str = "offline_access";
 /// The scope with which an application uses Usher's API with the rights of a person, in one organisation.
 pub(crate) const API: &str = "api";
 
+/// The scope with which an application manages people with the rights of a person, in one organisation and below.
+pub(crate) const MANAGE: &str = "api.manage";
+
 /// Returns the scopes in a request that the application may ask for, each once. `allows_offline` says whether
 /// [`OFFLINE`] counts.
 ///
@@ -20,6 +23,25 @@ pub(crate) fn select(wanted: &str, allowed: &[String], allows_offline: bool) -> 
 /// Returns the scopes without one of them.
 pub(crate) fn without(scopes: &str, scope: &str) -> String {
     join(scopes.split(' ').filter(|it| *it != scope))
+}
+
+/// Returns true if one of the scopes opens Usher's API.
+pub(crate) fn uses_api(scopes: &str) -> bool {
+    has(scopes, API) || has(scopes, MANAGE)
+}
+
+/// Returns the scopes that do not open Usher's API.
+pub(crate) fn without_api(scopes: &str) -> String {
+    join(scopes.split(' ').filter(|scope| !uses_api(scope)))
+}
+
+/// Returns the scopes of the access token for a refresh that leaves out [`MANAGE`] (RFC 6749, 6).
+///
+/// `None` if the token has all granted scopes. Other sign-ins always get those, as RFC 6749, 3.3 allows.
+pub(crate) fn narrow(granted: &str, wanted: &str) -> Option<String> {
+    let asks_for_less = has(granted, MANAGE) && !wanted.is_empty() && !has(wanted, MANAGE);
+    let kept = granted.split(' ').filter(|scope| *scope == OPENID || has(wanted, scope));
+    asks_for_less.then(|| without_api(&join(kept)))
 }
 
 /// Returns true if an application may still ask for all these scopes.

@@ -5,7 +5,10 @@ use sea_orm::{
 };
 use service::ACCESS_TOKEN_SECONDS;
 
-use crate::{domain::client_scope, entity::session};
+use crate::{
+    domain::client_scope::{self, MANAGE},
+    entity::session,
+};
 
 /// One sign-in of a person to an application, from the code to the last refresh token.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -28,6 +31,8 @@ pub(crate) struct Model {
     pub organisation_id: Option<Uuid>,
     /// Separated by spaces.
     pub scope: String,
+    /// True if the person has consented to `api.manage`. After a rollback, 0.4.0 puts it into `scope` without asking.
+    pub has_manage_consent: bool,
     /// The claims that the application has asked for by name, for userinfo, separated by spaces.
     pub claims: String,
     /// The claims that the application has asked for by name, for the ID token, separated by spaces.
@@ -95,7 +100,7 @@ impl Model {
 
     /// Returns true if the person has granted this scope.
     pub(crate) fn has_scope(&self, scope: &str) -> bool {
-        client_scope::has(&self.scope, scope)
+        client_scope::has(&self.scope, scope) && (scope != MANAGE || self.has_manage_consent)
     }
 }
 
@@ -116,6 +121,9 @@ pub(crate) async fn is_known(
         // The first one is always `openid`.
         let last = Column::Scope.ends_with(format!(" {scope}"));
         used = used.filter(last.or(Column::Scope.contains(format!(" {scope} "))));
+        if scope == MANAGE {
+            used = used.filter(Column::HasManageConsent.eq(true));
+        }
     }
     Ok(used.one(connection).await?.is_some())
 }

@@ -2,7 +2,7 @@
 
 use kernel::{Sealed, Time, Uuid, parse_client_id, parse_id};
 use serde_json::json;
-use service::ACCESS_TOKEN_SECONDS;
+use service::{ACCESS_TOKEN_SECONDS, Claims};
 
 use super::{
     client::{self, Client},
@@ -14,7 +14,8 @@ use super::{
 };
 use crate::{
     Identity,
-    domain::client_scope::API,
+    authentication::sessions::methods::Methods,
+    domain::client_scope::{MANAGE, uses_api, without_api},
     entity::{client_session, profile::Profile},
     error::Error,
 };
@@ -30,13 +31,21 @@ pub(super) struct AccessToken {
     pub audience: Option<Uuid>,
     /// The `sub` of a JWT. `None` for an opaque token.
     pub subject: Option<String>,
+    /// The scopes of a JWT, which never open Usher's API. `None` for an opaque token: it has those of its sign-in.
+    pub scope: Option<String>,
 }
 
 /// Returns the application that the access tokens of a sign-in are for. `None` if they are opaque.
 ///
-/// A token with the scope `api` is always opaque: an application's API must not get the person's rights in Usher.
-pub(super) fn audience(client: &Client, session: &client_session::Model) -> Option<Uuid> {
-    let is_jwt = client.application.jwt_access_tokens && !session.has_scope(API);
+/// A token for Usher's API is always opaque: an application's API must not get the person's rights in Usher. A token
+/// with `narrowed` scopes is always a JWT, because an opaque one cannot name them.
+pub(super) fn audience(
+    client: &Client,
+    session: &client_session::Model,
+    narrowed: Option<&str>,
+) -> Option<Uuid> {
+    let is_jwt =
+        narrowed.is_some() || client.application.jwt_access_tokens && !uses_api(&session.scope);
     is_jwt.then(|| parse_id(&client.application.api_application_id).unwrap_or(client.id))
 }
 
@@ -46,11 +55,12 @@ pub(super) fn write(
     key: &Key,
     client: &Client,
     session: &client_session::Model,
+    narrowed: Option<&str>,
     organisations: Option<&OrganisationsClaim>,
 ) -> Result<String, Error> {
     let now = identity.clock.now();
     let sealed = Sealed { id: session.id, generation: generation(session, now) };
-    let Some(audience) = audience(client, session) else {
+    let Some(audience) = audience(client, session, narrowed) else {
         return Ok(identity.openid.access_tokens.seal(sealed));
     };
     let mut claims = jwt::claims_of(identity, session);
@@ -61,7 +71,7 @@ pub(super) fn write(
     claims["aud"] = json!(client.audience);
     claims["client_id"] = json!(client.effective_client_id());
     claims["jti"] = json!(identity.clock.new_id().to_string());
-    claims["scope"] = json!(session.scope);
+    claims["scope"] = json!(narrowed.unwrap_or(&session.scope));
     claims["roles"] = json!(client.roles);
     if let Some(organisations) = organisations {
         organisations.add_to(&mut claims);
@@ -70,22 +80,43 @@ pub(super) fn write(
     jwt::sign(key, TYPE, claims)
 }
 
+/// Writes the token with which the other services serve the application of a sign-in. It must not leave Usher.
+pub(super) fn write_for_services(
+    identity: &Identity,
+    session: &client_session::Model,
+    organisation: Uuid,
+    user: Profile,
+) -> Result<String, Error> {
+    let place = (session.application_id, organisation);
+    let id = identity.clock.new_id();
+    let claims = Claims {
+        acr: Methods::read(&session.methods).strength().acr().to_owned(),
+        ..Claims::application(place, session.user_id, user.email, user.display_name, id)
+    };
+    let claims = if session.has_scope(MANAGE) { claims.managing() } else { claims };
+    let token = identity.signer.sign(claims, identity.clock.now());
+    token.map_err(|error| Error::Internal(error.to_string()))
+}
+
 /// Reads a person's access token of either form. `None` for all other texts, also for a service account's token.
 pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<AccessToken>, Error> {
     if let Some(sealed) = identity.openid.access_tokens.open(token) {
-        return Ok(Some(AccessToken { sealed, audience: None, subject: None }));
+        return Ok(Some(AccessToken { sealed, audience: None, subject: None, scope: None }));
     }
     Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
         let (id, generation) = claims["grant"].as_str()?.split_once('.')?;
         let sealed = Sealed { id: parse_id(id).ok()?, generation: generation.parse().ok()? };
         let audience = Some(parse_client_id(claims["aud"].as_str()?).ok()?);
-        Some(AccessToken { sealed, audience, subject: Some(claims["sub"].as_str()?.to_owned()) })
+        let subject = Some(claims["sub"].as_str()?.to_owned());
+        let scope = Some(without_api(claims["scope"].as_str()?));
+        Some(AccessToken { sealed, audience, subject, scope })
     }))
 }
 
 /// Finds the sign-in and the person that a valid access token belongs to, with one query.
 ///
-/// If `needs_access` says so, it also reads the person's access, usually at the same time.
+/// The sign-in is returned with the scopes of the token. If `needs_access` says so, it also reads the person's access,
+/// usually at the same time.
 ///
 /// Errors: [`Error::TokenInvalid`] for all other texts.
 pub(super) async fn find_valid(
@@ -93,7 +124,8 @@ pub(super) async fn find_valid(
     token: &str,
     needs_access: fn(GrantTerms) -> bool,
 ) -> Result<(client_session::Model, Profile, Option<Client>), Error> {
-    let sealed = read(identity, token).await?.map(|token| token.sealed);
+    let token = read(identity, token).await?;
+    let sealed = token.as_ref().map(|token| token.sealed);
     let find_grant = async {
         let grant = Grant::find(identity, sealed).await?;
         match grant.filter(|grant| identity.clock.now() < grant.access_expires_at()) {
@@ -110,7 +142,10 @@ pub(super) async fn find_valid(
     let expected = identity.openid.terms.get(sealed);
     // An invalid token is refused at once, even if the organisation service fails or hangs.
     let early = async { Ok::<_, Error>(find_client(expected).await) };
-    let ((session, user), early) = tokio::try_join!(find_grant, early)?;
+    let ((mut session, user), early) = tokio::try_join!(find_grant, early)?;
+    if let Some(scope) = token.and_then(|token| token.scope) {
+        session.scope = scope;
+    }
     let terms = Some(GrantTerms::of(&session));
     let client = if terms == expected { early? } else { find_client(terms).await? };
     Ok((session, user, client))

@@ -5,7 +5,10 @@ use api::{
     },
     organisation::v1::GetClientRequest,
 };
-use db::DbErr;
+use db::{
+    DbErr,
+    migration::{Feature, is_blocked},
+};
 use kernel::{Duration, Sealed, Time, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Caller;
@@ -23,7 +26,7 @@ use crate::{
         sign_in::{Policy, recent_factor_step_up, sso_linking::MAX_CLOCK_SKEW},
     },
     domain::{
-        client_scope::{API, OFFLINE, has, without},
+        client_scope::{API, MANAGE, OFFLINE, has, uses_api, without, without_api},
         exact_redirect_urls,
         required_factors::Goal,
     },
@@ -183,7 +186,7 @@ async fn admit(
     // An application can use Usher's API only in one organisation, so it needs one for that.
     let is_for_one = client.application.organisation_needed
         || wanted.names_organisation
-        || has(&wanted.scope, API);
+        || uses_api(&wanted.scope);
     let organisation_id = match &*client.access {
         [_, _, ..] if is_for_one => {
             let organisations = client.organisations();
@@ -201,12 +204,16 @@ async fn admit(
         _ => None,
     };
     let database = identity.database.read();
-    let scope = match organisation_id {
+    let mut scope = match organisation_id {
         Some(_) => wanted.scope.clone(),
-        None => without(&wanted.scope, API),
+        None => without_api(&wanted.scope),
     };
+    // The consent page of an earlier release does not describe this scope.
+    if has(&scope, MANAGE) && is_blocked(database, Feature::ManageScope).await? {
+        scope = without(&scope, MANAGE);
+    }
     if !wanted.confirmed && must_agree(database, client, &session, &wanted, &scope).await? {
-        let page = Next::Confirmation(ConfirmationNeeded { uses_api: has(&scope, API), scope });
+        let page = Next::Confirmation(ConfirmationNeeded { uses_api: uses_api(&scope), scope });
         return Ok(wanted.ask(page, "consent_required", "the person must agree"));
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
@@ -222,6 +229,7 @@ async fn admit(
         application_id: client.id,
         application_name: client.application.display_name.clone(),
         organisation_id,
+        has_manage_consent: has(&scope, MANAGE),
         scope,
         claims: wanted.claims,
         id_token_claims: wanted.id_token_claims,
@@ -264,14 +272,14 @@ async fn must_agree(
     wanted: &Parameters,
     scope: &str,
 ) -> Result<bool, DbErr> {
-    let uses_api = has(scope, API);
+    let uses_api = uses_api(scope);
     if wanted.asks_for_consent || uses_api && client.application.public {
         return Ok(true);
     }
     if !uses_api && !client.access.is_empty() {
         return Ok(false);
     }
-    // The page names these two scopes. So an earlier agreement counts only if it included them, too.
-    let named = [API, OFFLINE].into_iter().filter(|it| has(scope, it));
+    // The page names these scopes. So an earlier agreement counts only if it included them, too.
+    let named = [API, MANAGE, OFFLINE].into_iter().filter(|it| has(scope, it));
     Ok(!client_session::is_known(database, session.user_id, client.id, named).await?)
 }

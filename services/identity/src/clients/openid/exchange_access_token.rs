@@ -1,15 +1,17 @@
 use api::identity::v1::{ExchangeAccessTokenRequest, ExchangeAccessTokenResponse};
-use service::{Caller, Claims};
+use service::Caller;
 
 use super::access_token;
 use crate::{
-    Identity, authentication::sessions::methods::Methods, domain::client_scope::API, error::Error,
+    Identity,
+    domain::client_scope::{API, MANAGE},
+    error::Error,
 };
 
 /// Exchanges an access token of an application for one that the other services accept.
 ///
-/// The token needs the scope `api`. The new one gives the rights of the person in the organisation that they
-/// have chosen.
+/// The token needs the scope `api` or `api.manage`. The new one gives the rights of the person in the organisation
+/// that they have chosen, and with `api.manage` also below it.
 ///
 /// The gateway calls this for each request, with one query and one call to the organisation service. So a token
 /// stops working at once when it is revoked, when the person loses access, or when the application may no
@@ -23,17 +25,12 @@ pub(crate) async fn exchange_access_token(
     let ExchangeAccessTokenRequest { access_token } = request;
     let (session, user, client) =
         access_token::find_valid(identity, &access_token, |it| it.organisation.is_some()).await?;
-    let organisation = session.organisation_id.filter(|_| session.has_scope(API));
+    let organisation =
+        session.organisation_id.filter(|_| session.has_scope(API) || session.has_scope(MANAGE));
     let organisation = organisation.ok_or(Error::ScopeMissing(API))?;
     if !client.is_some_and(|it| it.admits(&session)) {
         return Err(Error::TokenInvalid);
     }
-    let (name, id) = (user.display_name, identity.clock.new_id());
-    let place = (session.application_id, organisation);
-    let claims = Claims::application(place, session.user_id, user.email, name, id);
-    let acr = Methods::read(&session.methods).strength().acr().to_owned();
-    let access_token = identity.signer.sign(Claims { acr, ..claims }, identity.clock.now());
-    Ok(ExchangeAccessTokenResponse {
-        access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,
-    })
+    let access_token = access_token::write_for_services(identity, &session, organisation, user)?;
+    Ok(ExchangeAccessTokenResponse { access_token })
 }

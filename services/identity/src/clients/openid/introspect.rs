@@ -44,6 +44,7 @@ pub(crate) async fn introspect(
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
     let subject = access.as_ref().and_then(|it| it.subject.clone());
+    let scope = access.as_ref().and_then(|it| it.scope.clone());
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
     let is_own = move |terms: GrantTerms| Some(audience.unwrap_or(terms.application)) == id;
     let find_clients = |terms: Option<GrantTerms>| {
@@ -94,7 +95,7 @@ pub(crate) async fn introspect(
     let mut answer = IntrospectTokenResponse {
         active: true,
         sub: subject.unwrap_or_else(|| session.subject()),
-        scope: session.scope.clone(),
+        scope: scope.unwrap_or_else(|| session.scope.clone()),
         issued_at: issued_at.map(api::timestamp),
         expires_at: Some(api::timestamp(expires_at)),
         is_refresh_token,

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     Identity,
+    domain::client_scope,
     entity::{
         client_session::{self, Column},
         session,
@@ -39,8 +40,7 @@ pub(crate) async fn issue_tokens(
         redirect_uri,
         code_verifier,
         refresh_token,
-        // The tokens always have the scopes of the sign-in, as RFC 6749, 3.3 allows. The answer names them.
-        scope: _,
+        scope,
         target,
         client_assertion,
     } = request;
@@ -77,8 +77,10 @@ pub(crate) async fn issue_tokens(
     // The key comes first: without one, the code must stay valid.
     let key = keys::signing(identity, client.algorithm()).await?;
     let (id, is_admitted) = (session.id, user.is_some() && client.admits(&session));
+    let narrowed = client_scope::narrow(&session.scope, &scope);
+    let narrowed = narrowed.as_deref().filter(|_| !is_code);
     // The code must also stay valid if this lookup fails.
-    let audience = access_token::audience(&client, &session).filter(|_| is_admitted);
+    let audience = access_token::audience(&client, &session, narrowed).filter(|_| is_admitted);
     let claim = OrganisationsClaim::of_person(identity, &mut client, &session, audience).await?;
     let next = if is_admitted { replace(identity, generation, session).await? } else { None };
     let (Some(session), Some(user)) = (next, user) else {
@@ -95,7 +97,14 @@ pub(crate) async fn issue_tokens(
     let refresh = Sealed { id, generation: session.generation };
     let now = identity.clock.now();
     Ok(IssueTokensResponse {
-        access_token: access_token::write(identity, &key, &client, &session, claim.as_ref())?,
+        access_token: access_token::write(
+            identity,
+            &key,
+            &client,
+            &session,
+            narrowed,
+            claim.as_ref(),
+        )?,
         expires_in: Some(prost_types::Duration {
             seconds: (session.token_end(now) - now).num_seconds(),
             nanos: 0,
@@ -103,6 +112,6 @@ pub(crate) async fn issue_tokens(
         refresh_token: identity.openid.refresh_tokens.seal(refresh),
         id_token: id_token::write(identity, &key, &client, &session, user)?,
         sid: session.sid.to_string(),
-        scope: session.scope,
+        scope: narrowed.map_or(session.scope, str::to_owned),
     })
 }

@@ -8,6 +8,7 @@ mod client_id;
 mod former_subjects;
 mod keys;
 mod logout;
+mod manage_scope;
 mod organisations_claim;
 mod tokens;
 
@@ -211,7 +212,7 @@ fn request() -> AuthoriseRequest {
 
 /// The page on which the person agrees to these scopes.
 fn confirmation(scope: &str) -> Next {
-    let uses_api = scope.split(' ').any(|it| it == "api");
+    let uses_api = scope.split(' ').any(|it| it.starts_with("api"));
     Next::Confirmation(ConfirmationNeeded { uses_api, scope: scope.to_owned() })
 }
 
