@@ -62,6 +62,7 @@ const SOURCES: &[(&str, &str, &str)] = sources![
     "sign-in-code",
     "factors-changed",
     "factor-reset",
+    "factor-reset-requested",
     "directory-joined",
     "code-lockout",
     "name-proposed",

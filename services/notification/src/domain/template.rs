@@ -33,6 +33,8 @@ pub(crate) enum Template {
     FactorsChanged,
     /// Administrators remove all MFA factors of an account. With a link to stop that.
     FactorReset,
+    /// To the platform's administrators: an organisation asks for a member's MFA reset.
+    FactorResetRequested,
     /// An account that was in use was linked to an SSO identity provider.
     DirectoryJoined,
     /// Wrong codes have caused an MFA lockout.
@@ -79,7 +81,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 35] = [
+    pub(crate) const ALL: [Self; 36] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -94,6 +96,7 @@ impl Template {
         Self::SignInCode,
         Self::FactorsChanged,
         Self::FactorReset,
+        Self::FactorResetRequested,
         Self::DirectoryJoined,
         Self::CodeLockout,
         Self::NameProposed,
@@ -134,6 +137,7 @@ impl Template {
             Self::SignInCode => "sign-in-code",
             Self::FactorsChanged => "factors-changed",
             Self::FactorReset => "factor-reset",
+            Self::FactorResetRequested => "factor-reset-requested",
             Self::DirectoryJoined => "directory-joined",
             Self::CodeLockout => "code-lockout",
             Self::NameProposed => "name-proposed",

@@ -171,7 +171,7 @@ const NAME: &[Variable] = &[
     ACCOUNT,
 ];
 
-const PHONE: &[Variable] = &[
+const FROM_ORGANISATION: &[Variable] = &[
     required("organisation_name", Kind::Line),
     required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
@@ -278,7 +278,7 @@ impl Template {
             Self::PasswordReset | Self::AddressConfirmation => RESET,
             Self::EnrolmentPending => UNENROLLED,
             Self::NameProposed => NAME,
-            Self::PhoneRequested => PHONE,
+            Self::PhoneRequested | Self::FactorResetRequested => FROM_ORGANISATION,
             Self::AddressChanged => MOVED,
             Self::AddressReplaced => REPLACED,
             Self::AddressReclaimed => RECLAIMED,
