@@ -47,6 +47,7 @@ pub(crate) mod revoke;
 mod service_token;
 mod single_use_codes_and_tokens;
 mod terms;
+mod webhook_before_sign_in;
 
 use std::sync::Arc;
 

@@ -53,6 +53,8 @@ pub(crate) struct Organisations {
     pub whole_lookups: usize,
     /// The holders of access at every organisation. `None` if the service is of a release without `FindAccessHolders`.
     pub access_holders: Option<FindAccessHoldersResponse>,
+    /// How many more checks find an access webhook pending. `None` for a release without `CheckAccessWebhook`.
+    pub pending_webhook_checks: Option<u32>,
     /// The name of the platform, and the URL of every application.
     pub appearance: GetAppearanceResponse,
     /// The invitation that every link leads to.
@@ -270,6 +272,17 @@ impl ApplicationService for FakeOrganisations {
         let requests = (0..).zip(request.into_inner().requests);
         let responses = requests.filter_map(|(index, it)| Some((index, state.client(it)?)));
         Ok(Response::new(BatchGetClientsResponse { responses: responses.collect() }))
+    }
+
+    async fn check_access_webhook(
+        &self,
+        request: Request<CheckAccessWebhookRequest>,
+    ) -> Answer<CheckAccessWebhookResponse> {
+        assert!(service::Caller::of(&request)?.has_scope("clients.read"));
+        let mut state = self.state();
+        let left = state.pending_webhook_checks.ok_or_else(|| Status::unimplemented(""))?;
+        state.pending_webhook_checks = Some(left.saturating_sub(1));
+        Ok(Response::new(CheckAccessWebhookResponse { is_pending: left > 0 }))
     }
 
     async fn list_own_applications(

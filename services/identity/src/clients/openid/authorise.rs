@@ -18,6 +18,7 @@ use super::{
     id_token,
     only_users_with_access::refuse_access,
     parameters::{Parameters, refusal},
+    webhook_before_sign_in,
 };
 use crate::{
     Identity,
@@ -68,6 +69,9 @@ pub(crate) async fn authorise(
         Ok(wanted) => next_step(identity, person.as_ref(), &client, client_request, wanted).await?,
         Err(error) => Next::Error(error),
     };
+    if let (Next::Code(_), Some(person)) = (&next, &person) {
+        webhook_before_sign_in::wait(identity, &client, person.subject).await;
+    }
     let has_registration = client.has_registration();
     let application_display_name = client.application.display_name;
     Ok(AuthoriseResponse { application_display_name, has_registration, next: Some(next) })

@@ -34,7 +34,8 @@ pub(super) async fn refuse_access(
     let has_other = wanted.names_organisation
         && (is_open
             || client::find(identity, anywhere).await?.is_some_and(|it| !it.access.is_empty()));
-    let (error, description) = ("access_denied", "the person has no access");
+    let error = "access_denied";
+    let description = "the person has no access";
     Ok(Some(match has_other {
         true => wanted.refuse(error, description),
         false => wanted.ask(Next::Access(AccessNeeded {}), error, description),

@@ -9,7 +9,8 @@ use crate::entity::client_session::Model;
 /// Describes the first mistake in the challenge of an authorisation request.
 pub(super) fn find_violation(request: &AuthoriseRequest, is_public: bool) -> Option<&'static str> {
     let code_challenge = &request.code_challenge;
-    let (method, has_challenge) = (&request.code_challenge_method, !code_challenge.is_empty());
+    let method = &request.code_challenge_method;
+    let has_challenge = !code_challenge.is_empty();
     // Without a method, the challenge would be the verifier itself (RFC 7636, 4.3).
     let is_plain = (has_challenge || !method.is_empty()) && method != "S256";
     let is_hash = code_challenge.len() == 43

@@ -11,6 +11,7 @@ mod logout;
 mod manage_scope;
 mod organisations_claim;
 mod tokens;
+mod webhook;
 
 use api::{
     identity::v1::{authorise_response::Next, *},
