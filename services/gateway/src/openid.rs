@@ -22,6 +22,7 @@ mod front_channel;
 mod introspect;
 mod keys;
 mod logout;
+mod organisation_choice;
 mod reply;
 mod revoke;
 mod sites;

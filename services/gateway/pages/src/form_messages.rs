@@ -232,6 +232,7 @@ pub(crate) const APPLICATION_ROLE: &[Row] = &[
     (Field("replacement"), "replacement", "invite-wrong-role"),
     (Reason(RoleHeld), "replacement", "application-role-held"),
     (Reason(EtagMismatch), "display_name", "application-role-changed"),
+    (Reason(UpgradeInProgress), "applies_below", "applies-below.upgrade"),
 ];
 
 /// Granting access to an application.

@@ -3,8 +3,8 @@
 use std::collections::HashSet;
 
 use api::organisation::v1::{
-    BatchCheckPermissionsRequest, CheckPermissionRequest, ListRolesRequest, Organisation,
-    OrganisationName, ReservedRole, Role,
+    BatchCheckPermissionsRequest, CheckPermissionRequest, ListRolesRequest, MemberApplication,
+    Organisation, OrganisationName, ReservedRole, Role,
 };
 use kernel::Permission;
 use service::Auth;
@@ -89,6 +89,35 @@ pub(crate) fn role_names(roles: &[Role], keys: &[String]) -> String {
     role_list(&keys.iter().map(display_name).collect::<Vec<_>>())
 }
 
+/// Names an application's role, and says so if it also applies in sub-organisations.
+pub(crate) fn name_with_reach(display_name: &str, applies_below: bool) -> String {
+    let name = application_role_name(display_name);
+    if applies_below { translate_with("members-role-below", "role", &name) } else { name }
+}
+
+/// Names a role of [`list_roles`] for a person who is about to grant it or ask for it.
+pub(crate) fn offered_name(role: &Role) -> String {
+    match role.applies_below {
+        true => name_with_reach(&role.display_name, true),
+        false => role.display_name.clone(),
+    }
+}
+
+/// Names a role that is offered at one organisation. From the platform, no role applies below.
+pub(crate) fn offered_name_at(role: &Role, organisation: &str) -> String {
+    let is_platform = organisation == kernel::Uuid::nil().to_string();
+    if is_platform { role.display_name.clone() } else { offered_name(role) }
+}
+
+/// Names the roles that a member holds in an application.
+pub(crate) fn held_names(application: &MemberApplication) -> Vec<String> {
+    let MemberApplication { roles, role_display_names, roles_applying_below, .. } = application;
+    let applies_below =
+        |index: usize| roles.get(index).is_some_and(|key| roles_applying_below.contains(key));
+    let names = role_display_names.iter().enumerate();
+    names.map(|(index, name)| name_with_reach(name, applies_below(index))).collect()
+}
+
 /// Says which organisation alone can grant a role.
 pub(crate) fn reserved_in_words(role: &ReservedRole) -> String {
     let values = [
@@ -125,6 +154,13 @@ mod tests {
         let roles = [role("user", "user"), role("prufer", "Prüfer"), role("approver", "Lead")];
         let keys = ["owner", "user", "prufer", "approver", "gone"].map(str::to_owned);
         assert_eq!(role_names(&roles, &keys), "Owner, Member, Prüfer, Lead, gone");
+    }
+
+    #[test]
+    fn an_offered_role_names_its_reach_except_at_the_platform() {
+        let role = Role { display_name: "Head".to_owned(), applies_below: true, ..Role::default() };
+        assert_eq!(offered_name_at(&role, "o1"), "Head (also in all sub-organisations)");
+        assert_eq!(offered_name_at(&role, &kernel::Uuid::nil().to_string()), "Head");
     }
 
     #[test]

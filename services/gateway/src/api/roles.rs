@@ -42,7 +42,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
             .refuses(404, &[RoleNotFound])
-            .refuses(409, &[RoleBuiltIn, LastOwner, OrganisationArchived])
+            .refuses(409, &[RoleBuiltIn, LastOwner, OrganisationArchived, UpgradeInProgress])
             .forward::<UpdateRoleRequest>(),
         Operation::delete("/api/roles/{id}", 204)
             .named("deleteRole", "Delete a role")
@@ -67,6 +67,6 @@ fn create(path: &'static str, id: &'static str) -> Endpoint {
         .with_location("/api/roles/{id}")
         .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
         .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
-        .refuses(409, &[RoleExists, OrganisationArchived])
+        .refuses(409, &[RoleExists, OrganisationArchived, UpgradeInProgress])
         .forward::<CreateRoleRequest>()
 }

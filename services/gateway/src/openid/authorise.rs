@@ -33,6 +33,7 @@ use service::Auth;
 use super::{
     client_error_page::explain,
     front_channel::FrontChannelRequest,
+    organisation_choice::OrganisationChoice,
     reply::{ClientRedirect, Reply},
 };
 
@@ -49,15 +50,6 @@ struct NoAccess {
     refusal: Refusal,
     /// The path of the form that asks for access.
     ask: String,
-    redirect: ClientRedirect,
-}
-
-#[derive(Template)]
-#[template(path = "openid/organisation.html")]
-struct ChooseOrganisation {
-    application: String,
-    /// The name of each organisation, and the path of the request that chooses it.
-    organisations: Vec<(String, String)>,
     redirect: ClientRedirect,
 }
 
@@ -152,18 +144,14 @@ pub(super) async fn authorise(
             }
         }
         Next::Organisation(needed) => {
-            let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);
-            if let Some(joined) = just_joined::organisation()
-                && needed.organisations.iter().any(|it| it.id == joined)
-            {
+            let redirect = reply.deny();
+            let choice = OrganisationChoice::new(application, needed, parameters, redirect);
+            if let Some(joined) = choice.find_joined(&gateway, &caller).await {
                 // The new request is checked like any other, also against the organisation's MFA policy.
-                let chosen = Redirect::to(&choice(&joined)).into_response();
+                let chosen = Redirect::to(&choice.path_of(&joined)).into_response();
                 return Ok(just_joined::forget(&gateway, chosen));
             }
-            let organisations = needed.organisations.into_iter();
-            let organisations = organisations.map(|it| (it.display_name, choice(&it.id))).collect();
-            let redirect = reply.deny();
-            page(StatusCode::OK, ChooseOrganisation { application, organisations, redirect })
+            page(StatusCode::OK, choice)
         }
         Next::Confirmation(ConfirmationNeeded { uses_api, scope }) => {
             // An identity service before 0.2.0 names no scopes. During an upgrade, it may still run.

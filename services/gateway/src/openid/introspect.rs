@@ -53,6 +53,8 @@ struct JwtClaims {
 
 /// `POST /oauth2/introspect` → 200: says whether a token of the application is valid (RFC 7662).
 ///
+/// The parameter `organisation` limits `organisations` to that one.
+///
 /// Errors: those of [`OAuthError`].
 pub(super) async fn introspect(
     State(gateway): State<Gateway>,
@@ -64,7 +66,7 @@ pub(super) async fn introspect(
         client_id: client.id.clone(),
         client_secret: client.secret,
         token: parameters.text("token").to_owned(),
-        organisation_id: Default::default(),
+        organisation_id: parameters.text("organisation").to_owned(),
     };
     if request.token.is_empty() {
         return Err(OAuthError::invalid_request("The parameter token is missing."));

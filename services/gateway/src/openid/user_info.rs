@@ -65,6 +65,8 @@ pub(super) struct Organisation {
     external_id: String,
     roles: Vec<String>,
     permissions: Vec<String>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    inherited_from: String,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     member_attributes: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
@@ -165,7 +167,7 @@ impl From<SignInOrganisation> for Organisation {
             permissions,
             member_attributes,
             organisation_attributes,
-            inherited_from: _,
+            inherited_from,
         } = organisation;
         Self {
             id,
@@ -174,6 +176,7 @@ impl From<SignInOrganisation> for Organisation {
             external_id,
             roles,
             permissions,
+            inherited_from,
             member_attributes,
             organisation_attributes,
         }

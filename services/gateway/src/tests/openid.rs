@@ -289,8 +289,7 @@ async fn a_person_chooses_an_organisation_or_asks_for_access() {
         display_name: name.to_owned(),
         ..Default::default()
     });
-    let needed =
-        OrganisationNeeded { organisations: organisations.to_vec(), has_more: Default::default() };
+    let needed = OrganisationNeeded { organisations: organisations.to_vec(), has_more: false };
     double.authorisation_is(Next::Organisation(needed));
     let page = browse_signed_in(&double.gateway, &path).await;
     page.is_page(StatusCode::OK);
@@ -312,6 +311,34 @@ async fn a_person_chooses_an_organisation_or_asks_for_access() {
     let page = browse_signed_in(&double.gateway, &format!("{path}&response_mode=form_post")).await;
     page.says("name=\"error\" value=\"access_denied\"");
     assert!(!page.header("content-security-policy").contains("form-action"));
+}
+
+#[tokio::test]
+async fn a_search_keeps_the_request_and_stays_text() {
+    let double = Double::start().await;
+    double.authorisation_is(Next::Organisation(OrganisationNeeded::default()));
+    let path = format!("{PATH}?{REQUEST}&organisation_search=%22%3E%3Cb%3E");
+    let page = browse_signed_in(&double.gateway, &path).await;
+    page.is_page(StatusCode::OK);
+    page.says("None of your organisations matches.");
+    page.says("name=\"client_id\" value=\"a1\"");
+    page.does_not_say("type=\"hidden\" name=\"organisation_search\"");
+    page.does_not_say("\"><b>");
+    assert_eq!(double.last_request::<AuthoriseRequest>().organisation_search, "\"><b>");
+}
+
+#[tokio::test]
+async fn a_cut_list_is_searched_for_the_organisation_just_joined() {
+    let double = Double::start().await;
+    for (has_more, search) in [(false, ""), (true, "o9")] {
+        let needed = OrganisationNeeded { has_more, ..Default::default() };
+        double.authorisation_is(Next::Organisation(needed));
+        let request = Request::get(format!("{PATH}?{REQUEST}"))
+            .header("accept", "text/html")
+            .header("cookie", "usher_session=dean; usher_joined=u1.o9");
+        send(&double.gateway, request.body(Body::empty()).unwrap()).await.is_page(StatusCode::OK);
+        assert_eq!(double.last_request::<AuthoriseRequest>().organisation_search, search);
+    }
 }
 
 #[tokio::test]

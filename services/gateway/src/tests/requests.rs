@@ -346,6 +346,15 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     assert_eq!(request.given_below, Some(false));
     assert_eq!((&*request.display_name, &*request.etag, request.invitable), ("Chief", "3", true));
     assert_eq!(request.permissions, ["people.fly"]);
+    for (field, is_marked) in [("applies_below", true), ("applied_below", false)] {
+        submit_signed_in(&double.gateway, &role, &format!("{form}&{field}=1")).await;
+        let request = double.last_request::<UpdateRoleRequest>();
+        assert!(request.update_mask.unwrap().paths.contains(&"applies_below".to_owned()));
+        assert_eq!(request.role.unwrap().applies_below, is_marked);
+    }
+    double.refuse("update_role", refusal(Code::FailedPrecondition, "UPGRADE_IN_PROGRESS", &[]));
+    let page = submit_signed_in(&double.gateway, &role, &format!("{form}&applies_below=1")).await;
+    page.says("once the upgrade is finished");
     let wrong = kernel::Fields::rejected("role.permissions[0]", "no");
     double.refuse("update_role", service::invalid(&wrong));
     let page = submit_signed_in(&double.gateway, &role, form).await;

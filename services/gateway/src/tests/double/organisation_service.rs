@@ -377,7 +377,9 @@ answering!(ApplicationService as services {
             access: services.repeat(access()),
             people: None,
             next_page_token: next(),
-            total_size: 12, may_have_access_from_above: Default::default(),};
+            total_size: 12,
+            may_have_access_from_above: false,
+        };
 });
 
 answering!(ChangeService {

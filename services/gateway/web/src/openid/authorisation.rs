@@ -13,6 +13,9 @@ pub const PATH: &str = "/oauth2/authorize";
 /// with it.
 pub const SINCE: &str = "signed_in_since";
 
+/// The parameter with the person's search among their organisations. It is our own, too.
+pub const SEARCH: &str = "organisation_search";
+
 pub fn to_request(parameters: &Parameters) -> AuthoriseRequest {
     let text = |name: &str| parameters.text(name).to_owned();
     let seconds = |name: &str| parameters.text(name).parse::<u32>().ok().map(i64::from);
@@ -34,7 +37,7 @@ pub fn to_request(parameters: &Parameters) -> AuthoriseRequest {
         id_token_hint: text("id_token_hint"),
         claims: text("claims"),
         acr_values: text("acr_values"),
-        organisation_search: Default::default(),
+        organisation_search: text(SEARCH),
     }
 }
 

@@ -37,6 +37,7 @@ struct People {
     place: ApplicationTabs,
     list: List,
     access: Vec<ApplicationAccess>,
+    may_have_access_from_above: bool,
     /// The roles of the application.
     roles: Vec<Role>,
     /// The roles that the reader may grant here.
@@ -128,6 +129,7 @@ impl People {
             others_list: list.clone().with("without", "1"),
             list,
             access: Vec::new(),
+            may_have_access_from_above: false,
             roles: Vec::new(),
             answers: Vec::new(),
             others: Vec::new(),
@@ -160,6 +162,7 @@ impl People {
         let listed = listed.into_inner();
         content.list = content.list.found(listed.total_size, listed.next_page_token);
         content.list.people = listed.people;
+        content.may_have_access_from_above = listed.may_have_access_from_above;
         (content.access, content.roles, content.grantable) = (listed.access, roles, grantable);
         let list = &content.list;
         let is_search = !list.get("query").is_empty()
@@ -233,6 +236,11 @@ impl People {
         let has_choice =
             (2..=INLINE_ROLES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
         if is_changeable && has_choice && self.may_grant() { roles } else { Vec::new() }
+    }
+
+    fn default_applies_below(&self) -> bool {
+        let default = &self.place.application.default_role;
+        self.grantable.iter().any(|role| role.key == *default && role.applies_below)
     }
 }
 

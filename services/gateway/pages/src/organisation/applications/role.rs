@@ -34,6 +34,7 @@ struct OneRole {
     permissions: String,
     invitable: bool,
     given_below: Option<bool>,
+    applies_below: bool,
     errors: FormErrors,
 }
 
@@ -61,6 +62,7 @@ impl OneRole {
             permissions: role.permissions.join("\n"),
             invitable: role.invitable,
             given_below: role.given_below,
+            applies_below: role.applies_below,
             role,
             others,
             errors: FormErrors::default(),
@@ -101,6 +103,7 @@ pub(super) async fn change(
         content.display_name = form.text("display_name").to_owned();
         content.permissions = form.text("permissions").to_owned();
         content.invitable = !form.text("invitable").is_empty();
+        content.applies_below = !form.text("applies_below").is_empty();
         if !form.text("given_below").is_empty() {
             content.given_below = read_yes_or_no(&form, "given_below");
         }
@@ -123,6 +126,7 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
         permissions: read_permissions(form),
         invitable: !form.text("invitable").is_empty(),
         given_below: read_yes_or_no(form, "given_below"),
+        applies_below: !form.text("applies_below").is_empty(),
         etag: form.text("etag").to_owned(),
         ..Default::default()
     };
@@ -130,6 +134,11 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
     // The forms of earlier versions do not have this field.
     if !form.text("given_below").is_empty() {
         paths.push("given_below".to_owned());
+    }
+    // Nor do they have this box, which must not unmark the role.
+    let applied_below = !form.text("applied_below").is_empty();
+    if role.applies_below != applied_below {
+        paths.push("applies_below".to_owned());
     }
     let update_mask = Some(FieldMask { paths });
     roles

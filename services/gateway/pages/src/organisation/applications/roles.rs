@@ -31,6 +31,7 @@ struct Roles {
     /// The typed permissions.
     permissions: String,
     given_below: Option<bool>,
+    applies_below: bool,
     invitable: bool,
     /// Sent with the form, so that a second click creates no second role.
     request_id: String,
@@ -64,6 +65,7 @@ impl Roles {
             && place.application.for_organisations_below != Some(false);
         Ok(Self {
             given_below: is_used_below.then_some(true),
+            applies_below: false,
             invitable: false,
             place,
             roles,
@@ -107,6 +109,7 @@ pub(super) async fn create(
     let display_name = form.text("display_name").trim().to_owned();
     let key = form.text("key").trim().to_owned();
     let given_below = read_yes_or_no(&form, "given_below");
+    let applies_below = !form.text("applies_below").is_empty();
     let invitable = !form.text("invitable").is_empty();
     let request = CreateRoleRequest {
         application_id: ids.1.clone(),
@@ -114,6 +117,7 @@ pub(super) async fn create(
         display_name: display_name.clone(),
         permissions: read_permissions(&form),
         given_below,
+        applies_below,
         invitable,
         request_id: form.text("request_id").to_owned(),
         ..Default::default()
@@ -126,7 +130,15 @@ pub(super) async fn create(
     let errors = rejection.explain(form_messages::APPLICATION_ROLE)?;
     let content = Roles::read(&gateway, &person, &ids, String::new()).await?;
     let permissions = form.text("permissions").to_owned();
-    let content =
-        Roles { display_name, key, permissions, given_below, invitable, errors, ..content };
+    let content = Roles {
+        display_name,
+        key,
+        permissions,
+        given_below,
+        applies_below,
+        invitable,
+        errors,
+        ..content
+    };
     Ok(page(content.errors.status(), content))
 }

@@ -55,6 +55,10 @@ fn settings(record: &AuditRecord) -> String {
                 Some(value)
             }
             "organisation" if name == DetailKind::Logo.name() => Some(name),
+            "role" if name == DetailKind::ByApplication.name() => None,
+            "role" if name == DetailKind::AppliesBelow.name() && value == "false" => {
+                Some("applies_here")
+            }
             "role" => Some(name),
             _ => None,
         }
@@ -76,4 +80,23 @@ fn settings(record: &AuditRecord) -> String {
         }
     }
     words.join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_role_says_whether_it_now_applies_below() {
+        for (flag, words) in [(true, "now also"), (false, "no longer")] {
+            let details =
+                [AuditDetail::AppliesBelow(flag), AuditDetail::ByApplication(kernel::Uuid::max())];
+            let record = AuditRecord {
+                target_kind: "role".to_owned(),
+                details: details.map(|it| it.to_string()).into(),
+                ..Default::default()
+            };
+            assert_eq!(settings(&record), format!("{words} applies in sub-organisations"));
+        }
+    }
 }

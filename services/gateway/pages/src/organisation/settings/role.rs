@@ -193,7 +193,7 @@ async fn apply(
             invitable: typed.invitable,
             given_below: None,
             request_id,
-            applies_below: Default::default(),
+            applies_below: false,
         };
         roles.create_role(request).await?;
     } else {

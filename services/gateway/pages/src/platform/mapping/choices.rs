@@ -4,7 +4,7 @@ use gateway_web::http::clients::Gateway;
 use service::Auth;
 use tonic::Status;
 
-use crate::rights::list_roles;
+use crate::rights::{list_roles, offered_name_at};
 
 /// The roles that a mapping can give in an organisation, and in the applications that it can use.
 pub(super) struct Choices {
@@ -74,7 +74,11 @@ impl ApplicationChoices {
         let mapped = shown.applications.iter().find(|it| it.application_id == id);
         let roles = listed.into_iter().map(|role| {
             let is_ticked = mapped.is_some_and(|it| it.roles.contains(&role.key));
-            (format!("{id} {}", role.key), role.display_name, is_ticked)
+            (
+                format!("{id} {}", role.key),
+                offered_name_at(&role, &shown.organisation_id),
+                is_ticked,
+            )
         });
         let roles = roles.collect();
         Ok(Self { id, name, roles })

@@ -8,7 +8,7 @@ use service::Auth;
 use tonic::Status;
 
 use super::Choice;
-use crate::rights::list_roles;
+use crate::rights::{list_roles, offered_name_at};
 
 /// Applications whose roles the access request page offers.
 const MAX_APPLICATIONS: i32 = 20;
@@ -39,7 +39,7 @@ pub(super) async fn applications(
     let mut listed = listed.into_inner().applications;
     let access = access.into_inner().access;
     listed.retain(|application| pending.iter().all(|it| it.application_id != application.id));
-    let choices = listed.into_iter().map(|it| roles_of(gateway, person, it, &access));
+    let choices = listed.into_iter().map(|it| roles_of(gateway, person, organisation, it, &access));
     Ok(try_join_all(choices).await?.into_iter().flatten().collect())
 }
 
@@ -47,6 +47,7 @@ pub(super) async fn applications(
 async fn roles_of(
     gateway: &Gateway,
     person: &Auth,
+    organisation: &str,
     application: Application,
     access: &[ApplicationAccess],
 ) -> Result<Vec<Choice>, Status> {
@@ -62,9 +63,13 @@ async fn roles_of(
     let name = &application.display_name;
     let choice = |role: Role| Choice {
         value: format!("application:{}:{}", application.id, role.key),
-        name: match is_single {
+        name: match is_single && !role.applies_below {
             true => name.clone(),
-            false => format!("{}: {}", kernel::isolate(name), kernel::isolate(&role.display_name)),
+            false => format!(
+                "{}: {}",
+                kernel::isolate(name),
+                kernel::isolate(&offered_name_at(&role, organisation))
+            ),
         },
         about: translate("access-ask-about-application"),
     };
