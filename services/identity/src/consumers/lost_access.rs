@@ -2,7 +2,7 @@ use std::collections::BTreeSet;
 
 use api::organisation::v1::{
     ApplicationAccessChanged, ApplicationChanged, ClientSignIn, FindAccessHoldersRequest,
-    FindLostAccessRequest, MembershipChanged, OrganisationChanged,
+    FindLostAccessRequest, InheritedAccessReduced, MembershipChanged, OrganisationChanged,
     application_service_client::ApplicationServiceClient,
 };
 use bus::Queue;
@@ -23,10 +23,11 @@ use crate::{
     error::Error,
 };
 
-/// The events after which a person can have less access than before. A move announces each access that it withdraws.
-const QUEUE: Queue = Queue {
+/// The events after which a person can have less access than before. A move announces the access that it ends.
+pub(crate) const QUEUE: Queue = Queue {
     name: "identity.access",
     bindings: &[
+        api::events::APPLICATION_ACCESS_REDUCED,
         api::events::APPLICATION_ACCESS_WITHDRAWN,
         api::events::MEMBERSHIP_UPDATED,
         api::events::MEMBERSHIP_SUSPENDED,
@@ -85,6 +86,13 @@ fn affected(message: &Message) -> Option<Condition> {
             with(Column::UserId, &ApplicationAccessChanged::decode(payload).ok()?.subject_id)
         }
         "membership" => with(Column::UserId, &MembershipChanged::decode(payload).ok()?.subject_id),
+        "application" if message.routing_key == api::events::APPLICATION_ACCESS_REDUCED => {
+            let event = InheritedAccessReduced::decode(payload).ok()?;
+            let users = event.user_ids.iter().map(|id| parse_id(id).ok());
+            let users = users.collect::<Option<Vec<_>>>()?;
+            let is_named = (!users.is_empty()).then(|| Column::UserId.is_in(users));
+            Some(with(Column::ApplicationId, &event.application_id)?.add_option(is_named))
+        }
         "application" => {
             with(Column::ApplicationId, &ApplicationChanged::decode(payload).ok()?.application_id)
         }

@@ -1,6 +1,8 @@
 use std::sync::Arc;
 
-use api::organisation::v1::{FindAccessHoldersResponse, OrganisationChanged};
+use api::organisation::v1::{
+    FindAccessHoldersResponse, InheritedAccessReduced, OrganisationChanged,
+};
 use db::outbox;
 use kernel::Duration;
 use prost::Message as _;
@@ -30,6 +32,7 @@ testkit::on_both_databases!(
     a_repeated_event_causes_one_logout_token,
     a_loss_of_access_is_found_on_a_later_page_and_told_once,
     an_archive_checks_only_the_sign_ins_that_it_concerns,
+    lost_inheritance_checks_the_named_sign_ins,
     a_gap_in_the_event_log_causes_a_check_of_all_sign_ins,
     a_check_resumes_at_its_page_and_a_start_causes_another,
 );
@@ -372,6 +375,35 @@ async fn an_archive_checks_only_the_sign_ins_that_it_concerns(test_infra: TestIn
         client_session::Entity::update(signed_in).exec(database).await.unwrap();
         scene.fixture.organisations().access_holders = Some(holders);
         lost_access::handle(&scene.identity, archived(&scene)).await.unwrap();
+        assert_eq!(is_signed_out_by_check(&scene).await, is_checked);
+    }
+}
+
+async fn lost_inheritance_checks_the_named_sign_ins(test_infra: TestInfra) {
+    let key = api::events::APPLICATION_ACCESS_REDUCED;
+    let (scene, _portal) = set(test_infra, &[]).await;
+    assert!(lost_access::QUEUE.bindings.contains(&key) && api::events::LOGGED.contains(&key));
+    scene.sign_in("openid").await;
+    let database = scene.fixture.database.write();
+    let row = client_session::Entity::find().one(database).await.unwrap().unwrap();
+    finish_check(&scene).await;
+    scene.change(|it| it.access.clear());
+    let other = scene.fixture.new_id();
+
+    for (application, users, is_checked) in [
+        (SHOP, vec![row.user_id], false),
+        (PORTAL, vec![other], false),
+        (PORTAL, vec![other, row.user_id], true),
+        (PORTAL, Vec::new(), true),
+    ] {
+        let signed_in = row.clone().into_active_model().reset_all();
+        client_session::Entity::update(signed_in).exec(database).await.unwrap();
+        let event = InheritedAccessReduced {
+            application_id: application.to_owned(),
+            user_ids: users.iter().map(Uuid::to_string).collect(),
+        };
+        let event = message(&scene, key, event.encode_to_vec());
+        lost_access::handle(&scene.identity, event).await.unwrap();
         assert_eq!(is_signed_out_by_check(&scene).await, is_checked);
     }
 }
