@@ -84,6 +84,7 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
         application_permissions: String::new(),
         invitable: built_in.role().invitable,
         given_below: None,
+        applies_below: false,
         version: 1,
         created_at: now,
         updated_at: now,

@@ -244,6 +244,7 @@ fn default_role_row(id: Uuid, application: Uuid, key: &RoleKey, now: Time) -> ro
         application_permissions: String::new(),
         invitable: false,
         given_below: None,
+        applies_below: false,
         version: 1,
         created_at: now,
         updated_at: now,

@@ -1,119 +1,130 @@
 //! The access that a person has to an application now. Tokens and back ends both get it from here.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1::{ClientAccess, SignInPolicy};
 use kernel::{Time, Uuid, parse_id};
 use sea_orm::{
-    Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
+    Condition, ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{SelectStatement, TableRef},
 };
 
 use crate::entity::{
-    ancestor, application,
+    ancestor::{self, Column as Ancestor},
+    application,
     application_access::{self, Column as Access},
-    membership::{self, Column as Membership},
+    applies_below,
     organisation::{self, Column as Organisation},
     role,
     sign_in_policy::Demands,
 };
 
-/// Selects the organisations at which a person has access to an application.
-///
-/// Only active memberships count, at organisations that are not archived and can still use the application.
-pub(crate) fn organisations(
-    application: &application::Model,
-    user: Uuid,
+/// Sorts organisations by name, with those first at which some access is held directly.
+pub(crate) fn direct_first(
+    places: Select<organisation::Entity>,
+    whose: Expr,
     now: Time,
 ) -> Select<organisation::Entity> {
-    let granted_at = granted(application, user).select_only().column(Access::OrganisationId);
-    let member_at = membership::Entity::find()
-        .select_only()
-        .column(Membership::OrganisationId)
-        .filter(Membership::SubjectId.eq(user))
-        .filter(membership::is_active(now));
-    let only = (!application.for_organisations_below).then_some(application.organisation_id);
-    organisation::Entity::find()
-        .filter(Organisation::Id.in_subquery(granted_at.into_query()))
-        .filter(Organisation::Id.in_subquery(member_at.into_query()))
-        .filter(ancestor::is_within(Organisation::Id, application.organisation_id))
-        .filter(Organisation::ArchivedBy.is_null())
-        .apply_if(only, |rows, id| rows.filter(Organisation::Id.eq(id)))
+    let held_at = application_access::held_at(whose, now).into_query();
+    places
+        .order_by_desc(Organisation::Id.in_subquery(held_at))
+        .order_by_asc(Organisation::SearchName)
+        .order_by_asc(Organisation::Id)
 }
 
-fn granted(application: &application::Model, user: Uuid) -> Select<application_access::Entity> {
-    application_access::Entity::find()
-        .filter(Access::SubjectId.eq(user))
-        .filter(Access::ApplicationId.eq(application.id))
-}
-
-/// Returns the access of a person at some of their [`organisations`], in the order of the names.
+/// Returns the access of a person at those of some organisations where they have any.
 pub(super) async fn access_at(
     connection: &db::Connection,
     application: &application::Model,
     user: Uuid,
     at: Select<organisation::Entity>,
+    now: Time,
 ) -> Result<Vec<ClientAccess>, DbErr> {
-    let to_organisation = application_access::Entity::belongs_to(organisation::Entity)
-        .from(Access::OrganisationId)
-        .to(Organisation::Id);
-    let places = at.select_only().column(Organisation::Id).into_query();
-    let rows = granted(application, user)
-        .join(JoinType::InnerJoin, to_organisation.into())
-        .filter(Access::OrganisationId.in_subquery(places));
-    let rows = connection.query_all(&select_roles(rows)).await?;
-    Ok(group(&rows)?.into_values().next().unwrap_or_default())
+    let whose = application_access::is_of(user, application.id);
+    Ok(of_all(connection, whose, at, now).await?.into_values().next().unwrap_or_default())
 }
 
-/// The access of each pair of person and application.
+/// The access of each pair of person and application: the direct entries by name, and then the inherited ones.
 pub(crate) type AccessByPair = HashMap<(Uuid, Uuid), Vec<ClientAccess>>;
 
-const ROW_LIMIT: usize = 1000;
-
-/// Returns the access of many pairs of person and application, with one query, in the order of the names.
-///
-/// Returns `None` if they hold more than 1,000 roles together. So nobody has more organisations than a token lists.
+/// Returns the entries that some access gives at some organisations, with one query.
 pub(crate) async fn of_all(
     connection: &db::Connection,
-    pairs: &[(Uuid, Uuid)],
+    whose: Expr,
+    at: Select<organisation::Entity>,
     now: Time,
-) -> Result<Option<AccessByPair>, DbErr> {
-    static QUERY: db::CachedQuery = db::CachedQuery::new(|_, keys, now| select_access(keys, now));
-    let pairs = BTreeSet::from_iter(pairs.iter().copied());
-    of_rows(QUERY.all(connection, pairs, now).await?)
+) -> Result<AccessByPair, DbErr> {
+    let places = at.select_only().column(Organisation::Id).into_query();
+    let above =
+        ancestor::Entity::find().filter(db::among(connection, Ancestor::OrganisationId, places));
+    let roles = applies_below::join_roles(connection, above, whose)
+        .filter(application_access::is_active(now));
+    group(&connection.query_all(&select_roles(roles, Ancestor::Distance.into_expr())).await?)
 }
 
 /// Selects a [`Row`] for each role. The aliases keep names unique in a larger query.
-fn select_roles<E: EntityTrait>(access: Select<E>) -> SelectStatement {
-    access
+fn select_roles<E: EntityTrait>(roles: Select<E>, distance: Expr) -> SelectStatement {
+    roles
         .select_only()
         .column_as(Access::SubjectId, "access_subject_id")
         .column(Access::ApplicationId)
         .column(Organisation::SearchName)
-        .column_as(Access::OrganisationId, "access_organisation_id")
+        .column_as(Organisation::Id, "access_organisation_id")
         .column_as(Organisation::RootId, "access_root_id")
         .column_as(Organisation::DisplayName, "access_display_name")
         .column(Organisation::ExternalId)
+        .expr_as(distance, "access_distance")
+        .column_as(Access::OrganisationId, "access_held_at")
         .column_as(role::Column::Key, "access_key")
         .column(role::Column::ApplicationPermissions)
-        .join(JoinType::InnerJoin, application_access::Relation::Role.def())
         .into_query()
 }
 
-/// Selects a [`Row`] for each role of the pairs in `keys`.
-pub(super) fn select_access(keys: TableRef, now: Time) -> SelectStatement {
-    let mut rows = select_roles(application_access::active(now).limit(ROW_LIMIT as u64 + 1));
+/// The direct access of the people in a batch.
+pub(super) struct DirectAccess {
+    pub by_pair: AccessByPair,
+    /// The pairs that also inherit access. They can have thousands of entries, for which a batch must not wait.
+    pub incomplete: HashSet<(Uuid, Uuid)>,
+}
+
+const ROW_LIMIT: usize = 1000;
+
+/// Selects a [`Row`] for each role that the pairs in `keys` hold, and whether an organisation inherits it.
+pub(super) fn select_direct(keys: TableRef, now: Time) -> SelectStatement {
+    let roles = application_access::active(now)
+        .join(JoinType::InnerJoin, application_access::Relation::Role.def())
+        .limit(ROW_LIMIT as u64 + 1);
+    let below = ancestor::Entity::find()
+        .select_only()
+        .column(Ancestor::OrganisationId)
+        .filter(Ancestor::AncestorId.into_expr().eq(Access::OrganisationId.into_expr()))
+        .filter(Ancestor::Distance.gt(0));
+    // `EXISTS` could read the whole tree.
+    let has_children = Expr::from(below.limit(1).into_query()).is_not_null();
     let is_asked_for = Condition::all()
         .add(Expr::col(("keys", "column1")).equals(Access::SubjectId.as_column_ref()))
         .add(Expr::col(("keys", "column2")).equals(Access::ApplicationId.as_column_ref()));
-    rows.inner_join(keys, is_asked_for);
-    rows
+    select_roles(roles, Expr::Constant(0.into()))
+        .expr_as(applies_below::passes_down().and(has_children), "is_inherited")
+        .inner_join(keys, is_asked_for)
+        .take()
 }
 
-/// Returns the result of [`of_all`] from rows that begin with the columns of [`select_access`].
-pub(super) fn of_rows(rows: Vec<QueryResult>) -> Result<Option<AccessByPair>, DbErr> {
-    (rows.len() <= ROW_LIMIT).then(|| group(&rows)).transpose()
+/// Reads rows that begin with the columns of [`select_direct`].
+///
+/// Returns `None` if there are more than 1,000. So nobody has more organisations than a token lists.
+pub(super) fn read_direct(rows: &[QueryResult]) -> Result<Option<DirectAccess>, DbErr> {
+    if rows.len() > ROW_LIMIT {
+        return Ok(None);
+    }
+    let mut incomplete = HashSet::new();
+    for row in rows {
+        if row.try_get("", "is_inherited")? {
+            incomplete.insert(row.try_get_many_by_index()?);
+        }
+    }
+    Ok(Some(DirectAccess { by_pair: group(rows)?, incomplete }))
 }
 
 /// Notes in each access the second factor that its organisation demands.
@@ -124,21 +135,9 @@ pub(super) fn add_factors(access: &mut [ClientAccess], demands: &Demands) {
     }
 }
 
-/// Returns the access of a person at the application's own organisation: one entry, or none.
-pub(super) async fn own_access(
-    connection: &db::Connection,
-    application: &application::Model,
-    user: Uuid,
-    now: Time,
-) -> Result<Vec<ClientAccess>, DbErr> {
-    let own = organisations(application, user, now)
-        .filter(Organisation::Id.eq(application.organisation_id));
-    access_at(connection, application, user, own).await
-}
-
-/// A person, an application, an organisation (sort key, identifier, root, name and external identifier), and a role
-/// with its permissions.
-type Row = (Uuid, Uuid, Vec<u8>, Uuid, Uuid, String, String, String, String);
+/// A person, an application, an organisation (sort key, identifier, root, name and external identifier), the place where
+/// a role is held (distance and identifier), and the role with its permissions.
+type Row = (Uuid, Uuid, Vec<u8>, Uuid, Uuid, String, String, i32, Uuid, String, String);
 
 /// Groups the roles at each organisation, and sorts organisations, roles and permissions.
 fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
@@ -146,15 +145,17 @@ fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
     let mut rows = rows.collect::<Result<Vec<_>, _>>()?;
     rows.sort();
     let mut held = AccessByPair::new();
-    for (user, application, _, organisation, root, name, external_id, role, permissions) in rows {
+    for (user, application, _, at, root, name, external_id, _, held_at, role, permissions) in rows {
         let access = held.entry((user, application)).or_default();
-        let organisation_id = organisation.to_string();
+        let organisation_id = at.to_string();
         if access.last().is_none_or(|last| last.organisation_id != organisation_id) {
             access.push(ClientAccess {
                 organisation_id,
                 root_id: root.to_string(),
                 organisation_display_name: name,
                 organisation_external_id: external_id,
+                // The nearest role comes first.
+                inherited_from: if held_at == at { String::new() } else { held_at.to_string() },
                 ..Default::default()
             });
         }
@@ -163,7 +164,12 @@ fn group(rows: &[QueryResult]) -> Result<AccessByPair, DbErr> {
             last.permissions.extend(permissions.split_whitespace().map(str::to_owned));
         }
     }
+    for access in held.values_mut() {
+        access.sort_by_key(|it| !it.inherited_from.is_empty());
+    }
     for at in held.values_mut().flatten() {
+        at.roles.sort();
+        at.roles.dedup();
         at.permissions.sort();
         at.permissions.dedup();
     }

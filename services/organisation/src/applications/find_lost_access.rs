@@ -1,4 +1,4 @@
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use api::organisation::v1::{FindLostAccessRequest, FindLostAccessResponse};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
@@ -10,6 +10,7 @@ use crate::{
     entity::{
         application,
         application_access::{self, AccessKey, Column as Access},
+        applies_below,
         organisation::Column as Organisation,
     },
     error::Error,
@@ -27,7 +28,7 @@ struct SignIn {
     organisation: Option<Uuid>,
 }
 
-/// Returns the sign-ins that [`super::get_client`] would no longer allow, with two queries.
+/// Returns the sign-ins that [`super::get_client`] would no longer allow, with at most three queries.
 ///
 /// An unknown application is left out: on an empty or a foreign database, all would be. Its tokens are refused anyway.
 ///
@@ -75,7 +76,7 @@ fn parse(request: FindLostAccessRequest) -> Result<Vec<SignIn>, Fields> {
     if fields.violations().is_empty() { Ok(sign_ins) } else { Err(fields) }
 }
 
-/// Returns the access that these people have to these applications.
+/// Returns the access that these people hold in these applications, and the access that their sign-ins inherit.
 async fn find_access(
     connection: &db::Connection,
     sign_ins: &[SignIn],
@@ -86,7 +87,12 @@ async fn find_access(
         .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
         .filter(Access::SubjectId.is_in(sign_ins.iter().map(|it| it.user)))
         .filter(Access::ApplicationId.is_in(sign_ins.iter().map(|it| it.application)));
-    Ok(rows.into_tuple().all(connection).await?.into_iter().collect())
+    let mut access = HashSet::from_iter(rows.into_tuple::<AccessKey>().all(connection).await?);
+    let chosen = sign_ins.iter().filter_map(|it| Some((it.user, it.organisation?, it.application)));
+    let others = BTreeSet::from_iter(chosen.filter(|place| !access.contains(place)));
+    let inherited = applies_below::permissions(connection, others, now).await?;
+    access.extend(inherited.into_iter().map(|(place, _)| place));
+    Ok(access)
 }
 
 /// Returns for each application that exists whether everybody can sign in to it.

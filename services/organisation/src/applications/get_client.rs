@@ -6,9 +6,9 @@ use api::organisation::v1::{
     BatchGetClientsRequest, BatchGetClientsResponse, ClientAccess, GetClientRequest,
     GetClientResponse,
 };
-use kernel::{Fields, Time, parse_client_id, parse_id};
+use kernel::{Fields, SearchTerm, Time, parse_client_id, parse_id, search_terms};
 use sea_orm::{
-    ExprTrait as _, FromQueryResult, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    ExprTrait as _, FromQueryResult, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Expr, Query},
 };
@@ -16,14 +16,14 @@ use service::batch;
 
 use super::{
     SCOPE,
-    effective_access::{self, AccessByPair},
+    effective_access::{self, DirectAccess},
     named_attributes,
     roles_claim::flat_roles,
 };
 use crate::{
     Organisations,
     entity::{
-        application,
+        application, application_access, applies_below,
         former_subject::FormerSubjects,
         organisation::{self, Column as Organisation},
         role,
@@ -38,8 +38,9 @@ const MAX_ORGANISATIONS: usize = 1000;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
-/// It usually makes only three queries, because every token of an application waits for them. Former subjects and
-/// attributes each take another. With `access_only`, it usually makes one. Needs the scope `clients.read`.
+/// It usually makes only three queries, because every token of an application waits for them. Former subjects,
+/// attributes and inherited entries each take another. With `access_only`, it usually makes one, unless the person
+/// inherits access. Needs the scope `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
     call: &Call,
@@ -50,9 +51,9 @@ pub(crate) async fn get_client(
     let database = service.database.read();
     let now = service.clock.now();
     if query.access_only
-        && let Some(answers) = answer_all(database, slice::from_ref(&query), now).await?
+        && let Some(Some(answer)) = answer_all(database, slice::from_ref(&query), now).await?.pop()
     {
-        return batch::only(answers);
+        return Ok(answer);
     }
     let mut clients = find_clients(database, [query.application]).await?;
     let client = clients.remove(&query.application).ok_or_else(unknown_client)?;
@@ -60,22 +61,36 @@ pub(crate) async fn get_client(
     let Some(user) = query.user else { return Ok(answer) };
 
     let application = &client.application;
-    let first = effective_access::organisations(application, user, now)
-        // The claim `roles` needs the application's own organisation, however many there are.
-        .apply_if(query.only_at, |rows, id| {
-            rows.filter(Organisation::Id.is_in([id, application.organisation_id]))
-        })
-        .order_by_desc(Organisation::Id.eq(application.organisation_id))
-        .order_by_asc(Organisation::SearchName)
-        .order_by_asc(Organisation::Id)
-        .limit(MAX_ORGANISATIONS as u64 + 1);
-    let access = effective_access::access_at(database, application, user, first).await?;
-    let demands = sign_in_policy::of_person(database, user, now).await?;
+    let places = select_places(database, application, user, &query, now);
+    let access = effective_access::access_at(database, application, user, places, now).await?;
+    let mut demands = sign_in_policy::of_person(database, user, now).await?;
+    demands.add_inherited(database, &access).await?;
     client.add_person(&mut answer, access, &demands, query.only_at);
     let subjects = FormerSubjects::read(database, client.subject_keys(user).into()).await?;
     client.add_subjects(&mut answer, user, &subjects);
-    named_attributes::fill(database, attribute_entries(&query, &mut answer)).await?;
+    named_attributes::fill(database, attribute_entries(&query, &mut answer), now).await?;
     Ok(answer)
+}
+
+/// Selects the organisations whose access an answer needs. The claim `roles` always needs the application's own.
+fn select_places(
+    connection: &db::Connection,
+    application: &application::Model,
+    user: Uuid,
+    query: &ClientQuery,
+    now: Time,
+) -> Select<organisation::Entity> {
+    let own = application.organisation_id;
+    if let Some(id) = query.only_at {
+        return organisation::Entity::find().filter(Organisation::Id.is_in([id, own]));
+    }
+    let whose = application_access::is_of(user, application.id);
+    let mut places = applies_below::organisations(connection, whose.clone(), now)
+        .order_by_desc(Organisation::Id.eq(own));
+    for term in &query.terms {
+        places = places.filter(Organisation::Id.in_subquery(organisation::WORDS.owners_with(term)));
+    }
+    effective_access::direct_first(places, whose, now).limit(MAX_ORGANISATIONS as u64 + 1)
 }
 
 /// Returns many clients, usually with two queries, or with one for `access_only`. Needs the scope `clients.read`.
@@ -89,21 +104,23 @@ pub(crate) async fn get_clients(
     call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
     let (indices, queries) = batch::parse(requests, parse);
     let answers = answer_all(service.database.read(), &queries, service.clock.now()).await?;
-    let responses = batch::responses(indices, answers.unwrap_or_default());
-    Ok(BatchGetClientsResponse { responses })
+    let responses = indices.into_iter().zip(answers).filter_map(|(index, it)| Some((index, it?)));
+    Ok(BatchGetClientsResponse { responses: responses.collect() })
 }
 
 /// The access, unless it has too many roles, the clients, and the demands on each person.
-type Facts = (Option<AccessByPair>, HashMap<Uuid, Client>, HashMap<Uuid, Demands>);
+type Facts = (Option<DirectAccess>, HashMap<Uuid, Client>, HashMap<Uuid, Demands>);
 
-/// Answers requests in their order. `None` if the people have too many roles, or too many entries with attributes.
+/// Answers requests in their order. An unknown client, a search and a person who inherits access get `None`.
+///
+/// It answers none if the people have too many roles, or too many entries with attributes.
 async fn answer_all(
     database: &db::Connection,
     queries: &[ClientQuery],
     now: Time,
-) -> Result<Option<Vec<Result<GetClientResponse, Error>>>, DbErr> {
+) -> Result<Vec<Option<GetClientResponse>>, DbErr> {
     let (access, mut clients, demands) = access_only::read(database, queries, now).await?;
-    let Some(access) = access else { return Ok(None) };
+    let Some(access) = access else { return Ok(Vec::new()) };
     if queries.iter().any(|it| !it.access_only) {
         let applications = Vec::from_iter(queries.iter().map(|it| it.application));
         clients = find_clients(database, applications).await?;
@@ -116,7 +133,11 @@ async fn answer_all(
         let client = clients.get(&query.application)?;
         let mut answer = client.describe(query, now);
         if let Some(user) = query.user {
-            let access = access.get(&(user, query.application)).cloned().unwrap_or_default();
+            let pair = (user, query.application);
+            if access.incomplete.contains(&pair) || !query.terms.is_empty() {
+                return None;
+            }
+            let access = access.by_pair.get(&pair).cloned().unwrap_or_default();
             let none = Demands::default();
             let demands = demands.get(&user).unwrap_or(&none);
             client.add_person(&mut answer, access, demands, query.only_at);
@@ -132,10 +153,10 @@ async fn answer_all(
         }
     }
     if entries.len() > MAX_ORGANISATIONS {
-        return Ok(None);
+        return Ok(Vec::new());
     }
-    named_attributes::fill(database, entries).await?;
-    Ok(Some(answers.into_iter().map(|answer| answer.ok_or_else(unknown_client)).collect()))
+    named_attributes::fill(database, entries, now).await?;
+    Ok(answers)
 }
 
 /// Returns the entries of an answer that get attributes.
@@ -161,17 +182,13 @@ struct ClientQuery {
     /// The only organisation whose access is returned.
     only_at: Option<Uuid>,
     access_only: bool,
+    /// The search among the organisations.
+    terms: Vec<SearchTerm>,
 }
 
 fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
-    let GetClientRequest {
-        client_id,
-        client_secret,
-        user_id,
-        organisation_id,
-        access_only,
-        query: _,
-    } = request;
+    let GetClientRequest { client_id, client_secret, user_id, organisation_id, access_only, query } =
+        request;
     let mut fields = Fields::default();
     let Some(user) = fields.read_optional("user_id", &user_id, parse_id) else {
         return Err(Error::Invalid(fields));
@@ -180,7 +197,8 @@ fn parse(request: GetClientRequest) -> Result<ClientQuery, Error> {
     let application = parse_client_id(&client_id).map_err(|_| unknown_client())?;
     let only_at = Some(organisation_id).filter(|id| !id.is_empty());
     let only_at = only_at.map(|id| parse_id(&id).unwrap_or(Uuid::max()));
-    Ok(ClientQuery { application, secret: client_secret, user, only_at, access_only })
+    let terms = search_terms(&query);
+    Ok(ClientQuery { application, secret: client_secret, user, only_at, access_only, terms })
 }
 
 /// An application with its default role and its root.

@@ -7,7 +7,11 @@ use super::{effective_access, is_removed, named_attributes, roles_claim::flat_ro
 use crate::{
     Organisations,
     domain::{permission::Permission, rights::Denied},
-    entity::{application, former_subject, organisation::Column, person, role, sign_in_policy},
+    entity::{
+        application, application_access, applies_below, former_subject,
+        organisation::{self, Column},
+        person, role, sign_in_policy,
+    },
     error::Error,
     foundation::{application_lookup::find_visible_to, call::Call},
 };
@@ -62,24 +66,25 @@ pub(crate) async fn get_person_access(
             user.ok_or(Error::AccessNotFound)?
         }
     };
-    let all = effective_access::organisations(&found, user, now);
+    let all =
+        applies_below::organisations(database, application_access::is_of(user, found.id), now);
     // An identifier never changes, so no organisation moves to a page that was read already.
     let at = page.apply(all.clone(), None::<Column>, Column::Id);
-    let mut access = effective_access::access_at(database, &found, user, at).await?;
+    let mut access = effective_access::access_at(database, &found, user, at, now).await?;
     // A later page can be empty. Its token must not reveal the name of a stranger.
     if access.is_empty() && (page.after.is_none() || all.one(database).await?.is_none()) {
         return Err(Error::AccessNotFound);
     }
-    effective_access::add_factors(
-        &mut access,
-        &sign_in_policy::of_person(database, user, now).await?,
-    );
+    let mut demands = sign_in_policy::of_person(database, user, now).await?;
+    demands.add_inherited(database, &access).await?;
+    effective_access::add_factors(&mut access, &demands);
     access.sort_by(|a, b| a.organisation_id.cmp(&b.organisation_id));
     let mut page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
     let keys = Vec::from_iter(found.attribute_keys.split_whitespace().map(str::to_owned));
     let entries = named_attributes::entries(user, &keys, &mut page.rows);
-    named_attributes::fill(database, entries).await?;
-    let own = effective_access::own_access(database, &found, user, now).await?;
+    named_attributes::fill(database, entries, now).await?;
+    let owner = organisation::Entity::find_by_id(found.organisation_id);
+    let own = effective_access::access_at(database, &found, user, owner, now).await?;
     let person = person::Entity::find_by_id(user).one(database).await?;
     let person = person.map(person::Model::for_applications);
     let person::Model { email, display_name, given_name, family_name, .. } =

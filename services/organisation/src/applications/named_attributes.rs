@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 
 use api::organisation::v1::ClientAccess;
-use kernel::{Attributes, parse_id};
-use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*, sea_query::Query};
+use kernel::{Attributes, Time, parse_id};
+use sea_orm::{
+    ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Query,
+};
 
 use crate::{
     entity::{
@@ -22,7 +24,7 @@ pub(super) struct Entry<'a> {
 }
 
 /// A member's key, and the stored attributes of the member, the organisation and its root.
-type Row = (Uuid, Uuid, String, String, String);
+type Row = (Uuid, Uuid, Option<String>, String, String);
 
 /// Returns the entries of a person's access. An application without keys has none.
 pub(super) fn entries<'a>(
@@ -41,22 +43,32 @@ pub(super) fn entries<'a>(
 }
 
 /// Adds the attributes to the entries, with one query if there are any.
+///
+/// An inherited entry has attributes of a member only if the person is an active member at its own organisation.
 pub(super) async fn fill(
     connection: &db::Connection,
     entries: Vec<Entry<'_>>,
+    now: Time,
 ) -> Result<(), DbErr> {
     if entries.is_empty() {
         return Ok(());
     }
-    let members = Vec::from_iter(entries.iter().map(|it| it.member));
-    let key = [Column::SubjectId, Column::OrganisationId];
-    let own = || Column::OrganisationId.into_expr();
+    let places = Vec::from_iter(entries.iter().map(|it| (it.member.1, it.member.0)));
+    let own = || Expr::col(("keys", "column1"));
+    let subject = || Expr::col(("keys", "column2"));
     let root = column_of(Organisation::RootId, own());
-    let rows = db::by_keys::<membership::Entity, _>(connection, &key, members)
+    let of_member = membership::Entity::find()
         .select_only()
-        .columns(key)
         .column(Column::Attributes)
-        .expr_as(column_of(Organisation::Attributes, own()), "organisation_attributes")
+        .filter(Column::SubjectId.into_expr().eq(subject()))
+        .filter(Column::OrganisationId.into_expr().eq(own()))
+        .filter(membership::is_active(now));
+    let rows = db::by_keys::<organisation::Entity, _>(connection, &[Organisation::Id], places)
+        .select_only()
+        .expr(subject())
+        .column(Organisation::Id)
+        .expr_as(Expr::from(of_member.into_query()), "member_attributes")
+        .column(Organisation::Attributes)
         .expr_as(column_of(Organisation::Attributes, root), "root_attributes");
     let rows: Vec<Row> = rows.into_tuple().all(connection).await?;
     let rows: HashMap<MemberKey, Row> = rows.into_iter().map(|it| ((it.0, it.1), it)).collect();
@@ -65,7 +77,7 @@ pub(super) async fn fill(
         let named = |stored: &str| {
             Attributes::from_stored(stored).filter(|key| keys.iter().any(|it| it == key))
         };
-        access.member_attributes = named(of_member).into();
+        access.member_attributes = named(of_member.as_deref().unwrap_or_default()).into();
         access.organisation_attributes = named(of_organisation).of_tenant().into();
         access.organisation_attributes.extend(BTreeMap::from(named(of_root).of_platform()));
     }

@@ -20,6 +20,8 @@ pub(crate) struct Role {
     /// Only for a role of an application: true if the organisations below can grant it. `None` means that they
     /// can while it is the default role.
     pub given_below: Option<bool>,
+    /// Only for a role of an application: true if it also counts below the organisation where it is held.
+    pub applies_below: bool,
 }
 
 /// A role that is built into Usher.
@@ -199,6 +201,7 @@ impl BuiltIn {
             permissions: self.permissions(),
             invitable: self == Self::User,
             given_below: None,
+            applies_below: false,
         }
     }
 }

@@ -155,6 +155,7 @@ pub(crate) async fn application(
         application_permissions: String::new(),
         invitable: true,
         given_below: None,
+        applies_below: false,
         version: 1,
         created_at: now,
         updated_at: now,

@@ -50,3 +50,6 @@ ALTER TABLE people ADD COLUMN given_name varchar(200) NOT NULL DEFAULT '';
 ALTER TABLE people ADD COLUMN family_name varchar(200) NOT NULL DEFAULT '';
 ALTER TABLE people ADD COLUMN name_version integer NOT NULL DEFAULT 0;
 ALTER TABLE invitations ADD COLUMN may_have_split_name boolean NOT NULL DEFAULT true;
+
+-- An application's role can also count at the organisations below. No table is rewritten.
+ALTER TABLE roles ADD COLUMN applies_below boolean NOT NULL DEFAULT false;

@@ -4,6 +4,7 @@ mod account;
 mod advice;
 mod emails;
 pub(crate) mod explain;
+mod from_above;
 mod mfa;
 mod places;
 

@@ -22,6 +22,7 @@ use crate::{
     entity::{
         ancestor, application,
         application_access::{self, AccessKey, Column as Access},
+        applies_below,
         former_subject::FormerSubjects,
         invitation::{self, Column as Invitation},
         invitation_word,
@@ -87,9 +88,16 @@ pub(crate) async fn list(
     let Some(application) = application else {
         return applications_of(database, user.unwrap_or(call.subject), organisation, page).await;
     };
-    let Some(application) =
-        find_application(database, application, organisation, recursive).await?
-    else {
+    let usable = application::find_usable(database, application, organisation).await?;
+    let found = match &usable {
+        Some(usable) => Some(usable.application.clone()),
+        None if recursive => {
+            let is_below = ancestor::is_within(application::Column::OrganisationId, organisation);
+            application::Entity::find_by_id(application).filter(is_below).one(database).await?
+        }
+        None => None,
+    };
+    let Some(application) = found else {
         return match is_removed(database, call, application, service.clock.now()).await? {
             true => Ok(ListApplicationAccessResponse::default()),
             false => Err(Error::ApplicationNotFound),
@@ -104,6 +112,10 @@ pub(crate) async fn list(
     let may_diagnose = rights.allow(Permission::InvitationsRead);
     let people = People { application, organisation, recursive, user, role, query, may_diagnose };
     let mut answer = people.page(service, page, include_invited, service.clock.now()).await?;
+    if let Some(usable) = &usable {
+        answer.may_have_access_from_above =
+            applies_below::could_pass_down(database, usable).await?;
+    }
     if show_total {
         let invited = include_invited.then(|| people.invited());
         (answer.total_size, answer.people) =
@@ -118,21 +130,6 @@ pub(crate) async fn list(
         }
     }
     Ok(answer)
-}
-
-/// Finds an application that the organisation can use. With `recursive`, it can also be one of an organisation below.
-async fn find_application(
-    connection: &db::Connection,
-    id: Uuid,
-    organisation: Uuid,
-    recursive: bool,
-) -> Result<Option<application::Model>, DbErr> {
-    if let Some(usable) = application::find_usable(connection, id, organisation).await? {
-        return Ok(Some(usable.application));
-    }
-    let below = application::Entity::find_by_id(id)
-        .filter(ancestor::is_within(application::Column::OrganisationId, organisation));
-    if recursive { below.one(connection).await } else { Ok(None) }
 }
 
 /// The people of one application.

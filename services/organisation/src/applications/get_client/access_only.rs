@@ -41,7 +41,7 @@ pub(super) async fn read(
         }
     }
     let demands = sign_in_policy::of_rows(connection, demands, now).await?;
-    Ok((effective_access::of_rows(access)?, clients, demands))
+    Ok((effective_access::read_direct(&access)?, clients, demands))
 }
 
 /// Leaves out the fields that were not asked for, and may not have been read.
@@ -87,7 +87,7 @@ fn select(_: &db::Connection, keys: TableRef, now: Time) -> SelectStatement {
     // These joins match nothing. So they append rows as `UNION ALL` would, but each part keeps its own columns.
     Query::select()
         .column(Asterisk)
-        .from_subquery(effective_access::select_access(keys, now), "access")
+        .from_subquery(effective_access::select_direct(keys, now), "access")
         .join_subquery(JoinType::FullOuterJoin, clients, "clients", Expr::cust("FALSE"))
         .join_subquery(JoinType::FullOuterJoin, demands, "demands", Expr::cust("FALSE"))
         .take()

@@ -170,9 +170,10 @@ pub(super) fn effects(
             make_if(&[(DetailKind::Key.words(details).any(replaces), roles)])
         }
         RolesUpdate => {
-            let is_reserved = has(DetailKind::Invitable, &["false"])
+            let is_narrowed = has(DetailKind::Invitable, &["false"])
+                || has(DetailKind::AppliesBelow, &["false"])
                 || has(DetailKind::GivenBelow, &["false", "default"]);
-            let mut effects = make_if(&[(is_reserved, task(Task::Settings("role")))]);
+            let mut effects = make_if(&[(is_narrowed, task(Task::Settings("role")))]);
             effects.extend(set(DetailKind::Permissions).map(|set| (Loss::Permissions(id), set)));
             effects
         }

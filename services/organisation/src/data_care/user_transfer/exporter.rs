@@ -297,7 +297,7 @@ impl Exporter {
             display_name: row.display_name,
             invitable: row.invitable,
             given_below: row.given_below,
-            applies_below: Default::default(),
+            applies_below: row.applies_below,
         }))
     }
 

@@ -39,6 +39,11 @@ pub(super) async fn import(
             losses.push("the role exists with other permissions, and stays as it is".to_owned());
             Outcome::Unchanged
         }
+        Some(found) if found.applies_below != described.applies_below => {
+            losses
+                .push("the role exists with another applies_below, and stays as it is".to_owned());
+            Outcome::Unchanged
+        }
         Some(_) => Outcome::Unchanged,
         None if catalogue.has_imported(&key) => {
             losses.push("the role was deleted in Usher, and does not return".to_owned());
@@ -88,10 +93,12 @@ fn read(
         permissions: line.permissions.clone(),
         invitable: line.invitable,
         given_below: line.given_below,
+        applies_below: line.applies_below,
         ..Default::default()
     };
-    let paths =
-        ["permissions", "invitable"].into_iter().chain(line.given_below.map(|_| "given_below"));
+    let paths = ["permissions", "invitable", "applies_below"]
+        .into_iter()
+        .chain(line.given_below.map(|_| "given_below"));
     definition::read(&mut fields, "", &Mask::of(&Vec::from_iter(paths)), &from, &mut defined);
     let (Some(key), Some(name), []) = (key, name, fields.violations()) else {
         return Err(fields.to_string());

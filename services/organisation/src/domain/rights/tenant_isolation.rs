@@ -32,6 +32,13 @@ impl Rights {
             answer => answer,
         }
     }
+
+    /// Returns how many tiers above the organisation the subject may read members.
+    pub(crate) fn reads_members_up_to(&self) -> i32 {
+        let reading =
+            self.held.iter().filter(|it| it.permissions.contains(Permission::MembersRead));
+        reading.map(|it| it.distance).max().unwrap_or_default()
+    }
 }
 
 #[cfg(test)]

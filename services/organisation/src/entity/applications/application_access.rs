@@ -2,7 +2,9 @@ use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
-use sea_orm::{ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{
+    Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+};
 
 use crate::{
     domain::role::Roles,
@@ -37,6 +39,12 @@ pub(crate) enum Relation {
         to = "crate::entity::role::Column::Id"
     )]
     Role,
+    #[sea_orm(
+        belongs_to = "application::Entity",
+        from = "Column::ApplicationId",
+        to = "application::Column::Id"
+    )]
+    Application,
 }
 
 impl Related<crate::entity::role::Entity> for Entity {
@@ -117,6 +125,11 @@ pub(crate) fn of(subject: Uuid, organisation: Uuid, application: Uuid) -> Select
         .filter(Column::ApplicationId.eq(application))
 }
 
+/// Returns the condition that access is one subject's to one application, at any organisation.
+pub(crate) fn is_of(subject: Uuid, application: Uuid) -> Expr {
+    Column::SubjectId.eq(subject).and(Column::ApplicationId.eq(application))
+}
+
 /// Returns the condition that the organisation in a column can use an application. None can use an unknown one.
 pub(crate) fn can_use(column: impl ColumnTrait, application: Option<&application::Model>) -> Expr {
     match application {
@@ -186,19 +199,36 @@ pub(crate) fn includes(held: &HeldAccess, place: AccessKey, roles: &Roles) -> bo
     held.get(&place).is_some_and(|ids| roles.are_among(Some(ids)))
 }
 
-/// Selects the applications once for each role that gives somebody access now.
+/// Selects the applications once for each role that gives somebody access now, where it is held.
 ///
 /// Only active memberships count, at organisations that are not archived and can still use the application.
 pub(crate) fn active(now: Time) -> Select<application::Entity> {
-    let to_access = application::Entity::belongs_to(Entity)
-        .from(application::Column::Id)
-        .to(Column::ApplicationId);
     let to_membership = Entity::belongs_to(membership::Entity)
         .from((Column::SubjectId, Column::OrganisationId))
         .to((membership::Column::SubjectId, membership::Column::OrganisationId));
     let to_organisation = Entity::belongs_to(organisation::Entity)
         .from(Column::OrganisationId)
         .to(organisation::Column::Id);
+    application::Entity::find()
+        .join(JoinType::InnerJoin, Relation::Application.def().rev())
+        .join(JoinType::InnerJoin, to_membership.into())
+        .join(JoinType::InnerJoin, to_organisation.into())
+        .filter(is_usable())
+        .filter(is_active(now))
+}
+
+/// Selects the identifiers of the organisations at which some [`active`] access is held.
+pub(crate) fn held_at(whose: Expr, now: Time) -> Select<application::Entity> {
+    active(now).filter(whose).select_only().column(Column::OrganisationId)
+}
+
+/// Returns the condition that the query's membership is active, and that its row of organisations is not archived.
+pub(crate) fn is_active(now: Time) -> Condition {
+    membership::is_active(now).add(organisation::Column::ArchivedBy.is_null())
+}
+
+/// Returns the condition that the organisation of a row can still use the application, which the query must have.
+pub(crate) fn is_usable() -> Expr {
     // As a join, this could read every organisation below the application's: all of them, if that is the platform.
     let owner = application::Column::OrganisationId.into_expr();
     let is_own = ancestor::Column::Distance.eq(0);
@@ -207,11 +237,5 @@ pub(crate) fn active(now: Time) -> Select<application::Entity> {
         .expr(application::Column::ForOrganisationsBelow.eq(true).or(is_own))
         .filter(ancestor::Column::OrganisationId.into_expr().eq(Column::OrganisationId.into_expr()))
         .filter(ancestor::Column::AncestorId.into_expr().eq(owner));
-    application::Entity::find()
-        .join(JoinType::InnerJoin, to_access.into())
-        .join(JoinType::InnerJoin, to_membership.into())
-        .join(JoinType::InnerJoin, to_organisation.into())
-        .filter(Expr::from(can_use.into_query()))
-        .filter(membership::is_active(now))
-        .filter(organisation::Column::ArchivedBy.is_null())
+    can_use.into_query().into()
 }

@@ -43,6 +43,8 @@ pub(crate) struct Model {
     /// Only for a role of an application: true if the organisations below can grant it. `None` means that they
     /// can while it is the default role.
     pub given_below: Option<bool>,
+    /// Only for a role of an application: true if it also counts below the organisation where it is held.
+    pub applies_below: bool,
     pub version: i32,
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
@@ -82,6 +84,7 @@ impl Model {
             permissions: permissions_of(self.id, self.permissions),
             invitable: self.invitable,
             given_below: self.given_below,
+            applies_below: self.applies_below,
         }
     }
 
@@ -117,7 +120,7 @@ impl Model {
             updated_at: Some(api::timestamp(self.updated_at)),
             etag: db::etag(self.version),
             given_below: self.given_below,
-            applies_below: Default::default(),
+            applies_below: self.applies_below,
         }
     }
 }

@@ -2,6 +2,8 @@
 
 mod strictest_for_person;
 
+use std::collections::HashMap;
+
 use api::organisation::v1 as proto;
 use kernel::Uuid;
 use sea_orm::{
@@ -23,6 +25,33 @@ use crate::{
 /// Returns the policy that applies at an organisation.
 pub(crate) async fn at(connection: &db::Connection, id: Uuid) -> Result<SignInPolicy, DbErr> {
     find(connection, ancestor::Column::OrganisationId.eq(id)).await
+}
+
+/// Returns the policies that apply at organisations, with at most one query. Those without a policy are left out.
+async fn at_each(
+    connection: &db::Connection,
+    ids: Vec<Uuid>,
+) -> Result<HashMap<Uuid, SignInPolicy>, DbErr> {
+    #[derive(FromQueryResult)]
+    struct Row {
+        organisation_id: Uuid,
+        #[sea_orm(nested)]
+        above: SettingsRow,
+    }
+    let mut policies = HashMap::<_, SignInPolicy>::new();
+    if ids.is_empty() {
+        return Ok(policies);
+    }
+    let place = ancestor::Column::OrganisationId;
+    let rows = db::by_keys::<ancestor::Entity, _>(connection, &[place], ids);
+    let is_above = Column::Id.into_expr().eq(ancestor::Column::AncestorId.into_expr());
+    let rows = db::lateral_join(connection, rows, organisation::Entity, is_above.into());
+    let rows = select_settings(rows).column(place).filter(sets_anything());
+    for row in rows.into_model::<Row>().all(connection).await? {
+        let policy = policies.entry(row.organisation_id).or_default();
+        *policy = policy.below(row.above.settings());
+    }
+    Ok(policies)
 }
 
 /// Returns the policy that an organisation inherits.
@@ -72,7 +101,11 @@ fn settings_above() -> Select<organisation::Entity> {
     let to_ancestor = organisation::Entity::belongs_to(ancestor::Entity)
         .from(Column::Id)
         .to(ancestor::Column::AncestorId);
-    organisation::Entity::find()
+    select_settings(organisation::Entity::find().join(JoinType::InnerJoin, to_ancestor.into()))
+}
+
+fn select_settings<E: EntityTrait>(ancestors: Select<E>) -> Select<E> {
+    ancestors
         .select_only()
         .columns([
             Column::SignInFactor,
@@ -82,7 +115,6 @@ fn settings_above() -> Select<organisation::Entity> {
             Column::PasswordAccounts,
             Column::IsPasswordException,
         ])
-        .join(JoinType::InnerJoin, to_ancestor.into())
         .order_by_desc(ancestor::Column::Distance)
 }
 

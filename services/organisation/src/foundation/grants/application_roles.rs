@@ -1,4 +1,7 @@
 //! Decides who may grant the roles of an application.
+//!
+//! The grantor's own roles in the application never count. A role that `applies_below` needs nothing further, because
+//! `applications.grant` holds at every organisation that the role reaches.
 
 use kernel::Uuid;
 

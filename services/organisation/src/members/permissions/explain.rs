@@ -4,7 +4,9 @@ use api::organisation::v1::{
 };
 use db::DbErr;
 use kernel::{Time, Uuid};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _};
+use sea_orm::{
+    EntityTrait as _, FromQueryResult, Iterable as _, QueryOrder as _, QuerySelect as _,
+};
 
 use super::{
     held_roles::{Row, at_or_above, below, deciding_role, visible_tiers},
@@ -14,9 +16,9 @@ use crate::{
     Organisations,
     domain::permission::Permission,
     entity::{
-        application,
+        ancestor,
         application_access::{self, AccessKey},
-        membership, organisation, role,
+        applies_below, membership, organisation, role,
     },
     error::Error,
     foundation::call::Call,
@@ -44,7 +46,7 @@ pub(crate) async fn explain(
         AnyPermission::Usher(permission) => permission,
         AnyPermission::Application(application, key) => {
             let access = (subject, organisation, application);
-            let (grounds, missing) = application_role(database, access, &key, now).await?;
+            let (grounds, missing) = application_role(database, access, &key, sees, now).await?;
             let allowed = missing == Missing::Unspecified;
             return Ok(ExplainPermissionResponse { allowed, grounds, missing: missing.into() });
         }
@@ -71,43 +73,68 @@ pub(crate) async fn explain(
 
 /// Returns the role of an application that gives one of its permissions, or comes closest, and what is missing.
 ///
-/// Only the access at exactly this organisation counts. An unknown application is one without access.
+/// It names no role from more than `sees` tiers above. An unknown application is one without access.
 async fn application_role(
     connection: &db::Connection,
     access: AccessKey,
     key: &str,
+    sees: i32,
     now: Time,
 ) -> Result<(Option<Grounds>, Missing), DbErr> {
     let (subject, organisation, application) = access;
-    let member = membership::Entity::find_by_id((subject, organisation)).one(connection).await?;
-    let Some(member) = member else { return Ok((None, Missing::Membership)) };
-    let usable =
-        application::usable_at(organisation).filter(application::Column::Id.eq(application));
-    let is_usable = usable.one(connection).await?.is_some();
-    let held = application_access::of(subject, organisation, application)
-        .find_also_related(role::Entity)
+    let whose = application_access::is_of(subject, application);
+    let roles: Vec<ApplicationRole> = applies_below::roles_at(connection, organisation, whose)
+        .select_only()
+        .columns(membership::Column::iter())
+        .column(ancestor::Column::Distance)
+        .columns([role::Column::Key, role::Column::ApplicationPermissions])
+        .column(organisation::Column::ArchivedBy)
+        .order_by_asc(ancestor::Column::Distance)
         .order_by_asc(role::Column::FoldedKey)
+        .into_model()
         .all(connection)
         .await?;
-    let roles: Vec<_> = held.into_iter().filter_map(|(_, role)| role).collect();
-    let granting = roles
-        .iter()
-        .find(|role| role.application_permissions.split_whitespace().any(|it| it == key));
-    let Some(closest) = granting.or(roles.first()).filter(|_| is_usable) else {
-        return Ok((None, Missing::Access));
-    };
-    let place = organisation::Entity::find_by_id(organisation).one(connection).await?;
-    let is_archived = place.is_none_or(|it| it.archived_by.is_some());
-    let missing = match member.state_at(now) {
-        _ if granting.is_none() => Missing::Permission,
-        MembershipState::Active if is_archived => Missing::Archived,
-        MembershipState::Active => Missing::Unspecified,
-        MembershipState::NotYetValid => Missing::NotYetValid,
-        MembershipState::Expired => Missing::Expired,
-        _ => Missing::Suspended,
-    };
-    let organisation_id = organisation.to_string();
-    Ok((Some(Grounds { organisation_id, distance: 0, role: closest.key.clone() }), missing))
+    if let Some(role) = roles.iter().find(|it| it.missing(key, now) == Missing::Unspecified) {
+        let grounds = if role.distance <= sees { role.grounds() } else { Grounds::default() };
+        return Ok((Some(grounds), Missing::Unspecified));
+    }
+    let visible = roles.iter().filter(|it| it.distance <= sees);
+    if let Some(closest) = visible.min_by_key(|it| it.missing(key, now) == Missing::Permission) {
+        return Ok((Some(closest.grounds()), closest.missing(key, now)));
+    }
+    let member = membership::Entity::find_by_id((subject, organisation)).one(connection).await?;
+    Ok((None, if member.is_some() { Missing::Access } else { Missing::Membership }))
+}
+
+/// A role of an application that reaches the organisation in question.
+#[derive(FromQueryResult)]
+struct ApplicationRole {
+    #[sea_orm(nested)]
+    holder: membership::Model,
+    distance: i32,
+    key: String,
+    application_permissions: String,
+    archived_by: Option<Uuid>,
+}
+
+impl ApplicationRole {
+    fn missing(&self, permission: &str, now: Time) -> Missing {
+        if !self.application_permissions.split_whitespace().any(|it| it == permission) {
+            return Missing::Permission;
+        }
+        match self.holder.state_at(now) {
+            MembershipState::Active if self.archived_by.is_some() => Missing::Archived,
+            MembershipState::Active => Missing::Unspecified,
+            MembershipState::NotYetValid => Missing::NotYetValid,
+            MembershipState::Expired => Missing::Expired,
+            _ => Missing::Suspended,
+        }
+    }
+
+    fn grounds(&self) -> Grounds {
+        let organisation_id = self.holder.organisation_id.to_string();
+        Grounds { organisation_id, distance: self.distance, role: self.key.clone() }
+    }
 }
 
 /// Returns a role that has the permission, and the reason why it does not give it.

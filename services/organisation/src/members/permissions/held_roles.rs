@@ -44,13 +44,7 @@ pub(super) async fn visible_tiers(
         true => Error::Denied(denied),
         false => Error::DeniedWithoutScope(denied, SCOPE),
     })?;
-    Ok(reads_members_up_to(&rights))
-}
-
-/// Returns how many tiers above the organisation the caller may read members.
-fn reads_members_up_to(rights: &Rights) -> i32 {
-    let reads = |held: &&HeldRole| held.permissions.contains(Permission::MembersRead);
-    rights.held.iter().filter(reads).map(|held| held.distance).max().unwrap_or_default()
+    Ok(rights.reads_members_up_to())
 }
 
 /// A role of a subject, even if its membership is not active.

@@ -21,9 +21,8 @@ use crate::{
     },
     entity::{
         ancestor::{self, Column},
-        application,
         application_access::{self, Column as Access},
-        membership, membership_role,
+        applies_below, membership, membership_role,
         organisation::{self, PLATFORM},
         role,
     },
@@ -67,7 +66,7 @@ pub(crate) async fn list_permitted(
         AnyPermission::Usher(permission) => permission,
         AnyPermission::Application(application, key) => {
             let rows = with_access(database, subject, application, &key, now).await?;
-            let rows = page.apply(rows, None::<Access>, Access::OrganisationId);
+            let rows = page.apply(rows, None::<Column>, organisation::Column::Id);
             return Ok(respond(&page, rows.into_tuple::<Uuid>().all(database).await?));
         }
     };
@@ -106,16 +105,13 @@ async fn with_access(
     application: Uuid,
     key: &str,
     now: Time,
-) -> Result<Select<application::Entity>, DbErr> {
+) -> Result<Select<organisation::Entity>, DbErr> {
     let mut roles = role::of_application(application).all(connection).await?;
     roles.retain(|role| role.application_permissions.split_whitespace().any(|it| it == key));
-    Ok(application_access::active(now)
-        .select_only()
-        .column(Access::OrganisationId)
-        .distinct()
-        .filter(Access::SubjectId.eq(subject))
-        .filter(Access::ApplicationId.eq(application))
-        .filter(Access::RoleId.is_in(roles.iter().map(|role| role.id))))
+    let whose = application_access::is_of(subject, application)
+        .and(Access::RoleId.is_in(roles.iter().map(|role| role.id)));
+    let places = applies_below::organisations(connection, whose, now);
+    Ok(places.select_only().column(organisation::Column::Id))
 }
 
 /// A role from an active membership, and the organisation where it was given.

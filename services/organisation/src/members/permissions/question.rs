@@ -3,18 +3,13 @@
 use std::collections::HashSet;
 
 use api::organisation::v1::CheckPermissionRequest;
-use kernel::{Fields, Malformed, Time, parse_id};
-use sea_orm::{
-    Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait, entity::prelude::*,
-};
+use db::DbErr;
+use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 
 use super::SCOPE;
 use crate::{
     domain::{application_permission, permission::Permission, rights::Rights},
-    entity::{
-        application_access::{self, AccessKey, Column as Access},
-        role,
-    },
+    entity::{application_access::AccessKey, applies_below},
     error::Error,
     foundation::call::Call,
 };
@@ -123,21 +118,8 @@ pub(super) async fn application_permissions(
         AnyPermission::Application(id, _) => Some((it.subject, it.organisation, id)),
         AnyPermission::Usher(_) => None,
     });
-    let Some(keys) = db::key_table(connection, keys) else { return Ok(HashSet::new()) };
-    let columns = [Access::SubjectId, Access::OrganisationId, Access::ApplicationId];
-    let mut rows = application_access::active(now)
-        .select_only()
-        .columns(columns)
-        .column(role::Column::ApplicationPermissions)
-        .join(JoinType::InnerJoin, application_access::Relation::Role.def());
-    let equal = (1..).zip(columns).map(|(number, column)| {
-        Expr::col(("keys", format!("column{number}"))).equals(column.as_column_ref())
-    });
-    QueryTrait::query(&mut rows).inner_join(keys, equal.fold(Condition::all(), Condition::add));
     let mut granted = HashSet::new();
-    let rows: Vec<(Uuid, Uuid, Uuid, String)> = rows.into_tuple().all(connection).await?;
-    for (subject, organisation, application, keys) in rows {
-        let access = (subject, organisation, application);
+    for (access, keys) in applies_below::permissions(connection, keys.collect(), now).await? {
         granted.extend(keys.split_whitespace().map(|key| (access, key.to_owned())));
     }
     Ok(granted)

@@ -46,7 +46,7 @@ pub(crate) async fn create(
         invitable,
         request_id: _,
         given_below,
-        applies_below: _,
+        applies_below,
     } = request;
     let mut fields = Fields::default();
     let owner = read_owner(&mut fields, &organisation_id, &application_id);
@@ -58,8 +58,10 @@ pub(crate) async fn create(
         version: 1,
         ..Default::default()
     };
-    let paths = ["permissions", "invitable"].into_iter().chain(given_below.map(|_| "given_below"));
-    let from = Role { permissions, invitable, given_below, ..Default::default() };
+    let paths = ["permissions", "invitable", "applies_below"]
+        .into_iter()
+        .chain(given_below.map(|_| "given_below"));
+    let from = Role { permissions, invitable, given_below, applies_below, ..Default::default() };
     definition::read(&mut fields, "", &Mask::of(&Vec::from_iter(paths)), &from, &mut created);
     let (Some(owner), Some(key), Some(name), []) = (owner, key, name, fields.violations()) else {
         if let Some(Owner::Root(id)) = owner

@@ -5,6 +5,7 @@ use kernel::{AuditDetail, DisplayName, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Event;
 
+use super::definition;
 use crate::{
     domain::role::{BuiltIn, RoleKey},
     entity::{organisation, role},
@@ -51,18 +52,23 @@ pub(crate) async fn write(
 ) -> Result<(), Error> {
     let replaced = created.replaces().map(BuiltIn::role);
     let replacement = grantor.define(replaced.as_ref(), created.role())?;
+    if created.applies_below {
+        definition::require_inheritance_support(change).await?;
+    }
     insert(change, created, replacement).await?;
 
     let event = RoleChanged { role_id: created.id.to_string() };
     change.publish([Event::optional(api::events::ROLE_CREATED, created.id, &event)]).await?;
-    let record = Record::of("role", created.id, organisation)
+    let mut record = Record::of("role", created.id, organisation)
         .detail(AuditDetail::Key(created.key.clone()))
         .detail(AuditDetail::Permissions(created.permission_keys()))
         .detail(AuditDetail::Invitable(created.invitable));
-    let record = match created.given_below {
-        Some(_) => record.detail(AuditDetail::GivenBelow(created.given_below)),
-        None => record,
-    };
+    if created.given_below.is_some() {
+        record = record.detail(AuditDetail::GivenBelow(created.given_below));
+    }
+    if created.applies_below {
+        record = record.detail(AuditDetail::AppliesBelow(true));
+    }
     Ok(change.record(record).await?)
 }
 

@@ -21,15 +21,18 @@ use crate::{
 };
 
 /// The paths that the mask can contain.
-const PATHS: &[&str] = &["display_name", "permissions", "invitable", "given_below"];
+const PATHS: &[&str] =
+    &["display_name", "permissions", "invitable", "given_below", "applies_below"];
 
-/// Changes the fields of a role that the mask names: its name, its permissions, and who can grant it.
+/// Changes the fields of a role that the mask names: its name, its permissions, where it counts, and who can grant it.
 /// Its holders get the new permissions at once, without an approval.
 ///
 /// Needs `roles.manage` at its root, or `applications.manage` at the application's organisation. The caller
 /// needs every permission that the role has before or after the change, except those of an application's own
-/// words. Only a person can mark a role as invitable, or add permissions to an invitable role. Built-in roles
-/// cannot be changed. Event: `organisation.role.updated.v1`.
+/// words. Only a person can mark a role as invitable, or add permissions to an invitable role. Marking a role
+/// `applies_below` counts as adding a permission. Built-in roles cannot be changed.
+///
+/// Event: `organisation.role.updated.v1`.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,
@@ -73,12 +76,16 @@ pub(crate) async fn update(
     {
         found.rights.require_to_give_self(&Roles::from_iter([requested.role()]), None)?;
     }
+    let gains_reach = requested.applies_below && !found.role.applies_below;
     if call.grantor_kind() == GrantorKind::ServiceAccount
         && requested.invitable
-        && gains(&found.role, &requested)
+        && (gains_reach || gains(&found.role, &requested))
     {
         let application = requested.owner_id;
         return Err(Denied::ApplicationRoleNotInvitable { key: requested.key, application }.into());
+    }
+    if gains_reach {
+        definition::require_inheritance_support(&change).await?;
     }
     let before = found.role.version;
     if !db::etag_matches(&role.etag, before) {
@@ -96,6 +103,7 @@ pub(crate) async fn update(
         .set(Column::ApplicationPermissions, changed.application_permissions.as_str())
         .set(Column::Invitable, changed.invitable)
         .set(Column::GivenBelow, changed.given_below)
+        .set(Column::AppliesBelow, changed.applies_below)
         // The grant ceiling was checked for this version, even if the request has no etag.
         .filter(Column::Version.eq(before));
     let outdated = update.exec(&change, &changed).await?.ok_or(Error::EtagMismatch)?;
@@ -127,6 +135,9 @@ fn record(found: &VisibleRole, changed: &role::Model) -> Record {
     }
     if found.role.given_below != changed.given_below {
         record = record.detail(AuditDetail::GivenBelow(changed.given_below));
+    }
+    if found.role.applies_below != changed.applies_below {
+        record = record.detail(AuditDetail::AppliesBelow(changed.applies_below));
     }
     record
 }

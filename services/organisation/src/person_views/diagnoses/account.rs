@@ -11,7 +11,7 @@ use kernel::{fold, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 use tonic::{Code, Status};
 
-use super::{Reader, View, blocking};
+use super::{Reader, View, blocking, from_above};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -164,5 +164,9 @@ async fn find_member(
     use membership::{Column, Entity};
     let own = Entity::find().filter(Column::SubjectId.eq(user));
     let visible = own.filter(view.covers(Column::OrganisationId));
-    visible.order_by_asc(Column::LacksConsent).one(connection).await
+    if let Some(member) = visible.order_by_asc(Column::LacksConsent).one(connection).await? {
+        return Ok(Some(member));
+    }
+    let above = from_above::memberships(connection, view, user, None).await?;
+    Ok(above.into_iter().min_by_key(|it| it.lacks_consent))
 }

@@ -8,7 +8,7 @@ use service::deadline;
 use super::{
     Reader, View,
     account::{self, Account},
-    advice, blocking, emails, mfa,
+    advice, blocking, emails, from_above, mfa,
     places::Places,
 };
 use crate::{
@@ -75,6 +75,9 @@ pub(crate) async fn explain(
             account: &account,
             application_id,
             application: application.as_ref(),
+            memberships_above: from_above::memberships(database, &view, user, application_id)
+                .await?,
+            inherited: from_above::applications(database, &view, &account, now).await?,
             now,
         };
         let mut diagnoses = account.diagnoses.clone();

@@ -14,7 +14,6 @@ use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, ent
 use super::{Reader, View, account::Account, blocking};
 use crate::{
     Organisations,
-    applications::effective_access,
     domain::{permission::Permission, validity::Validity},
     entity::{
         access_request, ancestor, application, application_access, invitation, membership,
@@ -38,6 +37,10 @@ pub(super) struct Places<'a> {
     pub application_id: Option<Uuid>,
     /// The application with that identifier, if it exists.
     pub application: Option<&'a application::Model>,
+    /// The visible memberships above the view's subtree whose roles reach into it.
+    pub memberships_above: Vec<membership::Model>,
+    /// The applications to which the person inherits access in the whole subtree.
+    pub inherited: Vec<Uuid>,
     pub now: Time,
 }
 
@@ -104,7 +107,12 @@ impl Places<'_> {
     }
 
     async fn add_memberships(&self, findings: &mut Findings) -> Result<(), DbErr> {
-        let members = self.memberships().limit(MAX_DIAGNOSED).all(self.database).await?;
+        let mut members = self.memberships().limit(MAX_DIAGNOSED).all(self.database).await?;
+        members.extend_from_slice(&self.memberships_above);
+        if let Some(top) = self.view.subtree.filter(|_| !self.memberships_above.is_empty()) {
+            // A role from above gives nothing here if this organisation is archived.
+            findings.open.push(at(top, Reason::Unspecified, None));
+        }
         let is_member = !members.is_empty();
         for member in members {
             let membership::Model { organisation_id, valid_from, expires_at, state, .. } = member;
@@ -213,7 +221,8 @@ impl Places<'_> {
             .column(Access::ApplicationId);
         let admits = Condition::any()
             .add(Application::IsOpen.eq(true))
-            .add(Application::Id.in_subquery(held.into_query()));
+            .add(Application::Id.in_subquery(held.clone().into_query()))
+            .add(Application::Id.is_in(self.inherited.clone()));
         // Nobody signs in to an application without a redirect URL, unless the reader asks about just that one.
         let mut lacked: Vec<(Uuid, Uuid)> =
             usable
@@ -237,11 +246,12 @@ impl Places<'_> {
                 let owner = unarchived.filter(Organisation::Id.eq(it.organisation_id));
                 account.is_enrolled && owner.one(database).await?.is_some()
             }
+            Some(it) if self.inherited.contains(&it.id) => true,
             Some(it) => {
-                let access = effective_access::organisations(it, account.id, now);
-                access.filter(view.covers(Organisation::Id)).one(database).await?.is_some()
+                let held = held.filter(Access::ApplicationId.eq(it.id));
+                held.into_tuple::<Uuid>().one(database).await?.is_some()
             }
-            None if account.has_signed_up => true,
+            None if account.has_signed_up || !self.inherited.is_empty() => true,
             None if lacked.is_empty() => places.one(database).await?.is_some(),
             None => usable.filter(admits).one(database).await?.is_some(),
         };
@@ -257,7 +267,9 @@ impl Places<'_> {
         use organisation::{Column, Entity};
         let ids =
             Vec::from_iter(diagnoses.iter().filter_map(|it| parse_id(&it.organisation_id).ok()));
-        let rows = Entity::find().filter(Column::Id.is_in(ids)).filter(self.counts(Column::Id));
+        let is_above = Column::Id.is_in(self.memberships_above.iter().map(|it| it.organisation_id));
+        let is_visible = Condition::any().add(self.counts(Column::Id)).add(is_above);
+        let rows = Entity::find().filter(Column::Id.is_in(ids)).filter(is_visible);
         let rows = rows.all(self.database).await?;
         let places: HashMap<_, _> = rows.into_iter().map(|it| (it.id.to_string(), it)).collect();
         let ids =

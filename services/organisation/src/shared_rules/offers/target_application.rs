@@ -3,7 +3,7 @@
 use kernel::Time;
 use sea_orm::entity::prelude::*;
 
-use crate::entity::{application, application_access, invitation, membership};
+use crate::entity::{application, application_access, applies_below, invitation, membership};
 
 /// Returns the application of an accepted invitation, if the person is an active member and can enter it.
 pub(crate) async fn find_target_application(
@@ -28,7 +28,9 @@ pub(crate) async fn find_enterable(
         return Ok(None);
     }
     let usable = application::find_usable(connection, id, organisation).await?;
-    let held = application_access::of(person, organisation, id);
+    let held =
+        applies_below::roles_at(connection, organisation, application_access::is_of(person, id))
+            .filter(application_access::is_active(now));
     let has_access = held.one(connection).await?.is_some();
     Ok(usable.map(|it| it.application).filter(|it| it.is_open || has_access))
 }

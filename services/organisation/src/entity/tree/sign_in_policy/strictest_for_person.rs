@@ -10,7 +10,7 @@ use sea_orm::{
     sea_query::{Expr, SelectStatement, TableRef},
 };
 
-use super::{SettingsRow, exceeds, sets_anything, settings_above};
+use super::{SettingsRow, at_each, exceeds, sets_anything, settings_above};
 use crate::{
     domain::{permission::Permission, sign_in_policy::SignInPolicy},
     entity::{ancestor, application, membership, organisation},
@@ -20,7 +20,8 @@ use crate::{
 #[derive(Default)]
 pub(crate) struct Demands(BTreeMap<Uuid, Demand>);
 
-/// The policy of one organisation of which a person is an active member.
+/// The policy of one organisation of which a person is an active member, or at which they inherit access.
+#[derive(Default)]
 struct Demand {
     /// The policy that applies where the person acts for the organisation.
     policy: SignInPolicy,
@@ -231,6 +232,20 @@ async fn roots_with_consent(
 }
 
 impl Demands {
+    /// Adds the policies of the inherited entries. They bind the person only where they act for that organisation.
+    pub(crate) async fn add_inherited(
+        &mut self,
+        connection: &db::Connection,
+        access: &[ClientAccess],
+    ) -> Result<(), DbErr> {
+        let inherited = access.iter().filter(|it| !it.inherited_from.is_empty());
+        let ids = Vec::from_iter(inherited.filter_map(|it| parse_id(&it.organisation_id).ok()));
+        for (id, policy) in at_each(connection, ids).await? {
+            self.0.entry(id).or_default().policy = policy;
+        }
+        Ok(())
+    }
+
     /// The policy for every sign-in of the person: the strictest.
     pub(crate) fn policy(&self) -> SignInPolicy {
         self.0

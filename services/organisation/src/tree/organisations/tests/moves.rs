@@ -318,6 +318,7 @@ pub(crate) async fn stage_application(fixture: &TestService, organisation: &str)
         application_permissions: String::new(),
         invitable: true,
         given_below: None,
+        applies_below: false,
         version: 1,
         created_at: now,
         updated_at: now,
