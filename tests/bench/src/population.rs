@@ -19,6 +19,10 @@ pub struct Population {
     pub deepest: String,
     /// The user who is a member of every child.
     pub everywhere: String,
+    /// The approver of the root.
+    pub approver: String,
+    /// An application's permission that the approver has through a role that applies below the root.
+    pub inherited_permission: String,
 }
 
 /// The application of every twentieth invitation.
@@ -43,6 +47,8 @@ impl Population {
             root: String::new(),
             deepest: String::new(),
             everywhere: String::new(),
+            approver: String::new(),
+            inherited_permission: String::new(),
         }
     }
 

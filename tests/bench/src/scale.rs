@@ -43,6 +43,9 @@ const EVERYWHERE: &str = "of a member of every child";
 /// The name of the checks that share one query, as checks do that arrive together.
 const MANY: &str = "of 64 members at depth 8 in one query";
 
+/// The name of the check for an application's role that is held at the root, and applies at all its children.
+const INHERITED: &str = "of an application's role from above";
+
 /// Runs all measurements, and prints the report.
 pub async fn measure(members: u32) -> Result<()> {
     let (fixture, plans) = TestService::start(true, &[]).await?;
@@ -137,6 +140,17 @@ impl TestService {
             Times::of(PAGES, async |index| self.check_many(&checker, population, index).await);
         let times = times.await?;
         checks.push(CheckTimes { what: MANY, median: times.median(), p99: times.at(99) });
+        let times = Times::of(CHECKS, async |index| {
+            let n = index % population.children + 1;
+            let permission = &population.inherited_permission;
+            let allowed = self
+                .check(&checker, population.approver.clone(), &population.child(n), permission)
+                .await?;
+            ensure!(allowed != population.is_archived(n), "{INHERITED}: {n}");
+            Ok(())
+        });
+        let times = times.await?;
+        checks.push(CheckTimes { what: INHERITED, median: times.median(), p99: times.at(99) });
         let mut measured = Vec::new();
         for listing in listings(population) {
             progress(listing.what);

@@ -12,6 +12,7 @@ use api::organisation::v1::{
 };
 use db::{Database, DatabaseUrl};
 use sea_orm::ConnectionTrait as _;
+use serde_json::json;
 use service::RawSettings;
 use stories::{PASSWORD, Platform};
 use testkit::{
@@ -21,6 +22,7 @@ use testkit::{
 use tonic::transport::Channel;
 
 use crate::{
+    application::Application,
     plans::{Plans, set_for_database},
     population::Population,
 };
@@ -96,10 +98,21 @@ impl TestService {
         }
         let first = owner.create_organisation("First", Some(&root)).await;
         let platform = &self.platform;
-        platform.member(&owner, &root, &email("approver", tag), "approver").await;
+        let approver = platform.member(&owner, &root, &email("approver", tag), "approver").await;
+        let me = approver.get("/api/me").await.expect(200);
+        me["id"].as_str().unwrap_or_default().clone_into(&mut population.approver);
         let everywhere = platform.member(&owner, &first, &email("everywhere", tag), "user").await;
         let me = everywhere.get("/api/me").await.expect(200);
         me["id"].as_str().unwrap_or_default().clone_into(&mut population.everywhere);
+        let application = Application::create(platform, &owner, &root, "RS256").await?.id;
+        let role = json!({ "key": "head", "permissions": ["things.read"], "applies_below": true });
+        owner.post(&format!("/api/applications/{application}/roles"), &role).await.expect(201);
+        let access = format!(
+            "/api/organisations/{root}/applications/{application}/access/{}",
+            population.approver
+        );
+        owner.put(&access, &json!({ "roles": ["head"] })).await.expect(200);
+        population.inherited_permission = format!("{application}:things.read");
         (population.root, population.deepest) = (root, deepest);
         population.write(self.connection()).await?;
         Ok(population)
