@@ -40,6 +40,7 @@ pub(crate) mod keys;
 pub(crate) mod list_keys;
 pub(crate) mod logout_token;
 mod only_users_with_access;
+mod organisation_choice;
 mod organisations_claim;
 mod parameters;
 mod pkce;

@@ -83,7 +83,7 @@ impl Organisations {
             user_id,
             organisation_id,
             access_only,
-            query: _,
+            query,
         } = request;
         self.whole_lookups += usize::from(!access_only);
         let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
@@ -113,13 +113,17 @@ impl Organisations {
         }
         let api = self.clients.get(&client.application.api_application_id);
         let is_asked_for = |access: &ClientAccess| {
-            let is_there = organisation_id.is_empty() || organisation_id == access.organisation_id;
+            let is_there = match &*organisation_id {
+                "" => access.organisation_display_name.contains(&query),
+                id => id == access.organisation_id,
+            };
             is_there && !user_id.is_empty()
         };
         let former = |application: &str| {
             let subject = self.former_subjects.get(application).filter(|_| !user_id.is_empty());
             subject.filter(|_| !is_narrow).cloned().unwrap_or_default()
         };
+        let mut access = client.access.into_iter().filter(is_asked_for);
         Some(GetClientResponse {
             former_subject: former(&client_id),
             api_client_id: api.map(|it| it.application.client_id.clone()).unwrap_or_default(),
@@ -127,7 +131,8 @@ impl Organisations {
             sign_in_policy: Some(self.sign_in_policy),
             application: Some(client.application),
             authenticated: client_secret == client.secret,
-            access: client.access.into_iter().filter(is_asked_for).collect(),
+            access: access.by_ref().take(1000).collect(),
+            has_more_access: access.next().is_some(),
             ..Default::default()
         })
     }

@@ -1,7 +1,7 @@
 use api::{
     identity::v1::{
-        AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, OrganisationNeeded, SignInNeeded,
-        SignInOutcome, authorise_response::Next,
+        AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, SignInNeeded, SignInOutcome,
+        authorise_response::Next,
     },
     organisation::v1::GetClientRequest,
 };
@@ -17,6 +17,7 @@ use super::{
     client::{self, Client},
     id_token,
     only_users_with_access::refuse_access,
+    organisation_choice,
     parameters::{Parameters, refusal},
     webhook_before_sign_in,
 };
@@ -56,7 +57,7 @@ pub(crate) async fn authorise(
         user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
         organisation_id: request.organisation_id.clone(),
         access_only: false,
-        query: Default::default(),
+        query: String::new(),
     };
     let client = client::find_by_client_id(identity, client_request.clone())
         .await?
@@ -108,7 +109,7 @@ async fn next_step(
             recent_factor_step_up::store(identity, challenge).await?.token(identity),
         ));
     }
-    Ok(admit(identity, client, session, wanted).await?)
+    admit(identity, client, session, wanted).await
 }
 
 /// Returns the session of the person, or the answer that they must sign in first.
@@ -186,20 +187,18 @@ async fn admit(
     client: &Client,
     session: session::Model,
     wanted: Parameters,
-) -> Result<Next, DbErr> {
+) -> Result<Next, Error> {
     // An application can use Usher's API only in one organisation, so it needs one for that.
     let is_for_one = client.application.organisation_needed
         || wanted.names_organisation
         || uses_api(&wanted.scope);
     let organisation_id = match &*client.access {
         [_, _, ..] if is_for_one => {
-            let organisations = client.organisations();
-            let page = Next::Organisation(OrganisationNeeded {
-                organisations,
-                has_more: Default::default(),
-            });
+            let search = &wanted.organisation_search;
+            let choice =
+                organisation_choice::list(identity, client, session.user_id, search).await?;
             return Ok(wanted.ask(
-                page,
+                Next::Organisation(choice),
                 "interaction_required",
                 "the person must choose an organisation",
             ));

@@ -191,7 +191,7 @@ impl Client {
             permissions: access.permissions.clone(),
             member_attributes: access.member_attributes.clone(),
             organisation_attributes: access.organisation_attributes.clone(),
-            inherited_from: Default::default(),
+            inherited_from: access.inherited_from.clone(),
         };
         self.access.iter().map(convert).collect()
     }

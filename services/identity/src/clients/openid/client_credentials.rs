@@ -55,6 +55,8 @@ pub(super) async fn issue(
     };
     let mut client = find_access(identity, &account, &application, &organisation_id).await?;
     if client.application.organisation_needed && organisation_id.is_empty() {
+        // Marking a role to apply below must not break a service that names no organisation.
+        client.access.retain(|it| it.inherited_from.is_empty());
         let [only] = &client.access[..] else {
             return Err(Error::TargetInvalid(
                 "the application needs one organisation; send its ID as the parameter organisation",
@@ -174,7 +176,7 @@ async fn find_access(
         user_id: account.id.to_string(),
         organisation_id: organisation.to_owned(),
         access_only: false,
-        query: Default::default(),
+        query: String::new(),
     };
     let why = match organisation {
         "" => "the service account has no access to this application",

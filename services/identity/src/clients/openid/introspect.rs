@@ -32,14 +32,21 @@ pub(crate) async fn introspect(
     identity: &Identity,
     request: IntrospectTokenRequest,
 ) -> Result<IntrospectTokenResponse, Error> {
-    let IntrospectTokenRequest { client_id, client_secret, token, organisation_id: _ } = request;
+    let IntrospectTokenRequest { client_id, client_secret, token, organisation_id } = request;
     let id = parse_client_id(&client_id).ok();
     let access = access_token::read(identity, &token).await?;
     if access.is_none()
         && let Some(token) = service_token::find_valid(identity, &token).await?
         && parse_client_id(&token.aud).is_ok_and(|audience| Some(audience) == id)
     {
-        return introspect_service_token(identity, client_id, client_secret, token).await;
+        return introspect_service_token(
+            identity,
+            client_id,
+            client_secret,
+            token,
+            organisation_id,
+        )
+        .await;
     }
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
@@ -102,7 +109,11 @@ pub(crate) async fn introspect(
         ..Default::default()
     };
     let claim = OrganisationsClaim::of_person(identity, &mut holder, &session, audience).await?;
-    if let Some(OrganisationsClaim { entries, has_more }) = claim {
+    if let Some(claim) = claim {
+        let request =
+            GetClientRequest { client_id, organisation_id, ..GrantTerms::of(&session).request() };
+        let OrganisationsClaim { entries, has_more } =
+            claim.narrow(identity, request, Some(&session)).await?;
         answer.organisations = entries;
         answer.has_organisations = true;
         answer.has_more_organisations = has_more;
@@ -132,6 +143,7 @@ async fn introspect_service_token(
     client_id: String,
     client_secret: String,
     token: ServiceToken,
+    only_at: String,
 ) -> Result<IntrospectTokenResponse, Error> {
     let organisation_id = token.organisation_id.map(|id| id.to_string()).unwrap_or_default();
     let request = GetClientRequest {
@@ -140,15 +152,17 @@ async fn introspect_service_token(
         user_id: token.sub.to_string(),
         organisation_id: organisation_id.clone(),
         access_only: true,
-        query: Default::default(),
+        query: String::new(),
     };
-    let mut client = authenticate(identity, request).await?;
+    let mut client = authenticate(identity, request.clone()).await?;
     if client.access.is_empty() {
         return Ok(IntrospectTokenResponse::default());
     }
     if token.organisation_id.is_some() {
         client.retain_held_roles();
     }
+    let request = GetClientRequest { organisation_id: only_at, ..request };
+    let claim = OrganisationsClaim::of(&client).narrow(identity, request, None).await?;
     Ok(IntrospectTokenResponse {
         active: true,
         sub: token.sub.to_string(),
@@ -157,9 +171,9 @@ async fn introspect_service_token(
         expires_at: Some(Timestamp { seconds: token.exp, nanos: 0 }),
         is_service_account: true,
         organisation_id,
-        organisations: client.organisations(),
+        organisations: claim.entries,
         has_organisations: true,
-        has_more_organisations: client.has_more_access,
+        has_more_organisations: claim.has_more,
         roles: client.roles,
         ..Default::default()
     })

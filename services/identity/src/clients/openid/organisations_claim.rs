@@ -1,6 +1,6 @@
 //! The claim `organisations` of JWT access tokens. It has one form for people and for service accounts.
 
-use api::identity::v1::SignInOrganisation;
+use api::{identity::v1::SignInOrganisation, organisation::v1::GetClientRequest};
 use kernel::Uuid;
 use serde_json::{Value, json};
 
@@ -49,6 +49,31 @@ impl OrganisationsClaim {
         Ok(Some(api.as_mut().map(claim).unwrap_or_default()))
     }
 
+    /// Keeps only the entry of the organisation that `request` names, if it names one. A service account has no `session`.
+    ///
+    /// Only a list that was cut takes a remote call. So a token for one organisation never gains another.
+    pub(super) async fn narrow(
+        mut self,
+        identity: &Identity,
+        request: GetClientRequest,
+        session: Option<&client_session::Model>,
+    ) -> Result<Self, Error> {
+        if request.organisation_id.is_empty() {
+            return Ok(self);
+        }
+        self.entries.retain(|it| it.id.eq_ignore_ascii_case(&request.organisation_id));
+        if self.entries.is_empty()
+            && self.has_more
+            && let Some(mut audience) = Box::pin(client::find(identity, request)).await?
+        {
+            if let Some(session) = session {
+                audience.retain_access_of(session);
+            }
+            return Ok(Self::of(&audience));
+        }
+        Ok(Self { has_more: false, ..self })
+    }
+
     /// Adds the entries that fit to the claims of a token, and `more_organisations` if that leaves some out.
     ///
     /// Attributes get only the room that the entries leave. `more_attributes` says that an entry lacks its own.
@@ -81,15 +106,25 @@ impl OrganisationsClaim {
 
 /// Converts an entry to the form that it has in userinfo, without its attributes.
 fn to_json(organisation: &SignInOrganisation) -> Value {
-    let SignInOrganisation { id, display_name, roles, external_id, permissions, root_id, .. } =
-        organisation;
+    let SignInOrganisation {
+        id,
+        display_name,
+        roles,
+        external_id,
+        permissions,
+        root_id,
+        inherited_from,
+        ..
+    } = organisation;
     let mut entry = json!({
         "id": id,
         "display_name": display_name,
         "roles": roles,
         "permissions": permissions,
     });
-    for (name, text) in [("root_id", root_id), ("external_id", external_id)] {
+    for (name, text) in
+        [("root_id", root_id), ("external_id", external_id), ("inherited_from", inherited_from)]
+    {
         if !text.is_empty() {
             entry[name] = json!(text);
         }

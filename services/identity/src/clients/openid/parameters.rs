@@ -24,6 +24,8 @@ pub(super) struct Parameters {
     pub code_challenge: String,
     /// True if the request names an organisation.
     pub names_organisation: bool,
+    /// The search among the organisations that the person can choose. May be empty.
+    pub organisation_search: String,
     /// True if the application wants the person to agree (`prompt=consent`).
     pub asks_for_consent: bool,
     /// True if the person has agreed.
@@ -71,7 +73,7 @@ impl Parameters {
             id_token_hint,
             claims,
             acr_values,
-            organisation_search: _,
+            organisation_search,
         } = request;
         let claims = ClaimsRequest::parse(&claims)
             .ok_or_else(|| refusal("invalid_request", "claims must be a JSON object"))?;
@@ -89,6 +91,7 @@ impl Parameters {
             nonce,
             code_challenge,
             names_organisation: !organisation_id.is_empty(),
+            organisation_search: organisation_search.trim().to_owned(),
             asks_for_consent: asks("consent"),
             confirmed,
             max_age: if asks("login") { Some(Duration::zero()) } else { max_age },

@@ -41,7 +41,7 @@ impl GrantTerms {
             user_id: self.user.to_string(),
             organisation_id: self.organisation.map(|id| id.to_string()).unwrap_or_default(),
             access_only: true,
-            query: Default::default(),
+            query: String::new(),
         }
     }
 }

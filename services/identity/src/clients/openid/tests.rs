@@ -6,6 +6,7 @@ mod batches;
 mod client_credentials;
 mod client_id;
 mod former_subjects;
+mod inherited;
 mod keys;
 mod logout;
 mod manage_scope;
@@ -186,7 +187,7 @@ fn access(organisation: u128) -> ClientAccess {
         root_id: Uuid::from_u128(1000 + organisation).to_string(),
         member_attributes: Default::default(),
         organisation_attributes: Default::default(),
-        inherited_from: Default::default(),
+        inherited_from: String::new(),
     }
 }
 

@@ -44,7 +44,7 @@ async fn a_token_check_takes_one_statement_and_one_rpc_at_once(test_infra: TestI
             client_id: PORTAL.to_owned(),
             client_secret: format!("the secret of {secret_of}"),
             token: second.clone(),
-            organisation_id: Default::default(),
+            organisation_id: String::new(),
         };
         (introspect(&identity, request).await.ok().map(|it| it.active), costs())
     };
@@ -100,7 +100,7 @@ async fn concurrent_introspections_share_their_work_and_not_their_answers(test_i
                 client_id: client.to_string(),
                 client_secret: secret_of(secret),
                 token: token.to_string(),
-                organisation_id: Default::default(),
+                organisation_id: String::new(),
             };
             let answer = introspect(&identity, request).await.ok();
             assert_eq!(answer.map(|it| it.scope).as_deref(), *scope);
@@ -139,7 +139,7 @@ async fn a_batch_answers_each_token_by_its_index_and_needs_the_scope(test_infra:
         client_id: PORTAL.to_owned(),
         client_secret: format!("the secret of {secret_of}"),
         token: plain.clone(),
-        organisation_id: Default::default(),
+        organisation_id: String::new(),
     };
     let request = BatchIntrospectTokensRequest { requests: vec![request(SHOP), request(PORTAL)] };
     let mut gateway = scene.fixture.account("sessions.forward").open_id();

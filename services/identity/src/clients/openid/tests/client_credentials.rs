@@ -14,7 +14,7 @@ testkit::on_both_databases!(
 );
 
 /// Creates a service account, and returns its request for a token for the portal.
-async fn create_account(scene: &Scene) -> IssueTokensRequest {
+pub(super) async fn create_account(scene: &Scene) -> IssueTokensRequest {
     let request = CreateServiceAccountRequest {
         name: "nightly".to_owned(),
         scopes: vec!["users.read".to_owned()],
@@ -41,7 +41,7 @@ async fn introspect(
         client_id: application.to_owned(),
         client_secret: format!("the secret of {application}"),
         token: token.to_owned(),
-        organisation_id: Default::default(),
+        organisation_id: String::new(),
     };
     Ok(scene.fixture.open_id().introspect_token(request).await?.into_inner())
 }

@@ -39,7 +39,7 @@ async fn introspect(scene: &Scene, client_id: &str, token: &str) -> IntrospectTo
         client_id: client_id.to_owned(),
         client_secret: secret(),
         token: token.to_owned(),
-        organisation_id: Default::default(),
+        organisation_id: String::new(),
     };
     scene.fixture.open_id().introspect_token(request).await.unwrap().into_inner()
 }

@@ -49,7 +49,7 @@ pub(super) async fn introspect(
         client_id: client.to_owned(),
         client_secret: format!("the secret of {client}"),
         token: token.to_owned(),
-        organisation_id: Default::default(),
+        organisation_id: String::new(),
     };
     scene.fixture.open_id().introspect_token(request).await.unwrap().into_inner()
 }

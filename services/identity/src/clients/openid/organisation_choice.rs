@@ -1,0 +1,33 @@
+//! The organisations among which a person chooses at a sign-in.
+
+use api::{identity::v1::OrganisationNeeded, organisation::v1::GetClientRequest};
+use kernel::{Uuid, parse_id};
+
+use super::client::{self, Client};
+use crate::{Identity, error::Error};
+
+/// Lists the organisations of a person that match a search by name or identifier. Without one, all match.
+///
+/// A search takes a remote call, because `client` holds only the first organisations.
+pub(super) async fn list(
+    identity: &Identity,
+    client: &Client,
+    user: Uuid,
+    search: &str,
+) -> Result<OrganisationNeeded, Error> {
+    let choice = |client: &Client| OrganisationNeeded {
+        organisations: client.organisations(),
+        has_more: client.has_more_access,
+    };
+    if search.is_empty() {
+        return Ok(choice(client));
+    }
+    let request = GetClientRequest {
+        client_id: client.id.to_string(),
+        user_id: user.to_string(),
+        organisation_id: parse_id(search).map(|id| id.to_string()).unwrap_or_default(),
+        query: search.to_owned(),
+        ..Default::default()
+    };
+    Ok(client::find(identity, request).await?.as_ref().map(choice).unwrap_or_default())
+}
