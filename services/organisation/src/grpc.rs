@@ -70,6 +70,7 @@ service::rpcs! {
         rotate_client_secret => applications::rotate_client_secret::rotate_client_secret, ApplicationsRotateClientSecret;
         get_client => applications::get_client::get_client, ApplicationsGetClient;
         batch_get_clients => applications::get_client::get_clients, ApplicationsGetClient;
+        check_access_webhook => webhooks::check_access_webhook::check_access_webhook, ApplicationsGetClient;
         get_person_access => applications::get_person_access::get_person_access, ApplicationsGetPersonAccess;
         find_access_holders => applications::find_access_holders::find_access_holders, ApplicationsFindLostAccess;
         find_lost_access => applications::find_lost_access::find_lost_access, ApplicationsFindLostAccess;

@@ -14,8 +14,8 @@ use sea_orm::entity::prelude::*;
 pub(crate) use self::{
     questions::{
         email_changed_at, ended_memberships, has_changed_member, has_left, has_reduced_access,
-        has_withdrawn_access, import_times, is_repaired_since, is_used, removed_applications,
-        stopped_accounts, was_erased,
+        has_withdrawn_access, import_times, is_repaired_since, is_used, newest_access_webhook,
+        removed_applications, stopped_accounts, was_erased,
     },
     released::{keep_access_losses, was_corrected},
 };
@@ -46,6 +46,8 @@ pub(crate) enum Kind<'a> {
     AccessWithdrawn(Uuid),
     /// The member has lost a role in this application, but not their access.
     AccessReduced(Uuid),
+    /// This application is told about the member's changed access. The fact has the identifier of the webhook.
+    AccessWebhook(Uuid),
     /// The service account was disabled or deleted.
     AccountStopped,
     AccountEnabled,
@@ -75,6 +77,7 @@ impl<'a> Kind<'a> {
             Self::MembershipEnded => "membership_ended".to_owned(),
             Self::AccessWithdrawn(application) => format!("access_withdrawn:{application}"),
             Self::AccessReduced(application) => format!("access_reduced:{application}"),
+            Self::AccessWebhook(application) => format!("access_webhook:{application}"),
             Self::AccountStopped => "account_stopped".to_owned(),
             Self::AccountEnabled => "account_enabled".to_owned(),
             Self::EmailChanged => "email_changed".to_owned(),
@@ -91,7 +94,19 @@ impl<'a> Kind<'a> {
 ///
 /// They wait for no other change, so on PostgreSQL they share a statement with the audit records.
 pub(crate) async fn write(change: &Change<'_>, facts: &[Fact<'_>]) -> Result<(), DbErr> {
-    for upsert in fact::upserts(to_rows(change, facts)) {
+    defer(change, to_rows(change, facts)).await
+}
+
+/// Writes one fact as [`write`] does, and returns its identifier.
+pub(crate) async fn write_one(change: &Change<'_>, fact: Fact<'_>) -> Result<Uuid, DbErr> {
+    let rows = to_rows(change, &[fact]);
+    let id = rows[0].id;
+    defer(change, rows).await?;
+    Ok(id)
+}
+
+async fn defer(change: &Change<'_>, rows: Vec<fact::Model>) -> Result<(), DbErr> {
+    for upsert in fact::upserts(rows) {
         change.defer(fact::Entity.table_name(), upsert).await?;
     }
     Ok(())

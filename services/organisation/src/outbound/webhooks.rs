@@ -4,6 +4,7 @@
 
 pub(crate) mod access;
 pub(crate) mod access_callback;
+pub(crate) mod check_access_webhook;
 pub(crate) mod failed_callback;
 pub(crate) mod health;
 pub(crate) mod invitation_callback;

@@ -159,6 +159,19 @@ pub(crate) async fn removed_applications(
     Ok(applications)
 }
 
+/// Returns the newest webhook about a person's access to an application, if one was published since a time.
+pub(crate) async fn newest_access_webhook(
+    connection: &db::Connection,
+    person: Uuid,
+    application: Uuid,
+    since: Time,
+) -> Result<Option<Uuid>, DbErr> {
+    let webhooks = about(connection, &[person], &[Kind::AccessWebhook(application)])
+        .filter(Column::At.gt(since))
+        .order_by_desc(Column::Id);
+    Ok(webhooks.one(connection).await?.map(|it| it.id))
+}
+
 /// Returns true if an identifier is the subject of any fact.
 pub(crate) async fn is_used(connection: &db::Connection, id: Uuid) -> Result<bool, DbErr> {
     Ok(Entity::find().filter(Column::SubjectId.eq(id)).one(connection).await?.is_some()

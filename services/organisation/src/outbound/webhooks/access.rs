@@ -6,7 +6,7 @@ use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::Expr,
 };
-use service::Event;
+use service::{Event, current_traceparent};
 
 use crate::{
     entity::{
@@ -16,13 +16,16 @@ use crate::{
         organisation::PLATFORM,
         removed_application,
     },
-    foundation::change::Change,
+    foundation::{
+        change::Change,
+        facts::{self, Fact, Kind},
+    },
 };
 
 /// The `type` in the body of a call.
 pub(crate) const TYPE: &str = "access.changed";
 
-/// Calls an application about one person.
+/// Calls an application about one person. Their next sign-in waits for the answer.
 pub(crate) async fn about_access(
     change: &Change<'_>,
     subject: Uuid,
@@ -33,7 +36,11 @@ pub(crate) async fn about_access(
         return Ok(());
     }
     let customer = application.is_of_platform().then_some(organisation);
-    change.publish([event(application.id, Some(subject), customer)]).await
+    let kind = Kind::AccessWebhook(application.id);
+    let fact = Fact { kind, subject, organisation, at: change.service.clock.now() };
+    let id = facts::write_one(change, fact).await?;
+    let event = event(application.id, Some(subject), customer);
+    change.publish([event.stored_as(id, current_traceparent())]).await
 }
 
 /// Calls the applications to which a member has access at an organisation. Call it before the access is deleted.

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// Access webhooks have their own queue, so that a long comparison does not delay the callbacks of invitations.
-const QUEUE: Queue = Queue {
+pub(super) const QUEUE: Queue = Queue {
     name: "organisation.access-callbacks",
     bindings: &[api::events::APPLICATION_CALLBACK],
     concurrency: 32,

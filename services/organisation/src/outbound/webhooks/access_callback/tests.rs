@@ -1,5 +1,6 @@
 mod failures;
 mod former_subjects;
+mod pending;
 mod slots;
 
 use std::sync::Arc;
