@@ -44,6 +44,15 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .handle(|call: Call| resolve_me(call).forward::<GetMembershipRequest>()),
+        Operation::get("/api/organisations/{id}/members/{user_id}/allowed-changes", 200)
+            .named(
+                "getAllowedMemberChanges",
+                "Read the changes that the caller may make to a member",
+            )
+            .answers::<AllowedMembershipChanges>()
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, MembershipNotFound])
+            .handle(get_allowed_changes),
         Operation::patch("/api/organisations/{id}/members/{user_id}", 200)
             .named(
                 "updateMember",
@@ -69,6 +78,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
             .refuses(403, &[OwnAttributes])
+            .refuses(403, &[ConfirmationRequired, OwnerProtected])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .refuses(409, &[LastOwner, OrganisationArchived, ApprovalRequired])
             .refuses(409, &[UpgradeInProgress])
@@ -78,6 +88,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("removeMember", "Remove a member; with `me` as `user_id` the caller leaves")
             .idempotent()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+            .refuses(403, &[OwnerProtected])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .refuses(409, &[LastOwner, OrganisationArchived, RoleFromGroup])
             .handle(|call: Call| resolve_me(call).forward::<RemoveMembershipRequest>()),
@@ -87,6 +98,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::some::<RemoveMembershipRequest>(&["recursive"]))
             .answers::<RemoveMembershipResponse>()
             .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+            .refuses(403, &[OwnerProtected])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[LastOwner, OrganisationArchived, RoleFromGroup])
             .handle(|call: Call| resolve_me(call).forward::<RemoveMembershipRequest>()),
@@ -175,6 +187,17 @@ async fn update(call: Call) -> Reply {
         Some(false) => call.forward::<ResumeMembershipRequest>().await,
         None => call.forward::<UpdateMembershipRequest>().await,
     }
+}
+
+/// Says which actions and roles a user interface can offer for a member.
+async fn get_allowed_changes(call: Call) -> Reply {
+    let mut call = resolve_me(call);
+    let mut memberships = call.gateway.memberships(call.auth.clone());
+    let mut request = call.request::<GetMembershipRequest>()?;
+    request.get_mut().show_allowed_changes = true;
+    let response = memberships.get_membership(request).await;
+    let allowed = call.response(response)?.allowed_changes.unwrap_or_default();
+    call.answer(Ok(allowed.into()))
 }
 
 /// Lists the caller's own memberships, that of the oldest organisation first.

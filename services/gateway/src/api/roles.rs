@@ -21,7 +21,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         create("/api/applications/{id}/roles", "createApplicationRole"),
         Operation::get("/api/applications/{id}/roles", 200)
             .named("listApplicationRoles", "List roles")
-            .query(Field::some::<ListRolesRequest>(&["page_size", "page_token"]))
+            .query(Field::all::<ListRolesRequest>(&["application_id"]))
             .answers::<ListRolesResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, ApplicationNotFound])

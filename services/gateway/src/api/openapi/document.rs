@@ -18,7 +18,9 @@ pub(super) fn to_json(operations: Vec<Operation>) -> Bytes {
         HttpBuilder::new()
             .scheme(HttpAuthScheme::Bearer)
             .bearer_format("JWT")
-            .description(Some("The `access_token` of `POST /api/sessions`."))
+            .description(Some("The `access_token` of `POST /api/sessions`, or that of an application with the scope \
+                 `api` or `api.manage`. With `api.manage`, any call at a sub-organisation with a stricter \
+                 MFA policy can fail with 409 `SECOND_FACTOR_REQUIRED`."))
             .build(),
     );
     let mut schemas = vec![(Document::name().into_owned(), Document::schema())];
