@@ -11,12 +11,10 @@
 //! | `token`, `user_info`, `introspect`, `revoke` | endpoints that applications call |
 //! | `front_channel`, `client` | readers for requests |
 //! | `reply` | the answer that a person takes back to the application |
-//! | `client_error_page` | the page for a request that must not lead back |
 //! | `sites` | access for pages of other sites |
 
 mod authorise;
 mod client;
-mod client_error_page;
 mod discovery;
 mod front_channel;
 mod introspect;

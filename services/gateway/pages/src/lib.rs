@@ -7,6 +7,7 @@ mod account;
 mod answers;
 mod challenge;
 mod confirm_name;
+mod confirm_role;
 mod device;
 mod directory;
 mod directory_notices;
@@ -60,6 +61,7 @@ pub fn routes() -> Router<Gateway> {
         .merge(second_factor::routes())
         .merge(keep_factors::routes())
         .merge(confirm_name::routes())
+        .merge(confirm_role::routes())
         .merge(password::routes())
         .merge(account::routes())
         .merge(registration::routes())

@@ -1,9 +1,6 @@
-use api::{
-    Reason,
-    identity::v1::{
-        AuthorisationError, AuthoriseRequest, ConfirmationNeeded, SignInNeeded,
-        authorise_response::Next,
-    },
+use api::identity::v1::{
+    AuthorisationError, AuthoriseRequest, ConfirmationNeeded, SignInNeeded,
+    authorise_response::Next,
 };
 use askama::Template;
 use axum::{
@@ -18,6 +15,7 @@ use gateway_web::{
     openid::{
         Refusal,
         authorisation::{PATH, SINCE, prompts, to_request},
+        client_error_page::refuse,
         follow_appearance, invitations_for,
         parameters::Parameters,
     },
@@ -25,13 +23,12 @@ use gateway_web::{
     request_context::user,
     second_factor,
     session::{MAX_RETURN_PATH_BYTES, redirect_to_sign_in, sign_in_path},
-    translate, translate_with,
+    translate_with,
 };
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 
 use super::{
-    client_error_page::explain,
     front_channel::FrontChannelRequest,
     organisation_choice::OrganisationChoice,
     reply::{ClientRedirect, Reply},
@@ -59,6 +56,8 @@ struct Confirm {
     application: String,
     /// True if the application wants to invite and manage people for the person.
     uses_api: bool,
+    /// True if it also wants to do so in the organisations below, and to grant access.
+    manages: bool,
     /// True if the application wants to act for the person while they are away.
     is_offline: bool,
     /// The request that the person confirms.
@@ -157,9 +156,10 @@ pub(super) async fn authorise(
             // An identity service before 0.2.0 names no scopes. During an upgrade, it may still run.
             let scope = if scope.is_empty() { parameters.text("scope") } else { &scope };
             let is_offline = scope.split(' ').any(|it| it == "offline_access");
+            let manages = scope.split(' ').any(|it| it == "api.manage");
             let fields = parameters.pairs().to_vec();
             let redirect = reply.deny();
-            let content = Confirm { application, uses_api, is_offline, fields, redirect };
+            let content = Confirm { application, uses_api, manages, is_offline, fields, redirect };
             allow_redirects(page(StatusCode::OK, content))
         }
     };
@@ -175,26 +175,6 @@ fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Opt
     }
     let is_number = parameters.text("max_age").is_empty() || request.max_age.is_some();
     (!is_number).then_some("max_age must be a number of seconds.")
-}
-
-/// Shows why a request does not lead back to the application.
-fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem> {
-    match problem.reason() {
-        Reason::ApplicationNotFound if parameters.text("client_id").is_empty() => {
-            Ok(explain(translate_with("openid-missing", "parameter", "client_id"), ""))
-        }
-        Reason::RedirectNotRegistered if parameters.text("redirect_uri").is_empty() => {
-            Ok(explain(translate_with("openid-missing", "parameter", "redirect_uri"), ""))
-        }
-        Reason::ApplicationNotFound => {
-            Ok(explain(translate("openid-client-unknown"), parameters.text("client_id")))
-        }
-        Reason::RedirectNotRegistered => {
-            Ok(explain(translate("openid-redirect-unknown"), parameters.text("redirect_uri")))
-        }
-        Reason::InvalidArgument => Ok(explain(problem.detail.into_owned(), "")),
-        _ => Err(problem),
-    }
 }
 
 /// Leads to the sign-in page, and from there back to the same request.

@@ -5,12 +5,12 @@ use axum::{
 };
 use gateway_web::{
     http::{clients::Gateway, csrf::is_foreign, problem::Problem},
-    openid::parameters::Parameters,
+    openid::{client_error_page::explain, parameters::Parameters},
     session::Session,
 };
 use service::Auth;
 
-use super::{client_error_page::explain, logout};
+use super::logout;
 
 /// A request with which an application sends a person here, as a link or as a form.
 ///

@@ -9,14 +9,17 @@ use gateway_web::{
     http::{clients::Gateway, problem::Problem, security_headers::allow_redirects},
     language,
     notice::notice,
-    openid::parameters::{Parameters, with_query},
+    openid::{
+        client_error_page::explain,
+        parameters::{Parameters, with_query},
+    },
     page,
     session::{end_by_cookie, end_session, forget_session, set_user},
     translate,
 };
 use service::Auth;
 
-use super::{client_error_page::explain, front_channel::FrontChannelRequest};
+use super::front_channel::FrontChannelRequest;
 
 pub(super) const PATH: &str = "/oauth2/logout";
 

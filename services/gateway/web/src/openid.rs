@@ -2,6 +2,7 @@
 
 mod application;
 pub mod authorisation;
+pub mod client_error_page;
 pub mod error;
 pub mod parameters;
 mod refusal;

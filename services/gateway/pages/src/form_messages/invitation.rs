@@ -61,6 +61,16 @@ pub(crate) const CHANGED_INVITATION: &[Row] = &[
     (Reason(InviterLostRight), "changed", "invitation-not-changeable"),
 ];
 
+/// Confirming a role for an application, before the rows for a member, an invitation or a request.
+pub(crate) const CONFIRMED_ROLE: &[Row] = &[
+    (Reason(MembershipNotFound), "actions", "confirm-role.gone"),
+    (Reason(AccessRequestNotFound), "actions", "confirm-role.gone"),
+    (Reason(InvitationNotFound), "actions", "confirm-role.gone"),
+    (Reason(PermissionMissing), "actions", "problem-forbidden"),
+    (Reason(EtagMismatch), "actions", "confirm-role.changed"),
+    (Reason(RequestIdReused), "actions", "confirm-role.changed"),
+];
+
 /// Correcting the address of an invitation, before the rows of [`INVITED_ADDRESS`] and [`EXISTING_INVITATION`].
 pub(crate) const CORRECTED_EMAIL: &[Row] = &[
     (Field("email"), "email", "invitation-correct-wrong"),

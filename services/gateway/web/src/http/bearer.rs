@@ -19,7 +19,7 @@ use super::{clients::Gateway, problem::Problem};
 /// they accept.
 ///
 /// Errors: 401 `TOKEN_INVALID` unless there is exactly one `Authorization: Bearer …` (RFC 6750,
-/// section 2.1); 403 `SCOPE_MISSING` for the token of an application without the scope `api`.
+/// section 2.1); 403 `SCOPE_MISSING` for the token of an application without the scope `api` or `api.manage`.
 pub struct Bearer(Arc<str>);
 
 /// Size of a bearer token. Usher's tokens have about 700 bytes.

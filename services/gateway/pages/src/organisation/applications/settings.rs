@@ -32,8 +32,8 @@ use crate::{
     rights::{list_roles, role_names},
 };
 
-/// The scope that only people who manage the applications of the platform can add.
-const API: &str = "api";
+/// The scopes that only people who manage the applications of the platform can add.
+const API_SCOPES: [&str; 2] = ["api", "api.manage"];
 
 #[derive(Template)]
 #[template(path = "organisation/application/settings.html")]
@@ -54,7 +54,7 @@ struct Settings {
 
 /// Returns the identifier of the message with the name of a scope.
 fn message(scope: &str) -> String {
-    format!("scope-{}", scope.replace('_', "-"))
+    format!("scope-{}", scope.replace(['.', '_'], "-"))
 }
 
 impl Settings {
@@ -112,7 +112,7 @@ impl Settings {
     fn scopes(&self) -> Vec<(&'static str, String, String, bool)> {
         let offer = |scope: &'static str| {
             let is_ticked = self.typed.scopes.iter().any(|it| it == scope);
-            let is_offered = is_ticked || scope != API || self.manages_all;
+            let is_offered = is_ticked || !API_SCOPES.contains(&scope) || self.manages_all;
             let id = message(scope);
             let about = translate(&format!("{id}.about"));
             is_offered.then(|| (scope, translate(&id), about, is_ticked))
