@@ -29,6 +29,7 @@ service::rpcs! {
     ChallengeService {
         propose_name => users::propose_name::propose_name;
         propose_phone_update => users::propose_phone_update::propose_phone_update;
+        propose_factor_reset => factors::propose_reset::propose_reset;
         list_email_changes => email_changes::list::list;
         resend_email_change => email_changes::resend::resend;
         cancel_email_change => email_changes::cancel::cancel;

@@ -29,7 +29,7 @@ pub(crate) struct Model {
     /// The page of the gateway, or the URL of the application, to which the person goes afterwards. May be
     /// empty.
     pub return_to: String,
-    /// The service account that wants to verify the address.
+    /// The service account that wants to verify the address, or the administrator who asks for an MFA reset.
     pub requester_id: Option<Uuid>,
     /// The application for which it does that, and its organisation.
     pub application_id: Option<Uuid>,
@@ -74,9 +74,10 @@ pub(crate) enum Purpose {
     SecondFactor,
     /// A code for a step of an MFA challenge.
     SignInCode,
-    /// The email to one address that the factors have changed, or that the phone number needs an update.
+    /// The email to one address that the factors have changed, or that an organisation asks for a new phone number or
+    /// for an MFA reset.
     FactorNotice,
-    /// A link that stops the removal of all factors.
+    /// A link that stops the removal of all factors. With a requester, an organisation's request for that removal.
     KeepFactors,
     /// An SSO sign-in, until the browser comes back.
     Directory,

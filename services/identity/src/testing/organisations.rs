@@ -29,6 +29,8 @@ pub(crate) struct Organisations {
     pub helpdesk: HashSet<Uuid>,
     /// True if only one person could agree to an MFA reset.
     pub has_sole_manager: bool,
+    /// The administrators of organisations who count towards every MFA reset.
+    pub account_administrators: Vec<String>,
     /// The organisation whose last owner every user is; empty if there is none.
     pub last_owner_of: String,
     /// The policy for the sign-in of every person.
@@ -213,6 +215,14 @@ impl MembershipService for FakeOrganisations {
         assert!(service::Caller::of(&request)?.has_scope("clients.read"));
         let count = if self.state().has_sole_manager { 1 } else { 2 };
         Ok(Response::new(CountAccountManagersResponse { count }))
+    }
+
+    async fn find_account_administrators(
+        &self,
+        _: Request<FindAccountAdministratorsRequest>,
+    ) -> Answer<FindAccountAdministratorsResponse> {
+        let administrator_ids = self.state().account_administrators.clone();
+        Ok(Response::new(FindAccountAdministratorsResponse { administrator_ids }))
     }
 
     async fn find_unused_users(

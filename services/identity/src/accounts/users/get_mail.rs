@@ -1,3 +1,4 @@
+mod factor_resets;
 mod proposals;
 
 use api::identity::v1::{
@@ -56,7 +57,7 @@ pub(crate) async fn get_mail(
         AccountMail::SignInCode => sign_in_code(identity, subject).await?,
         AccountMail::FactorsChanged => factor_notice(identity, subject, "factors-changed").await?,
         AccountMail::CodeLockout => factor_notice(identity, subject, "code-lockout").await?,
-        AccountMail::FactorReset => factor_reset(identity, subject).await?,
+        AccountMail::FactorReset => factor_resets::contents(identity, subject).await?,
         AccountMail::DirectoryJoined => directory_joined(identity, subject).await?,
         AccountMail::NameProposed => proposals::contents(identity, subject).await?,
         AccountMail::Unspecified => {
@@ -229,12 +230,6 @@ async fn factor_notice(identity: &Identity, id: Uuid, template: &str) -> Content
             .extend([(flag, "yes".to_owned()), ("factor_name".to_owned(), factor_name)]);
     }
     Ok(Some(contents))
-}
-
-async fn factor_reset(identity: &Identity, id: Uuid) -> Contents {
-    let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
-    let variables = link_variables(identity, &link, "keep-factors");
-    Ok(Some(to_address(link, user, "factor-reset", variables)))
 }
 
 async fn registration(identity: &Identity, id: Uuid) -> Contents {

@@ -2,7 +2,7 @@ use api::identity::v1::{CancelFactorResetRequest, CancelFactorResetResponse};
 use sea_orm::EntityTrait;
 use service::Caller;
 
-use super::reset_state;
+use super::{reset_proposals, reset_state};
 use crate::{
     Identity,
     entity::{
@@ -44,7 +44,9 @@ pub(crate) async fn cancel_reset(
         let link = ticket::Entity::find_by_id(link).one(&*tx).await?;
         require_pending(&link.ok_or(Error::LinkInvalid)?, now)?;
     }
-    if reset_state::of(&user, now).is_some() {
+    if reset_state::of(&user, now).is_some()
+        || reset_proposals::waiting(id, now).one(&*tx).await?.is_some()
+    {
         let after = reset_state::end(&tx, &user, now).await?;
         reset_state::save(identity, &tx, &user, &after, caller.as_ref()).await?;
     }

@@ -1,8 +1,8 @@
-use api::identity::v1::{Factor, ListFactorsRequest, ListFactorsResponse};
+use api::identity::v1::{Factor, FactorReset, ListFactorsRequest, ListFactorsResponse};
 use sea_orm::{EntityTrait, PaginatorTrait};
 use service::Caller;
 
-use super::reset_state;
+use super::{reset_proposals, reset_state};
 use crate::{
     Identity,
     authentication::sign_in::{Policy, remembered_browsers},
@@ -35,7 +35,19 @@ pub(crate) async fn list(
         })
     };
     let factors: Vec<_> = rows.iter().filter_map(convert).collect();
+    let mut proposals = Vec::new();
+    let proposer = if !reset_state::has_factors(&user) || user.reset_due_at.is_some() {
+        None
+    } else if id == caller.subject {
+        // The person can object to every request, and does not learn whether it counts.
+        reset_proposals::waiting(id, now).one(database).await?.and_then(|it| it.requester_id)
+    } else {
+        proposals = reset_proposals::evaluate(identity, id).await?;
+        reset_proposals::first_administrator(&proposals, caller.subject)
+    };
+    let proposed = proposer.map(|id| FactorReset { requester_id: id.to_string(), due_at: None });
     let reset_needs_operator = id != caller.subject
+        && proposed.is_none()
         && reset_state::can_begin(&user, now)
         && reset_state::needs_operator(identity, id).await?;
     Ok(ListFactorsResponse {
@@ -43,8 +55,8 @@ pub(crate) async fn list(
         factors,
         remembered_browsers: i32::try_from(browsers).unwrap_or(i32::MAX),
         sign_in_policy: Some(Policy::fetch_proto(identity, id, None).await?),
-        reset: reset_state::of(&user, now),
+        reset: proposed.or_else(|| reset_state::of(&user, now)),
         reset_needs_operator,
-        reset_proposals: Vec::new(),
+        reset_proposals: proposals,
     })
 }

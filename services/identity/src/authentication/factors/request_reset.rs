@@ -1,21 +1,25 @@
 use api::identity::v1::{AccountMail, RequestFactorResetRequest, RequestFactorResetResponse};
 use kernel::{Fields, Malformed, parse_id};
+use sea_orm::{ColumnTrait as _, QueryFilter as _};
 use service::Caller;
 
-use super::reset_state;
+use super::{reset_proposals, reset_state};
 use crate::{
     Identity,
     authentication::{authenticators::changes, sessions::own_session},
-    entity::{ticket::Purpose, user},
+    entity::{
+        ticket::{self, Purpose},
+        user,
+    },
     error::Error,
     foundation::{links, permissions::require_manager},
 };
 
 /// Asks to remove all factors of a person who has lost them.
 ///
-/// It takes two different people with `users.manage` at the platform, because one can be deceived. After the second
-/// call, all addresses of the person get a link that stops it for 24 hours ([`super::reset_due`]). A reset that nobody
-/// could confirm does not begin.
+/// It takes two different people, because one can be deceived. Both need `users.manage` at the platform, unless the
+/// request of an organisation counts as the first ([`reset_proposals`]). Then all addresses of the person get a link
+/// that stops it for 24 hours ([`super::reset_due`]). A reset that nobody could confirm does not begin.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) async fn request_reset(
@@ -31,6 +35,7 @@ pub(crate) async fn request_reset(
         return Err(Fields::rejected("user_id", Malformed("another person than you")).into());
     }
     let needs_operator = reset_state::needs_operator(identity, id).await?;
+    let proposals = reset_proposals::evaluate(identity, id).await?;
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
@@ -38,10 +43,17 @@ pub(crate) async fn request_reset(
     if !reset_state::has_factors(&user) {
         return Err(Error::FactorNotFound);
     }
-    if needs_operator && reset_state::can_begin(&user, now) {
+    let mut proposer = reset_proposals::first_administrator(&proposals, caller.subject);
+    if let Some(first) = proposer {
+        // The person may have objected before their row was locked.
+        let proposal =
+            reset_proposals::waiting(id, now).filter(ticket::Column::RequesterId.eq(first));
+        proposer = proposal.one(&*tx).await?.map(|_| first);
+    }
+    if needs_operator && proposer.is_none() && reset_state::can_begin(&user, now) {
         return Err(Error::NoSecondAdministrator);
     }
-    let requester = reset_state::requester(&user, now);
+    let requester = proposer.or(reset_state::requester(&user, now));
     if user.reset_due_at.is_none() && requester != Some(caller.subject) {
         let before = user.clone();
         user.reset_requester_id = requester.is_none().then_some(caller.subject);

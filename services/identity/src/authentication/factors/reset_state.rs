@@ -75,7 +75,7 @@ pub(crate) async fn save(
         .await
 }
 
-/// Returns the user without a reset, and ends the links that could stop it.
+/// Returns the user without a reset, and ends the links that could stop it and the requests of organisations.
 pub(crate) async fn end(
     tx: &Transaction,
     user: &user::Model,

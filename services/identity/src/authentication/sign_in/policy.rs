@@ -50,25 +50,21 @@ impl Policy {
         user: Uuid,
         joining: Option<Uuid>,
     ) -> Result<SignInPolicy, Error> {
-        Ok(Self::fetch_with_origins(identity, user, joining)
-            .await?
-            .sign_in_policy
-            .unwrap_or_default())
-    }
-
-    /// Returns the policy of a person, with the names of the organisations that demand it.
-    pub(crate) async fn fetch_with_origins(
-        identity: &Identity,
-        user: Uuid,
-        joining: Option<Uuid>,
-    ) -> Result<GetSignInPolicyResponse, Error> {
-        let auth = identity.own_auth("clients.read")?;
-        let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
         let request = GetSignInPolicyRequest {
             user_id: user.to_string(),
             organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
             show_help_text: false,
         };
+        Ok(Self::fetch_with_origins(identity, request).await?.sign_in_policy.unwrap_or_default())
+    }
+
+    /// Returns the policy of a person, with the names of the organisations that demand it.
+    pub(crate) async fn fetch_with_origins(
+        identity: &Identity,
+        request: GetSignInPolicyRequest,
+    ) -> Result<GetSignInPolicyResponse, Error> {
+        let auth = identity.own_auth("clients.read")?;
+        let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
         match memberships.get_sign_in_policy(request).await {
             Ok(answer) => Ok(answer.into_inner()),
             // During an upgrade, an earlier release may answer. It has no such policy.

@@ -1,4 +1,7 @@
-use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
+use api::{
+    identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep},
+    organisation::v1::{GetSignInPolicyRequest, GetSignInPolicyResponse},
+};
 use kernel::Strength;
 
 use super::{Challenge, Policy, mfa_codes_and_lockout, unverified_addresses};
@@ -19,6 +22,7 @@ pub(super) async fn describe(
     let Challenge { user, progress, .. } = challenge;
     let database = identity.database.read();
     let step = challenge.step(identity);
+    let demands = fetch_demands(identity, challenge, step).await.unwrap_or_default();
     let mut answer = FactorChallenge {
         token: if challenge.is_stored() { challenge.token(identity) } else { String::new() },
         step: FactorStep::from(step).into(),
@@ -29,7 +33,8 @@ pub(super) async fn describe(
         recovery_codes_left: progress.recovery_codes_left.unwrap_or_default(),
         email_unverified: user.is_email_unverified,
         offers_new_account: unverified_addresses::offers_new_account(challenge, step),
-        demanded_by: demanded_by(identity, challenge, step).await.unwrap_or_default(),
+        help_text: demands.help_text.clone(),
+        demanded_by: demanded_by(demands, challenge, step).unwrap_or_default(),
         ..Default::default()
     };
     if let Some(recipient) = mfa_codes_and_lockout::recipient(challenge, step) {
@@ -78,10 +83,31 @@ pub(super) async fn describe(
     Ok(FactorChallenge { kinds: kinds.into_iter().map(i32::from).collect(), ..answer })
 }
 
-/// Returns the name of the organisation whose policy demands a step.
+/// Asks which organisations demand a step, and for their help text if the step needs a factor that may be lost.
 ///
-/// The step does not depend on the name, so it goes without one if the organisation service is unavailable.
-async fn demanded_by(identity: &Identity, challenge: &Challenge, step: Step) -> Option<String> {
+/// The step depends on neither, so it goes without them if the organisation service is unavailable.
+async fn fetch_demands(
+    identity: &Identity,
+    challenge: &Challenge,
+    step: Step,
+) -> Option<GetSignInPolicyResponse> {
+    if matches!(step, Step::Password | Step::Done) {
+        return None;
+    }
+    let request = GetSignInPolicyRequest {
+        user_id: challenge.user.id.to_string(),
+        organisation_id: String::new(),
+        show_help_text: matches!(step, Step::Code(_) | Step::Strong),
+    };
+    Policy::fetch_with_origins(identity, request).await.ok()
+}
+
+/// Returns the name of the organisation whose policy demands a step.
+fn demanded_by(
+    demands: GetSignInPolicyResponse,
+    challenge: &Challenge,
+    step: Step,
+) -> Option<String> {
     let needed = match (challenge.progress.goal, step) {
         (Goal::Confirm | Goal::AddFactor | Goal::ChangePhone, _) => return None,
         (_, Step::Password | Step::Done) => return None,
@@ -92,7 +118,6 @@ async fn demanded_by(identity: &Identity, challenge: &Challenge, step: Step) -> 
     if needed.is_some_and(|needed| challenge.progress.policy.strength < needed) {
         return None;
     }
-    let demands = Policy::fetch_with_origins(identity, challenge.user.id, None).await.ok()?;
     let Some(needed) = needed else { return Some(demands.phone_demanded_by) };
     (Policy::from(demands.sign_in_policy?).strength >= needed).then_some(demands.factor_demanded_by)
 }

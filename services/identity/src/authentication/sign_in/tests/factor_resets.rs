@@ -1,6 +1,7 @@
 use testkit::eventually;
 
 use super::*;
+use crate::entity::user;
 
 testkit::on_both_databases!(
     lost_factors_go_a_day_after_two_administrators_agree,
@@ -8,6 +9,8 @@ testkit::on_both_databases!(
     a_request_waits_a_week_and_a_program_is_no_administrator,
     an_operator_removes_all_factors_at_once,
     a_reset_that_nobody_could_confirm_does_not_begin,
+    a_proposal_counts_only_while_its_author_does,
+    a_proposal_ends_with_an_objection_or_a_week,
 );
 
 async fn request(by: &Caller, user: &str) -> Result<FactorReset, Status> {
@@ -119,4 +122,81 @@ async fn a_reset_that_nobody_could_confirm_does_not_begin(test_infra: TestInfra)
     fixture.organisations().has_sole_manager = true;
     assert_eq!(listed().await, (false, true));
     assert!(request(&fixture.manager(), &id).await.unwrap().due_at.is_some());
+}
+
+/// Adds an active account, and returns its identifier.
+async fn add_account(fixture: &TestService, email: &str) -> String {
+    let request = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
+    fixture.account("users.invite").users().create_invited_user(request).await.unwrap();
+    let activate = user::Entity::update_many().col_expr(user::Column::Status, "active".into());
+    activate.exec(fixture.database.write()).await.unwrap();
+    fixture.id_of(email).await
+}
+
+async fn propose(fixture: &TestService, requester: &str, user: &str) {
+    let request = ProposeFactorResetRequest {
+        user_id: user.to_owned(),
+        requester_id: requester.to_owned(),
+        organisation_id: fixture.new_id().to_string(),
+        organisation_display_name: "School".to_owned(),
+        manager_ids: Vec::new(),
+    };
+    fixture.account("users.invite").links().propose_factor_reset(request).await.unwrap();
+}
+
+/// Returns for each request of an organisation whether it counts, as staff see it.
+async fn proposals(fixture: &TestService, user: &str) -> Vec<bool> {
+    let request = ListFactorsRequest { user_id: user.to_owned() };
+    let listed = fixture.manager().factors().list_factors(request).await.unwrap().into_inner();
+    listed.reset_proposals.iter().map(|it| it.counts).collect()
+}
+
+async fn a_proposal_counts_only_while_its_author_does(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { tokens, .. } = fixture.with_app().await;
+    let id = owner_id(&fixture).await;
+    let head = add_account(&fixture, "head@example.com").await;
+    let stranger = add_account(&fixture, "stranger@example.com").await;
+    fixture.organisations().has_sole_manager = true;
+    fixture.organisations().account_administrators = vec![head.clone()];
+    for requester in [&head, &head, &stranger] {
+        propose(&fixture, requester, &id).await;
+    }
+    assert_eq!(proposals(&fixture, &id).await, [false, true]);
+    let own_view = fixture.list(&tokens).await;
+
+    fixture.organisations().managers.insert(head.parse().unwrap());
+    let same_person = fixture.caller(&fixture.test_infra.person_token(head.parse().unwrap()));
+    assert_eq!(reason(request(&same_person, &id).await), "NO_SECOND_ADMINISTRATOR");
+
+    fixture.organisations().account_administrators.clear();
+    assert_eq!(reason(request(&fixture.manager(), &id).await), "NO_SECOND_ADMINISTRATOR");
+    assert_eq!(fixture.list(&tokens).await, own_view);
+
+    fixture.organisations().account_administrators = vec![head];
+    let due_at = fixture.test_infra.infra.clock.now() + Duration::hours(24);
+    let reset = request(&fixture.manager(), &id).await.unwrap();
+    assert_eq!(reset.due_at, Some(api::timestamp(due_at)));
+}
+
+async fn a_proposal_ends_with_an_objection_or_a_week(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let id = fixture.id_of(OWNER.0).await;
+    let head = add_account(&fixture, "head@example.com").await;
+    fixture.organisations().account_administrators = vec![head.clone()];
+    propose(&fixture, &head, &id).await;
+    let WithApp { tokens, .. } = fixture.with_app().await;
+    assert!(proposals(&fixture, &id).await.is_empty(), "there was nothing to reset");
+
+    propose(&fixture, &head, &id).await;
+    assert!(fixture.list(&tokens).await.reset.is_some());
+    let mut own = fixture.caller(&tokens.access_token).factors();
+    own.cancel_factor_reset(CancelFactorResetRequest::default()).await.unwrap();
+    assert!(proposals(&fixture, &id).await.is_empty());
+
+    propose(&fixture, &head, &id).await;
+    fixture.pass(Duration::days(6));
+    assert_eq!(proposals(&fixture, &id).await, [true]);
+    fixture.pass(Duration::days(1));
+    assert_eq!(request(&fixture.manager(), &id).await.unwrap().due_at, None);
 }
