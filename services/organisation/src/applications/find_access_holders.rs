@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use api::organisation::v1::{FindAccessHoldersRequest, FindAccessHoldersResponse};
 use kernel::{Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*};
@@ -8,6 +10,7 @@ use crate::{
     entity::{
         ancestor, application,
         application_access::{self, Column as Access},
+        applies_below,
     },
     error::Error,
     foundation::call::Call,
@@ -35,12 +38,20 @@ async fn find(
     top: Uuid,
     limit: u64,
 ) -> Result<FindAccessHoldersResponse, DbErr> {
-    let users = application_access::Entity::find()
+    let inside = application_access::Entity::find()
         .select_only()
         .column(Access::SubjectId)
         .distinct()
         .filter(db::among(database, Access::OrganisationId, ancestor::subtree(top)));
-    let users: Vec<Uuid> = users.limit(limit + 1).into_tuple().all(database).await?;
+    let above = applies_below::sources()
+        .select_only()
+        .column(Access::SubjectId)
+        .distinct()
+        .filter(db::among(database, Access::OrganisationId, ancestor::chain(top)));
+    let mut users = BTreeSet::<Uuid>::new();
+    for people in [inside, above] {
+        users.extend(people.limit(limit + 1).into_tuple::<Uuid>().all(database).await?);
+    }
     let open = application::Entity::find()
         .select_only()
         .column(application::Column::Id)

@@ -18,7 +18,9 @@ use sea_orm::{ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::IntoCon
 pub(crate) enum Outdated {
     None,
     Application(Uuid),
-    /// Those that people use at this organisation.
+    /// This application, which has one role fewer that applies below.
+    Inheritance(Uuid),
+    /// Those that people use at this organisation, also with a role from above.
     UsedAt(Uuid),
     /// Those that people use at this organisation, or below it.
     UsedInSubtree(Uuid),

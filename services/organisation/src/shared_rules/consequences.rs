@@ -41,6 +41,7 @@ mod accounts;
 pub(crate) mod deferred;
 pub(crate) mod endings;
 pub(crate) mod erasure;
+pub(crate) mod inheritance;
 mod new_facts;
 mod reports;
 pub(crate) mod requests;
@@ -144,11 +145,15 @@ pub(crate) fn apply<'a>(
     Box::pin(async move { derive(change, &difference, &cause).await })
 }
 
-/// Sends applications the webhook that asks them to reconcile all their users.
+/// Sends applications the webhook that asks them to reconcile all their users, and has doubtful sign-ins checked.
 pub(crate) async fn notify(change: &Change<'_>, outdated: Outdated) -> Result<(), DbErr> {
     match outdated {
         Outdated::None => Ok(()),
         Outdated::Application(id) => webhooks::access::about_application(change, id).await,
+        Outdated::Inheritance(id) => {
+            change.publish([inheritance::reduction(id, id, &[])]).await?;
+            webhooks::access::about_application(change, id).await
+        }
         Outdated::UsedAt(id) => webhooks::access::about_organisation(change, id).await,
         Outdated::UsedInSubtree(id) => webhooks::access::about_subtree(change, id).await,
         Outdated::NamingAttributes(id, keys) => {

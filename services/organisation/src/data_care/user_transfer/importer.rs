@@ -53,7 +53,9 @@ impl Importer {
         losses: &mut Vec<String>,
     ) -> anyhow::Result<Outcome> {
         let planned = self.is_dry_run.then_some(&mut self.planned);
-        new_organisation::import(&self.service, planned, line, losses).await.map_err(failure)
+        new_organisation::import(&self.service, planned, &mut self.applications, line, losses)
+            .await
+            .map_err(failure)
     }
 
     /// Imports a role. An existing one stays as it is.

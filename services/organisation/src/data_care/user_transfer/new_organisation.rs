@@ -1,5 +1,7 @@
 //! Imports the line of an organisation.
 
+use std::collections::BTreeSet;
+
 use db::resource_keys::{self, Claim};
 use kernel::{Attributes, AuditAction, DisplayName, Fields, Uuid, parse_id, parse_key};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
@@ -8,7 +10,10 @@ use transfer::{Organisation, Outcome};
 use super::catalogue::Catalogue;
 use crate::{
     Organisations,
-    entity::organisation::{self, Model, PLATFORM},
+    entity::{
+        applies_below,
+        organisation::{self, Model, PLATFORM},
+    },
     error::Error,
     foundation::{audit::write::Record, change::Change, resource_keys::ORGANISATION},
     shared_rules::attribute_upgrade_gate,
@@ -16,9 +21,12 @@ use crate::{
 };
 
 /// Creates the organisation, unless its key or its identifier exists. A dry run adds it to `planned` instead.
+///
+/// The applications whose roles it inherits are added to `outdated`, so that each gets one webhook for the whole file.
 pub(super) async fn import(
     service: &Organisations,
     planned: Option<&mut Catalogue>,
+    outdated: &mut BTreeSet<Uuid>,
     line: &Organisation,
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
@@ -38,6 +46,8 @@ pub(super) async fn import(
     };
     if let Some([found, ..]) = catalogue.find_chain(&line.key) {
         losses.extend(difference(found, &chain[0], line));
+        // An interrupted import may have created it, and sent no webhook.
+        outdated.extend(inherited_applications(&change, found.id).await?);
         return Ok(Outcome::Unchanged);
     }
     let outcome = match catalogue.find_chain(&line.id) {
@@ -63,11 +73,16 @@ pub(super) async fn import(
         return Ok(outcome);
     }
     if let Some(created) = chain.first() {
-        store::write(&change, created).await?;
+        let _ = store::write(&change, created).await?;
         change.record(Record::of("organisation", id, id)).await?;
     }
+    outdated.extend(inherited_applications(&change, id).await?);
     change.commit_as_usher().await?;
     Ok(outcome)
+}
+
+async fn inherited_applications(tx: &db::Connection, id: Uuid) -> Result<Vec<Uuid>, db::DbErr> {
+    applies_below::applications_inherited_at(id).into_tuple().all(tx).await
 }
 
 /// Returns the organisation that the line describes, with those above it.

@@ -35,6 +35,46 @@ pub(crate) fn passes_down() -> Expr {
         .and(Access::OrganisationId.ne(PLATFORM))
 }
 
+/// Returns the result of [`passes_down`] for a role that is held at an organisation.
+pub(crate) fn is_passed_down(
+    role: &role::Model,
+    application: &application::Model,
+    held_at: Uuid,
+) -> bool {
+    role.applies_below && application.for_organisations_below && held_at != PLATFORM
+}
+
+/// Selects the rows of access that pass down, whatever the state of their memberships.
+pub(crate) fn sources() -> Select<application_access::Entity> {
+    application_access::Entity::find()
+        .join(JoinType::InnerJoin, Relation::Role.def())
+        .join(JoinType::InnerJoin, Relation::Application.def())
+        .filter(passes_down())
+}
+
+/// Selects the identifier of an application for each of its roles that somebody passes down to an organisation.
+///
+/// It begins with the marked roles, and stops at the first holder of each. Without such a role, it reads no access.
+pub(crate) fn applications_inherited_at(organisation: Uuid) -> Select<application::Entity> {
+    let holder = application_access::Entity::find()
+        .select_only()
+        .column(Access::SubjectId)
+        .filter(Access::ApplicationId.into_expr().eq(application::Column::Id.into_expr()))
+        .filter(Access::RoleId.into_expr().eq(role::Column::Id.into_expr()))
+        .filter(Access::OrganisationId.in_subquery(ancestor::chain(organisation)))
+        .filter(Access::OrganisationId.ne(organisation))
+        .filter(passes_down());
+    let to_roles = application::Entity::belongs_to(role::Entity)
+        .from(application::Column::Id)
+        .to(role::Column::OwnerId);
+    application::usable_at(organisation)
+        .select_only()
+        .column(application::Column::Id)
+        .join(JoinType::InnerJoin, to_roles.into())
+        .filter(role::Column::AppliesBelow.eq(true))
+        .filter(Expr::from(holder.limit(1).into_query()).is_not_null())
+}
+
 /// Returns true if a role could pass down to the organisation that uses an application, even if nobody holds one.
 pub(crate) async fn could_pass_down(
     connection: &db::Connection,

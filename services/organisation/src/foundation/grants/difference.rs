@@ -24,11 +24,11 @@ pub(crate) enum Effect {
     Suspended,
     Resumed,
     Ended,
-    /// `is_reduced` is true if the member has lost another role in the application.
+    /// `lost` has the member's other roles in the application that have ended.
     AccessGranted {
         application: Uuid,
         roles: Roles,
-        is_reduced: bool,
+        lost: Roles,
     },
     AccessWithdrawn(Uuid),
 }

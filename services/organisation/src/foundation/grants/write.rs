@@ -118,8 +118,8 @@ impl Grant {
             effects.push(match (roles_in(&self.named), roles_in(after)) {
                 (None, roles) if roles == before.and_then(roles_in) => continue,
                 (Some(roles), _) | (None, Some(roles)) => {
-                    let is_reduced = lost.access.contains_key(&id);
-                    Effect::AccessGranted { application: id, roles, is_reduced }
+                    let lost = roles_in(&lost).unwrap_or_default();
+                    Effect::AccessGranted { application: id, roles, lost }
                 }
                 (None, None) => Effect::AccessWithdrawn(id),
             });

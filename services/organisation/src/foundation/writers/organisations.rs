@@ -8,11 +8,12 @@ use crate::entity::{
 };
 
 /// Inserts an organisation with its ancestors and its search words. The tree must be locked.
-pub(crate) async fn insert(tx: &db::Connection, row: &Model) -> Result<(), DbErr> {
+pub(crate) async fn insert(tx: &db::Connection, row: &Model) -> Result<Outdated, DbErr> {
     Entity::insert(row.clone().into_active_model()).exec_without_returning(tx).await?;
     ancestor::insert(tx, row.id, row.parent_id.unwrap_or(PLATFORM)).await?;
     row.write_words(tx).await?;
-    feed_queue::add_organisations(tx, Column::Id.eq(row.id)).await
+    feed_queue::add_organisations(tx, Column::Id.eq(row.id)).await?;
+    Ok(if row.id == row.root_id { Outdated::None } else { Outdated::UsedAt(row.id) })
 }
 
 /// Archives an organisation and all below it. The tree must be locked.

@@ -16,22 +16,28 @@ pub(crate) async fn insert(tx: &db::Connection, row: &Model) -> Result<bool, DbE
 pub(crate) async fn delete(tx: &db::Connection, role: &Model) -> Result<Outdated, DbErr> {
     feed_queue::add_roles(tx, Column::Id.eq(role.id)).await?;
     Entity::delete_by_id(role.id).exec(tx).await?;
-    Ok(outdated_by(role))
+    Ok(outdated_by(role, None))
 }
 
 impl Update<Entity> {
-    /// Runs an update of this role. Returns `None` if it changes no row.
+    /// Runs an update of one role. Returns `None` if it changes no row.
     pub(crate) async fn exec(
         self,
         tx: &db::Connection,
-        role: &Model,
+        before: &Model,
+        after: &Model,
     ) -> Result<Option<Outdated>, DbErr> {
         feed_queue::add_roles(tx, self.which.clone()).await?;
-        Ok(self.run(tx).await?.then(|| outdated_by(role)))
+        Ok(self.run(tx).await?.then(|| outdated_by(before, Some(after))))
     }
 }
 
 /// Claims name only the roles of the application, not those of organisations.
-fn outdated_by(role: &Model) -> Outdated {
-    if role.is_application_role { Outdated::Application(role.owner_id) } else { Outdated::None }
+fn outdated_by(before: &Model, after: Option<&Model>) -> Outdated {
+    let ends_below = before.applies_below && after.is_none_or(|it| !it.applies_below);
+    match before.is_application_role {
+        true if ends_below => Outdated::Inheritance(before.owner_id),
+        true => Outdated::Application(before.owner_id),
+        false => Outdated::None,
+    }
 }

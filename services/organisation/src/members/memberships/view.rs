@@ -5,7 +5,7 @@ use kernel::{Attributes, Time, Uuid, fold};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 
 use crate::entity::{
-    application, application_access,
+    application, application_access, applies_below,
     membership::{self, Model},
     membership_role, person, role,
 };
@@ -121,6 +121,9 @@ pub(crate) async fn applications_of(
         let application = of_member.entry((fold(name), row.application_id)).or_default();
         application.id = row.application_id.to_string();
         application.display_name.clone_from(name);
+        if applies_below::is_passed_down(&role, &found.application, row.organisation_id) {
+            application.roles_applying_below.push(role.key.clone());
+        }
         application.roles.push(role.key);
         application.role_display_names.push(role.display_name);
     }

@@ -106,7 +106,7 @@ pub(crate) async fn update(
         .set(Column::AppliesBelow, changed.applies_below)
         // The grant ceiling was checked for this version, even if the request has no etag.
         .filter(Column::Version.eq(before));
-    let outdated = update.exec(&change, &changed).await?.ok_or(Error::EtagMismatch)?;
+    let outdated = update.exec(&change, &found.role, &changed).await?.ok_or(Error::EtagMismatch)?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional(api::events::ROLE_UPDATED, id, &event)]).await?;
     consequences::notify(&change, outdated).await?;

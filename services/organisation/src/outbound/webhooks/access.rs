@@ -3,8 +3,9 @@
 use api::organisation::v1::AccessChanged;
 use kernel::{Attributes, Uuid};
 use sea_orm::{
-    ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-    sea_query::Expr,
+    Condition, ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, UnionType},
 };
 use service::{Event, current_traceparent};
 
@@ -13,7 +14,8 @@ use crate::{
         ancestor,
         application::{self, Column},
         application_access::{self, Column as Access},
-        organisation::PLATFORM,
+        applies_below,
+        organisation::{self, PLATFORM},
         removed_application,
     },
     foundation::{
@@ -94,14 +96,22 @@ pub(crate) async fn about_organisation(
     change: &Change<'_>,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
-    publish(change, with_access(Access::OrganisationId.eq(organisation)), None, Some(organisation))
-        .await
+    about_place(change, organisation, Access::OrganisationId.eq(organisation), None).await
 }
 
 /// Tells the applications that people use at an organisation, or below it, to compare everybody.
 pub(crate) async fn about_subtree(change: &Change<'_>, organisation: Uuid) -> Result<(), DbErr> {
     let inside = Access::OrganisationId.in_subquery(ancestor::subtree(organisation));
-    publish(change, with_access(inside), None, Some(organisation)).await
+    about_place(change, organisation, inside, None).await
+}
+
+/// Tells an application to compare everybody in one root.
+pub(crate) async fn about_root(
+    change: &Change<'_>,
+    application: Uuid,
+    root: Uuid,
+) -> Result<(), DbErr> {
+    publish(change, Column::Id.eq(application), None, Some(root)).await
 }
 
 /// Tells the applications that get one of these attributes of an organisation to compare everybody.
@@ -117,7 +127,7 @@ pub(crate) async fn about_attributes(
     // An `_` matches any character, which at worst causes a needless call.
     let names = |key| Expr::cust("(' ' || attribute_keys || ' ')").like(format!("% {key} %"));
     let Some(names_any) = keys.iter().map(names).reduce(Expr::or) else { return Ok(()) };
-    publish(change, with_access(place).and(names_any), None, Some(organisation)).await
+    about_place(change, organisation, place, Some(names_any)).await
 }
 
 /// Tells the platform's applications for customers that a root was deleted.
@@ -134,6 +144,36 @@ pub(crate) async fn about_deletion(change: &Change<'_>, root: Uuid) -> Result<()
             ..Default::default()
         };
         change.publish([Event::required(api::events::APPLICATION_CALLBACK, root, &data)]).await?;
+    }
+    Ok(())
+}
+
+/// Calls the applications with access that is `held` in an organisation, or inherited there. `only` narrows them.
+async fn about_place(
+    change: &Change<'_>,
+    place: Uuid,
+    held: Expr,
+    only: Option<Expr>,
+) -> Result<(), DbErr> {
+    let inherited = applies_below::applications_inherited_at(place).into_query();
+    let direct = application_access::Entity::find().select_only().column(Access::ApplicationId);
+    let mut used = direct.filter(held).into_query();
+    used.union(UnionType::All, inherited.clone());
+    let called = application::Entity::find()
+        .select_only()
+        .columns([Column::Id, Column::OrganisationId])
+        .column_as(Column::Id.in_subquery(inherited), "is_inherited")
+        .filter(Condition::all().add(Column::Id.in_subquery(used)).add_option(only))
+        .filter(Column::AccessUrl.ne(""));
+    let called: Vec<(Uuid, Uuid, bool)> = called.into_tuple().all(change.connection()).await?;
+    for (id, owner, is_inherited) in called {
+        let customer = match is_inherited {
+            _ if owner != PLATFORM => None,
+            // A list of the organisation's own people would miss those above it.
+            true => Some(organisation::root(change, place).await?),
+            false => Some(place),
+        };
+        change.publish([event(id, None, customer)]).await?;
     }
     Ok(())
 }

@@ -165,10 +165,15 @@ impl Held {
 }
 
 /// Returns a hash of a membership's roles, applications, dates and suspension. A new name does not change it.
+///
+/// A role that begins or ceases to apply below is another right.
 pub(super) fn etag(membership: &Membership) -> String {
     let applications = membership.applications.iter();
     let mut parts =
         Vec::from_iter(applications.map(|it| format!("{} {}", it.id, it.roles.join(" "))));
+    for it in &membership.applications {
+        parts.extend(it.roles_applying_below.iter().map(|role| format!("below {} {role}", it.id)));
+    }
     parts.sort_unstable();
     parts.push(membership.roles.join(" "));
     parts.push((membership.state() == MembershipState::Suspended).to_string());

@@ -31,7 +31,7 @@ pub(super) async fn write(
                     add(Kind::MemberLeft);
                 }
             }
-            Effect::AccessGranted { application, is_reduced: true, .. } => {
+            Effect::AccessGranted { application, ref lost, .. } if !lost.is_empty() => {
                 add(Kind::AccessReduced(application));
             }
             _ if !is_decision => {}

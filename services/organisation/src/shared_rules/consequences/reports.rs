@@ -6,7 +6,7 @@ use kernel::{AuditAction, AuditDetail, AuditReason, Mask};
 use sea_orm::EntityTrait as _;
 use service::Event;
 
-use super::{Cause, new_facts};
+use super::{Cause, inheritance, new_facts};
 use crate::{
     domain::role::Roles,
     entity::application,
@@ -60,6 +60,11 @@ pub(super) async fn announce(
             let is_shared = found.as_ref().is_some_and(application::Model::is_of_platform);
             let about = if is_shared { organisation } else { id };
             change.publish([Event::optional(key, about, &event)]).await?;
+            if let Effect::AccessGranted { lost, .. } = effect
+                && lost.iter().any(|role| role.applies_below)
+            {
+                change.publish([inheritance::reduction(about, id, &[subject])]).await?;
+            }
             if let Some(found) = &found {
                 webhooks::access::about_access(change, subject, organisation, found).await?;
             }

@@ -28,7 +28,7 @@ use crate::{
         grants::{Member, withdrawal},
         writers::{self, Outdated, Update},
     },
-    shared_rules::consequences::{self, Cause, endings},
+    shared_rules::consequences::{self, Cause, endings, inheritance},
 };
 
 /// Moves an organisation and all below it to a new parent. Without a new parent it becomes a root.
@@ -48,7 +48,7 @@ use crate::{
 ///
 /// Events: `organisation.organisation.moved.v1`, `organisation.application_access.withdrawn.v1` for each
 /// access, `organisation.access_request.withdrawn.v1` for each request, `organisation.membership.removed.v1` for
-/// each membership, and `organisation.role.deleted.v1` for each role.
+/// each membership, `organisation.role.deleted.v1` for each role, and `organisation.application.access_reduced.v1`.
 pub(crate) async fn move_to(
     service: &Organisations,
     call: &Call,
@@ -98,9 +98,11 @@ pub(crate) async fn move_to(
     moved_subtree::queue_members(&change, id).await?;
     if plan.root_left().is_some() {
         moved_subtree::disable(&change, id).await?;
-        // Claims name the root.
+        // Claims name the root. This also covers the roles that are inherited from the new one.
         consequences::notify(&change, Outdated::UsedInSubtree(id)).await?;
     }
+    let joined = if plan.root_left().is_some() { Vec::new() } else { plan.joined() };
+    inheritance::announce_move(&change, plan.moved.root_id, &plan.left(), &joined).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_MOVED, id, &event)]).await?;
     let record = Record::of("organisation", id, id)

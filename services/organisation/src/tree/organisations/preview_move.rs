@@ -1,5 +1,6 @@
 use api::organisation::v1::{
-    AccessChange, Membership, PreviewOrganisationMoveRequest, PreviewOrganisationMoveResponse,
+    AccessChange, MemberApplication, Membership, PreviewOrganisationMoveRequest,
+    PreviewOrganisationMoveResponse,
 };
 use db::PageRequest;
 use kernel::{Fields, Uuid, parse_id};
@@ -66,7 +67,11 @@ pub(crate) async fn preview_move(
     }
     rows.sort_by_key(|row| row.id);
     let page = page.cut(rows, |row| row.id);
-    let members = view::build_protos(database, page.rows, service.clock.now()).await?;
+    let applications = view::applications_of(database, &page.rows).await?;
+    let mut members = view::build_protos(database, page.rows, service.clock.now()).await?;
+    for (member, applications) in members.iter_mut().zip(applications) {
+        member.applications = applications.into_iter().filter_map(inherited_part).collect();
+    }
     let joined: Vec<_> = plan.joined().iter().map(Uuid::to_string).collect();
     let to_change = |it: Membership| AccessChange {
         gains: joined.contains(&it.organisation_id),
@@ -86,6 +91,14 @@ pub(crate) async fn preview_move(
         etag: plan.etag(),
         organisations: i32::try_from(plan.nodes.len()).unwrap_or(i32::MAX),
     })
+}
+
+/// Narrows a member's access to the roles that apply below. `None` if there are none.
+fn inherited_part(access: MemberApplication) -> Option<MemberApplication> {
+    let held = access.roles.into_iter().zip(access.role_display_names);
+    let (roles, role_display_names): (Vec<_>, _) =
+        held.filter(|(key, _)| access.roles_applying_below.contains(key)).unzip();
+    (!roles.is_empty()).then_some(MemberApplication { roles, role_display_names, ..access })
 }
 
 /// Returns the organisations with changed access whose members the caller may read.

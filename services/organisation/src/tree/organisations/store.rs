@@ -24,9 +24,9 @@ use crate::{
         call::Call,
         change::Change,
         facts::{self, Kind},
-        writers::{self, Update},
+        writers::{self, Outdated, Update},
     },
-    shared_rules::attribute_upgrade_gate,
+    shared_rules::{attribute_upgrade_gate, consequences},
 };
 
 pub(super) const POLICY: &str = "invitation_policy";
@@ -108,7 +108,7 @@ impl NewOrganisation {
             attributes: attributes.to_stored(),
             ..new_row(id, &above, display_name, external_id, change.now)
         };
-        write(change, &created).await?;
+        consequences::notify(change, write(change, &created).await?).await?;
 
         let sign_in = sign_in.plan(change, call, &created, rights).await?;
         if !sign_in.columns.is_empty() {
@@ -147,12 +147,17 @@ pub(crate) fn new_row(
 }
 
 /// Stores the row of a new organisation. The tree must be locked. Event: `organisation.organisation.created.v1`.
-pub(crate) async fn write(change: &Change<'_>, created: &organisation::Model) -> Result<(), Error> {
+pub(crate) async fn write(
+    change: &Change<'_>,
+    created: &organisation::Model,
+) -> Result<Outdated, Error> {
     let id = created.id;
     let inserted = writers::organisations::insert(change, created).await;
-    inserted.map_err(|error| external_id::write_error(error, &created.external_id))?;
+    let outdated =
+        inserted.map_err(|error| external_id::write_error(error, &created.external_id))?;
     facts::write(change, &[Kind::IdUsed.about(id, change.now)]).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     let event = Event::optional(api::events::ORGANISATION_CREATED, id, &event);
-    Ok(change.publish([event]).await?)
+    change.publish([event]).await?;
+    Ok(outdated)
 }

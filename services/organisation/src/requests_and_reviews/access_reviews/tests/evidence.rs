@@ -14,6 +14,7 @@ use crate::{
 
 testkit::on_both_databases!(
     the_evidence_keeps_the_rights_at_closing,
+    a_role_that_comes_to_apply_below_needs_a_new_decision,
     the_evidence_keeps_what_the_review_left_out,
     the_evidence_names_an_organisation_that_was_archived_meanwhile,
     a_review_leaves_out_nothing_beyond_its_scope,
@@ -51,6 +52,34 @@ async fn the_evidence_keeps_the_rights_at_closing(test_infra: TestInfra) {
     assert_eq!(item_of(owner, &id, head).await.closing_membership.unwrap().roles, ["admin"]);
     let leaver = item_of(owner, &id, &bob).await;
     assert!(leaver.is_closing_recorded && leaver.closing_membership.is_none());
+}
+
+async fn a_role_that_comes_to_apply_below_needs_a_new_decision(test_infra: TestInfra) {
+    let scene = Scene::without_timers(test_infra).await;
+    let Scene { fixture, owner, root, .. } = &scene;
+    let bob = fixture.member("bob@example.com", root, &["user"]).await;
+    let payroll = applications::create(owner, root).await.id;
+    let request = CreateRoleRequest {
+        application_id: payroll.clone(),
+        key: "chief".to_owned(),
+        ..Default::default()
+    };
+    let chief = owner.roles().create_role(request).await.unwrap().into_inner().role.unwrap().id;
+    let request = applications::grant(&payroll, root, &bob, &["chief", "user"]);
+    owner.applications().grant_application_access(request).await.unwrap();
+    let id = create(owner, new(fixture, root)).await.unwrap().id;
+    assert_eq!(decide(owner, &id, &[&item_of(owner, &id, &bob).await], Keep).await, "OK");
+
+    assert_eq!(applications::inherited::mark(owner, &chief, true).await, "OK");
+    let item = item_of(owner, &id, &bob).await;
+    assert!(item.is_outdated);
+    assert_eq!(member(&item).applications[0].roles_applying_below, ["chief"]);
+
+    close(owner, &id).await.unwrap();
+    assert_eq!(applications::inherited::mark(owner, &chief, false).await, "OK");
+    let item = item_of(owner, &id, &bob).await;
+    assert!(member(&item).applications[0].roles_applying_below.is_empty());
+    assert_eq!(item.closing_membership.unwrap().applications[0].roles_applying_below, ["chief"]);
 }
 
 async fn the_evidence_keeps_what_the_review_left_out(test_infra: TestInfra) {

@@ -15,7 +15,7 @@ use sea_orm::ConnectionTrait as _;
 
 use crate::{
     Importer,
-    applications::tests as applications,
+    applications::tests::{self as applications, inherited::mark},
     consumers::{platform_owner_created, remote_audit},
     data_care::copies::users::{self, Trigger},
     directory_groups::groups::tests as groups,
@@ -160,7 +160,7 @@ impl<'a> Scene<'a> {
                 let request = request!(UpdateMembershipRequest { membership, update_mask });
                 client.update_membership(request).await?;
             }
-            ["suspend"] => {
+            ["suspend", ..] => {
                 let request = request!(SuspendMembershipRequest { organisation_id, user_id });
                 client.suspend_membership(request).await?;
             }
@@ -247,14 +247,14 @@ impl<'a> Scene<'a> {
         let id = self.id("wiki");
         let mut client = self.owner.applications();
         match *words {
-            ["grant", role] => {
-                let request = applications::grant(&id, &self.id("school"), &self.member, &[role]);
+            ["grant", role, ..] => {
+                let request = applications::grant(&id, &self.place(words), &self.member, &[role]);
                 client.grant_application_access(request).await?;
             }
-            ["withdraw"] => {
+            ["withdraw", ..] => {
                 let request = request!(WithdrawApplicationAccessRequest {
                     application_id: id,
-                    organisation_id: self.id("school"),
+                    organisation_id: self.place(words),
                     user_id: self.member.id.to_string()
                 });
                 client.withdraw_application_access(request).await?;
@@ -292,6 +292,9 @@ impl<'a> Scene<'a> {
                 let update_mask = mask("permissions");
                 client.update_role(request!(UpdateRoleRequest { role, update_mask })).await?;
             }
+            [verb @ ("mark" | "unmark")] => {
+                assert_eq!(mark(&self.owner, &self.id("role"), verb == "mark").await, "OK");
+            }
             ["delete"] | ["replace", "by", _] => {
                 let replacement = words.get(2).copied().unwrap_or_default().to_owned();
                 let request = request!(DeleteRoleRequest { id: self.id("role"), replacement });
@@ -311,6 +314,21 @@ impl<'a> Scene<'a> {
             ["found"] => {
                 let root = fixture.organisation(&self.owner, &display_name, "").await;
                 self.name("new-root", root);
+            }
+            ["create"] => self.name("class", fixture.organisation(&self.owner, "Class", &id).await),
+            ["import", "two"] => {
+                let mut importer = self.importer().await?;
+                for name in ["class", "club"] {
+                    self.name(name, fixture.service.clock.new_id());
+                    let line = transfer::Organisation {
+                        id: self.id(name),
+                        parent: id.clone(),
+                        display_name: name.to_owned(),
+                        ..Default::default()
+                    };
+                    importer.organisation(&line, &mut Vec::new()).await?;
+                }
+                importer.finish().await?;
             }
             ["onboard"] => {
                 let billing = fixture.account("billing", onboarding::SCOPE);
@@ -489,12 +507,17 @@ impl<'a> Scene<'a> {
             transfer::Person { subject: id.to_string(), memberships, ..Default::default() };
         let account = Some(transfer::Account { id, email, updated_at, ..Default::default() });
         let mut entries = [transfer::Entry { person, account, ..Default::default() }];
-        let mut importer = Importer::open(&self.fixture.test_infra.infra, "legacy", false).await?;
-        // The fixture counts the statements of its own pool.
-        importer.service = self.fixture.service.clone();
+        let mut importer = self.importer().await?;
         importer.check(&mut entries).await?;
         importer.grant(&mut entries).await?;
         importer.finish().await
+    }
+
+    async fn importer(&self) -> Result<Importer> {
+        let mut importer = Importer::open(&self.fixture.test_infra.infra, "legacy", false).await?;
+        // The fixture counts the statements of its own pool.
+        importer.service = self.fixture.service.clone();
+        Ok(importer)
     }
 
     fn name(&mut self, name: &str, id: impl ToString) {
