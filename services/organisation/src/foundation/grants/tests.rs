@@ -11,11 +11,13 @@
 //! - `origins`: the rules about the roles that groups give.
 //! - `links`: expired and renewed links, which must undo no later decision.
 //! - `reviews`: the decisions of access reviews, and their rules.
+//! - `inheritance`: the same steps in a deeper tree, with a model of the roles that apply below.
 //!
 //! The seeds are fixed. `USHER_TEST_SEEDS=100..200` runs others, or more. A failure prints its seed and its steps.
 
 mod consequences;
 mod directory;
+mod inheritance;
 mod invariants;
 mod links;
 mod origins;
@@ -35,7 +37,7 @@ use testkit::{TestInfra, size};
 
 use self::{directory::Directory, snapshot::Snapshot, steps::Kind};
 use crate::{
-    applications::tests::{add_role, create, grant},
+    applications::tests::{create, grant},
     entity::organisation::PLATFORM,
     invitations::tests::policy,
     testing::{Account, Dice, TestService},
@@ -103,9 +105,9 @@ struct World {
 }
 
 impl World {
-    async fn create(seed: u64) -> Self {
-        let mut world = Self {
-            fixture: TestService::of_depth(TestInfra::postgres().await, 3).await,
+    fn empty(fixture: TestService, seed: u64) -> Self {
+        Self {
+            fixture,
             dice: Dice(seed),
             succeeded: BTreeSet::new(),
             organisations: BTreeMap::new(),
@@ -114,9 +116,14 @@ impl World {
             overruled: BTreeSet::new(),
             directory: Directory::default(),
             reviews: Vec::new(),
-        };
+        }
+    }
+
+    async fn create(seed: u64) -> Self {
+        let fixture = TestService::of_depth(TestInfra::postgres().await, 3).await;
+        let mut world = Self::empty(fixture, seed);
         let shared = create(&world.fixture.platform_owner().await, &PLATFORM.to_string()).await.id;
-        add_role(&world.fixture, &shared, "chief", false).await;
+        inheritance::add_chief(&world.fixture.operator(), &shared).await;
         for root in ["north", "south"] {
             world.create_root(root, &shared).await;
         }
@@ -137,7 +144,7 @@ impl World {
         };
         owner.roles().create_role(request).await.unwrap();
         let application = create(&owner, &root).await.id;
-        add_role(&self.fixture, &application, "chief", false).await;
+        inheritance::add_chief(&owner, &application).await;
         for (letter, colleague) in [("a", "approver"), ("b", "program")] {
             let place = format!("{name}-{letter}");
             let school = self.fixture.organisation(&owner, &place, &root).await;
