@@ -10,13 +10,13 @@ mod invitation;
 pub(crate) mod invitations;
 mod invite;
 mod member;
+mod member_mfa;
 pub(crate) mod members;
 mod move_member;
 mod orphans;
 mod overview;
 mod own;
 mod propose_name;
-mod request_phone;
 mod requests;
 mod reviews;
 mod settings;
@@ -45,7 +45,11 @@ pub(crate) fn routes() -> Router<Gateway> {
         )
         .route(
             "/organisations/{id}/members/{user_id}/phone",
-            get_post(member::show, request_phone::request),
+            get_post(member::show, member_mfa::request_phone),
+        )
+        .route(
+            "/organisations/{id}/members/{user_id}/factor-reset",
+            get_post(member::show, member_mfa::request_reset),
         )
         .route(
             "/organisations/{id}/members/{user_id}/move",

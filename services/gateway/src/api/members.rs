@@ -156,6 +156,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[OrganisationArchived, UpgradeInProgress])
             .refuses(429, &[TooManyPhoneRequests])
             .forward::<RequestMemberPhoneUpdateRequest>(),
+        Operation::post("/api/organisations/{id}/members/{user_id}/request-factor-reset", 204)
+            .named("requestMemberFactorReset", "Ask the platform to reset a member's MFA")
+            .idempotent()
+            .refuses(403, &[PermissionMissing])
+            .refuses(404, &[OrganisationNotFound, MembershipNotFound])
+            .refuses(409, &[OrganisationArchived, UpgradeInProgress])
+            .refuses(429, &[TooManyResetRequests])
+            .forward::<RequestMemberFactorResetRequest>(),
         Operation::get("/api/me/memberships", 200)
             .named("listOwnMemberships", "List the caller's own memberships")
             .query(Field::all::<ListSubjectMembershipsRequest>(&[

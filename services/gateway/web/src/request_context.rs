@@ -25,7 +25,7 @@ struct RequestContext {
     now: Time,
     appearance: RefCell<Appearance>,
     platform: Option<Arc<PlatformBranding>>,
-    /// The text for links that do not work.
+    /// The help text, for links that do not work and for MFA pages.
     help: RefCell<String>,
 }
 

@@ -3,8 +3,8 @@
 mod change;
 
 use api::identity::v1::{
-    Challenge, GetSignInStatusRequest, GetUserRequest, ListFactorsResponse, SignInStatus, User,
-    UserStatus,
+    Challenge, FactorResetProposal, GetSignInStatusRequest, GetUserRequest, ListFactorsResponse,
+    SignInStatus, User, UserStatus,
 };
 use askama::Template;
 use axum::{
@@ -23,7 +23,7 @@ use gateway_web::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    markup, page, request_context, translate,
+    markup, markup_with, page, request_context, translate,
 };
 
 use super::{
@@ -210,4 +210,13 @@ pub(super) async fn show(
     let confirmation = CONFIRMATIONS.iter().find(|(action, _)| *action == done);
     let notice = confirmation.map(|(_, message)| markup(message, "email", &content.user.email));
     Ok(page(StatusCode::OK, OneUser { notice, ..content }))
+}
+
+/// Says who has asked for an MFA reset, as markup.
+fn proposal_sentence(proposal: &FactorResetProposal) -> String {
+    let values = [
+        ("email", &*proposal.requester_email),
+        ("organisation", &proposal.organisation_display_name),
+    ];
+    markup_with("factor-reset-proposed", 1, &values)
 }

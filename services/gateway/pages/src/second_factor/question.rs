@@ -59,6 +59,7 @@ impl Question {
 
     /// Shows the page. Its form can end at an application.
     pub(super) fn show(self) -> Response {
+        request_context::set_help(self.challenge.help_text.clone());
         let has_passkey = self.offers(FactorKind::Passkey);
         let waits_for_sms = self.waits_for_sms();
         let page = allow_redirects(page(self.errors.status(), self));
