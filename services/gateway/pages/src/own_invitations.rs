@@ -1,7 +1,10 @@
 //! The invitations that wait for the answer of a signed-in person.
 
+pub(crate) mod related;
+
 use api::organisation::v1::{
-    AcceptInvitationRequest, DeclineInvitationRequest, InvitationState, ListOwnInvitationsRequest,
+    AcceptInvitationRequest, DeclineInvitationRequest, Invitation, InvitationState,
+    ListOwnInvitationsRequest,
 };
 use axum::{
     Router,
@@ -10,7 +13,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    FormRejection, Submitted,
+    Form, FormRejection, Submitted,
     http::{clients::Gateway, problem::Problem, routing::get_post},
     just_joined,
     offer::Offer,
@@ -31,6 +34,7 @@ pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/own-invitations", get_post(back, accept_all))
         .route("/own-invitations/{id}", get_post(back, decide))
+        .route("/own-invitations/{id}/related", get_post(related::show, related::accept))
 }
 
 /// Returns the invitations of each root, which one press accepts. They must be in the order of [`waiting`].
@@ -54,7 +58,7 @@ pub(crate) async fn waiting(gateway: &Gateway, person: &Auth) -> Result<Vec<Offe
 /// `POST /own-invitations/{id}`: accepts or declines an invitation of the signed-in person (303).
 ///
 /// It leads on to the access request if somebody must approve it. Otherwise it leads to the page `next` of the form,
-/// to the application that the invitation offers, or to the start page.
+/// to the application that the invitation offers, or to the start page. The [`related`] invitations come first.
 ///
 /// Errors: a page that says why the invitation cannot be answered any more.
 async fn decide(
@@ -80,8 +84,9 @@ async fn decide(
             if back != "/" {
                 next = format!("{next}?next={}", utf8_percent_encode(back, NON_ALPHANUMERIC));
             }
-        } else if back == "/" && !answer.redirect_url.is_empty() {
-            next = answer.redirect_url;
+        } else if !answer.redirect_url.is_empty() {
+            next = related::location(&gateway, &person, &invitation.id, back, answer.redirect_url)
+                .await;
         }
         Ok(())
     };
@@ -104,19 +109,8 @@ async fn accept_all(
     State(gateway): State<Gateway>,
     Submitted { person, form }: Submitted,
 ) -> Response {
-    let mut invitations = gateway.invitations(person.clone());
     let mut accepted = Vec::new();
-    let accept = async {
-        let mut outcome = Ok(());
-        for id in form.texts("id").take(MAX_ACCEPTED) {
-            let request = AcceptInvitationRequest { id: id.to_owned(), ..Default::default() };
-            match invitations.accept_invitation(request).await {
-                Ok(answer) => accepted.extend(answer.into_inner().invitation),
-                Err(status) => outcome = outcome.and(Err(status)),
-            }
-        }
-        outcome
-    };
+    let accept = accept_each(&gateway, &person, &form, &mut accepted);
     let mut answer = match form.submit(accept).await.or_else(FormRejection::fail_unless_kept) {
         Ok(()) => Redirect::to("/").into_response(),
         Err(problem) => {
@@ -125,6 +119,25 @@ async fn accept_all(
     };
     just_joined::remember(&gateway, &mut answer, &accepted);
     answer
+}
+
+/// Accepts the invitations that a form names, and adds them to `accepted`. Returns the first refusal after trying all.
+async fn accept_each(
+    gateway: &Gateway,
+    person: &Auth,
+    form: &Form,
+    accepted: &mut Vec<Invitation>,
+) -> Result<(), Status> {
+    let mut invitations = gateway.invitations(person.clone());
+    let mut outcome = Ok(());
+    for id in form.texts("id").take(MAX_ACCEPTED) {
+        let request = AcceptInvitationRequest { id: id.to_owned(), ..Default::default() };
+        match invitations.accept_invitation(request).await {
+            Ok(answer) => accepted.extend(answer.into_inner().invitation),
+            Err(status) => outcome = outcome.and(Err(status)),
+        }
+    }
+    outcome
 }
 
 /// Says why an invitation cannot be answered any more, as the page behind its link does.

@@ -91,6 +91,11 @@ impl DeadEnd {
         page(StatusCode::GONE, DeadEndPage { button: Some(button), ..Self::Used.page() }).into()
     }
 
+    /// Returns the sentence that gives the reason.
+    pub(crate) fn why(self) -> String {
+        self.page().why
+    }
+
     fn page(self) -> DeadEndPage {
         let message = match self {
             Self::Invalid => "end-invalid",

@@ -20,7 +20,11 @@ use super::{
     error::LinkError,
     link::{Link, LinkToken},
 };
-use crate::{own_invitations, rights::role_list, second_factor::step_up};
+use crate::{
+    own_invitations::{self, related},
+    rights::role_list,
+    second_factor::step_up,
+};
 
 #[derive(Template)]
 #[template(path = "invitation/welcome.html")]
@@ -70,6 +74,8 @@ struct Waiting {
     no_approvers: bool,
     /// The beginning and the end of the membership, each as a sentence.
     dates: Vec<String>,
+    /// The other invitations that wait for the person.
+    invitations: Vec<Offer>,
 }
 
 /// Accepts the invitation for an invitee who has come back from their identity provider.
@@ -112,7 +118,8 @@ pub(super) async fn join_after_sign_in(
 /// Accepts the invitation in the name of the invitee.
 ///
 /// A new member who was invited for an application is redirected to it (303), unless the membership begins
-/// later. The URL comes from the organisation service, never from the request.
+/// later. The URL comes from the organisation service, never from the request. If they have [`related`] invitations,
+/// that page comes first.
 ///
 /// Everybody else sees a page. It shows their roles, the date on which the membership begins, or that
 /// somebody must approve the membership first. If the organisation wants a second factor, the page asks for it.
@@ -145,12 +152,15 @@ pub(super) async fn join(
         let dates = terms(&accepted, gateway.clock.now());
         let no_approvers = no_approvers(gateway, invitee, accepted.access_request_id).await;
         let email = accepted.email;
-        return Ok(page(StatusCode::OK, Waiting { organisation, email, no_approvers, dates }));
+        let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
+        let waiting = Waiting { organisation, email, no_approvers, dates, invitations };
+        return Ok(allow_redirects(page(StatusCode::OK, waiting)));
     };
     let begins = moment(membership.valid_from).filter(|from| *from > gateway.clock.now());
-    let location = link.redirect_url.as_deref().map(HeaderValue::from_str);
+    let location = link.redirect_url.clone().filter(|url| HeaderValue::from_str(url).is_ok());
     let mut answer = match (location, begins) {
-        (Some(Ok(location)), None) => {
+        (Some(url), None) => {
+            let location = related::location(gateway, invitee, &accepted.id, "/", url).await;
             (StatusCode::SEE_OTHER, [(LOCATION, location)]).into_response()
         }
         (_, begins) => {
