@@ -95,9 +95,6 @@ pub(crate) enum Error {
     PrivilegedOrphan,
     InviteeRequired,
     LinkRequired,
-    SecondFactorRequired {
-        factor: &'static str,
-    },
     SignInPolicyLooser {
         field: &'static str,
     },
@@ -319,7 +316,6 @@ impl Error {
             Self::PrivilegedOrphan => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
             Self::InviteeRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "only the invitee can do this"),
             Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to your former address; use the link in its email"),
-            Self::SecondFactorRequired { factor } => with(FailedPrecondition, ErrorReason::SecondFactorRequired, "this organisation requires MFA; verify a second factor, then try again", "factor", factor),
             Self::SignInPolicyLooser { field } => with(PermissionDenied, ErrorReason::SignInPolicyLooser, "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),
             Self::LinkInvalid => plain(NotFound, ErrorReason::LinkInvalid, "this link is not valid"),
             Self::LinkReplaced { help_text } => with(NotFound, ErrorReason::LinkInvalid, "this link is not valid", "help_text", help_text),
@@ -348,7 +344,7 @@ impl Error {
             Self::AccessNotFound => plain(NotFound, ErrorReason::AccessNotFound, "this person has no access to the application"),
             Self::ApplicationWithoutRedirect => plain(FailedPrecondition, ErrorReason::ApplicationWithoutRedirect, "the application has no redirect URL"),
             Self::ApplicationPublic => plain(FailedPrecondition, ErrorReason::ApplicationPublic, "a public application has no client secret"),
-            Self::ApiReserved => plain(PermissionDenied, ErrorReason::ApiReserved, "only somebody who manages the applications of the whole platform can allow the scope api"),
+            Self::ApiReserved => plain(PermissionDenied, ErrorReason::ApiReserved, "only somebody who manages the applications of the whole platform can allow the scopes api and api.manage"),
             Self::RegistrationReserved => plain(PermissionDenied, ErrorReason::RegistrationReserved, "letting everybody create an account needs the permission applications.manage at the platform"),
             Self::SubjectSourceReserved => plain(PermissionDenied, ErrorReason::SubjectSourceReserved, "changing subject_source needs the permission applications.manage at the platform"),
             Self::CallbackNotRegistered => plain(PermissionDenied, ErrorReason::CallbackNotRegistered, "the application has not registered the callback's host"),

@@ -16,7 +16,7 @@ use crate::{
         audit::{self, write::record_refusal},
         call::{
             Call,
-            SpecialCaller::{Applications, Provisioning},
+            SpecialCaller::{Applications, Managing, Provisioning},
         },
         resource_keys,
     },
@@ -33,13 +33,13 @@ service::rpcs! {
     for Organisations;
 
     AccessRequestService {
-        create_access_request => access_requests::create::create, AccessRequestsCreate;
-        get_access_request => access_requests::get::get, AccessRequestsGet;
-        list_access_requests => access_requests::list::list, AccessRequestsList;
-        list_own_access_requests => access_requests::list_own::list_own, AccessRequestsListOwn;
-        approve_access_request => access_requests::approve::approve, AccessRequestsApprove;
-        reject_access_request => access_requests::reject::reject, AccessRequestsReject;
-        withdraw_access_request => access_requests::withdraw::withdraw, AccessRequestsWithdraw;
+        create_access_request => access_requests::create::create, AccessRequestsCreate, [Managing];
+        get_access_request => access_requests::get::get, AccessRequestsGet, [Managing];
+        list_access_requests => access_requests::list::list, AccessRequestsList, [Managing];
+        list_own_access_requests => access_requests::list_own::list_own, AccessRequestsListOwn, [Managing];
+        approve_access_request => access_requests::approve::approve, AccessRequestsApprove, [Managing];
+        reject_access_request => access_requests::reject::reject, AccessRequestsReject, [Managing];
+        withdraw_access_request => access_requests::withdraw::withdraw, AccessRequestsWithdraw, [Managing];
         get_access_request_mail => access_requests::get_mail::get_mail, AccessRequestsGetMail;
         reopen_access_request => access_requests::reopen::reopen, AccessRequestsReopen;
         count_access_requests => access_requests::count::count, AccessRequestsList;
@@ -75,9 +75,9 @@ service::rpcs! {
         find_access_holders => applications::find_access_holders::find_access_holders, ApplicationsFindLostAccess;
         find_lost_access => applications::find_lost_access::find_lost_access, ApplicationsFindLostAccess;
         list_own_applications => application_access::list_own::list_own, ApplicationsListOwn;
-        grant_application_access => application_access::grant::grant, ApplicationsGrantAccess, [Provisioning];
-        withdraw_application_access => application_access::withdraw::withdraw, ApplicationsWithdrawAccess;
-        list_application_access => application_access::list::list, ApplicationsListAccess, [Provisioning];
+        grant_application_access => application_access::grant::grant, ApplicationsGrantAccess, [Managing, Provisioning];
+        withdraw_application_access => application_access::withdraw::withdraw, ApplicationsWithdrawAccess, [Managing];
+        list_application_access => application_access::list::list, ApplicationsListAccess, [Managing, Provisioning];
     }
 
     AuditService {
@@ -126,14 +126,14 @@ service::rpcs! {
     }
 
     InvitationService {
-        create_invitation => invitations::create::create, InvitationsCreate, [Applications, Provisioning];
-        get_invitation => invitations::get::get, InvitationsGet, [Applications, Provisioning];
-        list_invitations => invitations::lists::list::list, InvitationsList, [Applications];
+        create_invitation => invitations::create::create, InvitationsCreate, [Applications, Managing, Provisioning];
+        get_invitation => invitations::get::get, InvitationsGet, [Applications, Managing, Provisioning];
+        list_invitations => invitations::lists::list::list, InvitationsList, [Applications, Managing];
         list_own_invitations => invitations::lists::list_own::list_own, InvitationsListOwn;
-        update_invitation => invitations::update::update, InvitationsUpdate, [Applications];
-        reissue_invitation => invitations::links::reissue_by_administrator::reissue, InvitationsReissue, [Applications];
+        update_invitation => invitations::update::update, InvitationsUpdate, [Applications, Managing];
+        reissue_invitation => invitations::links::reissue_by_administrator::reissue, InvitationsReissue, [Applications, Managing];
         resend_invitation => invitations::links::resend_by_help_desk::resend, InvitationsResend;
-        revoke_invitation => invitations::revoke::revoke, InvitationsRevoke, [Applications];
+        revoke_invitation => invitations::revoke::revoke, InvitationsRevoke, [Applications, Managing];
         correct_invitation_email => invitations::correct_email::correct_email, InvitationsCorrectEmail;
         decline_invitation => invitations::answers::decline::decline, InvitationsDecline;
         take_over_invitations => invitations::take_over::take_over, InvitationsTakeOver;
@@ -152,13 +152,13 @@ service::rpcs! {
 
     MembershipService {
         create_membership => memberships::create::create, MembersCreate, [Applications, Provisioning];
-        get_membership => memberships::get::get, MembersGet, [Applications, Provisioning];
-        list_memberships => member_list::list, MembersList, [Applications, Provisioning];
+        get_membership => memberships::get::get, MembersGet, [Applications, Managing, Provisioning];
+        list_memberships => member_list::list, MembersList, [Applications, Managing, Provisioning];
         list_subject_memberships => memberships::list_own::list_own, MembersListOwn;
-        update_membership => memberships::update::update, MembersUpdate, [Applications, Provisioning];
-        suspend_membership => memberships::suspend::suspend, MembersSuspend, [Applications];
-        resume_membership => memberships::resume::resume, MembersResume, [Applications];
-        remove_membership => memberships::remove::remove, MembersRemove, [Applications];
+        update_membership => memberships::update::update, MembersUpdate, [Applications, Managing, Provisioning];
+        suspend_membership => memberships::suspend::suspend, MembersSuspend, [Applications, Managing];
+        resume_membership => memberships::resume::resume, MembersResume, [Applications, Managing];
+        remove_membership => memberships::remove::remove, MembersRemove, [Applications, Managing];
         move_membership => memberships::move_to::move_to, MembersRemove;
         propose_member_name => memberships::propose_name::propose_name, MembersProposeName;
         request_member_phone_update => memberships::request_phone::request_phone, MembersRequestPhone;
@@ -179,8 +179,8 @@ service::rpcs! {
     OrganisationService {
         create_organisation => organisations::create::create, OrganisationsCreate, [Provisioning];
         get_organisation_path => organisations::get_path::get_path, OrganisationsGetPath;
-        get_organisation => organisations::get::get, OrganisationsGet, [Applications, Provisioning];
-        list_organisations => organisations::list::list, OrganisationsList;
+        get_organisation => organisations::get::get, OrganisationsGet, [Applications, Managing, Provisioning];
+        list_organisations => organisations::list::list, OrganisationsList, [Managing];
         get_organisation_overview => organisations::get_overview::get_overview, OrganisationsList;
         update_organisation => organisations::update::update, OrganisationsUpdate, [Provisioning];
         archive_organisation => organisations::archive::archive, OrganisationsArchive;
@@ -194,12 +194,12 @@ service::rpcs! {
 
     PermissionService {
         // Other services check in the name of the provisioning account. It is no member, so the answer is always no.
-        check_permission => permissions::check::check, PermissionsCheck, [Applications, Provisioning];
-        batch_check_permissions => permissions::batch_check::batch_check, PermissionsBatchCheck, [Applications, Provisioning];
+        check_permission => permissions::check::check, PermissionsCheck, [Applications, Managing, Provisioning];
+        batch_check_permissions => permissions::batch_check::batch_check, PermissionsBatchCheck, [Applications, Managing, Provisioning];
         list_permitted_organisations => permissions::list_permitted::list_permitted, PermissionsListPermitted;
         explain_access => crate::person_views::diagnoses::explain::explain, PermissionsExplain;
         explain_permission => permissions::explain::explain, PermissionsExplain;
-        list_subject_permissions => permissions::list_subject::list_subject, PermissionsListSubject;
+        list_subject_permissions => permissions::list_subject::list_subject, PermissionsListSubject, [Managing];
     }
 
     ResourceKeyService {
@@ -213,7 +213,7 @@ service::rpcs! {
         list_permissions => roles::list_permissions::list_permissions, RolesListPermissions;
         create_role => roles::create::create, RolesCreate, [Provisioning];
         get_role => roles::get::get, RolesGet;
-        list_roles => roles::list::list, RolesList, [Applications, Provisioning];
+        list_roles => roles::list::list, RolesList, [Applications, Managing, Provisioning];
         update_role => roles::update::update, RolesUpdate, [Provisioning];
         delete_role => roles::delete::delete, RolesDelete;
     }

@@ -62,7 +62,7 @@ pub(crate) mod lists {
 
 use db::DbErr;
 use kernel::{AuditDetail, Time, Uuid};
-use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
+use sea_orm::{EntityTrait as _, QueryFilter as _, QuerySelect as _, Select, sea_query::LockType};
 
 use crate::{
     domain::{
@@ -102,7 +102,9 @@ async fn visible(
     call: &Call,
     now: Time,
 ) -> Result<Option<(invitation::Model, Rights)>, DbErr> {
-    let Some(found) = query.one(connection).await? else { return Ok(None) };
+    let Some(found) = query.filter(call.sees_invitation()).one(connection).await? else {
+        return Ok(None);
+    };
     let mut rights = call.rights(connection, found.organisation_id, now).await?;
     if call.has_scope(onboarding::SCOPE) {
         rights.held.extend(Rights::of(of_onboarding(connection, call, &found).await?).held);

@@ -114,6 +114,7 @@ impl Organisations {
         }
         call.set_organisation(organisation);
         let query = RightsQuery { subject: call.subject, organisation, with_origins: true };
-        Ok(call.usable(self.checks.run(query, self).await?, organisation))
+        let held = self.checks.run(query, self).await?;
+        call.usable(connection, held, organisation).await
     }
 }

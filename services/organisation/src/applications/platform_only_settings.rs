@@ -1,6 +1,7 @@
 //! The settings of an application that need `applications.manage` at the platform.
 
 use api::organisation::v1::ApplicationRegistration::{Everybody, Nobody};
+use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed};
 use sea_orm::ActiveValue::Set;
 
@@ -30,7 +31,13 @@ pub(super) async fn require_api(
         return Ok(());
     }
     let rights = service.rights(call, change, PLATFORM).await?;
-    if rights.allow(Permission::ApplicationsManage) { Ok(()) } else { Err(Error::ApiReserved) }
+    if !rights.allow(Permission::ApplicationsManage) {
+        return Err(Error::ApiReserved);
+    }
+    if is_added(client_scope::API_MANAGE) && is_blocked(change, Feature::ManageScope).await? {
+        return Err(Error::UpgradeInProgress);
+    }
+    Ok(())
 }
 
 /// Checks that the caller may change the `subject_source` of an application, if `row` does that.

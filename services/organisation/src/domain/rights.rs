@@ -2,7 +2,7 @@ pub(crate) mod archived_read_only;
 mod grant_ceiling;
 mod tenant_isolation;
 
-use kernel::{Time, Uuid};
+use kernel::{Strength, Time, Uuid};
 
 use super::{
     permission::{Permission, Permissions},
@@ -18,6 +18,8 @@ pub(crate) struct Rights {
     pub held: Vec<HeldRole>,
     /// True if the organisation or one above it is archived.
     pub archived: bool,
+    /// The strength that an application's sign-in lacks here. No roles are held then.
+    pub missing_strength: Option<Strength>,
     /// The permissions of the root's own role `user`. Empty if it has none.
     pub user_permissions: Permissions,
 }
@@ -41,6 +43,9 @@ pub(crate) struct HeldRole {
 pub(crate) enum GrantorKind {
     Person,
     ServiceAccount,
+    /// This application, with the scope `api.manage`. It grants its own roles and Usher's invitable ones, as far as its
+    /// person could.
+    Application(Uuid),
     /// The provisioning account. It counts as the operator, so it is the one service account that grants any role.
     Provisioning,
 }
@@ -61,6 +66,13 @@ pub(crate) enum Denied {
     TooLong(String),
     /// The grantor would give themselves the role with this key, but has its permissions only through a group.
     OwnThroughGroup(String),
+    /// The organisation requires a sign-in of this strength.
+    SecondFactor(Strength),
+    /// The person must confirm what their application would grant: the role with this key, or else access to another
+    /// application.
+    NeedsConfirmation(Option<String>),
+    /// An application would take the role `owner` away.
+    OwnerProtected,
     /// The subject would write their own attributes.
     OwnAttributes,
     /// Only the platform writes attributes whose keys begin with `platform.`.
@@ -130,6 +142,24 @@ impl Rights {
     pub(crate) fn only_here(self) -> Self {
         let here = |held: HeldRole| HeldRole { distance: 0, ..held };
         Self { held: self.held.into_iter().map(here).collect(), ..self }
+    }
+
+    /// Returns the same rights, but as if no role had been given more than `tiers` above the organisation.
+    ///
+    /// Only the permissions for applications keep their place, up to the root. It decides who may grant the roles
+    /// that are not given below.
+    pub(crate) fn only_up_to(self, tiers: i32, tiers_to_root: i32) -> Self {
+        const FOR_APPLICATIONS: Permissions =
+            Permissions::of(&[Permission::ApplicationsGrant, Permission::ApplicationsManage]);
+        let lowered =
+            self.held.iter().map(|held| HeldRole { distance: held.distance.min(tiers), ..*held });
+        let kept = self.held.iter().map(|held| HeldRole {
+            distance: held.distance.min(tiers_to_root),
+            role: Uuid::nil(),
+            permissions: self.given_by(held.role, held.permissions).intersection(FOR_APPLICATIONS),
+            ..*held
+        });
+        Self { held: lowered.chain(kept).collect(), ..self }
     }
 
     /// Returns the subject's rights at a child of the organisation.

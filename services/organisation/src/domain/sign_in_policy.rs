@@ -118,6 +118,15 @@ impl SignInPolicy {
         self.passwords > LOOSEST
     }
 
+    /// Returns the highest level of `factor` that a session of this strength meets.
+    pub(crate) fn factor_met_by(strength: Strength) -> i32 {
+        match strength {
+            Strength::Password => LOOSEST,
+            Strength::Code => 2,
+            Strength::Strong => i32::MAX,
+        }
+    }
+
     /// Returns the strength that a session needs.
     pub(crate) fn strength(self) -> Strength {
         match self.factor {

@@ -13,7 +13,8 @@ use crate::{
 /// Finds an application that the caller may see, and the caller's rights at its organisation.
 ///
 /// The caller needs `organisations.read` at that organisation, or at one below that can use the application. If
-/// they have it only below, the returned rights do not let them see the application's organisation.
+/// they have it only below, the returned rights do not let them see the application's organisation. A managing
+/// application sees itself.
 pub(crate) async fn find_visible_to(
     connection: &db::Connection,
     id: Uuid,
@@ -28,6 +29,7 @@ pub(crate) async fn find_visible_to(
     let rights = call.rights(connection, organisation, now).await?;
     let read = Permission::OrganisationsRead;
     let sees = rights.allow(read)
+        || call.managing_application() == Some(id)
         || !rights.archived
             && found.for_organisations_below
             && call.acts_only_in.is_none()

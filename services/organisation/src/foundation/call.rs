@@ -1,3 +1,5 @@
+pub(crate) mod application_limits;
+
 use std::{
     ops::Deref,
     sync::{Arc, OnceLock},
@@ -38,6 +40,8 @@ pub(crate) enum SpecialCaller {
     /// The use case must take its rights from [`Call::rights`]. People accept invitations and decide on requests
     /// themselves.
     Applications,
+    /// Applications with the scope `api.manage`. The use case must apply the [`application_limits`].
+    Managing,
     /// The provisioning account, which needs all that a file of `usher apply` can say.
     Provisioning,
 }
@@ -55,7 +59,11 @@ impl Call {
         admitted: &[SpecialCaller],
         identified: Option<(&str, Vec<u8>)>,
     ) -> Result<Arc<Self>, Status> {
-        let caller = match admitted.contains(&SpecialCaller::Applications) {
+        let application = match request.extensions().get::<Caller>() {
+            Some(caller) if caller.manages => SpecialCaller::Managing,
+            _ => SpecialCaller::Applications,
+        };
+        let caller = match admitted.contains(&application) {
             true => Caller::or_application(&request)?,
             false => Caller::of(&request)?,
         };
@@ -159,21 +167,7 @@ impl Call {
             return Ok(rights.unwrap_or_default());
         }
         let held = membership::rights(connection, self.subject, organisation, now).await?;
-        Ok(self.usable(held, organisation))
-    }
-
-    /// Returns those of the caller's rights at an organisation that this call can use.
-    ///
-    /// An application has the rights of the person only in the organisation that they have chosen, and not
-    /// above or below it. It gets none at the platform, whose rights concern every tenant.
-    pub(crate) fn usable(&self, held: Rights, organisation: Uuid) -> Rights {
-        match self.acts_only_in {
-            Some(only) if only == organisation && only != organisation::PLATFORM => {
-                held.only_here()
-            }
-            Some(_) => Rights::default(),
-            None => held,
-        }
+        self.usable(connection, held, organisation).await
     }
 
     /// Returns true if this is the caller, who needs no right for it. An application always needs one.
@@ -186,8 +180,7 @@ impl Call {
         if matches!(self.kind, CallerKind::Service { .. }) || self.strength >= wanted {
             return Ok(());
         }
-        let factor = if wanted == Strength::Strong { "strong" } else { "code" };
-        Err(Error::SecondFactorRequired { factor })
+        Err(Denied::SecondFactor(wanted).into())
     }
 
     /// Refuses the provisioning account if the member is a person. It can only invite people.
@@ -205,10 +198,13 @@ impl Call {
         Grantor { kind: self.grantor_kind(), rights, to_self: to == self.subject }
     }
 
-    /// The kind of grantor that the caller is. An application gives no more than a service account.
+    /// The kind of grantor that the caller is. With `api`, an application gives no more than a service account.
     pub(crate) fn grantor_kind(&self) -> GrantorKind {
         if self.is_operator() {
             return GrantorKind::Provisioning;
+        }
+        if let Some(application) = self.managing_application() {
+            return GrantorKind::Application(application);
         }
         if self.is_person() { GrantorKind::Person } else { GrantorKind::ServiceAccount }
     }

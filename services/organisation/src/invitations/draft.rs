@@ -107,7 +107,7 @@ impl Destinations {
                     membership::rights_and_chain(database, call.subject, organisation, now).await?;
                 let rights = match call.is_operator() {
                     true => call.rights(database, organisation, now).await?,
-                    false => call.usable(held, organisation),
+                    false => call.usable(database, held, organisation).await?,
                 };
                 let policy = organisation::invitation_policy_of(chain);
                 Ok(new.insert(Destination {
@@ -144,6 +144,7 @@ impl Draft {
         let Destination { rights, policy, offers, domains, takes_attributes } =
             destinations.of(service, call, organisation).await?;
         rights.require(Permission::InvitationsCreate)?;
+        call.require_no_other_application(offer.application)?;
         offer.require(policy.required_fields(), &mut fields, place);
         let offered = (offer.roles.clone(), offer.application, offer.application_roles.clone());
         let resolved = match offers.get(&offered) {

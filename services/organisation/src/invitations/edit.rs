@@ -49,6 +49,7 @@ pub(crate) async fn apply(
     let organisation = found.organisation_id;
     rights.require(Permission::InvitationsUpdate)?;
     let mut offer = read_offer(change, found, &requested, &mask, &mut fields).await?;
+    call.require_no_other_application(offer.application)?;
     let resolved = offer.resolve(change, organisation, &mut fields, "invitation.").await?;
     if !keeps_callback(change, call, found, &offer, &mask, &mut fields).await? {
         platform_callback::check(&mut offer, &resolved, rights, &mut fields, "invitation.");

@@ -1,19 +1,23 @@
 //! The list of members and invited people.
 
+mod query;
 mod row;
 
 use api::organisation::v1::{
     ListMembershipsRequest, ListMembershipsResponse, Membership, MembershipState, PeopleCount,
 };
 use db::{DbErr, PageRequest};
-use kernel::{Fields, Malformed, SearchTerm, Time, Uuid, fold, parse_id, search_terms};
+use kernel::{Fields, Malformed, SearchTerm, Time, Uuid, parse_id};
 use sea_orm::{
     Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _, Select, Value,
     entity::prelude::*,
     sea_query::{Expr, SelectStatement, SimpleExpr},
 };
 
-use self::row::{LAST_NAME, Row, as_membership};
+use self::{
+    query::Query,
+    row::{LAST_NAME, Row, as_membership},
+};
 use crate::{
     Organisations,
     domain::{
@@ -97,7 +101,9 @@ pub(crate) async fn list(
     let days = fields.read("inactive_days", days.ok_or(Malformed("at most 3650 days")));
     // An application must not learn who uses the others.
     let names_application = !application_id.is_empty() || !without_application_id.is_empty();
-    if call.acts_only_in.is_some() && (show_applications || names_application) {
+    call.require_no_other_application(application.flatten())?;
+    call.require_no_other_application(lacked.flatten())?;
+    if call.acts_only_in.is_some() && !call.manages && (show_applications || names_application) {
         return Err(Denied::Missing(Permission::ApplicationsGrant).into());
     }
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
@@ -109,7 +115,7 @@ pub(crate) async fn list(
             let rights = service.rights(call, database, id).await?;
             rights.require(Permission::MembersRead)?;
             may_diagnose = rights.allow(Permission::InvitationsRead);
-            match recursive && call.acts_only_in.is_none() {
+            match recursive && call.acts_below() {
                 true => OrganisationFilter::Below(id),
                 false => OrganisationFilter::One(id),
             }
@@ -142,7 +148,8 @@ pub(crate) async fn list(
         without_mfa.then(membership::lacks_mfa),
     ];
     let of_members = of_members.into_iter().flatten().collect();
-    let filter = Filter { place, state, role, access, of_members, exclude_invited, query, now };
+    let filter =
+        Filter { call, place, state, role, access, of_members, exclude_invited, query, now };
     let planned = match filter.role.is_some() || filter.query.is_some() || application.is_some() {
         true => service.database.read_with_custom_plans(),
         false => database,
@@ -157,8 +164,11 @@ pub(crate) async fn list(
         false => Vec::new().into_iter(),
     };
     let members = view::build_protos(database, members, now).await?.into_iter();
-    let mut members = members
-        .map(|it| Membership { applications: applications.next().unwrap_or_default(), ..it });
+    let mut members = members.map(|member| {
+        let mut applications = applications.next().unwrap_or_default();
+        applications.retain(|it| call.sees_application(&it.id));
+        Membership { applications, ..member }
+    });
     let mut diagnoses = match show_diagnoses && may_diagnose {
         true => row::diagnoses(service, database, &page.rows, now).await?.into_iter(),
         false => Vec::new().into_iter(),
@@ -193,7 +203,8 @@ async fn find_role(
 }
 
 /// The filter of the list.
-struct Filter {
+struct Filter<'a> {
+    call: &'a Call,
     place: OrganisationFilter,
     /// `Unspecified` matches every state.
     state: MembershipState,
@@ -228,25 +239,7 @@ impl OrganisationFilter {
     }
 }
 
-/// The folded search text: beginnings of words of a name in any order, or the beginning of an address.
-enum Query {
-    Name(Vec<SearchTerm>),
-    Address(String),
-}
-
-impl Query {
-    fn of(text: &str) -> Option<Self> {
-        let folded = fold(text);
-        let words = search_terms(text);
-        match words.is_empty() {
-            _ if folded.contains('@') => Some(Self::Address(folded)),
-            true => None,
-            false => Some(Self::Name(words)),
-        }
-    }
-}
-
-impl Filter {
+impl Filter<'_> {
     /// Returns the entries of a page in its order, and at least one more if there are more.
     async fn rows(
         &self,
@@ -297,6 +290,7 @@ impl Filter {
         use membership::{Column, Entity};
         let mut rows = Entity::find()
             .filter(self.place.contains(Column::OrganisationId))
+            .filter(self.call.acts_at(Column::OrganisationId))
             .filter(self.in_state());
         rows = self.of_members.iter().cloned().fold(rows, QueryFilter::filter);
         if let Some(role) = &self.role {
@@ -368,6 +362,7 @@ impl Filter {
             .filter(self.place.contains(Column::OrganisationId))
             .filter(column(Column::State).eq(constant("pending")))
             .filter(invitation::is_unexpired(self.now))
+            .filter(self.call.sees_invitation())
             .filter(Expr::exists(membership).not());
         if let Some(Role { key, .. }) = &self.role {
             rows = rows.filter(invitation::offers_role(Column::Roles, key));

@@ -20,10 +20,13 @@ pub(crate) mod withdraw;
 use api::organisation::v1 as proto;
 use db::DbErr;
 use kernel::{Time, Uuid};
-use sea_orm::EntityTrait as _;
+use sea_orm::{EntityTrait as _, QueryFilter as _};
 
 use crate::{
-    domain::{permission::Permission, rights::Rights},
+    domain::{
+        permission::Permission,
+        rights::{GrantorKind, Rights},
+    },
     entity::{
         access_request::{Entity, Model, State},
         membership, organisation, person,
@@ -41,9 +44,10 @@ async fn require_to_decide(
     call: &Call,
     found: &Model,
     rights: &Rights,
+    grantor_kind: GrantorKind,
 ) -> Result<Option<Holding>, Error> {
     let facts = RequestFacts::read(change, std::slice::from_ref(found), change.now).await?;
-    facts.require(found, call.subject, rights, call.grantor_kind())
+    facts.require(found, call.subject, rights, grantor_kind)
 }
 
 /// Requires that the organisation allows the email domain of a person who would become a member there.
@@ -93,7 +97,8 @@ pub(crate) async fn find_visible_to(
     call: &Call,
     now: Time,
 ) -> Result<Option<Model>, DbErr> {
-    let Some(found) = Entity::find_by_id(id).one(connection).await? else {
+    let Some(found) = Entity::find_by_id(id).filter(call.sees_request()).one(connection).await?
+    else {
         return Ok(None);
     };
     call.set_organisation(found.organisation_id);

@@ -1,4 +1,4 @@
-use kernel::{Duration, Time, Uuid};
+use kernel::{Duration, Strength, Time, Uuid};
 use sea_orm::{EntityTrait as _, IntoActiveModel as _, QueryOrder as _};
 use service::Claims;
 
@@ -84,6 +84,21 @@ impl TestService {
         .unwrap();
         let rows = former_subject::Entity::find().order_by_asc(former_subject::Column::Subject);
         rows.all(database.read()).await.unwrap().into_iter().map(|row| row.subject).collect()
+    }
+
+    /// Returns an application with the scope `api.manage`, to which a person has signed in for an organisation.
+    pub(crate) fn managing(
+        &self,
+        application: &str,
+        who: &Account,
+        organisation: &str,
+        strength: Strength,
+    ) -> Account {
+        let place = (application.parse().unwrap(), organisation.parse().unwrap());
+        let name = who.email.split('@').next().unwrap_or_default().to_owned();
+        let claims = Claims::application(place, who.id, who.email.clone(), name, ACTING).managing();
+        let claims = Claims { acr: strength.acr().to_owned(), ..claims };
+        self.who(who.id, &who.email, self.test_infra.sign(claims))
     }
 
     /// Returns an application that acts for a person in one organisation.

@@ -60,6 +60,7 @@ pub(crate) async fn grant(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
+    call.require_no_other_application(Some(application))?;
     let offered = settlement::lock_offered(&change, subject, organisation).await?;
     let found = application::find_usable(&change, application, organisation).await?;
     let found = found.ok_or(Error::ApplicationNotFound)?;

@@ -85,7 +85,8 @@ pub(crate) async fn list(
         true => Permission::OrganisationsRead,
         false => Permission::MembersRead,
     })?;
-    let Some(application) = application else {
+    call.require_no_other_application(application)?;
+    let Some(application) = application.or(call.managing_application()) else {
         return applications_of(database, user.unwrap_or(call.subject), organisation, page).await;
     };
     let usable = application::find_usable(database, application, organisation).await?;
@@ -110,7 +111,8 @@ pub(crate) async fn list(
         role = Some(found.ok_or(Error::Invalid(fields))?);
     }
     let may_diagnose = rights.allow(Permission::InvitationsRead);
-    let people = People { application, organisation, recursive, user, role, query, may_diagnose };
+    let people =
+        People { call, application, organisation, recursive, user, role, query, may_diagnose };
     let mut answer = people.page(service, page, include_invited, service.clock.now()).await?;
     if let Some(usable) = &usable {
         answer.may_have_access_from_above =
@@ -133,7 +135,8 @@ pub(crate) async fn list(
 }
 
 /// The people of one application.
-struct People {
+struct People<'a> {
+    call: &'a Call,
     application: application::Model,
     organisation: Uuid,
     recursive: bool,
@@ -149,7 +152,7 @@ enum Row {
     Invited(Box<invitation::Model>),
 }
 
-impl People {
+impl People<'_> {
     async fn page(
         &self,
         service: &Organisations,
@@ -255,6 +258,7 @@ impl People {
         let query = Some(&self.query).filter(|it| !it.trim().is_empty());
         membership::Entity::find()
             .filter(self.is_listed(Membership::OrganisationId))
+            .filter(self.call.acts_at(Membership::OrganisationId))
             .filter(Expr::tuple(key).in_subquery(with_access.into_query()))
             .apply_if(self.user, |rows, user| rows.filter(Membership::SubjectId.eq(user)))
             .apply_if(query, |rows, query| {
@@ -272,6 +276,7 @@ impl People {
         let rows = invitation::Entity::find()
             .filter(Invitation::ApplicationId.eq(self.application.id))
             .filter(self.is_listed(Invitation::OrganisationId))
+            .filter(self.call.sees_invitation())
             .filter(Invitation::State.eq(invitation::State::Pending).or(is_expired))
             // The person's account was erased.
             .filter(Invitation::Email.ne(""))

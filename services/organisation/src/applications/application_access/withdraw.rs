@@ -44,6 +44,7 @@ pub(crate) async fn withdraw(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
+    call.require_no_other_application(Some(application))?;
     settlement::lock_offered(&change, subject, organisation).await?;
     let member = Member::lock(&change, subject, organisation).await?;
     let access = member.as_ref().and_then(|it| it.holding().access.get(&application));

@@ -45,7 +45,8 @@ impl Rights {
         if let Some(role) = roles.iter().find(above) {
             return Err(Denied::TooLong(role.key.clone()));
         }
-        Ok(())
+        // Last, so that nobody is sent to confirm a role that they cannot grant.
+        grantor_kind.require_no_confirmation(roles)
     }
 
     /// Checks that roles which the subject gives to themselves rest on direct rights. They would outlive a group.
@@ -120,6 +121,18 @@ impl Rights {
     /// The permissions that the subject has at least until the given time. `None` means without an end.
     fn permissions_until(&self, until: Option<Time>) -> Permissions {
         self.unless_archived(self.union(self.held.iter().filter(|held| held.lasts(until))))
+    }
+}
+
+impl GrantorKind {
+    /// Limits an application to Usher's invitable roles. It could otherwise invite itself as `admin`.
+    pub(crate) fn require_no_confirmation(self, roles: &Roles) -> Result<(), Denied> {
+        match (self, roles.iter().find(|role| !role.invitable)) {
+            (Self::Application(_), Some(role)) => {
+                Err(Denied::NeedsConfirmation(Some(role.key.clone())))
+            }
+            _ => Ok(()),
+        }
     }
 }
 

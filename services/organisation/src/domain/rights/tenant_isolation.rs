@@ -8,12 +8,15 @@ impl Rights {
     ///
     /// # Errors
     ///
+    /// - [`Denied::SecondFactor`] if an application's sign-in is too weak for the organisation.
     /// - [`Denied::Hidden`] if the subject may not see the organisation, whatever the permission.
     /// - [`Denied::Archived`] if the subject lacks the permission only because the organisation is archived.
     /// - [`Denied::Missing`] otherwise.
     pub(crate) fn require(&self, permission: Permission) -> Result<(), Denied> {
         let allowed = self.permissions();
-        if !allowed.contains(Permission::OrganisationsRead) {
+        if let Some(wanted) = self.missing_strength {
+            Err(Denied::SecondFactor(wanted))
+        } else if !allowed.contains(Permission::OrganisationsRead) {
             Err(Denied::Hidden)
         } else if allowed.contains(permission) {
             Ok(())

@@ -365,7 +365,7 @@ impl From<InviterKind> for GrantorKind {
 impl From<GrantorKind> for InviterKind {
     fn from(grantor_kind: GrantorKind) -> Self {
         match grantor_kind {
-            GrantorKind::Person => Self::Person,
+            GrantorKind::Person | GrantorKind::Application(_) => Self::Person,
             GrantorKind::ServiceAccount | GrantorKind::Provisioning => Self::ServiceAccount,
         }
     }

@@ -5,10 +5,11 @@ mod strictest_for_person;
 use std::collections::HashMap;
 
 use api::organisation::v1 as proto;
-use kernel::Uuid;
+use kernel::{Strength, Uuid};
 use sea_orm::{
     ColumnTrait, DbErr, EntityTrait, ExprTrait, FromQueryResult, JoinType, QueryFilter, QueryOrder,
-    QuerySelect, Select, sea_query::Expr,
+    QuerySelect, Select,
+    sea_query::{Expr, Query},
 };
 
 pub(crate) use self::strictest_for_person::{
@@ -58,6 +59,34 @@ async fn at_each(
 pub(crate) async fn above(connection: &db::Connection, id: Uuid) -> Result<SignInPolicy, DbErr> {
     find(connection, ancestor::Column::OrganisationId.eq(id).and(ancestor::Column::Distance.gt(0)))
         .await
+}
+
+/// Returns the condition that the organisation of a row of [`ancestor`] requires a stronger sign-in than this.
+///
+/// It is [`at`] for a list: an organisation at or above it requires that, and no nearer one is an exception.
+pub(crate) fn needs_more_than(strength: Strength) -> Expr {
+    use ancestor::Column::{AncestorId, Distance, OrganisationId};
+    let at_or_above = |path: &'static str, node: &'static str| {
+        let is_ancestor = Expr::col((node, Column::Id)).equals((path, AncestorId));
+        Query::select()
+            .column((node, Column::Id))
+            .from_as(ancestor::Entity, path)
+            .join_as(JoinType::InnerJoin, organisation::Entity, node, is_ancestor)
+            .and_where(Expr::col((path, OrganisationId)).equals(OrganisationId.as_column_ref()))
+            .take()
+    };
+    let exception = at_or_above("to_nearer", "nearer")
+        .and_where(Expr::col(("to_nearer", Distance)).lt(Expr::col(("to_stricter", Distance))))
+        .and_where(Expr::col(("nearer", Column::IsFactorException)))
+        .and_where(Expr::col(("nearer", Column::SignInFactor)).ne(INHERIT))
+        .take();
+    let stricter = at_or_above("to_stricter", "stricter")
+        .and_where(
+            Expr::col(("stricter", Column::SignInFactor)).gt(SignInPolicy::factor_met_by(strength)),
+        )
+        .and_where(Expr::exists(exception).not())
+        .take();
+    Expr::exists(stricter)
 }
 
 async fn find(connection: &db::Connection, path: Expr) -> Result<SignInPolicy, DbErr> {

@@ -17,6 +17,12 @@ impl Grantor<'_> {
         let Access { roles, distance, is_of_platform, default_role, organisation_name, since: _ } =
             access;
         self.rights.require(Permission::ApplicationsGrant)?;
+        let kind = match self.kind {
+            GrantorKind::Application(own) if own == application => GrantorKind::Person,
+            // The refusals below would name the roles of the other application.
+            GrantorKind::Application(_) => return Err(Denied::NeedsConfirmation(None)),
+            kind => kind,
+        };
         let is_given_below = |role: &Role| role.given_below.unwrap_or(role.id == *default_role);
         // The root counts in the platform's place, because a customer's sole owner has no colleague to ask.
         let root_decides = *is_of_platform && *distance > 0 && roles.iter().all(is_given_below);
@@ -35,7 +41,7 @@ impl Grantor<'_> {
                 reserved_for: if is_person { organisation_name.clone() } else { String::new() },
             });
         }
-        self.rights.require_to_give(roles, self.kind, None).map_err(|denied| match denied {
+        self.rights.require_to_give(roles, kind, None).map_err(|denied| match denied {
             Denied::NotInvitable(key) => Denied::ApplicationRoleNotInvitable { key, application },
             denied => denied,
         })

@@ -10,6 +10,7 @@
 //! - `directory`: the steps of SCIM, and a model of what its groups give.
 //! - `origins`: the rules about the roles that groups give.
 //! - `links`: expired and renewed links, which must undo no later decision.
+//! - `managing`: an application with the scope `api.manage` tries steps first, and must keep to its limits.
 //! - `reviews`: the decisions of access reviews, and their rules.
 //! - `inheritance`: the same steps in a deeper tree, with a model of the roles that apply below.
 //!
@@ -20,6 +21,7 @@ mod directory;
 mod inheritance;
 mod invariants;
 mod links;
+mod managing;
 mod origins;
 mod reviews;
 mod snapshot;
@@ -53,13 +55,21 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     let requested = std::env::var("USHER_TEST_SEEDS").ok();
     let seeds: Range<u64> = requested.as_deref().map_or(1..size(5, 13), crate::tests::range);
     let mut done = BTreeMap::<Kind, usize>::new();
+    let mut by_applications = 0;
     for seed in seeds.clone() {
         let mut world = World::create(seed).await;
         let mut before = Snapshot::read(&world, None).await;
         let mut story = Vec::new();
         for _ in 0..STEPS {
             let step = world.draw(&before);
-            let answer = world.call(&step, &before).await;
+            let attempt = world.try_as_application(&step, &before).await;
+            let answer = match &attempt {
+                Some(attempt) if attempt.answer == "OK" => {
+                    by_applications += 1;
+                    attempt.answer.clone()
+                }
+                _ => world.call(&step, &before).await,
+            };
             world.fixture.follow_groups().await;
             let after = Snapshot::read(&world, Some(&before)).await;
             if answer == "OK" {
@@ -70,7 +80,8 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
                 world.note_overruled(&step, &before, &after);
                 world.note_consent(&step, &before, &after);
             }
-            if let Err(why) = world.check(&step, &answer, &before, &after).await {
+            let limits = attempt.map_or(Ok(()), |it| it.check(&step, &answer, &before, &after));
+            if let Err(why) = limits.and(world.check(&step, &answer, &before, &after).await) {
                 let last = world.describe(&step);
                 panic!("seed {seed}: {why}\nafter {last} ({answer})\nand {story:#?}");
             }
@@ -83,6 +94,7 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
     if requested.is_none() {
         let never = Vec::from_iter(steps::kinds().filter(|kind| !done.contains_key(kind)));
         assert!(never.is_empty(), "these steps never succeeded: {never:?}");
+        assert!(by_applications >= 10, "applications took only {by_applications} steps");
     }
 }
 

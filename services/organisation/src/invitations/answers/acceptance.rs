@@ -27,7 +27,7 @@ use crate::{
     },
     error::Error,
     foundation::{
-        call::Call,
+        call::{Call, application_limits::Bounds},
         facts,
         grants::{Holding, ResolvedOffer},
     },
@@ -140,6 +140,11 @@ pub(crate) async fn build_protos(
     }
     let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
     let context = AcceptanceContext::read(connection, &open).await?;
+    let places = Vec::from_iter(open.iter().map(|offer| offer.organisation_id));
+    let bounds = match call {
+        Some(call) => call.bounds(connection, &places).await?,
+        None => Bounds::Everywhere,
+    };
     for (id, invitation) in ids.iter().zip(&mut invitations) {
         let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
@@ -172,7 +177,7 @@ pub(crate) async fn build_protos(
                 invitation,
                 offer,
                 call,
-                &call.usable(rights, offer.organisation_id),
+                &bounds.usable(rights, offer.organisation_id),
             );
         }
     }

@@ -84,7 +84,8 @@ async fn read_all(
 ) -> Vec<(usize, Result<Draft, Error>)> {
     let mut groups = HashMap::<_, Vec<_>>::new();
     for (index, CreateCall { call, invitation, .. }) in create_calls.iter().enumerate() {
-        let group = (call.subject, call.acts_only_in, &invitation.organisation_id);
+        let limits = (call.acts_only_in, call.manages.then(|| call.strength.acr()));
+        let group = (call.subject, limits, &invitation.organisation_id);
         groups.entry(group).or_default().push(index);
     }
     let read = |indices: Vec<usize>| async move {

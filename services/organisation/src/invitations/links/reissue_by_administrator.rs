@@ -52,6 +52,7 @@ pub(crate) async fn reissue(
     let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
     let gives_no_access = found.application_id.is_some() && !resolved.gives_access();
     let is_first_owner = found.inviter_id == call.subject
+        && !call.manages
         && !onboarding::first_owners(&change, std::slice::from_ref(&found)).await?.is_empty();
     if !is_first_owner {
         let grantor = call.grantor(&rights, invitee.id);

@@ -43,8 +43,7 @@ pub(crate) async fn count(
     let now = service.clock.now();
     let start = |weeks_before| zone.unwrap_or_default().start_of_week(&now, weeks_before);
     let starts: Vec<_> = (0..WEEKS).rev().map(start).collect();
-    // An application sees one organisation, and none below it.
-    let recursive = recursive && call.acts_only_in.is_none();
+    let recursive = recursive && call.acts_below();
     let place = match recursive {
         true => db::among(database, Column::OrganisationId, open_subtree(organisation)),
         false => Column::OrganisationId.eq(organisation),

@@ -73,8 +73,7 @@ pub(crate) async fn list(
     let rights = service.rights(call, database, id).await?;
     rights.require(Permission::InvitationsRead)?;
     let now = service.clock.now();
-    // An application sees one organisation, and none below it.
-    let place = match recursive && call.acts_only_in.is_none() {
+    let place = match recursive && call.acts_below() {
         true => {
             let sees_archived = !exclude_archived && rights.allow(Permission::OrganisationsArchive);
             Extent::Subtree(Box::new(at_and_below(id, sees_archived).into_query()))
@@ -88,6 +87,7 @@ pub(crate) async fn list(
     };
     let mut wanted = invitation::Entity::find()
         .filter(place.contains(Column::OrganisationId))
+        .filter(call.sees_invitation())
         .filter(invitation::in_delivery_states(&delivered))
         .apply_if(inviter, |rows, inviter| rows.filter(Column::InviterId.eq(inviter)))
         .apply_if(email, |rows, email| rows.filter(Column::Email.eq(email.as_str())))

@@ -30,8 +30,7 @@ pub(crate) async fn list_removed(
         query,
         role,
     } = request;
-    // An application has no rights below the organisation that the person has chosen.
-    let recursive = recursive && call.acts_only_in.is_none();
+    let recursive = recursive && call.acts_below();
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let page_size = if page_size == 0 { 100 } else { page_size };

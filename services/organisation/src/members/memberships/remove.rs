@@ -40,18 +40,17 @@ pub(crate) async fn remove(
     let RemoveMembershipRequest { organisation_id, user_id, request_id: _, recursive } = request;
     let (organisation, subject) = parse_own_or_other_key(call, &organisation_id, &user_id)?;
     let is_leaving = call.is_about_caller(subject);
-    // An application has no rights below its organisation.
-    let is_application = call.acts_only_in.is_some();
 
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     if !is_leaving {
         rights.require(Permission::MembersRemove)?;
     }
-    if recursive && is_application {
+    if recursive && !call.acts_below() {
         return Err(Denied::Missing(Permission::MembersRemove).into());
     }
-    let mut below = match recursive || (rights.allow(Permission::MembersRead) && !is_application) {
+    let mut below = match recursive || (rights.allow(Permission::MembersRead) && call.acts_below())
+    {
         true => organisations_below(&change, subject, organisation).await?,
         false => Vec::new(),
     };
@@ -86,7 +85,7 @@ pub(crate) async fn remove(
     if was_no_member && memberships_below.iter().any(|it| it.is_removed) {
         endings::end_pending_below(&change, (subject, organisation)).await?;
     }
-    let other_organisations = match is_application {
+    let other_organisations = match call.acts_only_in.is_some() {
         true => Vec::new(),
         false => other_organisations(call, &change, subject, organisation).await?,
     };

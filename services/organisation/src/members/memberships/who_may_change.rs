@@ -9,7 +9,7 @@ use crate::{
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
-        role::{Role, Roles},
+        role::{BuiltIn, Role, Roles},
         validity::Validity,
     },
     foundation::{
@@ -36,6 +36,11 @@ impl Rules<'_> {
     ) -> Result<Grant, Denied> {
         self.rights.require(Permission::MembersUpdate)?;
         self.rights.require_to_hold(self.roles())?;
+        if !roles.contains(BuiltIn::Owner.id())
+            || self.member.holding().validity.exceeds(validity, self.now)
+        {
+            self.call.require_to_spare_owner(self.roles())?;
+        }
         if attributes != self.member.holding().attributes {
             self.grantor().require_to_write_attributes()?;
         }
@@ -52,7 +57,8 @@ impl Rules<'_> {
     /// Checks that the caller may suspend the member.
     pub fn suspend(&self) -> Result<(), Denied> {
         self.rights.require(Permission::MembersSuspend)?;
-        self.rights.require_to_hold(self.roles())
+        self.rights.require_to_hold(self.roles())?;
+        self.call.require_to_spare_owner(self.roles())
     }
 
     /// Grants the membership again, with its roles and its access to applications.
@@ -80,6 +86,7 @@ impl Rules<'_> {
         if !self.call.is_about_caller(self.member.row().subject_id) {
             self.rights.require(Permission::MembersRemove)?;
             self.rights.require_to_hold(self.roles())?;
+            self.call.require_to_spare_owner(self.roles())?;
         }
         if self.member.bound_roles().is_empty() { Ok(()) } else { Err(Denied::FromGroup) }
     }
@@ -96,12 +103,14 @@ impl Rules<'_> {
             self.member.row().is_account_suspended && !self.member.holding().is_suspended;
         let mut allowed = AllowedMembershipChanges {
             may_set_end: self.may_update(self.roles(), validity)
+                && self.call.require_to_spare_owner(self.roles()).is_ok()
                 && (validity.expires_at.is_some() || self.member.bound_roles().is_empty()),
             may_remove_end: validity.expires_at.is_some() && self.may_update(self.roles(), endless),
             may_set_attributes: self.may_update(self.roles(), validity)
                 && self.grantor().require_to_write_attributes().is_ok(),
             may_suspend: self.suspend().is_ok(),
             may_resume: self.resume().is_ok() && !is_only_account_suspended,
+            resume_needs_confirmation: matches!(self.resume(), Err(Denied::NeedsConfirmation(_))),
             may_remove: self.remove().is_ok(),
             ..Default::default()
         };
@@ -113,9 +122,12 @@ impl Rules<'_> {
         }
         for role in assignable.iter().filter(|role| !self.roles().contains(role.id)) {
             let after: Roles = self.roles().iter().chain([role]).cloned().collect();
-            if approval_required && self.needs_approval(&after) {
+            let outcome = self.try_update(&after, validity);
+            if matches!(outcome, Err(Denied::NeedsConfirmation(_))) {
+                allowed.roles_to_confirm.push(role.key.clone());
+            } else if approval_required && self.needs_approval(&after) {
                 allowed.roles_to_propose.extend(self.may_propose(role).then(|| role.key.clone()));
-            } else if self.may_update(&after, validity) {
+            } else if outcome.is_ok() {
                 allowed.roles_to_give.push(role.key.clone());
             }
         }
@@ -123,16 +135,18 @@ impl Rules<'_> {
     }
 
     fn may_update(&self, after: &Roles, validity: Validity) -> bool {
-        let attributes = self.member.holding().attributes.clone();
-        self.update(after, validity, attributes).is_ok()
-            && self.require_no_own_gain(after, validity).is_ok()
+        self.try_update(after, validity).is_ok()
+    }
+
+    fn try_update(&self, after: &Roles, validity: Validity) -> Result<Grant, Denied> {
+        self.require_no_own_gain(after, validity)?;
+        self.update(after, validity, self.member.holding().attributes.clone())
     }
 
     /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.
     fn may_propose(&self, role: &Role) -> bool {
         let role = Roles::from_iter([role.clone()]);
-        self.call.is_person()
-            && self.call.acts_only_in.is_none()
+        (self.call.is_person() || self.call.manages)
             && !self.is_own()
             && self.member.row().state_at(self.now) == MembershipState::Active
             && self.rights.allow(Permission::MembersUpdate)

@@ -37,11 +37,18 @@ pub(crate) async fn batch_check(
     let database = service.database.read();
     let now = service.clock.now();
     let rights = membership::read_rights_of_all(database, &pairs, now, false).await?;
+    let places = Vec::from_iter(questions.iter().map(|it| it.organisation));
+    let bounds = call.bounds(database, &places).await?;
     let rights_of = |subject, at| rights.get(&(subject, at)).cloned().unwrap_or_default();
     for question in guarded {
-        question.require_permission(call, rights_of(call.subject, question.organisation))?;
+        question.require_permission(
+            call,
+            &bounds,
+            rights_of(call.subject, question.organisation),
+        )?;
     }
     let granted = application_permissions(database, &questions, now).await?;
-    let decide = |it: &Question| it.decide(call, rights_of(it.subject, it.organisation), &granted);
+    let decide =
+        |it: &Question| it.decide(call, &bounds, rights_of(it.subject, it.organisation), &granted);
     Ok(BatchCheckPermissionsResponse { allowed: questions.iter().map(decide).collect() })
 }

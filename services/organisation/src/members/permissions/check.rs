@@ -20,22 +20,23 @@ pub(crate) async fn check(
 ) -> Result<CheckPermissionResponse, Error> {
     let question = Question::parse(call, &request)?;
     let organisation = question.organisation;
+    let bounds = call.bounds(service.database.read(), &[organisation]).await?;
     let rights_of = |subject| {
         service.checks.run(RightsQuery { subject, organisation, with_origins: false }, service)
     };
     if question.needs_permission(call) {
-        question.require_permission(call, rights_of(call.subject).await?)?;
+        question.require_permission(call, &bounds, rights_of(call.subject).await?)?;
     }
     let allowed = match question.permission {
         AnyPermission::Usher(_) => {
-            question.decide(call, rights_of(question.subject).await?, &Default::default())
+            question.decide(call, &bounds, rights_of(question.subject).await?, &Default::default())
         }
         AnyPermission::Application(..) => {
             let questions = std::slice::from_ref(&question);
             let query =
                 application_permissions(service.database.read(), questions, service.clock.now());
             // Boxed, so that the future of the other checks stays small.
-            question.decide(call, Rights::default(), &Box::pin(query).await?)
+            question.decide(call, &bounds, Rights::default(), &Box::pin(query).await?)
         }
     };
     Ok(CheckPermissionResponse { allowed })

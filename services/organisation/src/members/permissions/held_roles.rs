@@ -29,18 +29,23 @@ use crate::{
 /// Returns how many tiers above the organisation the caller may learn about a subject's roles.
 ///
 /// A caller who asks about somebody else needs the scope `permissions.check`, or `members.read` at the
-/// organisation.
+/// organisation. An application that asks about its person must see the organisation.
 pub(super) async fn visible_tiers(
     service: &Organisations,
     call: &Call,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<i32, Error> {
-    if subject == call.subject || call.has_scope(SCOPE) {
+    if call.is_about_caller(subject) || call.has_scope(SCOPE) {
         return Ok(i32::MAX);
     }
     let rights = service.rights(call, service.database.read(), organisation).await?;
-    rights.require(Permission::MembersRead).map_err(|denied| match call.is_person() {
+    let needed = if subject == call.subject {
+        Permission::OrganisationsRead
+    } else {
+        Permission::MembersRead
+    };
+    rights.require(needed).map_err(|denied| match call.is_person() || call.manages {
         true => Error::Denied(denied),
         false => Error::DeniedWithoutScope(denied, SCOPE),
     })?;

@@ -11,7 +11,7 @@ use crate::{
     domain::{application_permission, permission::Permission, rights::Rights},
     entity::{application_access::AccessKey, applies_below},
     error::Error,
-    foundation::call::Call,
+    foundation::call::{Call, application_limits::Bounds},
 };
 
 /// The question whether a subject has a permission at an organisation.
@@ -79,8 +79,13 @@ impl Question {
     /// Requires that the caller may ask about others, with these rights at the organisation.
     ///
     /// The refusal is the same if the organisation does not exist.
-    pub(super) fn require_permission(&self, call: &Call, held: Rights) -> Result<(), Error> {
-        if call.usable(held, self.organisation).allow(Permission::MembersRead) {
+    pub(super) fn require_permission(
+        &self,
+        call: &Call,
+        bounds: &Bounds,
+        held: Rights,
+    ) -> Result<(), Error> {
+        if bounds.usable(held, self.organisation).allow(Permission::MembersRead) {
             return Ok(());
         }
         call.set_organisation(self.organisation);
@@ -91,15 +96,16 @@ impl Question {
     pub(super) fn decide(
         &self,
         call: &Call,
+        bounds: &Bounds,
         held: Rights,
         granted: &ApplicationPermissions,
     ) -> bool {
         match &self.permission {
             AnyPermission::Usher(permission) => {
-                call.usable(held, self.organisation).allow(*permission)
+                bounds.usable(held, self.organisation).allow(*permission)
             }
             AnyPermission::Application(application, key) => {
-                call.acts_only_in.is_none_or(|only| only == self.organisation)
+                bounds.contain(self.organisation)
                     && call.application.is_none_or(|own| own == *application)
                     && granted
                         .contains(&((self.subject, self.organisation, *application), key.clone()))

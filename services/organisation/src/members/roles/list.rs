@@ -5,7 +5,10 @@ use sea_orm::entity::prelude::*;
 
 use crate::{
     Organisations,
-    domain::{permission::Permission, rights::Rights},
+    domain::{
+        permission::Permission,
+        rights::{Denied, Rights},
+    },
     entity::{
         ancestor, application,
         organisation::PLATFORM,
@@ -70,6 +73,7 @@ pub(crate) async fn list(
         Some(organisation) => require_organisation(service, call, organisation).await?,
         None => (Rights::default(), true),
     };
+    call.require_no_other_application(application)?;
     let mut used = None;
     let roles = match (organisation, application) {
         (Some(organisation), Some(application)) => {
@@ -86,16 +90,21 @@ pub(crate) async fn list(
     };
     let roles = page.apply(roles, None::<Column>, Column::Id);
     let mut page = page.cut(roles.all(database).await?, |row| row.id);
+    let mut to_confirm = Vec::new();
     if grantable {
         let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
         page.rows.retain(|row| {
             let role = [row.role()].into_iter().collect();
-            match &used {
+            let outcome = match &used {
                 Some(application) => {
-                    grantor.require(&Holding::default().with_access(application, role)).is_ok()
+                    grantor.require(&Holding::default().with_access(application, role))
                 }
-                None => rights.require_to_give(&role, call.grantor_kind(), until).is_ok(),
+                None => rights.require_to_give(&role, call.grantor_kind(), until),
+            };
+            if matches!(outcome, Err(Denied::NeedsConfirmation(_))) {
+                to_confirm.push(row.clone());
             }
+            outcome.is_ok()
         });
     }
     let to_proto = |row: role::Model| match (shows_root, row.into_proto()) {
@@ -105,7 +114,7 @@ pub(crate) async fn list(
     Ok(ListRolesResponse {
         roles: page.rows.into_iter().map(to_proto).collect(),
         next_page_token: page.next_page_token,
-        roles_to_confirm: Vec::new(),
+        roles_to_confirm: to_confirm.into_iter().map(to_proto).collect(),
     })
 }
 

@@ -82,7 +82,7 @@ async fn lock_both(change: &Change<'_>, call: &Call, found: &Model) -> Result<Ri
     }
     let rights = membership::lock_rights(change, call.subject, organisation_id, change.now).await?;
     membership::lock_membership(change, requester_id, organisation_id).await?;
-    Ok(rights)
+    Ok(call.usable(change, rights, organisation_id).await?)
 }
 
 /// Checks that the caller may grant the request and the requester may have it. Returns what it asks for, as it is now.
@@ -95,7 +95,7 @@ async fn authorise(
     rights: &Rights,
 ) -> Result<Holding, Error> {
     let Model { requester_id, organisation_id, .. } = *found;
-    let offer = require_to_decide(change, call, found, rights).await?;
+    let offer = require_to_decide(change, call, found, rights, call.grantor_kind()).await?;
     require_pending(found, change.now)?;
     if let Some(application) = found.requested_application() {
         let usable = application::find_usable(change, application, organisation_id).await?;

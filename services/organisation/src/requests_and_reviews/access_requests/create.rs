@@ -44,10 +44,11 @@ pub(crate) async fn create(
     let change = service.begin(call).await?;
     // Nobody can delete or replace the requested role before this is committed.
     organisation::lock_roles(&change, organisation, false).await?;
-    let rights = lock_caller(&change, call, organisation, application.is_some()).await?;
+    let (rights, is_below) =
+        lock_caller(&change, call, organisation, application.is_some()).await?;
+    call.require_no_other_application(application)?;
     let (role, target) = match (application, key) {
         (Some(application), key) => {
-            let is_below = rights.held.iter().all(|held| held.distance > 0);
             if let Some(member) = member {
                 rights.require(Permission::ApplicationsGrant)?;
                 lock_member(&change, member, organisation).await?;
@@ -72,6 +73,7 @@ pub(crate) async fn create(
                 }
                 None => find_organisation_role(&change, &rights.held, organisation, &key).await?,
             };
+            call.grantor_kind().require_no_confirmation(&Roles::from_iter([role.clone()]))?;
             (role, Target::Role(key))
         }
         (None, None) => return Err(unknown_role("a role, or an application")),
@@ -135,7 +137,7 @@ fn read_request(request: CreateAccessRequestRequest) -> Result<ParsedRequest, Er
     }
 }
 
-/// Locks the caller's membership and returns their rights.
+/// Locks the caller's membership. Returns their rights, and true if all of them are inherited.
 ///
 /// The lock lasts until the end of the transaction, so that the membership ends before or after it.
 async fn lock_caller(
@@ -143,11 +145,13 @@ async fn lock_caller(
     call: &Call,
     organisation: Uuid,
     is_for_application: bool,
-) -> Result<Rights, Error> {
+) -> Result<(Rights, bool), Error> {
     call.set_organisation(organisation);
     let rights = membership::lock_rights(change, call.subject, organisation, change.now).await?;
+    let is_below = rights.held.iter().all(|held| held.distance > 0);
+    let rights = call.usable(change, rights, organisation).await?;
     // Every member can ask for an application, also with a role that does not show the organisation.
-    if !is_for_application || rights.held.iter().all(|held| held.distance > 0) {
+    if !is_for_application || is_below || rights.held.is_empty() {
         rights.require(Permission::OrganisationsRead)?;
     }
     // Nobody asks for rights at the platform: its staff are invited.
@@ -155,7 +159,11 @@ async fn lock_caller(
     if rights.archived {
         return Err(Denied::Archived.into());
     }
-    if call.is_person() { Ok(rights) } else { Err(Error::MemberRequired) }
+    if call.is_person() || call.manages {
+        Ok((rights, is_below))
+    } else {
+        Err(Error::MemberRequired)
+    }
 }
 
 /// Returns the requested role of the organisation. Refuses it if it is among the roles `held`.

@@ -45,7 +45,7 @@ pub(crate) async fn list(
         }
         None => at_readable_organisations(service, call, now).await?,
     };
-    let rows = filter.apply(rows);
+    let rows = filter.apply(rows).filter(call.sees_request());
     let found = page.apply(rows.clone(), None::<Column>, Column::Id).all(database).await?;
     let mut found = page.cut(found, |row| row.id);
     if filter.decidable {

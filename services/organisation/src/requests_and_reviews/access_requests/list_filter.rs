@@ -14,7 +14,7 @@ use crate::{
         membership,
     },
     error::Error,
-    foundation::call::Call,
+    foundation::call::{Call, application_limits::Bounds},
     shared_rules::approvals::who_may_decide::RequestFacts,
 };
 
@@ -22,6 +22,7 @@ use crate::{
 struct Decider<'a> {
     call: &'a Call,
     rights: HashMap<(Uuid, Uuid), Rights>,
+    bounds: Bounds,
     facts: RequestFacts,
 }
 
@@ -36,7 +37,9 @@ impl<'a> Decider<'a> {
             rows.iter().map(|row| (call.subject, row.organisation_id)).collect();
         let places: Vec<_> = places.into_iter().collect();
         let rights = membership::rights_of_all(connection, &places, now).await?;
-        Ok(Self { call, rights, facts: RequestFacts::read(connection, rows, now).await? })
+        let organisations = Vec::from_iter(places.iter().map(|(_, organisation)| *organisation));
+        let bounds = call.bounds(connection, &organisations).await?;
+        Ok(Self { call, rights, bounds, facts: RequestFacts::read(connection, rows, now).await? })
     }
 
     /// Requires that the caller may decide on one of the requests. The errors are those of a decision.
@@ -44,6 +47,7 @@ impl<'a> Decider<'a> {
         let subject = self.call.subject;
         let rights =
             self.rights.get(&(subject, found.organisation_id)).cloned().unwrap_or_default();
+        let rights = self.bounds.usable(rights, found.organisation_id);
         self.facts.require(found, subject, &rights, self.call.grantor_kind())?;
         require_pending(found, self.facts.now)
     }

@@ -30,6 +30,7 @@ pub(crate) async fn list_own(
     };
     let mut own = access_request::Entity::find()
         .filter(Column::RequesterId.eq(call.subject))
+        .filter(call.sees_request())
         .filter(in_state);
     if let Some(organisation) = organisation {
         own = own.filter(Column::OrganisationId.eq(organisation));

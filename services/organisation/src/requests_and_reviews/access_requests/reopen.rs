@@ -39,7 +39,7 @@ pub(crate) async fn reopen(
     let visible = access_requests::find_visible_to(&change, id, call, now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let rights = membership::lock_rights(&change, call.subject, found.organisation_id, now).await?;
-    require_to_decide(&change, call, &found, &rights).await?;
+    require_to_decide(&change, call, &found, &rights, call.grantor_kind()).await?;
     if !found.can_be_reopened(now) {
         return Err(Error::NothingToUndo);
     }

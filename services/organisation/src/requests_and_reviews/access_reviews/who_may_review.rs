@@ -85,5 +85,6 @@ pub(super) async fn rights_at_each(
     let pairs = Vec::from_iter(places.iter().map(|place| (call.subject, *place)));
     let rights = membership::rights_of_all(connection, &pairs, now).await?;
     let held = |place: Uuid| rights.get(&(call.subject, place)).cloned().unwrap_or_default();
-    Ok(places.iter().map(|&place| (place, call.usable(held(place), place))).collect())
+    let bounds = call.bounds(connection, places).await?;
+    Ok(places.iter().map(|&place| (place, bounds.usable(held(place), place))).collect())
 }

@@ -37,6 +37,7 @@ enum Selection {
 /// - With a parent: its children, or with `recursive` all organisations below it.
 /// - Without a parent: the organisations that the caller is a member of, or with `recursive` all that they
 ///   may see. A caller who can read the platform gets all roots, or with `recursive` all organisations.
+///   An application gets the chosen organisation, and with `recursive` also those below it.
 ///
 /// With a query, every word of the query must be the beginning of a word in the name or in the external
 /// identifier. With a permission, the caller must have it at the organisation. An external identifier must be equal,
@@ -86,10 +87,17 @@ pub(crate) async fn list(
     let selection = match (rights.allow(Permission::OrganisationsRead), recursive) {
         (true, false) => Selection::Children(top),
         (true, true) => Selection::Subtree(top),
-        (false, false) => Selection::Own,
-        (false, true) => Selection::Visible,
+        (false, false) if !call.manages => Selection::Own,
+        (false, _) => Selection::Visible,
     };
-    let mut rows = select(database, selection, call.subject, now, &page);
+    let mut rows = select(database, selection, call.subject, now, &page)
+        .filter(call.sees_organisation(Column::Id));
+    if let Some(chosen) = call.acts_only_in
+        && parent.is_none()
+        && !recursive
+    {
+        rows = rows.filter(Column::Id.eq(chosen));
+    }
     if !show_archived {
         rows = rows.filter(Column::ArchivedBy.is_null());
     } else if !rights.allow(Permission::OrganisationsArchive) {
@@ -97,7 +105,9 @@ pub(crate) async fn list(
         rows = rows.filter(Column::ArchivedBy.is_null().or(may));
     }
     if let Some(permission) = permission {
-        rows = rows.filter(allowing(database, permission, &rights, call.subject, now));
+        rows = rows
+            .filter(allowing(database, permission, &rights, call.subject, now))
+            .filter(call.acts_at(Column::Id));
     }
     if !external_id.is_empty() {
         rows = rows.filter(organisation::has_external_id(&external_id));
@@ -111,7 +121,7 @@ pub(crate) async fn list(
     let rows = rows.all(planned).await?;
     let page = page.cut_ordered(rows, |row| (row.search_name.clone(), row.id));
     Ok(ListOrganisationsResponse {
-        organisations: build_protos(database, page.rows, call.subject, now).await?,
+        organisations: build_protos(database, page.rows, call, now).await?,
         next_page_token: page.next_page_token,
     })
 }

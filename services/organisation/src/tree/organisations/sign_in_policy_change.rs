@@ -63,7 +63,7 @@ impl SignInChange {
     /// Returns the columns to write, and the old and new values for the audit log.
     ///
     /// Errors: [`Error::SignInPolicyLooser`] for a value that is looser than the inherited one, or than one that was
-    /// set from above, unless the caller manages the organisation above. [`Error::SecondFactorRequired`] if a person's
+    /// set from above, unless the caller manages the organisation above. `SECOND_FACTOR_REQUIRED` if a person's
     /// session is weaker than the present policy.
     pub(super) async fn plan(
         self,

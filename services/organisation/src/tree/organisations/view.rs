@@ -12,6 +12,7 @@ use crate::{
         reach,
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Returns an organisation in its protobuf form, for a caller with these rights there.
@@ -46,7 +47,7 @@ fn name_of(organisation: &Model) -> OrganisationName {
 pub(super) async fn build_protos(
     connection: &db::Connection,
     rows: Vec<Model>,
-    subject: Uuid,
+    call: &Call,
     now: Time,
 ) -> Result<Vec<proto::Organisation>, DbErr> {
     let below_roots: Vec<_> = rows.iter().filter(|row| row.depth > 1).map(|row| row.id).collect();
@@ -64,7 +65,8 @@ pub(super) async fn build_protos(
             .filter(ancestor::Column::OrganisationId.is_in(below_roots))
             .filter(ancestor::Column::Distance.gt(0))
             .filter(Column::Id.ne(PLATFORM))
-            .filter(reach::row(connection, subject, Permission::OrganisationsRead, now))
+            .filter(call.sees_organisation(Column::Id))
+            .filter(reach::row(connection, call.subject, Permission::OrganisationsRead, now))
             .order_by_desc(ancestor::Column::Distance)
             .into_tuple::<(Uuid, Uuid, String)>()
             .all(connection)

@@ -188,6 +188,7 @@ pub(super) fn collect(rows: Vec<HeldRoleRow>) -> Rights {
     Rights {
         held: held.collect(),
         archived,
+        missing_strength: None,
         user_permissions: Permissions::from_bits(user_permissions),
     }
 }

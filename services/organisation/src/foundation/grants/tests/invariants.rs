@@ -195,7 +195,7 @@ impl World {
 }
 
 /// Returns true if a member has a role that they did not have, or has it at a time at which they did not.
-fn is_gain(role: Uuid, earlier: Option<&Held>, held: &Held) -> bool {
+pub(super) fn is_gain(role: Uuid, earlier: Option<&Held>, held: &Held) -> bool {
     let was_from_group =
         earlier.is_some_and(|it| it.id == held.id && it.from_groups.contains(&role));
     // A group steps in when a direct grant ends. A role that becomes direct outlives the group.

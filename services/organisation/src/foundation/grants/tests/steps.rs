@@ -250,7 +250,11 @@ impl World {
 
     /// Makes the call of a step, and returns the reason of the answer.
     pub(super) async fn call(&mut self, step: &Step, now: &Snapshot) -> String {
-        let by = &self.account(step.actor);
+        self.call_as(&self.account(step.actor), step, now).await
+    }
+
+    /// Makes the call of a step with this token of its actor.
+    pub(super) async fn call_as(&mut self, by: &Account, step: &Step, now: &Snapshot) -> String {
         match step.kind {
             Kind::Add
             | Kind::SetRoles
