@@ -358,6 +358,12 @@ async fn the_organisation_of_a_mapping_is_picked_from_the_matches() {
 }
 
 #[tokio::test]
+async fn a_move_names_inherited_application_roles() {
+    let preview = open(&owner().await, "/organisations/o1/settings/move?to=o2").await;
+    preview.says("Timetable: Planner");
+}
+
+#[tokio::test]
 async fn a_move_names_the_mapping_that_it_disables_until_the_owner_confirms_it() {
     let double = owner().await;
     open(&double, STORED).await.does_not_say("review-confirm");

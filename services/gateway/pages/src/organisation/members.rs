@@ -28,7 +28,7 @@ use super::own;
 use crate::{
     answers::{Answer, FormResults, MAX_SELECTED_ROWS},
     lists::{self, Choices, List, Orders, SIGN_INS},
-    rights::{application_role_list, list_roles, role_names},
+    rights::{application_role_list, held_names, list_roles, role_names},
     tabs::{Tabs, name_or_address},
 };
 
@@ -189,7 +189,7 @@ pub(super) fn key_of(member: &Membership, organisation: &str) -> String {
 /// Names an application with a member's roles in it: "Gradebook: Teacher".
 pub(super) fn access_in_words(application: &MemberApplication) -> String {
     let name = kernel::isolate(&application.display_name);
-    format!("{name}: {}", application_role_list(&application.role_display_names))
+    format!("{name}: {}", application_role_list(&held_names(application)))
 }
 
 /// Says whether a member has two-step verification, where that is known.

@@ -139,7 +139,15 @@ answering!(OrganisationService as services {
         RestoreOrganisationResponse { organisation: organisation() };
     preview_organisation_move(PreviewOrganisationMoveRequest) -> PreviewOrganisationMoveResponse =
         PreviewOrganisationMoveResponse {
-            changes: vec![AccessChange { gains: true, ..AccessChange::default() }],
+            changes: vec![AccessChange {
+                gains: true,
+                applications: vec![MemberApplication {
+                    display_name: "Timetable".to_owned(),
+                    role_display_names: vec!["Planner".to_owned()],
+                    ..MemberApplication::default()
+                }],
+                ..AccessChange::default()
+            }],
             etag: "7".to_owned(),
             ending_memberships: Vec::from_iter(services.has_left_root().then(|| AccessChange {
                 display_name: "payroll-sync".to_owned(),

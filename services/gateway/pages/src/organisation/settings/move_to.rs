@@ -28,6 +28,7 @@ use tonic::Status;
 use super::{Tabs, saved};
 use crate::{
     form_messages,
+    organisation::members::access_in_words,
     platform::provisioning::{group_name, roles_in_words},
     rights::{list_roles, role_names},
     second_factor::{ReturnTo, step_up},
