@@ -93,6 +93,7 @@ pub(crate) enum Error {
     InviterLostRight,
     SelfInvitation,
     PrivilegedOrphan,
+    PersonRequired,
     InviteeRequired,
     LinkRequired,
     SignInPolicyLooser {
@@ -118,6 +119,7 @@ pub(crate) enum Error {
     TooManyPhoneRequests {
         retry_after: Duration,
     },
+    TooManyResetRequests(Duration),
     TooManyNameProposals {
         retry_after: Duration,
     },
@@ -314,6 +316,7 @@ impl Error {
             Self::InviterLostRight => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::SelfInvitation => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter has invited themselves, and may not offer this; revoke the invitation, and invite them again"),
             Self::PrivilegedOrphan => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
+            Self::PersonRequired => plain(PermissionDenied, ErrorReason::PermissionMissing, "only a person can do this"),
             Self::InviteeRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "only the invitee can do this"),
             Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to your former address; use the link in its email"),
             Self::SignInPolicyLooser { field } => with(PermissionDenied, ErrorReason::SignInPolicyLooser, "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),
@@ -331,6 +334,10 @@ impl Error {
             Self::TooManyPhoneRequests { retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
                 ..plain(ResourceExhausted, ErrorReason::TooManyPhoneRequests, "too many phone numbers were requested; try again later")?
+            }),
+            Self::TooManyResetRequests(retry_after) => Some(Refusal {
+                retry_after: Some(*retry_after),
+                ..plain(ResourceExhausted, ErrorReason::TooManyResetRequests, "too many MFA resets were requested; try again later")?
             }),
             Self::TooManyNameProposals { retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),

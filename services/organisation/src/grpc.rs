@@ -23,7 +23,7 @@ use crate::{
     invitations::{self, invitation_imports},
     members::{memberships, permissions, roles},
     outbound::{feed, webhooks},
-    person_views::{member_list, own_data},
+    person_views::{account_administrators, member_list, own_data},
     rate_limits::AUDITED_REFUSALS,
     requests_and_reviews::{access_requests, access_reviews},
     tree::{onboarding, organisations},
@@ -162,10 +162,12 @@ service::rpcs! {
         move_membership => memberships::move_to::move_to, MembersRemove;
         propose_member_name => memberships::propose_name::propose_name, MembersProposeName;
         request_member_phone_update => memberships::request_phone::request_phone, MembersRequestPhone;
+        request_member_factor_reset => memberships::request_factor_reset::request_factor_reset, MembersRequestFactorReset;
         get_membership_mail => memberships::get_mail::get_mail, MembersGetMail;
         remove_all_memberships => memberships::remove_all::remove_all, MembersRemove, [Applications];
         find_unused_users => memberships::find_unused::find_unused, UsersFindUnused;
         count_account_managers => memberships::count_managers::count_managers, MembersCountManagers;
+        find_account_administrators => account_administrators::find, MembersCountManagers;
         get_sign_in_policy => memberships::get_sign_in_policy::get_sign_in_policy, MembersSignInPolicy;
         restore_membership => memberships::restore::restore, MembersRestore;
         list_removed_memberships => memberships::list_removed::list_removed, MembersList, [Applications, Provisioning];

@@ -68,6 +68,8 @@ mod shared_rules {
     pub(crate) mod people;
     // The steps that invitations, access requests and direct additions share.
     pub(crate) mod offers;
+    // Whether an account belongs only to one root.
+    pub(crate) mod exclusive_accounts;
 }
 
 // The groups that directories send with SCIM, and the roles that they give.
@@ -110,6 +112,8 @@ mod person_views {
     pub(crate) mod member_list;
     // Why a person cannot get in.
     pub(crate) mod diagnoses;
+    // Who counts towards a person's MFA reset.
+    pub(crate) mod account_administrators;
 }
 
 // The organisations themselves.

@@ -29,6 +29,15 @@ pub(crate) const PHONE_REQUESTS_PER_CALLER: RateLimit =
 /// Requests to update a phone number that one organisation sends to one member.
 pub(crate) const PHONE_REQUESTS_PER_MEMBER: RateLimit =
     RateLimit::new("phone-requests:member", 3, RateLimit::DAY, CountLocally);
+/// MFA resets that one administrator of an organisation asks for.
+pub(crate) const RESET_REQUESTS_PER_CALLER: RateLimit =
+    RateLimit::new("reset-requests:caller", 20, RateLimit::DAY, CountLocally);
+/// MFA resets that one organisation asks for, for one member.
+pub(crate) const RESET_REQUESTS_PER_MEMBER: RateLimit =
+    RateLimit::new("reset-requests:member", 3, RateLimit::DAY, CountLocally);
+/// MFA resets that all administrators in one root ask for.
+pub(crate) const RESET_REQUESTS_PER_ROOT: RateLimit =
+    RateLimit::new("reset-requests:root", 100, RateLimit::DAY, CountLocally);
 /// Streams of changes that one caller opens. Each ends with its token, so this also bounds the open ones.
 pub(crate) const STREAMS: RateLimit =
     RateLimit::new("streams", 100, RateLimit::MINUTE, CountLocally);

@@ -32,13 +32,15 @@ const AREAS: [(&str, &[Area]); 4] = [
             "grants", "writers", "call", "audit", "change", "facts", "resource_keys", "application_lookup",
         ]),
         ("outbound", &["feed", "webhooks", "mail_queue"]),
-        ("shared_rules", &["attribute_upgrade_gate", "approvals", "consequences", "people", "offers"]),
+        ("shared_rules", &[
+            "attribute_upgrade_gate", "approvals", "consequences", "people", "offers", "exclusive_accounts",
+        ]),
         ("directory_groups", &["groups", "group_mappings"]),
         ("members", &["permissions", "roles", "memberships"]),
         ("requests_and_reviews", &["access_requests", "access_reviews"]),
         ("invitations", &["", "invitation_imports"]),
         ("applications", &["", "application_access"]),
-        ("person_views", &["own_data", "member_list", "diagnoses"]),
+        ("person_views", &["own_data", "member_list", "diagnoses", "account_administrators"]),
         ("tree", &["organisations", "onboarding"]),
         ("data_care", &[
             "reindex", "retention", "copies", "root_deletions", "replay", "user_transfer", "after_restore",

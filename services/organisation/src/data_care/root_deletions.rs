@@ -4,7 +4,6 @@
 
 pub(crate) mod cancel;
 pub(crate) mod create;
-pub(crate) mod exclusive_accounts;
 pub(crate) mod get;
 mod orphans;
 pub(crate) mod preview;

@@ -22,6 +22,7 @@ pub(crate) mod move_to;
 pub(crate) mod propose_name;
 pub(crate) mod remove;
 pub(crate) mod remove_all;
+pub(crate) mod request_factor_reset;
 pub(crate) mod request_phone;
 pub(crate) mod restore;
 pub(crate) mod resume;

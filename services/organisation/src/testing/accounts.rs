@@ -158,6 +158,13 @@ impl challenge_service_server::ChallengeService for Accounts {
     ) -> Result<Response<ProposePhoneUpdateResponse>, Status> {
         Ok(Response::new(ProposePhoneUpdateResponse {}))
     }
+
+    async fn propose_factor_reset(
+        &self,
+        _: Request<ProposeFactorResetRequest>,
+    ) -> Result<Response<ProposeFactorResetResponse>, Status> {
+        Ok(Response::new(ProposeFactorResetResponse {}))
+    }
 }
 
 impl copy_service_server::CopyService for Accounts {

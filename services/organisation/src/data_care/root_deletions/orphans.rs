@@ -1,20 +1,14 @@
 //! The accounts that go with a deleted root: those of its members, and of its invitees who never enrolled.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use api::{
-    identity::v1::{ExportAccountUsageRequest, copy_service_client::CopyServiceClient},
-    operations::v1::AccountUsage,
-};
 use kernel::{Time, parse_id};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::Query,
 };
 use service::batch;
-use tonic::Code;
 
-use super::exclusive_accounts::{Ownership, has_place_elsewhere};
 use crate::{
     Organisations,
     entity::{
@@ -26,6 +20,7 @@ use crate::{
         root_deletion,
     },
     error::Error,
+    shared_rules::exclusive_accounts::{Ownership, fetch_exclusive, has_place_elsewhere},
 };
 
 /// The most members, and the most invitees, whose usage one call checks. [`check_batch`] reaches everybody.
@@ -173,27 +168,6 @@ pub(super) async fn mark(
         .filter(UserId.eq(user))
         .filter(has_place_elsewhere(root, &UserId.into_expr()).not());
     Ok(mark.exec(&**tx).await?.rows_affected > 0)
-}
-
-/// Reads up to 100 accounts from the identity service, and returns those that belong nowhere else.
-pub(super) async fn fetch_exclusive(
-    service: &Organisations,
-    ownership: &Ownership,
-    ids: &[Uuid],
-) -> Result<BTreeMap<Uuid, AccountUsage>, Error> {
-    let of_peer = |status| Error::Peer(Box::new(status));
-    let auth = service.peers.own().await.map_err(of_peer)?;
-    let mut identity = CopyServiceClient::new(service.peers.identity(auth));
-    let request = ExportAccountUsageRequest { user_ids: ids.iter().map(Uuid::to_string).collect() };
-    let accounts = match identity.export_account_usage(request).await {
-        Err(status) if status.code() == Code::Unimplemented => {
-            return Err(Error::UpgradeInProgress);
-        }
-        answer => answer.map_err(of_peer)?.into_inner().accounts,
-    };
-    let exclusive = ownership.find_exclusive(service.database.read(), &accounts).await?;
-    let by_id = accounts.into_iter().filter_map(|it| Some((parse_id(&it.user_id).ok()?, it)));
-    Ok(by_id.filter(|(id, _)| exclusive.contains(id)).collect())
 }
 
 async fn find_spared(

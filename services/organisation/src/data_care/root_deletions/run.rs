@@ -18,7 +18,7 @@ use sea_orm::{
 use service::Timer;
 use tonic::Status;
 
-use super::{exclusive_accounts::Ownership, orphans, tables};
+use super::{orphans, tables};
 use crate::{
     Organisations,
     entity::{
@@ -27,6 +27,7 @@ use crate::{
     },
     error::Error,
     foundation::{audit::write::Record, change::Change, facts},
+    shared_rules::exclusive_accounts::{Ownership, fetch_exclusive},
 };
 
 const POLL: Duration = Duration::from_secs(5);
@@ -197,7 +198,7 @@ async fn erase_unless_used(
     // The tree is gone, so only the stored row tells which directory has served it.
     let mapped = orphan.provisioned_by.filter(|_| orphan.has_mapped_directory);
     let ownership = Ownership { root, directories: Vec::from_iter(mapped) };
-    let exclusive = orphans::fetch_exclusive(service, &ownership, &[id]).await;
+    let exclusive = fetch_exclusive(service, &ownership, &[id]).await;
     let Some(usage) = exclusive.map_err(usage_error)?.remove(&id) else { return Ok(()) };
 
     let mut request = PurgeAccountRequest {

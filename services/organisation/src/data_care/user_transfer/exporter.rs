@@ -13,7 +13,6 @@ use transfer::{Membership, Organisation, Person, Record, Role};
 
 use crate::{
     Organisations, TABLES,
-    data_care::root_deletions::exclusive_accounts::Ownership,
     domain::role::BuiltIn,
     entity::{
         ancestor, application, application_access, former_subject, lapsed_membership,
@@ -23,6 +22,7 @@ use crate::{
         role,
     },
     foundation::{audit, grants::MemberKey},
+    shared_rules::exclusive_accounts::Ownership,
 };
 
 const PAGE: u64 = 500;

@@ -16,10 +16,12 @@ use crate::{
     },
 };
 
+mod account_managers;
 mod batch;
 mod inherited_permissions;
 mod sign_in_visibility;
 
+pub(crate) use account_managers::find_managers;
 pub(crate) use batch::{
     lock_invitees_and_read_roles, read_rights_of_all, rights_of_all, roles_not_ended,
 };

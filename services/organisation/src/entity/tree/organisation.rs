@@ -21,7 +21,7 @@ use crate::{
     entity::{ancestor, sign_in_policy},
 };
 
-pub(crate) use inherited_branding::{appearance, help_text};
+pub(crate) use inherited_branding::{appearance, help_text, help_text_for_person};
 pub(crate) use locks::{
     lock_all_trees, lock_organisation, lock_roles, lock_roles_of_roots, lock_trees,
     lock_trees_shared,
@@ -76,7 +76,7 @@ pub(crate) struct Model {
     pub minimum_factor: i32,
     pub minimum_phone: i32,
     pub minimum_passwords: i32,
-    /// The text for links that do not work. Empty inherits it.
+    /// The text for links that do not work, and for members' MFA pages. Empty inherits it.
     pub help_text: String,
     /// The colour, such as `#1f4f8f`. Empty inherits it.
     pub colour: String,

@@ -1,21 +1,9 @@
 use api::organisation::v1::{CountAccountManagersRequest, CountAccountManagersResponse};
 use kernel::{Fields, parse_id};
-use sea_orm::{QuerySelect as _, entity::prelude::*};
 
-use crate::{
-    Organisations,
-    domain::permission::Permission,
-    entity::{
-        membership::{self, Column},
-        organisation::PLATFORM,
-    },
-    error::Error,
-    foundation::call::Call,
-};
+use crate::{Organisations, entity::membership, error::Error, foundation::call::Call};
 
 const SCOPE: &str = "clients.read";
-/// The most members of the platform that are looked at.
-const CANDIDATES: u64 = 500;
 
 /// Counts the people who have `users.manage` at the platform now, except one. Needs the scope `clients.read`.
 pub(crate) async fn count_managers(
@@ -26,27 +14,18 @@ pub(crate) async fn count_managers(
     let CountAccountManagersRequest { excluded_user_id } = request;
     let excluded = Fields::only("excluded_user_id", parse_id(&excluded_user_id))?;
     call.require_scope(SCOPE).map_err(Error::ScopeMissing)?;
-    let database = service.database.read();
-    let now = service.clock.now();
-    let staff = membership::Entity::find()
-        .filter(Column::OrganisationId.eq(PLATFORM))
-        .filter(Column::SubjectId.ne(excluded))
-        .filter(Column::IsServiceAccount.eq(false))
-        .limit(CANDIDATES)
-        .all(database)
-        .await?;
-    let places: Vec<_> = staff.iter().map(|it| (it.subject_id, PLATFORM)).collect();
-    let rights = membership::rights_of_all(database, &places, now).await?;
-    let count = rights.values().filter(|it| it.allow(Permission::UsersManage)).count();
+    let managers = membership::find_managers(service.database.read(), service.clock.now()).await?;
+    let count = managers.iter().filter(|id| **id != excluded).count();
     Ok(CountAccountManagersResponse { count: i32::try_from(count).unwrap_or(i32::MAX) })
 }
 
 #[cfg(test)]
 mod tests {
+    use kernel::Uuid;
     use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::TestService;
+    use crate::{entity::organisation::PLATFORM, testing::TestService};
 
     testkit::on_both_databases!(only_other_people_who_manage_accounts_are_counted);
 

@@ -1,4 +1,5 @@
-//! The rule whether an account belongs only to one root. Only then may that root's export or deletion take it.
+//! The rule whether an account belongs only to one root. Only then may that root's export or deletion take it, and
+//! only then do its administrators count towards an MFA reset.
 //!
 //! An account belongs elsewhere if:
 //!
@@ -8,22 +9,30 @@
 //!
 //! The platform's applications serve all tenants, so they do not count.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
-use api::operations::v1::AccountUsage;
+use api::{
+    identity::v1::{ExportAccountUsageRequest, copy_service_client::CopyServiceClient},
+    operations::v1::AccountUsage,
+};
 use kernel::parse_id;
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Query,
 };
+use tonic::Code;
 
-use crate::entity::{
-    access_request::{self, Column as Request},
-    ancestor,
-    application::{self, Column as Application},
-    group_mapping::{self, Column as Mapping},
-    invitation::{self, Column as Invitation},
-    membership::{self, Column as Member},
-    organisation::PLATFORM,
+use crate::{
+    Organisations,
+    entity::{
+        access_request::{self, Column as Request},
+        ancestor,
+        application::{self, Column as Application},
+        group_mapping::{self, Column as Mapping},
+        invitation::{self, Column as Invitation},
+        membership::{self, Column as Member},
+        organisation::PLATFORM,
+    },
+    error::Error,
 };
 
 /// The claim of one root to accounts.
@@ -104,10 +113,31 @@ impl Ownership {
     }
 }
 
+/// Reads up to 100 accounts from the identity service, and returns those that belong nowhere else.
+pub(crate) async fn fetch_exclusive(
+    service: &Organisations,
+    ownership: &Ownership,
+    ids: &[Uuid],
+) -> Result<BTreeMap<Uuid, AccountUsage>, Error> {
+    let of_peer = |status| Error::Peer(Box::new(status));
+    let auth = service.peers.own().await.map_err(of_peer)?;
+    let mut identity = CopyServiceClient::new(service.peers.identity(auth));
+    let request = ExportAccountUsageRequest { user_ids: ids.iter().map(Uuid::to_string).collect() };
+    let accounts = match identity.export_account_usage(request).await {
+        Err(status) if status.code() == Code::Unimplemented => {
+            return Err(Error::UpgradeInProgress);
+        }
+        answer => answer.map_err(of_peer)?.into_inner().accounts,
+    };
+    let exclusive = ownership.find_exclusive(service.database.read(), &accounts).await?;
+    let by_id = accounts.into_iter().filter_map(|it| Some((parse_id(&it.user_id).ok()?, it)));
+    Ok(by_id.filter(|(id, _)| exclusive.contains(id)).collect())
+}
+
 /// Returns the condition that a user has a membership, a pending invitation or a pending request outside a tree.
 ///
 /// This part of the rule only narrows a selection. [`Ownership::find_exclusive`] decides.
-pub(super) fn has_place_elsewhere(root: Uuid, user: &Expr) -> Expr {
+pub(crate) fn has_place_elsewhere(root: Uuid, user: &Expr) -> Expr {
     let memberships = membership::Entity::find()
         .filter(Member::SubjectId.into_expr().eq(user.clone()))
         .filter(is_inside(root, Member::OrganisationId).not());

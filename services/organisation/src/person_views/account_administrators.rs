@@ -1,0 +1,204 @@
+//! The rule whether an organisation's administrator counts as the first of the two who agree on an MFA reset.
+//!
+//! Whoever takes over an account gets all that it holds. So an administrator counts only if they could grant all of
+//! that anyway, and if no other tenant relies on the account.
+
+use api::organisation::v1::{
+    FindAccountAdministratorsRequest, FindAccountAdministratorsResponse, InvitationState,
+};
+use kernel::{Fields, Malformed, Time, parse_id};
+use sea_orm::{QuerySelect as _, entity::prelude::*};
+
+use crate::{
+    Organisations,
+    domain::{permission::Permission, rights::GrantorKind},
+    entity::{
+        invitation::{self, InviterKind},
+        membership,
+        organisation::{self, PLATFORM},
+    },
+    error::Error,
+    foundation::{
+        call::Call,
+        grants::{Grantor, Member},
+    },
+    invitations::answers::acceptance::inviter_recheck::is_orphan,
+    shared_rules::exclusive_accounts::{Ownership, fetch_exclusive},
+};
+
+/// Internal: people in one check for the administrators of an account.
+const MAX_CANDIDATES: usize = 10;
+/// Memberships and pending invitations of a person whose own administrator can count towards their MFA reset.
+const MAX_PLACES: usize = 50;
+
+/// Returns the candidates who administer the whole account now. Needs the scope `clients.read`.
+pub(crate) async fn find(
+    service: &Organisations,
+    call: &Call,
+    request: FindAccountAdministratorsRequest,
+) -> Result<FindAccountAdministratorsResponse, Error> {
+    let FindAccountAdministratorsRequest { user_id, candidate_ids } = request;
+    let user = Fields::only("user_id", parse_id(&user_id))?;
+    if candidate_ids.len() > MAX_CANDIDATES {
+        return Err(Fields::rejected("candidate_ids", Malformed("at most 10 users")).into());
+    }
+    let candidates: Result<Vec<_>, _> = candidate_ids.iter().map(|id| parse_id(id)).collect();
+    let candidates = Fields::only("candidate_ids", candidates)?;
+    call.require_scope("clients.read").map_err(Error::ScopeMissing)?;
+
+    let database = service.database.read();
+    let now = service.clock.now();
+    let mut administrator_ids = Vec::new();
+    if let Some(held) = AccountHoldings::read(database, user, now).await?
+        && held.belong_to_one_root(service).await?
+    {
+        for candidate in candidates {
+            if candidate != user && held.could_be_granted_by(database, candidate, now).await? {
+                administrator_ids.push(candidate.to_string());
+            }
+        }
+    }
+    Ok(FindAccountAdministratorsResponse { administrator_ids })
+}
+
+/// All that an account holds or can accept. Suspended and future memberships count too.
+struct AccountHoldings {
+    members: Vec<Member>,
+    offers: Vec<invitation::Model>,
+}
+
+impl AccountHoldings {
+    /// Reads the holdings of a user. `None` if they are too many to check.
+    async fn read(
+        connection: &db::Connection,
+        user: Uuid,
+        now: Time,
+    ) -> Result<Option<Self>, DbErr> {
+        let limit = MAX_PLACES as u64 + 1;
+        let rows = membership::Entity::find().filter(membership::Column::SubjectId.eq(user));
+        let rows = rows.limit(limit).all(connection).await?;
+        let offers = invitation::Entity::find()
+            .filter(invitation::Column::InviteeId.eq(user))
+            .filter(invitation::is_in_state(InvitationState::Pending, now));
+        let offers = offers.limit(limit).all(connection).await?;
+        if rows.len() + offers.len() > MAX_PLACES {
+            return Ok(None);
+        }
+        let mut members = Vec::new();
+        for row in rows {
+            members.extend(Member::read(connection, user, row.organisation_id).await?);
+        }
+        Ok(Some(Self { members, offers }))
+    }
+
+    async fn belong_to_one_root(&self, service: &Organisations) -> Result<bool, Error> {
+        // Adding a stranger does not make their account the tenant's, and the platform is no tenant.
+        let mut rows = self.members.iter().map(Member::row);
+        let Some(home) = rows.find(|it| !it.lacks_consent && it.organisation_id != PLATFORM) else {
+            return Ok(false);
+        };
+        let database = service.database.read();
+        let root = organisation::root(database, home.organisation_id).await?;
+        let ownership = Ownership::read(database, root).await?;
+        Ok(!fetch_exclusive(service, &ownership, &[home.subject_id]).await?.is_empty())
+    }
+
+    async fn could_be_granted_by(
+        &self,
+        connection: &db::Connection,
+        candidate: Uuid,
+        now: Time,
+    ) -> Result<bool, DbErr> {
+        for member in &self.members {
+            let organisation = member.row().organisation_id;
+            let rights = membership::rights(connection, candidate, organisation, now).await?;
+            let grantor = Grantor { kind: GrantorKind::Person, rights: &rights, to_self: false };
+            if !rights.allow(Permission::MembersUpdate)
+                || grantor.require(member.holding()).is_err()
+            {
+                return Ok(false);
+            }
+        }
+        for offer in &self.offers {
+            let as_theirs = invitation::Model {
+                inviter_id: candidate,
+                inviter_kind: InviterKind::Person,
+                ..offer.clone()
+            };
+            if is_orphan(connection, &as_theirs, now).await? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::{
+        invitations::tests::{accept, demote, invite, revoke},
+        testing::{Account, TestService},
+    };
+
+    testkit::on_both_databases!(
+        an_administrator_must_cover_all_rights,
+        a_shared_account_has_no_administrator
+    );
+
+    async fn counts(fixture: &TestService, candidate: &Account, person: &Account) -> bool {
+        let request = FindAccountAdministratorsRequest {
+            user_id: person.id.to_string(),
+            candidate_ids: vec![candidate.id.to_string()],
+        };
+        let mut identity = fixture.account("identity", "clients.read").memberships();
+        let answer = identity.find_account_administrators(request).await.unwrap().into_inner();
+        !answer.administrator_ids.is_empty()
+    }
+
+    async fn an_administrator_must_cover_all_rights(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let north = fixture.organisation(&owner, "North", &root).await;
+        let south = fixture.organisation(&owner, "South", &root).await;
+        let admin = fixture.member("admin@example.com", &north, &["admin"]).await;
+        let head = fixture.member("head@example.com", &north, &["owner"]).await;
+        let ada = fixture.member("ada@example.com", &north, &["user"]).await;
+        assert!(counts(&fixture, &admin, &ada).await);
+        assert!(!counts(&fixture, &admin, &head).await, "a higher role");
+        assert!(!counts(&fixture, &admin, &admin).await, "their own account");
+        demote(&fixture, &admin, &north).await;
+        fixture.grant(&admin, north.parse().unwrap(), &["user"]).await;
+        assert!(!counts(&fixture, &admin, &ada).await, "a mere colleague");
+
+        let offer = invite(&owner, &south, &ada.email, &["user"]).await.unwrap();
+        assert!(!counts(&fixture, &head, &ada).await, "an invitation to another school");
+        assert!(counts(&fixture, &owner, &ada).await);
+        accept(&ada, &offer.id).await.unwrap();
+        assert!(!counts(&fixture, &head, &ada).await, "a membership in another school");
+        assert!(counts(&fixture, &owner, &ada).await);
+    }
+
+    async fn a_shared_account_has_no_administrator(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let (_, other) = fixture.root("XYZ").await;
+        fixture.grant(&owner, other.parse().unwrap(), &["owner"]).await;
+        let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+        let offer = invite(&owner, &other, &ada.email, &["user"]).await.unwrap();
+        assert!(!counts(&fixture, &owner, &ada).await, "even for an owner of both roots");
+        revoke(&owner, &offer.id).await.unwrap();
+        assert!(counts(&fixture, &owner, &ada).await);
+
+        let as_stranger = membership::Entity::update_many()
+            .col_expr(membership::Column::LacksConsent, Expr::value(true))
+            .filter(membership::Column::SubjectId.eq(ada.id));
+        as_stranger.exec(fixture.service.database.write()).await.unwrap();
+        assert!(!counts(&fixture, &owner, &ada).await, "she was added without her consent");
+
+        let staff = fixture.member("staff@example.com", &PLATFORM.to_string(), &["support"]).await;
+        assert!(!counts(&fixture, &fixture.platform_owner().await, &staff).await);
+    }
+}
