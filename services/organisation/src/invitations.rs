@@ -32,6 +32,7 @@ pub(crate) mod answers {
     pub(crate) mod decline;
     pub(crate) mod decline_link;
     mod invitee_only;
+    pub(super) mod redirect_url;
 }
 
 /// The contents of the emails, reminders, and emails that have not left.

@@ -7,12 +7,13 @@ use super::{
     acceptance::{self, Acceptance, InviterRights, for_invitee, inviter_recheck::grantor_of},
     approval_required,
     invitee_only::require_invitee,
+    redirect_url,
 };
 use crate::{
     Organisations,
     domain::rights::Rights,
     entity::{
-        application, directory,
+        directory,
         invitation::{self, State},
         membership, organisation, sign_in_policy,
     },
@@ -109,18 +110,12 @@ async fn finish(
     found: invitation::Model,
 ) -> Result<AcceptInvitationResponse, Error> {
     let now = change.now;
-    let begins_later = found.membership_valid_from.is_some_and(|from| from > now);
-    let is_member = found.access_request_id.is_none() && !begins_later;
-    let application = match found.application_id.filter(|_| is_member) {
-        Some(id) => application::find_usable(&change, id, found.organisation_id).await?,
-        None => None,
-    };
-    let landing_url = application.and_then(|it| it.application.landing_url(&service.public_url));
+    let redirect_url = redirect_url::find(service, &change, &found, now).await?;
     let organisation =
         organisation::Entity::find_by_id(found.organisation_id).one(change.connection()).await?;
     let answer = AcceptInvitationResponse {
         invitation: Some(for_invitee(found.into_proto(now))),
-        redirect_url: landing_url.unwrap_or_default(),
+        redirect_url,
         organisation_display_name: organisation.map(|it| it.display_name).unwrap_or_default(),
     };
     change.commit(answer).await

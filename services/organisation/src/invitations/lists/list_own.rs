@@ -20,7 +20,10 @@ use crate::{
     error::Error,
     foundation::call::Call,
     invitations::{
-        answers::acceptance::{self, for_invitee},
+        answers::{
+            acceptance::{self, for_invitee},
+            redirect_url,
+        },
         links::replace_old_link,
     },
 };
@@ -42,7 +45,7 @@ pub(crate) async fn list_own(
         application_id,
         user_id,
         order_by,
-        related_invitation_id: _,
+        related_invitation_id,
     } = request;
     let mut fields = Fields::default();
     let state = InvitationState::try_from(state).map_err(|_| Malformed("a state of an invitation"));
@@ -50,8 +53,9 @@ pub(crate) async fn list_own(
     let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, &[]);
     let invitee = fields.read_optional("user_id", &user_id, parse_id);
     let application = fields.read_optional("application_id", &application_id, parse_id);
-    let (Some(state), Some(page), Some(invitee), Some(application)) =
-        (state, page, invitee, application)
+    let related = fields.read_optional("related_invitation_id", &related_invitation_id, parse_id);
+    let (Some(state), Some(page), Some(invitee), Some(application), Some(related)) =
+        (state, page, invitee, application, related)
     else {
         return Err(Error::Invalid(fields));
     };
@@ -62,9 +66,25 @@ pub(crate) async fn list_own(
         rights.require_at_known(Permission::UsersSupport)?;
     }
     let now = service.clock.now();
-    let mut rows = invitation::Entity::find()
-        .filter(Column::InviteeId.eq(other.unwrap_or(call.subject)))
-        .filter(invitation::is_in_state(state, now));
+    let received =
+        invitation::Entity::find().filter(Column::InviteeId.eq(other.unwrap_or(call.subject)));
+    let mut rows = received.clone().filter(invitation::is_in_state(state, now));
+    let mut redirect_url = String::new();
+    if let Some(id) = related {
+        let accepted = received
+            .filter(Column::Id.eq(id))
+            .filter(Column::State.eq(invitation::State::Accepted))
+            .filter(Column::ApplicationId.is_not_null())
+            .find_also_related(organisation::Entity);
+        let Some((accepted, Some(joined))) = accepted.one(database).await? else {
+            return Ok(ListOwnInvitationsResponse::default());
+        };
+        rows = rows
+            .filter(Column::Id.ne(id))
+            .filter(Column::ApplicationId.eq(accepted.application_id))
+            .filter(organisation::Column::RootId.eq(joined.root_id));
+        redirect_url = redirect_url::find(service, database, &accepted, now).await?;
+    }
     if other.is_none() {
         rows = rows
             .filter(Column::NeedsLink.eq(false).or(Column::State.eq(invitation::State::Accepted)));
@@ -89,7 +109,7 @@ pub(crate) async fn list_own(
     Ok(ListOwnInvitationsResponse {
         invitations,
         next_page_token: page.next_page_token,
-        redirect_url: String::new(),
+        redirect_url,
     })
 }
 
@@ -147,11 +167,16 @@ mod tests {
     use testkit::TestInfra;
 
     use crate::{
-        invitations::tests::{accept, invite},
+        entity::organisation::PLATFORM,
+        invitations::tests::{accept, application, invite, invite_with},
         testing::{Account, TestService},
     };
 
-    testkit::on_both_databases!(a_user_sees_only_their_own_invitations, pages_are_in_order,);
+    testkit::on_both_databases!(
+        a_user_sees_only_their_own_invitations,
+        pages_are_in_order,
+        related_ones_share_application_and_root,
+    );
 
     async fn own(who: &Account, state: InvitationState) -> Vec<(String, String)> {
         let request = ListOwnInvitationsRequest { state: state.into(), ..Default::default() };
@@ -180,6 +205,41 @@ mod tests {
         assert_eq!(own(&ada, InvitationState::Pending).await, both[1..]);
         assert_eq!(own(&ada, InvitationState::Accepted).await, both[..1]);
         assert_eq!(own(&owner, InvitationState::Unspecified).await, []);
+    }
+
+    async fn related_ones_share_application_and_root(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let platform = fixture.platform_owner().await;
+        let root = fixture.organisation(&platform, "Trusts", "").await;
+        let wiki = application(&fixture, &PLATFORM.to_string(), "Wiki", true).await;
+        let shop = application(&fixture, &root, "Shop", true).await;
+        let offer = async |name: &str, parent: &str, application: &str| {
+            let at = fixture.organisation(&platform, name, parent).await;
+            let invited = invite_with(&platform, &at, "ada@example.com", |it| {
+                application.clone_into(&mut it.application_id);
+            });
+            invited.await.unwrap().id
+        };
+        let first = offer("North", &root, &wiki).await;
+        offer("South", &root, &wiki).await;
+        offer("East", &root, &shop).await;
+        offer("Another root", "", &wiki).await;
+        let related = async |who: &Account| {
+            let request = ListOwnInvitationsRequest {
+                related_invitation_id: first.clone(),
+                ..Default::default()
+            };
+            who.invitations().list_own_invitations(request).await.unwrap().into_inner()
+        };
+
+        let ada = fixture.person("ada@example.com");
+        assert_eq!(related(&ada).await, Default::default(), "she has not accepted it");
+        accept(&ada, &first).await.unwrap();
+        let listed = related(&ada).await;
+        let names = listed.invitations.iter().map(|it| &*it.organisation_display_name);
+        assert_eq!(Vec::from_iter(names), ["South"]);
+        assert!(!listed.redirect_url.is_empty());
+        assert_eq!(related(&platform).await, Default::default(), "it is not their own");
     }
 
     async fn pages_are_in_order(test_infra: TestInfra) {
