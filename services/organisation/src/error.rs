@@ -4,7 +4,7 @@ mod status;
 
 use std::time::Duration;
 
-use api::organisation::v1::{ErrorReason, ReservedRole};
+use api::organisation::v1::ErrorReason;
 use db::DbErr;
 use kernel::{Fields, Uuid};
 use tonic::{
@@ -248,17 +248,6 @@ impl Error {
         let more: Vec<_> = about.chain(wait).collect();
         let more = if more.is_empty() { String::new() } else { format!(" ({})", more.join(", ")) };
         Some((reason, format!("{message}{more}")))
-    }
-
-    /// The role that only the organisation of its application can grant, if that is the cause.
-    pub(crate) fn reserved_role(&self) -> Option<ReservedRole> {
-        let Self::Denied(Denied::NotGivenBelow { name, reserved_for, .. }) = self else {
-            return None;
-        };
-        (!reserved_for.is_empty()).then(|| ReservedRole {
-            display_name: name.clone(),
-            organisation_display_name: reserved_for.clone(),
-        })
     }
 
     /// The table of all refusals: code, reason, message and metadata.

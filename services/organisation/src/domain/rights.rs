@@ -1,9 +1,11 @@
 pub(crate) mod archived_read_only;
 mod grant_ceiling;
+mod reserved_roles;
 mod tenant_isolation;
 
 use kernel::{Strength, Time, Uuid};
 
+pub(crate) use self::reserved_roles::ReservedRoles;
 use super::{
     permission::{Permission, Permissions},
     role::{BuiltIn, Roles},
@@ -20,6 +22,10 @@ pub(crate) struct Rights {
     pub archived: bool,
     /// The strength that an application's sign-in lacks here. No roles are held then.
     pub missing_strength: Option<Strength>,
+    /// The root's reserved roles. Empty for the operator, who acts for the platform.
+    pub reserved: ReservedRoles,
+    /// The number of tiers between the organisation and the platform.
+    pub depth: i32,
     /// The permissions of the root's own role `user`. Empty if it has none.
     pub user_permissions: Permissions,
 }
@@ -77,6 +83,10 @@ pub(crate) enum Denied {
     OwnAttributes,
     /// Only the platform writes attributes whose keys begin with `platform.`.
     PlatformAttributes,
+    /// Only the platform's staff grant the role with this key and name.
+    ReservedForStaff { key: String, name: String },
+    /// The change would alter or evade a root's reserved roles, as the text says.
+    Reservation(&'static str),
     /// A directory's group gives the role, so only the group takes it away.
     FromGroup,
     /// An offer begins later than the membership that a directory's group gives.
@@ -115,7 +125,7 @@ impl Rights {
             until: None,
             is_from_group: false,
         };
-        Self { held: vec![held], archived, ..Self::default() }
+        Self { held: vec![held], archived, depth, ..Self::default() }
     }
 
     /// All permissions of the subject at the organisation.
@@ -165,7 +175,7 @@ impl Rights {
     /// Returns the subject's rights at a child of the organisation.
     pub(crate) fn at_child(&self) -> Self {
         let down = |held: &HeldRole| HeldRole { distance: held.distance + 1, ..*held };
-        Self { held: self.held.iter().map(down).collect(), ..*self }
+        Self { held: self.held.iter().map(down).collect(), depth: self.depth + 1, ..self.clone() }
     }
 
     fn union<'a>(&self, held: impl Iterator<Item = &'a HeldRole>) -> Permissions {

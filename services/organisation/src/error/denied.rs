@@ -1,10 +1,28 @@
 //! The refusals for missing rights.
 
-use api::organisation::v1::ErrorReason;
+use api::organisation::v1::{ErrorReason, ReservedRole};
 use tonic::Code::*;
 
 use super::{Error, Refusal, plain, with};
 use crate::domain::rights::Denied;
+
+impl Error {
+    /// The role that only its application's organisation or the platform's staff can grant, if that is the cause.
+    pub(crate) fn reserved_role(&self) -> Option<ReservedRole> {
+        match self {
+            Self::Denied(Denied::NotGivenBelow { name, reserved_for, .. }) => {
+                (!reserved_for.is_empty()).then(|| ReservedRole {
+                    display_name: name.clone(),
+                    organisation_display_name: reserved_for.clone(),
+                })
+            }
+            Self::Denied(Denied::ReservedForStaff { name, .. }) => {
+                Some(ReservedRole { display_name: name.clone(), ..Default::default() })
+            }
+            _ => None,
+        }
+    }
+}
 
 #[rustfmt::skip]
 pub(super) fn of_denied(denied: &Denied) -> Option<Refusal> {
@@ -18,6 +36,8 @@ pub(super) fn of_denied(denied: &Denied) -> Option<Refusal> {
         Denied::OwnerProtected => plain(PermissionDenied, ErrorReason::OwnerProtected, "an application cannot remove, suspend or demote an owner, or shorten their membership; the person can do it in Usher"),
         Denied::OwnAttributes => plain(PermissionDenied, ErrorReason::OwnAttributes, "you cannot set your own attributes; ask another administrator"),
         Denied::PlatformAttributes => plain(PermissionDenied, ErrorReason::PlatformAttributesReserved, "changing an attribute that begins with `platform.` needs the permission organisations.update at the platform"),
+        Denied::ReservedForStaff { key, .. } => with(PermissionDenied, ErrorReason::GrantCeilingExceeded, "only the platform's staff can grant this role; ask them with an access request", "role", key)?.and("basis", Some("reserved")),
+        Denied::Reservation(why) => plain(PermissionDenied, ErrorReason::RolesReserved, why),
         Denied::FromGroup => plain(FailedPrecondition, ErrorReason::RoleFromGroup, "a directory's group gives this role; change the group at the identity provider or its mapping, or suspend the membership"),
         Denied::LaterThanGroup => plain(FailedPrecondition, ErrorReason::RoleFromGroup, "this offer begins later, and a directory's group gives a membership already; accept or approve it from its start"),
         Denied::Archived => plain(FailedPrecondition, ErrorReason::OrganisationArchived, "the organisation is archived; it must be restored first"),

@@ -6,6 +6,7 @@ pub(crate) mod delete;
 pub(crate) mod get;
 pub(crate) mod list;
 pub(crate) mod list_permissions;
+mod reserved_definitions;
 pub(crate) mod store;
 pub(crate) mod update;
 pub(crate) mod usage;

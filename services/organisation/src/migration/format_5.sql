@@ -53,3 +53,6 @@ ALTER TABLE invitations ADD COLUMN may_have_split_name boolean NOT NULL DEFAULT 
 
 -- An application's role can also count at the organisations below. No table is rewritten.
 ALTER TABLE roles ADD COLUMN applies_below boolean NOT NULL DEFAULT false;
+
+-- The roles that only the platform's staff grant in a root. No table is rewritten.
+ALTER TABLE organisations ADD COLUMN reserved_roles text NOT NULL DEFAULT '';

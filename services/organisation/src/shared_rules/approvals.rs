@@ -2,4 +2,5 @@
 
 pub(crate) mod approver_search;
 pub(crate) mod lifecycle;
+pub(crate) mod reassignment;
 pub(crate) mod who_may_decide;

@@ -17,6 +17,7 @@ mod move_service_accounts;
 pub(crate) mod move_to;
 pub(crate) mod platform_attributes;
 pub(crate) mod preview_move;
+mod reservation;
 pub(crate) mod restore;
 mod sign_in_policy_change;
 pub(crate) mod store;

@@ -10,10 +10,11 @@ use crate::{
     directory_groups::groups::parse_name,
     domain::{
         permission::Permission,
+        rights::ReservedRoles,
         role::{BuiltIn, RoleKey, Roles},
         validity::Validity,
     },
-    entity::{application, group, organisation, role},
+    entity::{application, group, group_mapping, organisation, role},
     error::Error,
     foundation::{call::Call, change::Change, grants::Holding},
 };
@@ -73,7 +74,12 @@ impl Draft {
     }
 
     /// Returns what the mapping gives, if the caller may grant all of it without an end. It locks the roles.
-    pub(super) async fn check(&self, call: &Call, change: &Change<'_>) -> Result<Holding, Error> {
+    pub(super) async fn check(
+        &self,
+        call: &Call,
+        change: &Change<'_>,
+        before: Option<&group_mapping::Model>,
+    ) -> Result<Holding, Error> {
         organisation::lock_roles(change, self.organisation, false).await?;
         let rights = call.rights(change, self.organisation, change.now).await?;
         rights.require(Permission::MembersUpdate)?;
@@ -104,7 +110,28 @@ impl Draft {
             let expected = Malformed("roles other than owner, at the platform");
             return Err(Fields::rejected("group_mapping.roles", expected).into());
         }
+        let reserved = match call.is_operator() {
+            true => organisation::reserved_roles::at(change, self.organisation).await?,
+            false => rights.reserved,
+        };
+        self.require_no_new_reserved(&reserved, &holding.roles, before)?;
         Ok(holding)
+    }
+
+    /// Refuses to add a reserved role, which the mapping would give to nobody. One that it has may stay for its holders.
+    fn require_no_new_reserved(
+        &self,
+        reserved: &ReservedRoles,
+        roles: &Roles,
+        before: Option<&group_mapping::Model>,
+    ) -> Result<(), Error> {
+        let before = before.filter(|it| it.organisation_id == self.organisation);
+        let had = Vec::from_iter(before.iter().flat_map(|it| it.roles.split_whitespace()));
+        if roles.iter().any(|role| reserved.contains(role) && !had.contains(&role.key.as_str())) {
+            let expected = Malformed("roles that are not reserved for the platform's staff");
+            return Err(Fields::rejected("group_mapping.roles", expected).into());
+        }
+        Ok(())
     }
 }
 

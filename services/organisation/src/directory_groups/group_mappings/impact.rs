@@ -49,8 +49,10 @@ pub(super) async fn find(
         group_mapping::of(directory).filter(group_mapping::Column::OrganisationId.is_in(places()));
     let mut given = HashMap::<Uuid, Vec<PlacedRole>>::new();
     let mut archived = BTreeSet::new();
+    let mut reserved = BTreeSet::new();
     for it in entitlements::read(connection, mappings).await? {
         archived.extend(it.is_archived.then_some(it.organisation));
+        reserved.extend(it.reserved.iter().map(|role| (it.organisation, *role)));
         let roles = it.holding.role_ids().into_iter().map(|role| (it.organisation, role));
         given.entry(it.group).or_default().extend(roles);
     }
@@ -98,6 +100,7 @@ pub(super) async fn find(
             losing.insert(subject);
         }
     }
-    due.retain(|_, missing| missing.iter().any(|(place, _)| !archived.contains(place)));
+    let is_gained = |role: &PlacedRole| !archived.contains(&role.0) && !reserved.contains(role);
+    due.retain(|_, missing| missing.iter().any(is_gained));
     Ok(Affected { gaining: due.into_keys().collect(), losing })
 }

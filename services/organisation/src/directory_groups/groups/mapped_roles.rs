@@ -6,7 +6,7 @@ use kernel::{AuditAction, Time};
 use sea_orm::entity::prelude::*;
 
 use crate::{
-    domain::role::BuiltIn,
+    domain::role::{BuiltIn, Role, Roles},
     entity::{
         application, application_access,
         lapsed_membership::{self, GrantTimes},
@@ -31,6 +31,8 @@ pub(super) struct Place {
     pub deactivated_at: Option<Time>,
     /// True if the organisation is archived. Groups then take rights away, but give none.
     pub is_archived: bool,
+    /// The mapped roles that only the platform's staff grant.
+    pub reserved: BTreeSet<Uuid>,
 }
 
 /// The most that a member has lost.
@@ -55,7 +57,7 @@ impl Place {
         };
         let before = member.holding();
         let due = &if self.is_archived { due.within(before) } else { due.clone() };
-        let after = before.following(due);
+        let after = before.following(&self.without_reserved(due, &before.roles));
         if after.roles.is_empty() || self.is_leaver && before.rests_on_groups() {
             self.end(change, &member).await?;
             self.begin(change, due).await?;
@@ -73,7 +75,14 @@ impl Place {
         })
     }
 
+    /// Returns what is due, without the reserved roles that the person would gain.
+    fn without_reserved(&self, due: &Holding, held: &Roles) -> Holding {
+        let stays = |role: &&Role| held.contains(role.id) || !self.reserved.contains(&role.id);
+        Holding { roles: due.roles.iter().filter(stays).cloned().collect(), ..due.clone() }
+    }
+
     async fn begin(&self, change: &mut Change<'_>, due: &Holding) -> Result<(), Error> {
+        let due = &self.without_reserved(due, &Roles::default());
         if due.roles.is_empty() || self.is_archived {
             return Ok(());
         }

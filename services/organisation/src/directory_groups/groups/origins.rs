@@ -52,7 +52,8 @@ pub(crate) async fn of_all(
         };
         let theirs = groups.iter().filter(|it| links.contains(&(subject, it.id)));
         let groups = Vec::from_iter(theirs.filter(gives).map(|it| it.display_name.clone()));
-        if is_bound(is_from_group, !groups.is_empty()) {
+        let is_reserved = entitlements::reserved_at(&entitlements, place).contains(&role.id);
+        if is_bound(is_from_group, !groups.is_empty() && !is_reserved) {
             let application = role.is_application_role.then(|| role.owner_id.to_string());
             origins.entry((subject, place)).or_default().push(RoleOrigin {
                 role: role.key,

@@ -115,8 +115,6 @@ async fn run(
     let mut owned = BTreeSet::new();
     if !queued.is_empty() {
         let (people, entitlements) = read(&change, directory, &queued).await?;
-        let archived = entitlements.iter().filter(|it| it.is_archived).map(|it| it.organisation);
-        let archived = BTreeSet::from_iter(archived);
         let mut losers = Vec::new();
         let mut work = 0;
         for (id, person) in &people {
@@ -126,7 +124,7 @@ async fn run(
             }
             let due = person.due(&entitlements);
             work += due.len();
-            if person.follow(&mut change, directory, due, &archived, &mut owned).await? {
+            if person.follow(&mut change, directory, due, &entitlements, &mut owned).await? {
                 losers.push(*id);
             }
         }
@@ -246,7 +244,7 @@ impl Person {
         change: &mut Change<'_>,
         directory: Uuid,
         due: BTreeMap<Uuid, Holding>,
-        archived: &BTreeSet<Uuid>,
+        entitlements: &[Entitlement],
         owned: &mut BTreeSet<Uuid>,
     ) -> Result<bool, Error> {
         let subject = self.copy.user_id;
@@ -268,9 +266,18 @@ impl Person {
             lapsed_membership::forget_access(change, subject, deactivated_at).await?;
         }
         for (organisation, holding) in due {
-            let is_archived = archived.contains(&organisation);
-            let place =
-                Place { directory, subject, organisation, is_leaver, deactivated_at, is_archived };
+            let is_archived =
+                entitlements.iter().any(|it| it.organisation == organisation && it.is_archived);
+            let reserved = entitlements::reserved_at(entitlements, organisation);
+            let place = Place {
+                directory,
+                subject,
+                organisation,
+                is_leaver,
+                deactivated_at,
+                is_archived,
+                reserved,
+            };
             let loss = place.follow(change, &holding).await?;
             has_lost |= loss != Loss::Nothing;
             if loss == Loss::Ownership {

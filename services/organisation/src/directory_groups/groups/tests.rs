@@ -11,6 +11,7 @@ mod moves;
 mod notices;
 mod origins;
 mod races;
+mod reserved;
 
 use api::{
     identity::v1::{DirectoryChanged, SuspensionCause, UserChange, UserChanged, UserStatus},

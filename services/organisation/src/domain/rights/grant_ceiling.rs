@@ -115,7 +115,10 @@ impl Rights {
 
     /// Returns the rights without the roles that groups have given.
     fn direct(&self) -> Self {
-        Self { held: self.held.iter().filter(|it| !it.is_from_group).copied().collect(), ..*self }
+        Self {
+            held: self.held.iter().filter(|it| !it.is_from_group).copied().collect(),
+            ..self.clone()
+        }
     }
 
     /// The permissions that the subject has at least until the given time. `None` means without an end.

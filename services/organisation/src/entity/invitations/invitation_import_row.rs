@@ -113,7 +113,7 @@ impl Model {
                 invitation.organisation_id
             },
             organisation_display_name: self.organisation_name,
-            reserved_role: (!self.reserved_for.is_empty()).then_some(proto::ReservedRole {
+            reserved_role: (!self.reserved_role.is_empty()).then_some(proto::ReservedRole {
                 display_name: self.reserved_role,
                 organisation_display_name: self.reserved_for,
             }),

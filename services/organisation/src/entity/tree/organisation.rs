@@ -1,6 +1,7 @@
 mod attributes;
 mod inherited_branding;
 mod locks;
+pub(crate) mod reserved_roles;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -53,6 +54,8 @@ pub(crate) struct Model {
     pub external_id: String,
     /// True if creators of sub-organisations may give them their first external identifier. Only a root has it.
     pub delegates_external_ids: bool,
+    /// The text of [`crate::domain::rights::ReservedRoles`]. Only a root has it.
+    pub reserved_roles: String,
     /// The organisation whose archiving also archived this one: itself, or one above it.
     pub archived_by: Option<Uuid>,
     /// The allowed email domains, separated by spaces. Empty allows all.
@@ -130,7 +133,7 @@ impl Model {
             attributes: self.attributes().into(),
             inherited_attributes: BTreeMap::new(),
             may_set_platform_attributes: false,
-            reserved_roles: Vec::new(),
+            reserved_roles: self.reserved_roles.split_whitespace().map(str::to_owned).collect(),
             may_reserve_roles: false,
             appearance: Some(appearance(std::slice::from_ref(&self))),
             effective_appearance: None,

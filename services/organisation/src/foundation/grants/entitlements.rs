@@ -1,12 +1,13 @@
 //! What group mappings give.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{FromQueryResult, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::Holding;
 use crate::{
     domain::{
+        rights::ReservedRoles,
         role::{RoleKey, Roles},
         validity::Validity,
     },
@@ -22,6 +23,16 @@ pub(crate) struct Entitlement {
     pub holding: Holding,
     /// True if the organisation is archived. Members keep what they have of the holding, and gain nothing.
     pub is_archived: bool,
+    /// The reserved roles of the holding. Members keep them, and nobody gains them.
+    pub reserved: BTreeSet<Uuid>,
+}
+
+/// A mapped role, with the keys of its root's reserved roles.
+#[derive(FromQueryResult)]
+struct MappedRole {
+    #[sea_orm(nested)]
+    role: role::Model,
+    reserved_roles: String,
 }
 
 /// Returns what these mappings give now. An application is left out if the organisation was moved away from it.
@@ -37,20 +48,31 @@ pub(crate) async fn read(
         mapped_application::of(connection, mappings.iter().map(|it| it.0.id)).await?;
     let mut entitlements = Vec::new();
     for (mapping, place) in mappings {
-        let Some(group) = mapping.group_id else { continue };
+        let Some((group, place)) = mapping.group_id.zip(place) else { continue };
         let organisation = mapping.organisation_id;
-        let roles = existing(connection, role::assignable_at(organisation), &mapping.roles).await?;
+        let rows = with_keys(role::assignable_at(organisation), &mapping.roles)
+            .expr_as(organisation::reserved_roles::of_root(place.root_id), "reserved_roles")
+            .into_model::<MappedRole>()
+            .all(connection)
+            .await?;
+        let roles: Roles = rows.iter().map(|row| row.role.role()).collect();
+        let keys = ReservedRoles(
+            rows.into_iter().next().map(|row| row.reserved_roles).unwrap_or_default(),
+        );
+        let reserved =
+            roles.iter().filter(|role| keys.contains(role)).map(|role| role.id).collect();
         let mut holding = Holding::new(roles, Validity::default());
         for mapped in applications.iter().filter(|it| it.mapping_id == mapping.id) {
             let id = mapped.application_id;
             if let Some(found) = application::find_at_or_above(connection, id, organisation).await?
             {
-                let roles = existing(connection, role::of_application(id), &mapped.roles).await?;
-                holding = holding.with_access(&found, roles);
+                let rows =
+                    with_keys(role::of_application(id), &mapped.roles).all(connection).await?;
+                holding = holding.with_access(&found, rows.iter().map(role::Model::role).collect());
             }
         }
-        let is_archived = place.is_some_and(|it| it.archived_by.is_some());
-        entitlements.push(Entitlement { group, organisation, holding, is_archived });
+        let is_archived = place.archived_by.is_some();
+        entitlements.push(Entitlement { group, organisation, holding, is_archived, reserved });
     }
     Ok(entitlements)
 }
@@ -83,12 +105,13 @@ pub(crate) fn due(entitlements: &[Entitlement], groups: &[Uuid]) -> BTreeMap<Uui
     due
 }
 
-async fn existing(
-    connection: &db::Connection,
-    among: Select<role::Entity>,
-    keys: &str,
-) -> Result<Roles, DbErr> {
+/// Returns the reserved roles that these entitlements name at an organisation.
+pub(crate) fn reserved_at(entitlements: &[Entitlement], organisation: Uuid) -> BTreeSet<Uuid> {
+    let there = entitlements.iter().filter(|it| it.organisation == organisation);
+    there.flat_map(|it| &it.reserved).copied().collect()
+}
+
+fn with_keys(among: Select<role::Entity>, keys: &str) -> Select<role::Entity> {
     let keys = RoleKey::parse_stored(keys);
-    let rows = among.filter(role::Column::FoldedKey.is_in(keys.iter().map(RoleKey::folded)));
-    Ok(rows.all(connection).await?.iter().map(role::Model::role).collect())
+    among.filter(role::Column::FoldedKey.is_in(keys.iter().map(RoleKey::folded)))
 }

@@ -108,7 +108,7 @@ impl Member {
         }
         let given =
             entitlements::of_member(connection, row.subject_id, row.organisation_id).await?;
-        let due = given.iter().flat_map(|it| it.holding.role_ids()).collect();
+        let due = given.iter().flat_map(|it| &it.holding.role_ids() - &it.reserved).collect();
         Ok(Some(Self { row, holding, due }))
     }
 }

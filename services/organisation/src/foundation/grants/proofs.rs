@@ -68,7 +68,7 @@ impl Grantor<'_> {
     /// [`Rights::require_to_give`] has the rule for its roles. Access to an application needs `applications.grant`.
     /// Without that at the application's own organisation or above, only roles that are given below can be granted.
     /// Access for oneself needs `applications.manage` there, or at the root for roles that the platform gives below.
-    /// A role for oneself needs direct rights.
+    /// A role for oneself needs direct rights. A reserved role needs the platform's staff.
     pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
         let is_at_platform = || !self.rights.allow_from(1, Permission::OrganisationsRead);
         if self.kind == GrantorKind::Provisioning
@@ -79,6 +79,7 @@ impl Grantor<'_> {
                 "the provisioning account cannot make owners of the platform",
             ));
         }
+        self.rights.require_to_give_reserved(&offer.roles, self.kind, offer.validity.expires_at)?;
         self.rights.require_to_give(&offer.roles, self.kind, offer.validity.expires_at)?;
         if self.to_self {
             self.rights.require_to_give_self(&offer.roles, offer.validity.expires_at)?;

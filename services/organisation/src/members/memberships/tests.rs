@@ -14,6 +14,7 @@ mod mail;
 mod moving;
 mod names;
 mod promises;
+mod reserved;
 mod restoring;
 mod searching;
 mod sign_up;

@@ -66,11 +66,8 @@ impl Rules<'_> {
         self.rights.require(Permission::MembersSuspend)?;
         let held = self.member.holding();
         // A repeated call changes nothing, but still needs the right to grant the roles.
-        self.rights.require_to_give(
-            &held.roles,
-            self.call.grantor_kind(),
-            held.validity.expires_at,
-        )?;
+        let grantor = Grantor { to_self: false, ..self.grantor() };
+        grantor.require(&Holding::new(held.roles.clone(), held.validity))?;
         if self.is_own() && held.is_suspended {
             return Err(Denied::AboveCeiling(held.roles.to_string()));
         }
@@ -129,6 +126,8 @@ impl Rules<'_> {
                 allowed.roles_to_propose.extend(self.may_propose(role).then(|| role.key.clone()));
             } else if outcome.is_ok() {
                 allowed.roles_to_give.push(role.key.clone());
+            } else if self.rights.reserved.contains(role) && self.may_propose(role) {
+                allowed.roles_to_propose.push(role.key.clone());
             }
         }
         allowed
@@ -146,11 +145,13 @@ impl Rules<'_> {
     /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.
     fn may_propose(&self, role: &Role) -> bool {
         let role = Roles::from_iter([role.clone()]);
+        let until = self.member.holding().validity.expires_at;
         (self.call.is_person() || self.call.manages)
             && !self.is_own()
             && self.member.row().state_at(self.now) == MembershipState::Active
             && self.rights.allow(Permission::MembersUpdate)
-            && self.grantor().require(&Holding::new(role, self.member.holding().validity)).is_ok()
+            && self.rights.require_to_give(&role, self.call.grantor_kind(), until).is_ok()
+            && !self.member.row().is_service_account
     }
 
     fn grantor(&self) -> Grantor<'_> {

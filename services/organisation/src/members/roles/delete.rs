@@ -3,7 +3,7 @@ use kernel::{AuditDetail, Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
-use super::{VisibleRole, usage};
+use super::{VisibleRole, reserved_definitions, usage};
 use crate::{
     Organisations,
     domain::role::{BuiltIn, Role, RoleKey, Roles},
@@ -110,6 +110,7 @@ async fn authorise(call: &Call, change: &Change<'_>, id: Uuid) -> Result<Visible
         return Err(Error::RoleBuiltIn);
     }
     found.require_to_manage()?;
+    reserved_definitions::require_to_delete(&found.rights, &found.role)?;
     found.rights.require_to_hold(&Roles::from_iter([found.role.role()]))?;
     Ok(found)
 }

@@ -8,6 +8,7 @@ use crate::{
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
+        validity::Validity,
     },
     entity::{
         ancestor, application,
@@ -99,7 +100,10 @@ pub(crate) async fn list(
                 Some(application) => {
                     grantor.require(&Holding::default().with_access(application, role))
                 }
-                None => rights.require_to_give(&role, call.grantor_kind(), until),
+                None => {
+                    let validity = Validity { valid_from: None, expires_at: until };
+                    grantor.require(&Holding::new(role, validity))
+                }
             };
             if matches!(outcome, Err(Denied::NeedsConfirmation(_))) {
                 to_confirm.push(row.clone());
@@ -107,9 +111,10 @@ pub(crate) async fn list(
             outcome.is_ok()
         });
     }
-    let to_proto = |row: role::Model| match (shows_root, row.into_proto()) {
-        (true, role) => role,
-        (false, role) => Role { organisation_id: String::new(), ..role },
+    let to_proto = |row: role::Model| {
+        let is_reserved = !row.is_application_role && rights.reserved.contains(&row.role());
+        let role = Role { is_reserved, ..row.into_proto() };
+        if shows_root { role } else { Role { organisation_id: String::new(), ..role } }
     };
     Ok(ListRolesResponse {
         roles: page.rows.into_iter().map(to_proto).collect(),

@@ -5,7 +5,7 @@ use kernel::{AuditDetail, DisplayName, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Event;
 
-use super::definition;
+use super::{definition, reserved_definitions};
 use crate::{
     domain::role::{BuiltIn, RoleKey},
     entity::{organisation, role},
@@ -55,6 +55,8 @@ pub(crate) async fn write(
     if created.applies_below {
         definition::require_inheritance_support(change).await?;
     }
+    reserved_definitions::require_to_define(change, grantor.rights, replaced.as_ref(), created)
+        .await?;
     insert(change, created, replacement).await?;
 
     let event = RoleChanged { role_id: created.id.to_string() };

@@ -5,6 +5,7 @@ mod delete;
 mod helpdesk;
 mod manage;
 mod replacing;
+mod reserved;
 
 use api::organisation::v1::*;
 use tonic::Status;

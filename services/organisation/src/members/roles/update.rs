@@ -3,7 +3,7 @@ use kernel::{AuditDetail, DisplayName, Fields, Mask, parse_id};
 use sea_orm::entity::prelude::*;
 use service::Event;
 
-use super::{VisibleRole, definition};
+use super::{VisibleRole, definition, reserved_definitions};
 use crate::{
     Organisations,
     domain::{
@@ -69,6 +69,13 @@ pub(crate) async fn update(
         &requested.role(),
         call.grantor_kind(),
     )?;
+    reserved_definitions::require_to_define(
+        &change,
+        &found.rights,
+        Some(&found.role.role()),
+        &requested,
+    )
+    .await?;
     // Widening an own role is a grant to oneself. A root's `user` and `approver` are rules for all its members.
     if !requested.role().permissions.is_subset_of(found.role.role().permissions)
         && found.role.replaces().is_none()

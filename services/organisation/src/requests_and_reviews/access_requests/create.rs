@@ -181,7 +181,8 @@ async fn find_organisation_role(
 
 /// Locks the membership of a person for whom the caller proposes a role, and returns the role.
 ///
-/// Refuses a role that the caller could not give to this member if no approval were needed.
+/// Refuses a role that the caller could not give to this member if no approval were needed. A reserved role can be
+/// proposed, because the staff decide.
 async fn lock_member_and_find_role(
     change: &Change<'_>,
     call: &Call,

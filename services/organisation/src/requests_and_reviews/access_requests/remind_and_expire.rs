@@ -17,6 +17,7 @@ use crate::{
         approvals::{
             approver_search::find_approvers,
             lifecycle::{Decision, announce, conclude, publish_shared_mails, record_of},
+            reassignment,
         },
         consequences::requests,
     },
@@ -59,6 +60,10 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
         let Some(planned) = request.next_change_at else { continue };
         // Bulk changes close no requests: an import, or the replacement of a role.
         if requests::close(&change, request).await? {
+            continue;
+        }
+        if planned == reassignment::QUEUED {
+            reassignment::hand_over(&change, request).await?;
             continue;
         }
         let (step, next) = request.deadlines().step(planned, change.now);

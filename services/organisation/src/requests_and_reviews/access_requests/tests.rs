@@ -9,6 +9,7 @@ mod mails;
 mod proposing;
 mod races;
 mod reopening;
+mod reserved;
 mod time;
 
 use api::organisation::v1::*;

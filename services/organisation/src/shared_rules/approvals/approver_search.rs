@@ -65,6 +65,10 @@ pub(crate) async fn find_approvers(
             let rights = rights.remove(&(*it, organisation)).unwrap_or_default();
             // An archived organisation keeps its approvers. They can decide when it is restored.
             let rights = Rights { archived: false, ..rights };
+            // A reserved role goes to all staff, even if one of them is a member here, as a root's creator is.
+            if facts.is_for_reserved(request, &rights) {
+                return false;
+            }
             facts.require(request, *it, &rights, GrantorKind::Person).is_ok()
         });
         people.truncate(MAX_APPROVERS);

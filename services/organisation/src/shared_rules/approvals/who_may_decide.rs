@@ -115,6 +115,12 @@ impl RequestFacts {
         Ok(self.resolve(found).map(|offer| offer.authorise(&grantor, until)).transpose()?)
     }
 
+    /// Returns true if a request asks for a reserved role. `rights` are those of anybody at its organisation.
+    pub(super) fn is_for_reserved(&self, found: &Model, rights: &Rights) -> bool {
+        self.resolve(found)
+            .is_some_and(|offer| offer.roles.iter().any(|role| rights.reserved.contains(role)))
+    }
+
     fn invitation_of(&self, found: &Model) -> Option<&invitation::Model> {
         self.invitations.get(&found.invitation_id?)
     }

@@ -8,7 +8,7 @@ use sea_orm::{
     sea_query::Expr,
 };
 
-use super::{depth_limit::require_depth, platform_attributes, view::build_proto};
+use super::{depth_limit::require_depth, platform_attributes, reservation, view::build_proto};
 use crate::{
     Organisations,
     domain::{
@@ -63,6 +63,7 @@ pub(crate) async fn get(
     organisation.root = depth == 1;
     organisation.may_set_platform_attributes =
         organisation.root && platform_attributes::may_write(&rights);
+    organisation.may_reserve_roles = organisation.root && reservation::may_change(&rights);
     if let [_, .., root] = chain.as_slice() {
         organisation.inherited_attributes = root.attributes().of_platform().into();
     }

@@ -115,6 +115,7 @@ impl MovePlan {
 /// - [`Error::ExternalIdExists`] if an organisation of the new root has the external identifier of a moved one.
 /// - [`Error::UpgradeInProgress`] if it would disable group mappings while a process of 0.3.0 or earlier runs.
 /// - [`Error::LastOwner`] if it would become a root without a permanent owner who stays.
+/// - [`Denied::Reservation`] if either root has reserved roles, and the caller may not move at the platform.
 /// - [`Denied::AboveCeiling`] if the members would get another `user` or `approver` that the caller cannot
 ///   give.
 pub(crate) async fn plan(
@@ -129,6 +130,7 @@ pub(crate) async fn plan(
     let mut plan = find(connection, id, new_parent).await?.ok_or(Error::OrganisationNotFound)?;
     plan.ending = bindings.ending(connection, id, &plan.left()).await?;
     refuse(service, call, connection, &plan).await?;
+    plan.require_to_change_reservation(&at_new)?;
     // The members of the moved organisations get the permissions of these roles there.
     let grantor = Grantor { kind: call.grantor_kind(), rights: &at_new, to_self: false };
     for (old, new) in exchanged_roles(connection, &plan).await? {

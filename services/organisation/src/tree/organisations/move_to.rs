@@ -28,7 +28,10 @@ use crate::{
         grants::{Member, withdrawal},
         writers::{self, Outdated, Update},
     },
-    shared_rules::consequences::{self, Cause, endings, inheritance},
+    shared_rules::{
+        approvals::reassignment,
+        consequences::{self, Cause, endings, inheritance},
+    },
 };
 
 /// Moves an organisation and all below it to a new parent. Without a new parent it becomes a root.
@@ -94,6 +97,9 @@ pub(crate) async fn move_to(
         consequences::apply(&change, difference, Cause::Redefinition).await?;
     }
     delete_roles(&change, &plan).await?;
+    if plan.changes_reservation() {
+        reassignment::queue_below(&change, id).await?;
+    }
     // Also within a root, an application may be in reach again.
     moved_subtree::queue_members(&change, id).await?;
     if plan.root_left().is_some() {
@@ -130,6 +136,7 @@ async fn rewrite_tree(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     Update::new(organisation::Entity, Column::Id.eq(id), change.now)
         .set(Column::ParentId, plan.to())
         .set(Column::DelegatesExternalIds, false)
+        .set(Column::ReservedRoles, "")
         .set(Column::Attributes, plan.moved.attributes().of_tenant().to_stored())
         .exec_without_feed(change)
         .await

@@ -11,6 +11,7 @@ pub(crate) use moves::stage_application;
 mod overview;
 mod policy;
 mod races;
+mod reserved;
 mod scenarios;
 pub(crate) mod sign_in;
 
@@ -51,10 +52,28 @@ fn as_listed(organisation: Organisation) -> Organisation {
         has_sub_organisations: false,
         may_set_external_id: false,
         may_set_platform_attributes: false,
-        reserved_roles: Vec::new(),
         may_reserve_roles: false,
         ..organisation
     }
+}
+
+pub(crate) async fn reserve(
+    who: &Account,
+    id: &str,
+    keys: &[&str],
+) -> Result<Vec<String>, tonic::Status> {
+    let reserved_roles = keys.iter().map(|it| (*it).to_owned()).collect();
+    let request = UpdateOrganisationRequest {
+        organisation: Some(Organisation {
+            id: id.to_owned(),
+            reserved_roles,
+            ..Default::default()
+        }),
+        update_mask: Some(prost_types::FieldMask { paths: vec!["reserved_roles".to_owned()] }),
+        ..Default::default()
+    };
+    let answer = who.organisations().update_organisation(request).await?;
+    Ok(answer.into_inner().organisation.unwrap().reserved_roles)
 }
 
 pub(crate) async fn archive(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {

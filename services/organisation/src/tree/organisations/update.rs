@@ -11,13 +11,13 @@ use service::Event;
 use super::{
     external_id,
     invitation_policy_fields::{PolicyChange, add_unknown_role, default_role},
-    platform_attributes,
+    platform_attributes, reservation,
     sign_in_policy_change::SignInChange,
     view::find_proto,
 };
 use crate::{
     Organisations,
-    domain::{note::Note, permission::Permission, rights::Rights},
+    domain::{note::Note, permission::Permission, rights::Rights, role::RoleKey},
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
     foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
@@ -48,6 +48,7 @@ const PATHS: &[&str] = &[
     "appearance.colour",
     "appearance.time_zone",
     "attributes",
+    "reserved_roles",
 ];
 
 /// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the name,
@@ -80,6 +81,7 @@ pub(crate) async fn update(
         help_text,
         sign_in_policy,
         attributes,
+        reserved_roles,
         ..
     } = organisation.unwrap_or_default();
     let mut fields = Fields::default();
@@ -105,6 +107,10 @@ pub(crate) async fn update(
     if mask.has("delegates_external_ids") {
         columns.push((Column::DelegatesExternalIds, delegates_external_ids.into()));
     }
+    let reserved = mask
+        .has("reserved_roles")
+        .then(|| RoleKey::read_all(&mut fields, reservation::FIELD, &reserved_roles))
+        .flatten();
     let sign_in = SignInChange::read(&mut fields, &mask, sign_in_policy.unwrap_or_default());
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     if !mask.has_only(&["display_name", "appearance", "help_text", "sign_in_policy"]) {
@@ -116,7 +122,10 @@ pub(crate) async fn update(
     }
 
     let change = service.begin(call).await?;
-    if policy.default_role.is_some() || external_id.is_some() || mask.has("attributes") {
+    if reserved.is_some() {
+        service.rights(call, &change, id).await?.require(Permission::OrganisationsUpdate)?;
+        reservation::lock(&change, id).await?;
+    } else if policy.default_role.is_some() || external_id.is_some() || mask.has("attributes") {
         service.rights(call, &change, id).await?.require(Permission::OrganisationsUpdate)?;
         // Nobody can delete the role or move the organisation to another root before this is committed.
         organisation::lock_trees_shared(&change, &[id]).await?;
@@ -141,6 +150,10 @@ pub(crate) async fn update(
     if mask.has("attributes") {
         columns.push(plan_attributes(&change, &rights, &found, &attributes).await?);
     }
+    if let Some(keys) = &reserved {
+        let stored = reservation::plan(&change, &rights, &found, keys).await?;
+        columns.push((Column::ReservedRoles, stored.into()));
+    }
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -151,7 +164,12 @@ pub(crate) async fn update(
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional(api::events::ORGANISATION_UPDATED, id, &event)]).await?;
     let record = Record::of("organisation", id, id).detail(AuditDetail::UpdateMask(mask));
-    let record = record.settings(&found, &changed);
+    let mut record = record.settings(&found, &changed);
+    if changed.reserved_roles != found.reserved_roles {
+        reservation::follow(&change, id).await?;
+        record = record.detail(AuditDetail::Roles(changed.reserved_roles));
+        record = record.detail(AuditDetail::Before(found.reserved_roles));
+    }
     change.record(record.details(sign_in.details)).await?;
     let answer = match id {
         PLATFORM => organisation::platform(&change).await?,

@@ -13,7 +13,7 @@ use super::{Column, Entity, is_active};
 use crate::{
     domain::{
         permission::Permissions,
-        rights::{HeldRole, Rights},
+        rights::{HeldRole, ReservedRoles, Rights},
     },
     entity::{ancestor, membership_role, organisation, role},
 };
@@ -28,6 +28,8 @@ pub(super) struct HeldRoleRow {
     expires_at: Option<DateTimeUtc>,
     archived_by: Option<Uuid>,
     user_permissions: Option<i64>,
+    reserved_roles: Option<String>,
+    depth: i32,
 }
 
 /// Returns the rights of a subject at an organisation, with the origins of the roles. See [`read_rights`].
@@ -58,7 +60,8 @@ pub(crate) async fn rights(
 ///
 /// For each role that it finds, it also looks for the root's own `user`, in the index `roles_key`.
 ///
-/// `with_origins` also reads each role's row in the table. Only grants need that: without it, no role counts as direct.
+/// `with_origins` also reads each role's row in the table, and the root's reserved roles. Only grants need that:
+/// without it, no role counts as direct or as reserved.
 pub(crate) async fn read_rights(
     connection: &db::Connection,
     subject: Uuid,
@@ -81,8 +84,8 @@ pub(crate) async fn rights_and_chain(
     let is_there = ancestor::Column::Distance.into_expr().equals(("held", "distance"));
     let mut query = organisation::up_to_platform(organisation).into_query();
     query.join_subquery(JoinType::LeftJoin, roles, "held", is_there);
-    let fields =
-        "distance role_id is_from_group permissions expires_at archived_by user_permissions";
+    let fields = "distance role_id is_from_group permissions expires_at archived_by user_permissions \
+        reserved_roles depth";
     for field in fields.split(' ') {
         query.expr_as(Expr::col(("held", field)), format!("held_{field}"));
     }
@@ -165,6 +168,10 @@ pub(crate) fn join_membership<E: EntityTrait>(
 /// Selects the columns of [`HeldRoleRow`].
 pub(super) fn columns<E: EntityTrait>(rows: Select<E>, with_origins: bool) -> Select<E> {
     let origin = membership_role::Column::IsFromGroup.into_expr();
+    let reserved = match with_origins {
+        true => organisation::reserved_roles::of_root(organisation::Column::RootId.into_expr()),
+        false => Expr::Constant("".into()),
+    };
     rows.select_only()
         .column(ancestor::Column::Distance)
         .column(membership_role::Column::RoleId)
@@ -173,11 +180,15 @@ pub(super) fn columns<E: EntityTrait>(rows: Select<E>, with_origins: bool) -> Se
         .column(Column::ExpiresAt)
         .column(organisation::Column::ArchivedBy)
         .expr_as(role::user_bits(), "user_permissions")
+        .expr_as(reserved, "reserved_roles")
+        .column(organisation::Column::Depth)
 }
 
 pub(super) fn collect(rows: Vec<HeldRoleRow>) -> Rights {
     let archived = rows.iter().any(|row| row.archived_by.is_some());
     let user_permissions = rows.first().and_then(|row| row.user_permissions).unwrap_or_default();
+    let reserved = rows.first().and_then(|row| row.reserved_roles.clone()).unwrap_or_default();
+    let depth = rows.first().map_or(0, |row| row.depth);
     let held = rows.into_iter().map(|row| HeldRole {
         distance: row.distance,
         role: row.role_id,
@@ -189,6 +200,8 @@ pub(super) fn collect(rows: Vec<HeldRoleRow>) -> Rights {
         held: held.collect(),
         archived,
         missing_strength: None,
+        reserved: ReservedRoles(reserved),
+        depth,
         user_permissions: Permissions::from_bits(user_permissions),
     }
 }

@@ -1,0 +1,86 @@
+//! Only the platform changes which roles are reserved in a root, or which organisations that covers.
+
+use db::{
+    DbErr,
+    migration::{Feature, is_blocked},
+};
+use kernel::{Fields, Uuid};
+
+use super::move_plan::MovePlan;
+use crate::{
+    directory_groups::group_mappings::moved_subtree,
+    domain::{
+        permission::Permission,
+        rights::{Denied, ReservedRoles, Rights},
+        role::RoleKey,
+    },
+    entity::{organisation, role},
+    error::Error,
+    foundation::change::Change,
+    shared_rules::approvals::reassignment,
+};
+
+pub(super) const FIELD: &str = "organisation.reserved_roles";
+
+/// Returns true if a caller with these rights at a root may change its reserved roles.
+pub(super) fn may_change(rights: &Rights) -> bool {
+    !rights.archived && rights.allow_from(1, Permission::OrganisationsUpdate)
+}
+
+/// Takes the locks for a change, so that each grant and each deletion of a role comes before or after it.
+pub(super) async fn lock(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
+    moved_subtree::lock_directories(change, id).await?;
+    organisation::lock_trees_shared(change, &[id]).await?;
+    organisation::lock_roles(change, id, true).await
+}
+
+/// Checks the keys for a locked organisation, and returns the text to store. Anybody may send the present ones.
+pub(super) async fn plan(
+    change: &Change<'_>,
+    rights: &Rights,
+    found: &organisation::Model,
+    keys: &[RoleKey],
+) -> Result<String, Error> {
+    if found.depth != 1 && !keys.is_empty() {
+        return Err(Fields::rejected(FIELD, "only a root has this setting").into());
+    }
+    let roles = role::find(change, role::assignable_at(found.id), FIELD, keys).await?;
+    let roles = roles.map_err(Error::Invalid)?;
+    let stored = roles.to_string();
+    if stored != found.reserved_roles && !may_change(rights) {
+        let why =
+            "changing reserved_roles needs the permission organisations.update at the platform";
+        return Err(Denied::Reservation(why).into());
+    }
+    let before = ReservedRoles(found.reserved_roles.clone());
+    let reserves_more = roles.iter().any(|role| !before.contains(role));
+    if reserves_more && is_blocked(change, Feature::ReservedRoles).await? {
+        return Err(Error::UpgradeInProgress);
+    }
+    Ok(stored)
+}
+
+/// Lets the groups and the pending requests of a root follow a change.
+pub(super) async fn follow(change: &Change<'_>, root: Uuid) -> Result<(), DbErr> {
+    moved_subtree::queue_members(change, root).await?;
+    reassignment::queue_below(change, root).await
+}
+
+impl MovePlan {
+    /// Returns true if the organisation leaves or joins a root that has reserved roles.
+    pub(super) fn changes_reservation(&self) -> bool {
+        let old_root = self.before.last().unwrap_or(&self.moved);
+        let mut roots = self.after.last().into_iter().chain([old_root]);
+        self.root_left().is_some() && roots.any(|root| !root.reserved_roles.is_empty())
+    }
+
+    /// Keeps an owner of two roots from granting a role in one, and moving its holders to where it is reserved.
+    pub(super) fn require_to_change_reservation(&self, at_new: &Rights) -> Result<(), Denied> {
+        let is_staff = at_new.allow_from(at_new.depth, Permission::OrganisationsMove);
+        if self.changes_reservation() && !is_staff {
+            let why = "only the platform can move an organisation into or out of a root with reserved roles";
+            return Err(Denied::Reservation(why));
+        }
+        Ok(())
+    }
+}
