@@ -12,6 +12,7 @@ pub(crate) mod get;
 pub(crate) mod import;
 pub(crate) mod invitation_imports;
 pub(crate) mod invitee;
+mod inviters_own;
 pub(crate) mod offer;
 mod one_pending_per_address;
 mod orphans;
@@ -74,7 +75,7 @@ use crate::{
     foundation::{audit::write::Record, call::Call},
 };
 
-/// Finds an invitation for a caller with `invitations.read` at its organisation, and their rights there.
+/// Finds an invitation for its inviter or a caller with `invitations.read` at its organisation, and their rights there.
 ///
 /// If the call is refused later, the audit log names this organisation.
 pub(crate) async fn find_visible_to(
@@ -110,7 +111,9 @@ async fn visible(
     if call.has_scope(onboarding::SCOPE) {
         rights.held.extend(Rights::of(of_onboarding(connection, call, &found).await?).held);
     }
-    Ok(rights.allow(Permission::InvitationsRead).then_some((found, rights)))
+    let may_read = rights.allow(Permission::InvitationsRead)
+        || inviters_own::applies(call, &rights, found.inviter_id);
+    Ok(may_read.then_some((found, rights)))
 }
 
 /// Returns the permissions that the account which has onboarded a root has for its first owner's invitation.

@@ -11,7 +11,7 @@ use crate::{
     invitations,
 };
 
-/// Returns one invitation. Needs `invitations.read` at its organisation, unless the caller is the invitee.
+/// Returns one invitation. Needs `invitations.read` at its organisation, except for its inviter and its invitee.
 pub(crate) async fn get(
     service: &Organisations,
     call: &Call,

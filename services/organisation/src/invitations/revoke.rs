@@ -2,7 +2,7 @@ use api::organisation::v1::{RevokeInvitationRequest, RevokeInvitationResponse};
 use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::platform_callback;
+use super::{inviters_own, platform_callback};
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -19,7 +19,8 @@ use crate::{
 /// Revokes a pending or expired invitation, and its link stops working. Revoking twice has the same effect as
 /// revoking once.
 ///
-/// Needs `invitations.revoke` at its organisation. If staff revoke that of a root's first owner, the onboarding ends.
+/// Needs `invitations.revoke` at its organisation, unless it is the caller's own. If staff revoke that of a root's
+/// first owner, the onboarding ends.
 pub(crate) async fn revoke(
     service: &Organisations,
     call: &Call,
@@ -32,7 +33,7 @@ pub(crate) async fn revoke(
     let now = change.now;
     let visible = invitations::find_visible_to(&change, id, call, now).await?;
     let (offer, rights) = visible.ok_or(Error::InvitationNotFound)?;
-    rights.require(Permission::InvitationsRevoke)?;
+    inviters_own::or_require(call, &rights, offer.inviter_id, Permission::InvitationsRevoke)?;
     onboarding::note_revocation(&change, &offer, call.subject).await?;
     settlement::end(&change, id, Settlement::Revoked).await?;
     let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;

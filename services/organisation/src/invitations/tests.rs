@@ -83,6 +83,7 @@ pub(crate) async fn get(by: &Account, id: &str) -> Invitation {
         role_display_names: Vec::new(),
         assigned_role_display_name: String::new(),
         may_reissue: false,
+        may_revoke: false,
         may_update: false,
         diagnosis: 0,
         ..read.invitation.unwrap()

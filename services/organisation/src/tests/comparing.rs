@@ -165,7 +165,8 @@ impl Life {
     }
 
     async fn compare_invitations(&self, person: usize, node: usize) -> Result<(), Disagreement> {
-        let may = self.model.may(person, node, Permission::InvitationsRead);
+        let sees_all = self.model.may(person, node, Permission::InvitationsRead);
+        let may = sees_all || self.model.may(person, node, Permission::InvitationsCreate);
         let request = ListInvitationsRequest {
             organisation_id: self.id(node),
             page_size: 100,
@@ -177,6 +178,7 @@ impl Life {
             rows.map(|it| (it.id.clone(), (it.state(), it.roles))).collect::<BTreeMap<_, _>>()
         });
         let here = self.model.invitations.iter().filter(|it| it.node == node);
+        let here = here.filter(|it| sees_all || it.inviter == person);
         let here = here.map(|it| (it.id.clone(), (state(it.stands), keys(&it.roles))));
         same(
             &format!("invitations to {node} for {person}"),

@@ -31,7 +31,7 @@ use crate::{
         facts,
         grants::{Holding, ResolvedOffer},
     },
-    invitations::platform_callback,
+    invitations::{inviters_own, platform_callback},
     members::roles::default_key,
     shared_rules::offers::require_domain,
 };
@@ -149,6 +149,16 @@ pub(crate) async fn build_protos(
         let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
         let inviter = rights_of(offer.inviter_id).unwrap_or_default();
+        let caller = call.map(|call| {
+            let held = rights_of(call.subject).unwrap_or_default();
+            (call, bounds.usable(held, offer.organisation_id))
+        });
+        let mut is_mere_inviter = false;
+        if let Some((call, rights)) = &caller {
+            let is_own = inviters_own::applies(call, rights, offer.inviter_id);
+            invitation.may_revoke = is_own || rights.allow(Permission::InvitationsRevoke);
+            is_mere_inviter = is_own && !rights.allow(Permission::InvitationsRead);
+        }
         if invitation.acceptable {
             invitation.gives_no_access = context.gives_no_access(offer);
             if let Some(role) = context.assigned_role(offer) {
@@ -159,6 +169,12 @@ pub(crate) async fn build_protos(
                     invitation.approval_required = policy.approval_required()
                         && !is_first_owner
                         && !is_first_approver(connection, offer, &roles, now).await?;
+                }
+                // Inviting a colleague must not reveal their suspension.
+                Err(Error::MembershipSuspended) if is_mere_inviter => {
+                    let mut chain =
+                        context.chains.get(&offer.organisation_id).into_iter().flatten();
+                    invitation.approval_required = chain.any(|node| node.approval_required);
                 }
                 Err(error) => {
                     invitation.acceptable = false;
@@ -171,14 +187,8 @@ pub(crate) async fn build_protos(
         let stays_orphan = |call: &Call| {
             offer.keeps_inviter(call.subject) && context.authorise(offer, &inviter, now).is_none()
         };
-        if let Some(call) = call.filter(|call| !stays_orphan(call)) {
-            let rights = rights_of(call.subject).unwrap_or_default();
-            context.add_allowed(
-                invitation,
-                offer,
-                call,
-                &bounds.usable(rights, offer.organisation_id),
-            );
+        if let Some((call, rights)) = caller.filter(|(call, _)| !stays_orphan(call)) {
+            context.add_allowed(invitation, offer, call, &rights);
         }
     }
     Ok(invitations)
@@ -317,7 +327,8 @@ impl AcceptanceContext {
         let is_onboarding = self.first_owners.contains(&offer.id)
             && offer.inviter_id == call.subject
             && call.has_scope(onboarding::SCOPE);
-        let may_offer = rights.allow(Permission::InvitationsReissue)
+        let is_own = inviters_own::applies(call, rights, offer.inviter_id);
+        let may_offer = (is_own || rights.allow(Permission::InvitationsReissue))
             && may_offer_attributes
             && resolved.authorise(&grantor, until).is_ok();
         invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);

@@ -16,14 +16,15 @@ use crate::{
     error::Error,
     foundation::{audit::write::Record, call::Call, grants::ResolvedOffer},
     invitations::{
-        self, diagnosis::require_reachable, invitee::find_or_create_invitee, platform_callback,
+        self, diagnosis::require_reachable, invitee::find_or_create_invitee, inviters_own,
+        platform_callback,
     },
     shared_rules::{offers::target_application::find_target_application, people},
 };
 
 /// Sends a pending or expired invitation again, with a new link. The earlier link stops working.
 ///
-/// The caller needs `invitations.reissue` at the organisation. The caller also becomes the inviter, and
+/// Needs `invitations.reissue` at the organisation, unless it is the caller's own. The caller becomes the inviter, and
 /// therefore needs every permission of the roles offered. The account that has invited a root's first owner needs none.
 /// Event: `organisation.invitation.reissued.v1`. The mailer receives it and sends the email.
 ///
@@ -46,7 +47,7 @@ pub(crate) async fn reissue(
     let now = change.now;
     let visible = invitations::lock_visible_to(&change, id, call, now).await?;
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
-    rights.require(Permission::InvitationsReissue)?;
+    inviters_own::or_require(call, &rights, found.inviter_id, Permission::InvitationsReissue)?;
     let among = role::assignable_at(found.organisation_id);
     let roles = role::find_stored(&change, among, &found.roles).await?;
     let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
@@ -64,7 +65,8 @@ pub(crate) async fn reissue(
         // Otherwise, resending all invitations would give a demoted administrator their role back.
         replace_old_link::keep_inviter(service, &change, &found).await?
     } else {
-        Inviter { id: call.subject, kind: call.grantor_kind().into(), rights }
+        let hides_suspension = !rights.allow(Permission::InvitationsRead);
+        Inviter { id: call.subject, kind: call.grantor_kind().into(), rights, hides_suspension }
     };
     let (change, found) =
         replace_old_link::begin(service, change, &found, inviter, invitee).await?;
@@ -114,11 +116,15 @@ async fn authorise_and_count(
     let now = service.clock.now();
     let visible = invitations::find_visible_to(database, id, call, now).await?;
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
-    rights.require(Permission::InvitationsReissue)?;
+    inviters_own::or_require(call, &rights, found.inviter_id, Permission::InvitationsReissue)?;
     let state = found.state_at(now);
     let has_mail = match state {
         State::Pending | State::Expired => true,
-        State::Accepted => find_target_application(database, &found, now).await?.is_some(),
+        State::Accepted => {
+            // The answer would tell a mere inviter whether the member still has access.
+            rights.require(Permission::InvitationsReissue)?;
+            find_target_application(database, &found, now).await?.is_some()
+        }
         State::Declined | State::Revoked => false,
     };
     if !has_mail {

@@ -26,6 +26,8 @@ pub(crate) struct Inviter {
     pub id: Uuid,
     pub kind: InviterKind,
     pub rights: Rights,
+    /// True if they resend it themselves, and must not learn from a refusal that the invitee is a suspended member.
+    pub hides_suspension: bool,
 }
 
 /// Checks that an invitation may get a new link in the name of its inviter, and returns them.
@@ -52,7 +54,7 @@ pub(crate) async fn keep_inviter(
     let renewed =
         Model { state: State::Pending, expires_at: now + service.link_lifetime, ..found.clone() };
     acceptance::evaluate(connection, &[renewed], &inviters, now).await?.pop().transpose()?;
-    Ok(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights })
+    Ok(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights, hides_suspension: false })
 }
 
 /// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.
@@ -115,8 +117,10 @@ pub(crate) async fn begin<'a>(
     // A link that nobody can use is not emailed.
     let inviters = InviterRights::from([((inviter.id, found.organisation_id), inviter.rights)]);
     let offer = std::slice::from_ref(&found);
-    if let Some(Err(error)) = acceptance::evaluate(&change, offer, &inviters, now).await?.pop() {
-        return Err(error);
+    match acceptance::evaluate(&change, offer, &inviters, now).await?.pop() {
+        Some(Err(Error::MembershipSuspended)) if inviter.hides_suspension => {}
+        Some(Err(error)) => return Err(error),
+        _ => {}
     }
     if has_expired {
         offers::require_address(&change, &policy, &found.email).await?;

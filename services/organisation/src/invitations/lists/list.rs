@@ -20,7 +20,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
-    invitations::{answers::acceptance, platform_callback},
+    invitations::{answers::acceptance, inviters_own, platform_callback},
 };
 
 /// Lists the invitations of an organisation, and on request of all organisations below it.
@@ -28,7 +28,7 @@ use crate::{
 /// The order is oldest first, or newest first. Filters: state, delivery state, inviter, name or address,
 /// application, source and obstacle.
 ///
-/// Needs `invitations.read` there.
+/// Needs `invitations.read` there. A caller who may only invite gets those that they have sent.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -71,7 +71,8 @@ pub(crate) async fn list(
     let Some((page, delivered)) = page.zip(delivered) else { return Err(Error::Invalid(fields)) };
     let database = service.database.read();
     let rights = service.rights(call, database, id).await?;
-    rights.require(Permission::InvitationsRead)?;
+    inviters_own::or_require(call, &rights, call.subject, Permission::InvitationsRead)?;
+    let only_from = (!rights.allow(Permission::InvitationsRead)).then_some(call.subject);
     let now = service.clock.now();
     let place = match recursive && call.acts_below() {
         true => {
@@ -80,7 +81,8 @@ pub(crate) async fn list(
         }
         false => Extent::Organisation(id),
     };
-    let is_filtered = inviter.or(application).is_some() || source.is_some() || !query.is_empty();
+    let is_filtered =
+        inviter.or(only_from).or(application).is_some() || source.is_some() || !query.is_empty();
     let planned = match is_filtered || recursive && !only_total {
         true => service.database.read_with_custom_plans(),
         false => database,
@@ -89,6 +91,7 @@ pub(crate) async fn list(
         .filter(place.contains(Column::OrganisationId))
         .filter(call.sees_invitation())
         .filter(invitation::in_delivery_states(&delivered))
+        .apply_if(only_from, |rows, caller| rows.filter(Column::InviterId.eq(caller)))
         .apply_if(inviter, |rows, inviter| rows.filter(Column::InviterId.eq(inviter)))
         .apply_if(email, |rows, email| rows.filter(Column::Email.eq(email.as_str())))
         .apply_if(application, |rows, it| rows.filter(Column::ApplicationId.eq(it)))

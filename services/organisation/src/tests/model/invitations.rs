@@ -70,10 +70,17 @@ impl Model {
         by == it.person && [State::Pending, State::Declined].contains(&it.stands)
     }
 
+    /// For their own invitation, an inviter needs only the permission to invite.
+    fn may_handle(&self, by: usize, index: usize, permission: Permission) -> bool {
+        let it = &self.invitations[index];
+        let may = |permission| self.may(by, it.node, permission);
+        (by == it.inviter && may(Permission::InvitationsCreate))
+            || (may(Permission::InvitationsRead) && may(permission))
+    }
+
     pub(in crate::tests) fn can_revoke(&self, by: usize, index: usize) -> bool {
         let it = &self.invitations[index];
-        self.may(by, it.node, Permission::InvitationsRead)
-            && self.may(by, it.node, Permission::InvitationsRevoke)
+        self.may_handle(by, index, Permission::InvitationsRevoke)
             && [State::Pending, State::Expired, State::Revoked].contains(&it.stands)
     }
 
@@ -81,8 +88,7 @@ impl Model {
     pub(in crate::tests) fn can_reissue(&self, by: usize, index: usize) -> bool {
         let it = &self.invitations[index];
         let given: Roles = self.given_at(it.node).into_iter().collect();
-        self.may(by, it.node, Permission::InvitationsRead)
-            && self.may(by, it.node, Permission::InvitationsReissue)
+        self.may_handle(by, index, Permission::InvitationsReissue)
             && it.roles.is_subset(&given)
             && self.can_give(by, it.node, &it.roles, None)
             && (it.stands == State::Pending
