@@ -55,9 +55,17 @@ pub(crate) const ATTRIBUTES: &[Row] = &[
 
 /// The rights of all people of a root.
 pub(crate) const COLLEAGUES: &[Row] = &[
+    (Reason(RolesReserved), "permissions", "reserved-roles.definition"),
     (Reason(GrantCeilingExceeded), "permissions", "role-above-ceiling"),
     (Reason(EtagMismatch), "permissions", "colleagues-changed"),
     (Reason(RoleExists), "permissions", "colleagues-changed"),
+];
+
+/// The reserved roles of a root.
+pub(crate) const RESERVED_ROLES: &[Row] = &[
+    (Field("organisation.reserved_roles"), "roles", "reserved-roles.wrong"),
+    (Reason(EtagMismatch), "roles", "reserved-roles.changed"),
+    (Reason(UpgradeInProgress), "roles", "reserved-roles.upgrade"),
 ];
 
 /// Moving an organisation.
@@ -70,6 +78,7 @@ pub(crate) const MOVE: &[Row] = &[
     (Reason(OrganisationArchived), "query", "move-archived"),
     (Reason(UpgradeInProgress), "query", "move-upgrade"),
     (Reason(ResourceProtected), "query", "settings-protected"),
+    (Reason(RolesReserved), "query", "reserved-roles.move"),
 ];
 
 /// The sender of emails.
@@ -89,6 +98,7 @@ pub(crate) const ROLE: &[Row] = &[
     (Reason(InvalidArgument), "display_name", "name-wrong"),
     (Reason(RoleExists), "display_name", "role-exists"),
     (Reason(RoleHeld), "replacement", "role-held"),
+    (Reason(RolesReserved), "permissions", "reserved-roles.definition"),
     (Reason(RoleNotInvitable), "permissions", "role-above-ceiling"),
     (Reason(GrantCeilingExceeded), "permissions", "role-above-ceiling"),
 ];

@@ -118,8 +118,16 @@ pub(crate) fn held_names(application: &MemberApplication) -> Vec<String> {
     names.map(|(index, name)| name_with_reach(name, applies_below(index))).collect()
 }
 
-/// Says which organisation alone can grant a role.
+/// Returns true if a root's role is reserved, and the reader therefore cannot change it.
+pub(crate) fn is_locked(root: &Organisation, key: &str) -> bool {
+    !root.may_reserve_roles && root.reserved_roles.iter().any(|reserved| reserved == key)
+}
+
+/// Says who alone can grant a role.
 pub(crate) fn reserved_in_words(role: &ReservedRole) -> String {
+    if role.organisation_display_name.is_empty() {
+        return translate_with("role-reserved-for-staff", "role", &role_name(&role.display_name));
+    }
     let values = [
         ("role".to_owned(), application_role_name(&role.display_name)),
         ("reserved_for".to_owned(), role.organisation_display_name.clone()),
@@ -127,8 +135,13 @@ pub(crate) fn reserved_in_words(role: &ReservedRole) -> String {
     language::translate_with_all("role-reserved", &values.into())
 }
 
-/// Says in one sentence what a role allows.
+/// Says what a role allows, and whether it is reserved.
 pub(crate) fn role_in_words(role: &Role) -> String {
+    let words = permissions_in_words(role);
+    if role.is_reserved { format!("{words} {}", translate("reserved-roles.mark")) } else { words }
+}
+
+fn permissions_in_words(role: &Role) -> String {
     if let Some(words) = find_message(&format!("role-about-{}", role.key)).filter(|_| role.built_in)
     {
         return words;

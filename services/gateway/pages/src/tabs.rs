@@ -1,5 +1,7 @@
 //! The sections (tabs) of an organisation and of the platform: their links in the sidebar, and their page headers.
 
+mod settings_menu;
+
 use api::{
     Reason,
     organisation::v1::{
@@ -31,7 +33,7 @@ static TABS: [Tab; 9] = [
         name: "invitations",
         icon: "mail",
         path: "/invitations",
-        permissions: &[InvitationsRead],
+        permissions: &[InvitationsRead, InvitationsCreate],
     },
     Tab { name: "requests", icon: "inbox", path: "/requests", permissions: &[OrganisationsRead] },
     Tab { name: "reviews", icon: "ok", path: "/reviews", permissions: &[MembersRemove, AuditRead] },
@@ -177,15 +179,6 @@ struct OrganisationHeader<'a> {
     is_inside: bool,
 }
 
-/// The menu beside each page of the settings.
-#[derive(Template)]
-#[template(path = "parts/settings_menu.html")]
-struct SettingsMenu<'a> {
-    tabs: &'a Tabs,
-    /// The end of the current page's path.
-    current: &'a str,
-}
-
 impl Tabs {
     /// Renders the title of the tab, and its main buttons.
     pub fn header(&self) -> impl Template {
@@ -195,31 +188,6 @@ impl Tabs {
     /// Renders the links to the organisation and the tab, above a page that has its own title.
     pub fn breadcrumbs(&self) -> impl Template {
         OrganisationHeader { tabs: self, is_inside: true }
-    }
-
-    pub fn settings_menu<'a>(&'a self, current: &'a str) -> impl Template {
-        SettingsMenu { tabs: self, current }
-    }
-
-    /// Returns the settings that the person may use: the end of each page's path, and the message of its title.
-    fn settings(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let may_update = self.may(OrganisationsUpdate);
-        let is_tenant = !self.is_platform;
-        // Only roots have roles of their own.
-        let manages_roles = is_tenant && self.organisation.root && self.may(RolesManage);
-        let pages = [
-            ("", "settings-general", is_tenant),
-            ("/invitations", "settings-rules", is_tenant && may_update),
-            ("/sign-in", "settings-sign-in", may_update),
-            ("/look", "settings-look", may_update),
-            ("/help", "settings-help", may_update),
-            ("/attributes", "attributes", is_tenant && may_update),
-            ("/colleagues", "settings-colleagues", manages_roles),
-            ("/roles", "settings-roles", manages_roles),
-            ("/mails", "settings-mails", is_tenant && self.may(TemplatesRead)),
-            ("/move", "settings-move", self.organisation.may_move),
-        ];
-        pages.into_iter().filter_map(|(path, title, is_shown)| is_shown.then_some((path, title)))
     }
 
     /// Returns the message with the title of a tab.

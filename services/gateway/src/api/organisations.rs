@@ -51,6 +51,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
                 "help_text",
                 "sign_in_policy",
                 "delegates_external_ids",
+                "reserved_roles",
             ]))
             .body([
                 Field::etag(),
@@ -63,7 +64,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<Organisation>()
             .with_etag()
             .refuses(403, &[PermissionMissing, SignInPolicyLooser, ResourceProtected])
-            .refuses(403, &[PlatformAttributesReserved])
+            .refuses(403, &[PlatformAttributesReserved, RolesReserved])
             .refuses(409, &[SecondFactorRequired])
             .refuses(409, &[UpgradeInProgress])
             .refuses(404, &[OrganisationNotFound])
@@ -76,7 +77,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             )
             .query(Field::all::<PreviewOrganisationMoveRequest>(&["id"]))
             .answers::<PreviewOrganisationMoveResponse>()
-            .refuses(403, &[PermissionMissing, ResourceProtected])
+            .refuses(403, &[PermissionMissing, ResourceProtected, RolesReserved])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[MovePointless, DepthExceeded, RoleLeftBehind, LastOwner])
             .refuses(409, &[ExternalIdExists, OrganisationArchived, UpgradeInProgress])
@@ -89,7 +90,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["etag"])
             .answers::<Organisation>()
             .with_etag()
-            .refuses(403, &[PermissionMissing, ResourceProtected])
+            .refuses(403, &[PermissionMissing, ResourceProtected, RolesReserved])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[EtagMismatch, MovePointless, DepthExceeded])
             .refuses(409, &[RoleLeftBehind, LastOwner, ExternalIdExists])

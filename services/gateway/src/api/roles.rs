@@ -40,7 +40,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body([Field::etag()])
             .answers::<Role>()
             .with_etag()
-            .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+            .refuses(403, &[PermissionMissing, RolesReserved, GrantCeilingExceeded])
             .refuses(404, &[RoleNotFound])
             .refuses(409, &[RoleBuiltIn, LastOwner, OrganisationArchived, UpgradeInProgress])
             .forward::<UpdateRoleRequest>(),
@@ -48,7 +48,10 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .named("deleteRole", "Delete a role")
             .idempotent()
             .query(Field::all::<DeleteRoleRequest>(&["id"]))
-            .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
+            .refuses(
+                403,
+                &[PermissionMissing, RolesReserved, GrantCeilingExceeded, RoleNotInvitable],
+            )
             .refuses(404, &[RoleNotFound])
             .refuses(409, &[RoleHeld, RoleBuiltIn, OrganisationArchived])
             .forward::<DeleteRoleRequest>(),
@@ -65,7 +68,7 @@ fn create(path: &'static str, id: &'static str) -> Endpoint {
         .answers::<Role>()
         .with_etag()
         .with_location("/api/roles/{id}")
-        .refuses(403, &[PermissionMissing, GrantCeilingExceeded])
+        .refuses(403, &[PermissionMissing, RolesReserved, GrantCeilingExceeded])
         .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
         .refuses(409, &[RoleExists, OrganisationArchived, UpgradeInProgress])
         .forward::<CreateRoleRequest>()

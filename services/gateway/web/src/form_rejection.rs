@@ -113,6 +113,7 @@ pub fn sentences(problem: &Problem, rows: &[Row]) -> FormErrors {
         // These causes of `GRANT_CEILING_EXCEEDED` have the same sentence in every form.
         let message = match values.get("basis").map(String::as_str) {
             Some("group") => "role-through-group",
+            Some("reserved") => "role-reserved-for-staff",
             _ if values.contains_key("reserved_for") => "role-reserved",
             _ => *message,
         };

@@ -10,6 +10,7 @@ mod invitations;
 mod mail;
 pub(super) mod mails;
 mod move_to;
+mod reserved_roles;
 mod role;
 mod roles;
 mod sender;
@@ -63,6 +64,10 @@ pub(super) fn routes() -> Router<Gateway> {
         )
         .route("/organisations/{id}/settings/roles", get(roles::list))
         .route("/organisations/{id}/settings/roles/{role}", get_post(role::show, role::change))
+        .route(
+            "/organisations/{id}/settings/reserved-roles",
+            get_post(reserved_roles::show, reserved_roles::change),
+        )
         .route("/organisations/{id}/settings/mails", get(mails::list))
         .route("/organisations/{id}/settings/mails/{template}", get_post(mail::show, mail::change))
         .route("/organisations/{id}/settings/sender", get_post(sender::show, sender::change))

@@ -17,7 +17,7 @@ use gateway_web::{
 use kernel::Permission;
 
 use super::Tabs;
-use crate::rights::{role_in_words, role_name};
+use crate::rights::{is_locked, role_in_words, role_name};
 
 /// The built-in roles that a root can replace by its own.
 pub(super) const REPLACEABLE: &[&str] = &["user", "approver"];
@@ -33,6 +33,9 @@ struct Roles {
 impl Roles {
     /// Returns the end of the path of a role's page. `None` if the person may not change the role.
     fn page_of(&self, role: &Role) -> Option<String> {
+        if is_locked(&self.tabs.organisation, &role.key) {
+            return None;
+        }
         let may_give = role.permissions.iter().all(|it| self.tabs.holds(it));
         match (may_give && self.tabs.may(Permission::RolesManage), role.built_in) {
             (false, _) => None,

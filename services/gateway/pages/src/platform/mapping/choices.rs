@@ -42,14 +42,18 @@ impl Choices {
             ..Default::default()
         };
         let mut service = gateway.applications(person.clone());
-        let (roles, listed) = tokio::try_join!(
+        let (mut roles, listed) = tokio::try_join!(
             list_roles(gateway, person, of_roles),
             service.list_applications(of_applications),
         )?;
+        let stored = stored.filter(|it| it.organisation_id == *organisation);
+        roles.retain(|role| {
+            !role.is_reserved || stored.is_some_and(|it| it.roles.contains(&role.key))
+        });
         let listed = listed.into_inner().applications.into_iter();
         let mut named: Vec<_> = listed.map(|it| (it.id, it.display_name)).collect();
         // Saving the form would drop a mapped application that is not among the first hundred.
-        if let Some(stored) = stored.filter(|it| it.organisation_id == *organisation) {
+        if let Some(stored) = stored {
             for (mapped, name) in stored.applications.iter().zip(&stored.application_display_names)
             {
                 if named.iter().all(|(id, _)| *id != mapped.application_id) {

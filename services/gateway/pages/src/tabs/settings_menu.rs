@@ -1,0 +1,46 @@
+use askama::Template;
+use kernel::Permission::{OrganisationsUpdate, RolesManage, TemplatesRead};
+
+use super::Tabs;
+use crate::rights::is_locked;
+
+/// The menu beside each page of the settings.
+#[derive(Template)]
+#[template(path = "parts/settings_menu.html")]
+struct SettingsMenu<'a> {
+    tabs: &'a Tabs,
+    /// The end of the current page's path.
+    current: &'a str,
+}
+
+impl Tabs {
+    pub fn settings_menu<'a>(&'a self, current: &'a str) -> impl Template {
+        SettingsMenu { tabs: self, current }
+    }
+
+    /// Returns the settings that the person may use: the end of each page's path, and the message of its title.
+    fn settings(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let may_update = self.may(OrganisationsUpdate);
+        let is_tenant = !self.is_platform;
+        // Only roots have roles of their own.
+        let manages_roles = is_tenant && self.organisation.root && self.may(RolesManage);
+        let pages = [
+            ("", "settings-general", is_tenant),
+            ("/invitations", "settings-rules", is_tenant && may_update),
+            ("/sign-in", "settings-sign-in", may_update),
+            ("/look", "settings-look", may_update),
+            ("/help", "settings-help", may_update),
+            ("/attributes", "attributes", is_tenant && may_update),
+            (
+                "/colleagues",
+                "settings-colleagues",
+                manages_roles && !is_locked(&self.organisation, "user"),
+            ),
+            ("/roles", "settings-roles", manages_roles),
+            ("/reserved-roles", "reserved-roles", self.organisation.may_reserve_roles),
+            ("/mails", "settings-mails", is_tenant && self.may(TemplatesRead)),
+            ("/move", "settings-move", self.organisation.may_move),
+        ];
+        pages.into_iter().filter_map(|(path, title, is_shown)| is_shown.then_some((path, title)))
+    }
+}
