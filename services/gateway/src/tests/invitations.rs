@@ -64,13 +64,13 @@ async fn one_person_is_invited_with_everything_that_was_typed() {
     let many = next.replace("people=1", "people=10");
     browse_signed_in(&double.gateway, &many).await.says("10 people are invited.");
 
-    // A person who may not see the list gets a page about the result.
+    // A person who may only invite gets the list of their own.
     double.permissions_are(&["organisations.read", "invitations.create"]);
-    let page = submit_signed_in(&double.gateway, "/invite/o1", FORM).await;
-    page.is_page(StatusCode::CREATED);
-    page.says("ada@example.com is invited");
-    page.says("The link works until 28 May 2026.");
-    page.does_not_say("name=\"email\"");
+    let answer = submit_signed_in(&double.gateway, "/invite/o1", FORM).await;
+    assert_eq!(answer.header("location"), next);
+    let page = browse_signed_in(&double.gateway, next).await;
+    page.says("You see only the invitations that you have sent.");
+    page.says("popovertarget=\"revoke-ticked\"");
 }
 
 #[tokio::test]

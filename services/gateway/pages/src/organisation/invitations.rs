@@ -165,10 +165,19 @@ impl Invitations {
         self.is_searched() || hides_below || self.counts.iter().any(|count| *count > 0)
     }
 
+    /// Returns true if the person may do this with every match. Without `invitations.read`, all are their own.
+    fn may_for_all(&self, permission: Permission) -> bool {
+        self.tabs.may(permission) || self.has_only_own()
+    }
+
+    fn has_only_own(&self) -> bool {
+        self.tabs.may(Permission::InvitationsCreate) && !self.tabs.may(Permission::InvitationsRead)
+    }
+
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
-        let may_change = self.tabs.may(Permission::InvitationsReissue)
-            || self.tabs.may(Permission::InvitationsRevoke);
+        let may_change = self.may_for_all(Permission::InvitationsReissue)
+            || self.may_for_all(Permission::InvitationsRevoke);
         may_change && self.group.word != "settled"
     }
 

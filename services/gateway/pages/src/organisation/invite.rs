@@ -259,8 +259,8 @@ pub(super) async fn show(
 
 /// `POST /invite/{organisation_id}`: invites up to 100 people, and leads to the list of invitations (303).
 ///
-/// If some had an invitation or all that is offered, a page says what became of each person (201). People who
-/// may not see the list always get this page, and so do those whose invitations give no access to their application.
+/// If some had an invitation or all that is offered, a page says what became of each person (201). It also
+/// appears if the invitations give no access to their application.
 ///
 /// The button `for_application=choose` only shows the form again, with the roles of the chosen application.
 ///

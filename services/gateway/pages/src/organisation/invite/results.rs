@@ -203,7 +203,7 @@ async fn create(
         Reason::AlreadyMember => return Ok(Outcome::Member),
         _ => return Err(refused),
     }
-    // Without the right to see invitations, there is only the reason.
+    // Without the right to see that invitation, there is only the reason.
     let id = refused.metadata.get("invitation_id").cloned().unwrap_or_default();
     let pending = invitations.get_invitation(GetInvitationRequest { id }).await;
     let pending = pending.ok().and_then(|answer| answer.into_inner().invitation);
@@ -213,7 +213,7 @@ async fn create(
 /// Returns the page to go on with if everybody was invited: the list of invitations, or the people of the
 /// application.
 ///
-/// `None` if the results have more to say, or if the person may not see the list.
+/// `None` if the results have more to say.
 pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
     if results.offers_no_access || results.gives_no_access() {
         return None;
@@ -232,7 +232,7 @@ pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results)
         return Some(format!("{people}?done=invite"));
     }
     let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
-    let first = invited.first().filter(|_| is_all && tabs.may(Permission::InvitationsRead))?;
+    let first = invited.first().filter(|_| is_all)?;
     let list = format!("/organisations/{}/invitations", tabs.organisation.id);
     Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))
 }
