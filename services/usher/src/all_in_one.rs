@@ -21,7 +21,11 @@ use service::{Environment, Infra, Listeners, Management, ProcessKind, RawSetting
 use tokio::{net::TcpListener, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
 
-use crate::{VERSION, example, migrate};
+use crate::{
+    VERSION,
+    example::{self, ExampleClients},
+    migrate,
+};
 
 /// The addresses on which an all-in-one process listens. Port 0 chooses a free port.
 #[derive(Clone, Copy, Debug)]
@@ -50,6 +54,7 @@ pub struct Prepared {
     sockets: [TcpListener; 5],
     /// True if the data folder is one of `usher up --example`.
     pub(crate) is_example: bool,
+    example_clients: ExampleClients,
 }
 
 /// A running all-in-one process.
@@ -106,8 +111,10 @@ pub async fn prepare(
     raw.set_default("public_url", format!("http://{}", connectable(addresses.http)));
     raw.set_default("status_targets", connectable(addresses.management).to_string());
     let settings = embedded(data_dir, raw, false).await?;
-    let is_example = data_dir.join(example::FILE_NAME).exists();
-    Ok(Prepared { settings, addresses, sockets, is_example })
+    let file = data_dir.join(example::FILE_NAME);
+    let example_clients =
+        ExampleClients::parse(&std::fs::read_to_string(&file).unwrap_or_default());
+    Ok(Prepared { settings, addresses, sockets, is_example: file.exists(), example_clients })
 }
 
 /// Returns true if a socket cannot be opened because another program has its port.
@@ -151,7 +158,7 @@ pub async fn start(
     registry: Registry,
     stop: CancellationToken,
 ) -> anyhow::Result<Running> {
-    let Prepared { settings, addresses, sockets, is_example } = prepared;
+    let Prepared { settings, addresses, sockets, example_clients, .. } = prepared;
     let infra = Infra::open(settings, clock, VERSION)?;
     let report_old_data = |migration: &Migration| {
         if migration.kept.is_some() {
@@ -163,7 +170,7 @@ pub async fn start(
     let mut gateway = gateway::build(&infra)?;
     if infra.settings.environment == Environment::Development {
         let server = format!("http://{}", connectable(addresses.http));
-        let example = example::routes(&infra.settings.public_url, &server, is_example)?;
+        let example = example::routes(&infra.settings.public_url, &server, example_clients)?;
         gateway.http = gateway.http.map(|routes| routes.merge(example));
     }
     let modules = vec![

@@ -54,7 +54,7 @@ pub use self::{
 pub(crate) use self::{audit::line::read_export, refusal::describe};
 
 pub(crate) use self::{
-    apply::{Applier, apply_example, default_to_example_owner, write_example},
+    apply::{Applier, NamedExample, apply_example, default_to_example_owner, write_example},
     login::{login, logout},
     output::{Out, Table, json, plain},
 };

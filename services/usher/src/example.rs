@@ -1,9 +1,12 @@
-//! Timetable, the example application of `usher up` at `/example`, for trying out OpenID Connect sign-in.
+//! The example application of `usher up` at `/example`, for trying out OpenID Connect sign-in.
 //!
-//! It is a client like any other: it must be registered, and calls Usher only over HTTP. It has no sessions, so
-//! each visit is a new sign-in, and shows the person who is signed in to Usher now.
+//! It is a client like any other: it must be registered, and calls Usher only over HTTP. Its start page has no
+//! session, so each visit is a new sign-in, and shows the person who is signed in to Usher now.
 
-use std::sync::Arc;
+mod clients;
+mod team;
+
+use std::{collections::BTreeMap, sync::Arc};
 
 use anyhow::{Context as _, ensure};
 use askama::Template;
@@ -19,7 +22,9 @@ use axum::{
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde::Deserialize;
+use serde_json::Value;
 
+pub(crate) use self::clients::ExampleClients;
 use crate::demo::{expect, text};
 
 /// The page runs no scripts and loads nothing. Its form may lead to any site, because Usher's sign-in may.
@@ -29,11 +34,10 @@ const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'n
 /// The name of the file of `usher up --example` in the data folder.
 pub(crate) const FILE_NAME: &str = "example.toml";
 
-/// The client ID with which that file registers Timetable.
-const CLIENT_ID: &str = "7d1f3c9e-52b4-4c8a-9e06-3a5b8f21d470";
-
 /// The cookie that proves that a browser keeps cookies. Without them, a new sign-in would fail again, in a loop.
 const TEST_COOKIE: &str = "example";
+
+const CALLBACK: &str = "/example/callback";
 
 const PERIODS: [&str; 3] = ["09:00", "11:00", "13:30"];
 
@@ -52,8 +56,7 @@ struct Example {
     issuer: Arc<str>,
     /// The URL of Usher for this process. The other one may belong to a proxy.
     server: Arc<str>,
-    /// The client ID for a request that names none. Empty if the data are not those of `--example`.
-    default_client_id: &'static str,
+    clients: Arc<ExampleClients>,
 }
 
 #[derive(Template)]
@@ -61,6 +64,7 @@ struct Example {
 struct Page<'a> {
     issuer: &'a str,
     client_id: &'a str,
+    clients: &'a ExampleClients,
     person: Option<Person>,
     /// The reason why nobody is signed in. Empty if nothing went wrong.
     problem: String,
@@ -79,15 +83,17 @@ struct Person {
 struct Claims {
     name: String,
     email: String,
-    organisations: Vec<School>,
+    organisations: Vec<OrganisationClaim>,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct School {
+struct OrganisationClaim {
+    id: String,
     display_name: String,
     roles: Vec<String>,
     permissions: Vec<String>,
+    member_attributes: BTreeMap<String, String>,
 }
 
 impl Claims {
@@ -114,21 +120,23 @@ struct Outcome {
 }
 
 /// Builds the pages of the example. `issuer` is the URL of Usher for browsers, `server` that for this process.
-///
-/// `is_registered` is true if the data are those of `usher up --example`.
-pub(crate) fn routes(issuer: &str, server: &str, is_registered: bool) -> anyhow::Result<Router> {
+pub(crate) fn routes(
+    issuer: &str,
+    server: &str,
+    clients: ExampleClients,
+) -> anyhow::Result<Router> {
     // The gateway could close an idle connection just as a code is sent, and a code cannot be sent twice.
     let http = service::http_client_builder("")?.pool_max_idle_per_host(0).build()?;
-    let default_client_id = if is_registered { CLIENT_ID } else { "" };
     Ok(Router::new()
         .route("/example", get(show))
         .route("/example/sign-in", get(sign_in))
-        .route("/example/callback", get(finish))
+        .route(CALLBACK, get(finish))
+        .merge(team::routes())
         .with_state(Example {
             http,
             issuer: issuer.into(),
             server: server.into(),
-            default_client_id,
+            clients: Arc::new(clients),
         }))
 }
 
@@ -143,7 +151,7 @@ async fn show(State(example): State<Example>, Query(query): Query<ClientQuery>) 
 /// `GET /example/sign-in`: leads to Usher.
 async fn sign_in(State(example): State<Example>, Query(query): Query<ClientQuery>) -> Response {
     let client_id = example.client_id(&query);
-    match example.begin(client_id) {
+    match example.begin(client_id, CALLBACK, &[("scope", "openid profile email organisations")]) {
         Ok((url, cookie)) => {
             let test = format!("{TEST_COOKIE}=1; Path=/example; HttpOnly; SameSite=Lax");
             let cookies = AppendHeaders([(SET_COOKIE, cookie), (SET_COOKIE, test)]);
@@ -160,7 +168,7 @@ async fn finish(
     Query(outcome): Query<Outcome>,
 ) -> Response {
     let (attempt, client_id) =
-        outcome.state.split_once('.').unwrap_or(("", example.default_client_id));
+        outcome.state.split_once('.').unwrap_or(("", example.clients.default_id()));
     let name = format!("example-{attempt}");
     let Some(verifier) = find_cookie(&headers, &name) else {
         // The page was reloaded, or the sign-in has expired or began in another browser.
@@ -175,8 +183,8 @@ async fn finish(
 }
 
 impl Example {
-    fn client_id<'a>(&self, query: &'a ClientQuery) -> &'a str {
-        query.client_id.as_deref().unwrap_or(self.default_client_id).trim()
+    fn client_id<'a>(&'a self, query: &'a ClientQuery) -> &'a str {
+        query.client_id.as_deref().unwrap_or(self.clients.default_id()).trim()
     }
 
     /// Leads to the sign-in, or asks for the client ID if that is empty.
@@ -195,27 +203,60 @@ impl Example {
     /// Returns the URL that begins a sign-in, and the cookie with which this browser can finish it.
     ///
     /// Every sign-in has a cookie of its own, so that people can sign in in several tabs.
-    fn begin(&self, client_id: &str) -> anyhow::Result<(String, String)> {
+    fn begin(
+        &self,
+        client_id: &str,
+        callback: &str,
+        wanted: &[(&str, &str)],
+    ) -> anyhow::Result<(String, String)> {
         let random = || kernel::random_secret().context("this machine has no random bytes");
         let (attempt, verifier) = (random()?, random()?);
         let state = format!("{attempt}.{client_id}");
         let challenge = URL_SAFE_NO_PAD.encode(kernel::sha256(verifier.as_bytes()));
-        let redirect_url = self.redirect_url();
-        let parameters: [(&str, &str); 7] = [
+        let redirect_url = format!("{}{callback}", self.issuer);
+        let parameters: [(&str, &str); 6] = [
             ("response_type", "code"),
             ("client_id", client_id),
             ("redirect_uri", &redirect_url),
-            ("scope", "openid profile email organisations"),
             ("state", &state),
             ("code_challenge", &challenge),
             ("code_challenge_method", "S256"),
         ];
-        let url = self.url_at_usher("/oauth2/authorize", &parameters)?;
+        let url = self.url_at_usher("/oauth2/authorize", &[&parameters, wanted].concat())?;
+        Ok((url, self.cookie(&format!("example-{attempt}={verifier}; Max-Age=600"))))
+    }
+
+    /// Adds the attributes that a cookie with a secret needs.
+    fn cookie(&self, cookie: &str) -> String {
         let secure = if self.issuer.starts_with("https:") { "; Secure" } else { "" };
-        let cookie = format!(
-            "example-{attempt}={verifier}; Path=/example; Max-Age=600; HttpOnly; SameSite=Lax{secure}"
+        format!("{cookie}; Path=/example; HttpOnly; SameSite=Lax{secure}")
+    }
+
+    /// Exchanges the code for tokens.
+    async fn redeem(
+        &self,
+        client_id: &str,
+        callback: &str,
+        verifier: &str,
+        outcome: &Outcome,
+    ) -> anyhow::Result<Value> {
+        let Outcome { state: _, code, error, error_description } = outcome;
+        ensure!(
+            error != "access_denied",
+            "You have cancelled the sign-in, or have no access yet. Sign in again to ask for access, or to \
+             use another account."
         );
-        Ok((url, cookie))
+        ensure!(error.is_empty(), "{error}: {error_description}");
+        let redirect_url = format!("{}{callback}", self.issuer);
+        let form: [(&str, &str); 5] = [
+            ("grant_type", "authorization_code"),
+            ("client_id", client_id),
+            ("code", code),
+            ("redirect_uri", &redirect_url),
+            ("code_verifier", verifier),
+        ];
+        let request = self.http.post(format!("{}/oauth2/token", self.server)).form(&form);
+        expect(200, "exchanging the code", request).await
     }
 
     /// Exchanges the code for tokens, and asks Usher who the person is.
@@ -227,23 +268,7 @@ impl Example {
         verifier: &str,
         outcome: &Outcome,
     ) -> anyhow::Result<Person> {
-        let Outcome { state: _, code, error, error_description } = outcome;
-        ensure!(
-            error != "access_denied",
-            "You have cancelled the sign-in, or have no access yet. Sign in again to ask for access, or to \
-             use another account."
-        );
-        ensure!(error.is_empty(), "{error}: {error_description}");
-        let redirect_url = self.redirect_url();
-        let form: [(&str, &str); 5] = [
-            ("grant_type", "authorization_code"),
-            ("client_id", client_id),
-            ("code", code),
-            ("redirect_uri", &redirect_url),
-            ("code_verifier", verifier),
-        ];
-        let request = self.http.post(format!("{}/oauth2/token", self.server)).form(&form);
-        let tokens = expect(200, "exchanging the code", request).await?;
+        let tokens = self.redeem(client_id, CALLBACK, verifier, outcome).await?;
         let request = self.http.get(format!("{}/oauth2/userinfo", self.server));
         let request = request.bearer_auth(text(&tokens, "access_token")?);
         let claims = expect(200, "reading the claims", request).await?;
@@ -257,10 +282,6 @@ impl Example {
         Ok(Person { claims: Claims::deserialize(&claims)?, json: format!("{claims:#}"), sign_out })
     }
 
-    fn redirect_url(&self) -> String {
-        format!("{}/example/callback", self.issuer)
-    }
-
     fn url_at_usher(&self, path: &str, parameters: &[(&str, &str)]) -> anyhow::Result<String> {
         let url = format!("{}{path}", self.issuer);
         Ok(reqwest::Url::parse_with_params(&url, parameters)?.into())
@@ -272,15 +293,19 @@ impl Example {
             Ok(person) => (person, String::new()),
             Err(error) => (None, format!("{error:#}")),
         };
-        let headers = [
-            (CACHE_CONTROL, "no-store"),
-            (CONTENT_SECURITY_POLICY, POLICY),
-            (REFERRER_POLICY, "no-referrer"),
-        ];
-        match (Page { issuer: &self.issuer, client_id, person, problem }).render() {
-            Ok(html) => (headers, Html(html)).into_response(),
-            Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()).into_response(),
-        }
+        render(&Page { issuer: &self.issuer, client_id, clients: &self.clients, person, problem })
+    }
+}
+
+fn render(page: &impl Template) -> Response {
+    let headers = [
+        (CACHE_CONTROL, "no-store"),
+        (CONTENT_SECURITY_POLICY, POLICY),
+        (REFERRER_POLICY, "no-referrer"),
+    ];
+    match page.render() {
+        Ok(html) => (headers, Html(html)).into_response(),
+        Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, error.to_string()).into_response(),
     }
 }
 
@@ -311,7 +336,9 @@ mod tests {
             let prefix = format!("{key} = ");
             messages.lines().find_map(|line| line.strip_prefix(prefix.as_str())).expect(key)
         });
-        let page = Page { issuer: "", client_id: "", person: None, problem: String::new() };
+        let clients = &ExampleClients::default();
+        let page =
+            Page { issuer: "", client_id: "", clients, person: None, problem: String::new() };
         let html = page.render().unwrap();
         let quoted: Vec<_> = html.split(['“', '”']).skip(1).step_by(2).collect();
         assert_eq!(quoted, labels);

@@ -19,7 +19,7 @@ use service::{Environment, MailboxAccess, RawSettings, Settings, Telemetry};
 
 use crate::{
     all_in_one::{self, Addresses, Running, connectable},
-    client::{Applier, apply_example, default_to_example_owner, write_example},
+    client::{Applier, NamedExample, apply_example, default_to_example_owner, write_example},
     example,
     lock::{self, lock},
     migrate::copy::warn_of_unused_data,
@@ -51,10 +51,11 @@ pub struct UpOptions {
     /// Apply the file as `usher apply --keep-going` does.
     #[arg(long, requires = "apply", conflicts_with = "example")]
     keep_going: bool,
-    /// Fill an empty data folder with a trust, three schools, an application and people, and print whom to sign in as.
-    /// Their passwords are public, so a public URL needs USHER_OPEN_MAILBOX=true.
-    #[arg(long, conflicts_with = "apply")]
-    example: bool,
+    /// Fill an empty data folder with organisations, an application and people, and print whom to sign in as. Without
+    /// NAME, the example is a trust with three schools. The passwords are public, so a public URL needs
+    /// USHER_OPEN_MAILBOX=true.
+    #[arg(long, value_name = "NAME", conflicts_with = "apply")]
+    example: Option<Option<NamedExample>>,
     /// Write the addresses to this file as JSON, once Usher is ready and the file of --apply is applied.
     #[arg(long, value_name = "FILE")]
     ready_file: Option<PathBuf>,
@@ -68,7 +69,7 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
     let mut files = std::fs::read_dir(data_dir).into_iter().flatten().flatten();
     let is_empty = files.all(|file| file.file_name() == lock::NAME);
     ensure!(
-        !options.example || is_empty || data_dir.join(example::FILE_NAME).exists(),
+        options.example.is_none() || is_empty || data_dir.join(example::FILE_NAME).exists(),
         "--example needs an empty data folder, and {} has data: choose another --data-dir",
         data_dir.display()
     );
@@ -78,12 +79,15 @@ pub async fn up(options: UpOptions) -> anyhow::Result<()> {
         remove_ready_file(path)?;
     }
     let mut raw = RawSettings::load(options.config.as_deref())?;
-    if options.example {
+    if let Some(name) = options.example {
         check_example_settings(&options, raw.clone()).await?;
-        write_example(&data_dir.join(example::FILE_NAME))?;
+        write_example(&data_dir.join(example::FILE_NAME), name)?;
+        if name == Some(NamedExample::Portals) {
+            raw.set_default("organisation_depth", "4");
+        }
     }
-    let has_default_owner = options.example && default_to_example_owner(&mut raw);
-    if options.example || options.apply.is_some() {
+    let has_default_owner = options.example.is_some() && default_to_example_owner(&mut raw);
+    if options.example.is_some() || options.apply.is_some() {
         raw.set_default("provisioning_secret", all_in_one::random_secret()?);
     }
     // Fewer log lines keep the printed addresses visible. USHER_LOG_FILTER=info shows every call.
@@ -181,7 +185,7 @@ async fn provision(
             ids =
                 applier.apply(path, &variables, options.keep_going, &mut std::io::stdout()).await?;
             println!();
-        } else if options.example {
+        } else if options.example.is_some() {
             let path = options.data_dir.join(example::FILE_NAME);
             ids = apply_example(&mut applier, &path, settings, &running.owner.email).await?;
         }

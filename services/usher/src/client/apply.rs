@@ -45,7 +45,9 @@ use clap::Args;
 use kernel::PROVISIONING_NAME;
 use secrecy::SecretString;
 
-pub(crate) use self::example::{apply_example, default_to_example_owner, write_example};
+pub(crate) use self::example::{
+    NamedExample, apply_example, default_to_example_owner, write_example,
+};
 use self::{file::File, plan::Plan, remote::Remote, value::Variables};
 use super::{
     Certificates, Options, Output,

@@ -4,8 +4,9 @@ mod remove;
 
 use api::organisation::v1::{
     CreateMembershipRequest, GetOrganisationRequest, ListMembershipsRequest, Membership,
-    MembershipState, MoveMembershipRequest, ResumeMembershipRequest, SuspendMembershipRequest,
-    UpdateMembershipRequest, membership_service_client::MembershipServiceClient,
+    MembershipState, MoveMembershipRequest, RequestMemberFactorResetRequest,
+    ResumeMembershipRequest, SuspendMembershipRequest, UpdateMembershipRequest,
+    membership_service_client::MembershipServiceClient,
     organisation_service_client::OrganisationServiceClient,
 };
 use clap::{Args, Subcommand};
@@ -67,6 +68,10 @@ pub enum MembersCommand {
     },
     /// Undo a removal within a day.
     Restore(Member),
+    /// Ask the platform to reset the MFA of a member who has lost their phone or passkey.
+    ///
+    /// Its administrators get an email, and can agree within seven days. The member then has 24 hours to object.
+    RequestFactorReset(Member),
 }
 
 /// Selects memberships.
@@ -203,6 +208,13 @@ impl MembersCommand {
                 return remove::remove(session, &member, recursive, output, out).await;
             }
             Self::Restore(member) => remove::restore(session, &member).await?,
+            Self::RequestFactorReset(member) => {
+                let (organisation_id, user_id) = member.ids(session).await?;
+                let request =
+                    RequestMemberFactorResetRequest { organisation_id, user_id, request_id };
+                response(client.request_member_factor_reset(request).await)?;
+                return Ok(());
+            }
         };
         let mut membership = membership.unwrap_or_default();
         name_organisation(session, std::slice::from_mut(&mut membership), output).await;

@@ -54,16 +54,19 @@ pub enum OrganisationsCommand {
         #[command(flatten)]
         attributes: AttributeChanges,
     },
-    /// Change the name, the external ID or the attributes of an organisation.
+    /// Change the name, the external ID, the attributes or the reserved roles of an organisation.
     Update {
         /// Name, external ID or ID of the organisation.
         organisation: String,
         /// New display name.
-        #[arg(long, required_unless_present_any = ["external_id", "attribute"])]
+        #[arg(long, required_unless_present_any = ["external_id", "attribute", "reserved_roles"])]
         name: Option<String>,
         /// New external ID. `--external-id=` clears it.
         #[arg(long, value_name = "TEXT")]
         external_id: Option<String>,
+        /// Roles of a root that only the platform's staff grant, separated by commas. `--reserved-roles=` clears them.
+        #[arg(long, value_name = "KEYS", value_delimiter = ',')]
+        reserved_roles: Option<Vec<String>>,
         #[command(flatten)]
         attributes: AttributeChanges,
     },
@@ -124,16 +127,20 @@ impl OrganisationsCommand {
                 };
                 response(client.create_organisation(request).await)?.organisation
             }
-            Self::Update { organisation, name, external_id, attributes } => {
+            Self::Update { organisation, name, external_id, reserved_roles, attributes } => {
                 let mut paths = Vec::new();
                 paths.extend(name.is_some().then(|| "display_name".to_owned()));
                 paths.extend(external_id.is_some().then(|| "external_id".to_owned()));
                 paths.extend(attributes.path());
+                paths.extend(reserved_roles.is_some().then(|| "reserved_roles".to_owned()));
+                let reserved_roles =
+                    reserved_roles.into_iter().flatten().filter(|key| !key.is_empty()).collect();
                 let request = UpdateOrganisationRequest {
                     organisation: Some(Organisation {
                         id: lookup::organisation(session, &organisation).await?,
                         display_name: name.unwrap_or_default(),
                         external_id: external_id.unwrap_or_default(),
+                        reserved_roles,
                         attributes: attributes.into_map(),
                         ..Default::default()
                     }),

@@ -1,7 +1,8 @@
 use api::organisation::v1::{
     ApplicationAccess, ApplicationAccessState, GrantApplicationAccessRequest,
-    ListApplicationAccessRequest, WithdrawApplicationAccessRequest,
+    ListApplicationAccessRequest, ListMembershipsRequest, WithdrawApplicationAccessRequest,
     application_service_client::ApplicationServiceClient,
+    membership_service_client::MembershipServiceClient,
 };
 use clap::{Args, Subcommand};
 
@@ -107,6 +108,14 @@ impl AccessCommand {
                 };
                 let answer = client.grant_application_access(request).await;
                 let answer = answer.map_err(|it| to_error(&it))?.into_inner();
+                // The grant has succeeded, so an error only costs the note.
+                if let Some(access) = &answer.access
+                    && let Ok(keys) = roles_applying_below(session, access).await
+                {
+                    for key in keys {
+                        eprintln!("usher: the role {key} also applies in all sub-organisations");
+                    }
+                }
                 print(Vec::from_iter(answer.access), output, out)
             }
             Self::Withdraw { member: Member { application, organisation, user } } => {
@@ -128,15 +137,41 @@ async fn list(
     filter: &ListApplicationAccessRequest,
     limit: Limit,
 ) -> anyhow::Result<Listing<ApplicationAccess>> {
-    limit
+    let mut may_have_access_from_above = false;
+    let found = limit
         .read(async |page_size, page_token| {
             let request = ListApplicationAccessRequest { page_size, page_token, ..filter.clone() };
             let mut client = ApplicationServiceClient::new(session.organisation().await?);
             let page = client.list_application_access(request).await;
             let page = page.map_err(|it| to_error(&it))?.into_inner();
+            may_have_access_from_above |= page.may_have_access_from_above;
             Ok((page.access, page.next_page_token))
         })
-        .await
+        .await?;
+    if may_have_access_from_above {
+        eprintln!("usher: people of the organisations above may also have access here");
+    }
+    Ok(found)
+}
+
+/// Returns the granted roles that also apply in sub-organisations.
+async fn roles_applying_below(
+    session: &mut Session,
+    access: &ApplicationAccess,
+) -> anyhow::Result<Vec<String>> {
+    let request = ListMembershipsRequest {
+        organisation_id: access.organisation_id.clone(),
+        user_id: access.user_id.clone(),
+        show_applications: true,
+        ..Default::default()
+    };
+    let mut client = MembershipServiceClient::new(session.organisation().await?);
+    let members = client.list_memberships(request).await?.into_inner().memberships;
+    let held = members
+        .into_iter()
+        .flat_map(|it| it.applications)
+        .find(|it| it.id == access.application_id);
+    Ok(held.unwrap_or_default().roles_applying_below)
 }
 
 fn print(access: Vec<ApplicationAccess>, output: Output, out: Out<'_>) -> anyhow::Result<()> {

@@ -32,8 +32,8 @@ pub struct Settings {
     /// Signing algorithm of ID tokens. A new application defaults to RS256.
     #[arg(long, value_parser = ["RS256", "ES256"])]
     algorithm: Option<String>,
-    /// Scope that the application may request: profile, email, phone, organisations, offline_access or api.
-    /// Repeatable. A new application defaults to all except api.
+    /// Scope that the application may request: profile, email, phone, organisations, offline_access, api or
+    /// api.manage. Repeatable. A new application defaults to all except the last two.
     #[arg(long)]
     scope: Vec<String>,
     /// Role that is granted when no other is named. A new application defaults to `user`.

@@ -102,8 +102,10 @@ fn check_place(file: &File, entry: &Entry, problems: &mut Problems) {
             if file.chain(entry.key()).iter().skip(1).any(|it| it.key() == entry.key()) {
                 problems.at(entry, "parent_id", "an organisation cannot stand below itself");
             }
-            if has_parent(entry.key()) && entry.setting("delegates_external_ids").is_some() {
-                problems.at(entry, "delegates_external_ids", "only a root has this setting");
+            for path in ["delegates_external_ids", "reserved_roles"] {
+                if has_parent(entry.key()) && entry.setting(path).is_some() {
+                    problems.at(entry, path, "only a root has this setting");
+                }
             }
         }
         Kind::Role if has_parent(organisation) => {

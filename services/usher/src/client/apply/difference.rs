@@ -64,10 +64,11 @@ impl Remote {
         current: &DynamicMessage,
         mut found: Vec<&'a Setting>,
     ) -> anyhow::Result<Vec<&'a Setting>> {
-        // A default role may be one that the file is about to create.
+        // A default or reserved role may be one that the file is about to create.
         let can_try = |it: &&Setting| {
             !FIXED.contains(&it.path.as_str())
                 && !it.path.ends_with("default_role")
+                && it.path != "reserved_roles"
                 && !matches!(it.given, Given::Logo(_))
                 && self.resolve(&it.given).is_some()
         };
@@ -124,7 +125,7 @@ fn is_same(setting: &Setting, old: &Value, new: &Value) -> bool {
         keys.collect::<BTreeSet<_>>()
     };
     match setting.path.rsplit('.').next() {
-        Some("roles" | "default_role" | "scopes") => keys(old) == keys(new),
+        Some("roles" | "default_role" | "reserved_roles" | "scopes") => keys(old) == keys(new),
         _ => old == new,
     }
 }

@@ -1,8 +1,11 @@
-//! The data of `usher up --example`: a trust with three schools, an application, and people in every state.
+//! The data of `usher up --example`. Without a name, it is a trust with three schools, an application, and people in
+//! every state.
+
+mod named;
 
 use std::{collections::BTreeMap, path::Path};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use api::{
     identity::v1::{UpdateUserRequest, User},
     notification::v1::CreateSuppressionRequest,
@@ -17,6 +20,7 @@ use prost_types::FieldMask;
 use secrecy::{ExposeSecret as _, SecretString};
 use service::{RawSettings, Settings};
 
+pub(crate) use self::named::NamedExample;
 use super::{
     Applier,
     kind::Kind,
@@ -27,7 +31,7 @@ use crate::client::credentials::Credentials;
 
 const FILE: &str = include_str!("example.toml");
 
-/// The password of all people in the file.
+/// The password of all people in the files.
 const PASSWORD: &str = "a brass difference engine";
 
 /// The person who owns the trust.
@@ -59,11 +63,20 @@ pub(crate) fn default_to_example_owner(raw: &mut RawSettings) -> bool {
 }
 
 /// Writes the example's file, so that people can read and change it. One that exists stays as it is.
-pub(crate) fn write_example(path: &Path) -> anyhow::Result<()> {
-    if path.exists() {
-        return Ok(());
+///
+/// Errors: the existing file is that of another example.
+pub(crate) fn write_example(path: &Path, example: Option<NamedExample>) -> anyhow::Result<()> {
+    let file = example.map_or(FILE, NamedExample::file);
+    if !path.exists() {
+        return std::fs::write(path, file).with_context(|| path.display().to_string());
     }
-    std::fs::write(path, FILE).with_context(|| path.display().to_string())
+    let existing = std::fs::read_to_string(path).with_context(|| path.display().to_string())?;
+    ensure!(
+        named::name_in(&existing) == named::name_in(file),
+        "this data folder has another example, as the first line of {} says: choose another --data-dir",
+        path.display()
+    );
+    Ok(())
 }
 
 /// Applies the example's file, and prints whom to sign in as. Returns the identifiers of its resources by name.
@@ -84,16 +97,23 @@ pub(crate) async fn apply_example(
     };
     let ids = applier.apply(path, &variables, false, &mut std::io::sink()).await?;
     let owner_password = settings.owner_password.as_ref().filter(|_| owner_email == PLATFORM_OWNER);
-    act(&mut applier.0, secret.clone(), owner_password).await.map_err(describe)?;
+    let file = std::fs::read_to_string(path).with_context(|| path.display().to_string())?;
 
     println!("The example is described in {}.", path.display());
-    println!("Open {public_url} in your browser, and sign in as\n");
-    // An edited file, or that of an earlier release, has fewer people.
-    for (key, about) in PEOPLE.iter().filter(|(key, _)| ids.contains_key(&format!("people.{key}")))
-    {
-        println!("  {:27}{about}", format!("{key}@northfield.example"));
+    if named::name_in(&file).is_some() {
+        println!("Open Usher at {public_url}, and the application at {public_url}/example\n");
+        named::print_guide(&file);
+        println!("\n  Their password is          {PASSWORD}\n");
+    } else {
+        act(&mut applier.0, secret.clone(), owner_password).await.map_err(describe)?;
+        println!("Open {public_url} in your browser, and sign in as\n");
+        // An edited file, or that of an earlier release, has fewer people.
+        let people = PEOPLE.iter().filter(|(key, _)| ids.contains_key(&format!("people.{key}")));
+        for (key, about) in people {
+            println!("  {:27}{about}", format!("{key}@northfield.example"));
+        }
+        println!("  with the password          {PASSWORD}\n");
     }
-    println!("  with the password          {PASSWORD}\n");
     if owner_password.is_some_and(|it| it.expose_secret() == PLATFORM_OWNER_PASSWORD) {
         println!("  {PLATFORM_OWNER:27}owns the whole platform");
         println!("  with the password          {PLATFORM_OWNER_PASSWORD}");

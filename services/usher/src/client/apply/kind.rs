@@ -93,7 +93,7 @@ impl Kind {
     pub fn message(self) -> (&'static str, &'static [&'static str]) {
         match self {
             Self::Organisation => ("Organisation", &[]),
-            Self::Role => (self.create().0, &["application_id", "given_below"]),
+            Self::Role => (self.create().0, &["application_id", "given_below", "applies_below"]),
             Self::ApplicationRole => (self.create().0, &["organisation_id"]),
             Self::Membership => {
                 (self.create().0, &["is_service_account", "valid_from", "expires_at"])

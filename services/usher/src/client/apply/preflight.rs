@@ -159,7 +159,10 @@ impl Remote {
         let application = entry.text("application_id");
         let named = match entry.kind {
             Kind::Organisation => {
-                vec![("invitation_policy.default_role", Kind::Role, Some(entry.key()))]
+                vec![
+                    ("invitation_policy.default_role", Kind::Role, Some(entry.key())),
+                    ("reserved_roles", Kind::Role, Some(entry.key())),
+                ]
             }
             Kind::Application => vec![("default_role", Kind::ApplicationRole, Some(entry.key()))],
             Kind::Access => vec![("roles", Kind::ApplicationRole, application)],

@@ -39,6 +39,16 @@ fn the_schema_reference_is_up_to_date() {
 }
 
 #[test]
+fn only_a_role_of_an_application_applies_below() {
+    let found = errors(
+        "[organisations.acme]\ndisplay_name = 'Acme'\nroles.head.applies_below = true\n\
+         [applications.shop]\norganisation = 'acme'\ndisplay_name = 'Shop'\nroles.head.applies_below = true",
+    );
+    assert_eq!(found.len(), 1, "{found:?}");
+    assert!(found[0].contains("acme.roles.head.applies_below: is not known"), "{found:?}");
+}
+
+#[test]
 fn all_errors_are_named_with_their_lines_and_the_nearest_key() {
     let found = errors(
         r#"[organisations.acme]

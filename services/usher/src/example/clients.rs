@@ -1,0 +1,50 @@
+//! The applications of the example's file. The same pages play each of them, under its name.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use toml::Spanned;
+
+/// The name for a client that was registered by hand.
+pub(super) const TIMETABLE: &str = "Timetable";
+
+/// The part of a set-up file that the example application needs.
+#[derive(Default, Deserialize)]
+pub(crate) struct ExampleClients {
+    applications: BTreeMap<String, ExampleClient>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct ExampleClient {
+    client_id: Option<Spanned<String>>,
+    display_name: String,
+    scopes: Vec<String>,
+}
+
+impl ExampleClients {
+    /// Reads a set-up file. An invalid one has no clients; applying it reports its errors with their lines.
+    pub(crate) fn parse(file: &str) -> Self {
+        toml::from_str(file).unwrap_or_default()
+    }
+
+    /// Returns the client ID for a request that names none: the file's first. Empty if there is none.
+    pub(super) fn default_id(&self) -> &str {
+        let ids = self.applications.values().filter_map(|it| it.client_id.as_ref());
+        ids.min_by_key(|id| id.span().start).map_or("", |id| id.get_ref())
+    }
+
+    pub(super) fn name(&self, client_id: &str) -> &str {
+        self.find(client_id).map_or(TIMETABLE, |it| &it.display_name)
+    }
+
+    /// Returns true if the file gives this client the scope that the Team page needs.
+    pub(super) fn has_team_page(&self, client_id: &str) -> bool {
+        self.find(client_id).is_some_and(|it| it.scopes.iter().any(|scope| scope == "api.manage"))
+    }
+
+    fn find(&self, client_id: &str) -> Option<&ExampleClient> {
+        let mut clients = self.applications.values();
+        clients.find(|it| it.client_id.as_ref().is_some_and(|id| id.get_ref() == client_id))
+    }
+}
