@@ -35,6 +35,7 @@ mod settings;
 mod sms;
 mod staff;
 mod status;
+mod team;
 mod trusts;
 mod ways;
 mod week;

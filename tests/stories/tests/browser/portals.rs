@@ -1,9 +1,11 @@
-//! A service with portals and subscribers is a tree of organisations.
+//! The pages of a service with portals, where they need a browser or a moved clock.
+//!
+//! `acceptance::portals` has the whole workflow.
 
 use kernel::Duration;
 use serde_json::json;
 use service::RawSettings;
-use stories::{Client, OWNER, PASSWORD, Platform};
+use stories::{OWNER, PASSWORD, Platform};
 
 use crate::{
     application::{Application, Library, claims},
@@ -101,7 +103,7 @@ async fn choose_password(browser: &Browser, button: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL, RabbitMQ, Redis, Chromium, openid-client: cargo xtask test --all"]
-async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
+async fn invitees_and_visitors_reach_a_third_party_client() {
     let service =
         Service::set(Platform::on_real_servers_with(&[("USHER_ORGANISATION_DEPTH", "4")]).await)
             .await;
@@ -167,33 +169,6 @@ async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
         ["Tess Teacher", "Tess", "Teacher"]
     );
     assert_eq!(teacher["roles"], json!([]));
-
-    // "Subscribers can be linked to the owning service": the service creates the school, and adds the person.
-    let program = service_account(&service).await;
-    let belfast = program.create_organisation("Belfast School", Some(&service.schools)).await;
-    let head = json!({
-        "key": "head",
-        "display_name": "Head of school",
-        "permissions": ["organisations.read", "members.read", "invitations.create"],
-        "invitable": true,
-    });
-    owner.post(&format!("/api/organisations/{}/roles", service.root), &head).await.expect(201);
-    let member = json!({ "user_id": teacher["sub"], "roles": ["head"] });
-    program.post(&format!("/api/organisations/{belfast}/members"), &member).await.expect(201);
-    service.go_to(&administrator, &["Schools", "Belfast School"]).await;
-    administrator.press("Members").await;
-    administrator.sees("Tess Teacher").await;
-}
-
-async fn service_account(service: &Service) -> Client {
-    let owner = service.platform.owner().await;
-    let (id, token) = service.platform.service_account("larkfield-public", &[]).await;
-    let member = json!({ "user_id": id, "is_service_account": true, "roles": ["admin"] });
-    owner
-        .post(&format!("/api/organisations/{}/members", service.schools), &member)
-        .await
-        .expect(201);
-    owner.with_token(&token)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -64,7 +64,7 @@ async fn follow(browser: &Browser, clause: &str) {
 }
 
 /// Waits for an email in the open mailbox, and opens its first link.
-async fn follow_emailed_link(browser: &Browser, address: &str) {
+pub async fn follow_emailed_link(browser: &Browser, address: &str) {
     let find = format!(
         "[...document.querySelectorAll('main li')]\
          .find(it => it.textContent.includes('{address}'))?.querySelector('a').href"

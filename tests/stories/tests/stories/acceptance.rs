@@ -1,6 +1,10 @@
-//! Acceptance tests: whole workflows of systems that Usher replaces, on real servers.
+//! Acceptance tests: whole workflows of systems that Usher replaces, each on its `usher up --example NAME`.
 
-mod invitation_workflow;
-mod registration;
-mod school_invitations;
-mod two_tiers;
+mod disposal;
+mod example;
+mod holding;
+mod hospitals;
+mod portals;
+mod schools;
+mod staff;
+mod window;

@@ -75,7 +75,7 @@ async fn a_typo_warning_uses_only_domains_that_the_inviter_may_see() {
     };
 
     let unwarned = invite(&host, "bob@hilside.example", "").await;
-    assert_eq!(unwarned.status, 201, "{}", unwarned.page);
+    assert_eq!(unwarned.status, 303, "{}", unwarned.page);
     // Neither that invitation nor the confirmation of another domain makes the typo right.
     let warned = invite(&admin, "eve@hilside.example", "hillside.exmaple").await;
     assert_eq!(warned.status, 422);

@@ -4,9 +4,9 @@
 //! last. Each person has a platform of their own.
 
 mod facts;
-mod page;
+pub mod page;
 mod scene;
-mod visitor;
+pub mod visitor;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -155,7 +155,7 @@ impl<'a> Crawl<'a> {
             for (form, press) in page.forms.iter().flat_map(presses) {
                 self.forms.entry((form, press)).or_insert_with(|| path.clone());
             }
-            for link in page.links.iter().filter_map(|link| self.visitor.local(&path, link)) {
+            for link in page.links.iter().filter_map(|it| self.visitor.local(&path, &it.href)) {
                 if known.insert(link.clone()) {
                     waiting.push_back(link);
                 }

@@ -25,7 +25,7 @@ fn root() -> &'static Path {
     Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
 }
 
-fn read(path: &str) -> String {
+pub fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
@@ -45,7 +45,7 @@ fn files(folder: &str) -> Vec<String> {
 }
 
 /// Returns the language and the text of each code block.
-fn code_blocks(page: &str) -> Vec<(String, String)> {
+pub fn code_blocks(page: &str) -> Vec<(String, String)> {
     let events: Vec<_> = Parser::new(page).collect();
     let blocks = events.windows(2).filter_map(|pair| match pair {
         [Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))), Event::Text(text)] => {

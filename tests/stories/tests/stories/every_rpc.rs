@@ -4,6 +4,7 @@
 
 mod conventions;
 mod help_desk;
+mod managing;
 mod provisioning;
 
 use std::{cell::RefCell, collections::HashMap};
@@ -195,7 +196,7 @@ async fn an_application_acts_for_a_person_in_one_organisation_alone() {
     let invitation = owner.invite(&below, "eve@example.com", "user").await;
     // Ada has all rights at both, and is signed in for the first one.
     platform.member(&owner, &root, "ada@example.com", "owner").await;
-    let token = application_token(&platform, &owner, &root, "ada@example.com").await;
+    let token = application_token(&platform, &owner, &root, "ada@example.com", "api").await;
     for method in methods() {
         let name = name(&method);
         if PUBLIC.contains(&name.as_str()) {
@@ -219,9 +220,10 @@ async fn application_token(
     owner: &Client,
     organisation: &str,
     email: &str,
+    scope: &str,
 ) -> String {
     const URL: &str = "https://shop.example/back";
-    let shop = json!({ "display_name": "Shop", "redirect_urls": [URL], "scopes": ["api"] });
+    let shop = json!({ "display_name": "Shop", "redirect_urls": [URL], "scopes": [scope] });
     let path = format!("/api/organisations/{organisation}/applications");
     let shop = owner.post(&path, &shop).await.expect(201);
     let (id, secret) = (&shop["application"]["id"], &shop["client_secret"]);
@@ -232,10 +234,11 @@ async fn application_token(
     owner.put(&access, &json!({})).await.expect(200);
 
     let cookie = person.sign_in_at_the_page(email, PASSWORD).await;
+    let scopes = format!("openid {scope}");
     let request = [
         ("response_type", "code"),
         ("response_mode", "form_post"),
-        ("scope", "openid api"),
+        ("scope", scopes.as_str()),
         ("client_id", id),
         ("redirect_uri", URL),
         ("confirmed", "yes"),

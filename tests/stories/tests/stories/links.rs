@@ -16,8 +16,8 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
-/// The templates without a link, and those whose links `acceptance`, `sign_up`, `directories` and the browser open.
-const WITHOUT_LINKS: [&str; 14] = [
+/// The templates without a link, and those whose links other tests open.
+const WITHOUT_LINKS: [&str; 15] = [
     "phone-requested",
     "name-proposed",
     "directory-joined",
@@ -25,6 +25,7 @@ const WITHOUT_LINKS: [&str; 14] = [
     "sign-in-code",
     "factors-changed",
     "factor-reset",
+    "factor-reset-requested",
     "invitation-expired",
     "registration-expired",
     "verification-code",

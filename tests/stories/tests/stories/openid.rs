@@ -3,6 +3,7 @@
 mod access_tokens;
 mod claims;
 mod client_credentials;
+mod inherited_roles;
 mod invitee;
 mod just_joined;
 mod lost_access;
@@ -11,3 +12,4 @@ pub mod scene;
 mod setup;
 mod sign_out;
 mod strength;
+mod team;

@@ -12,7 +12,7 @@ use api::{
 use kernel::{Clock, Duration};
 use serde_json::{Value, json};
 use service::RawSettings;
-use stories::{Client, PASSWORD, Platform, stopped_clock};
+use stories::{Client, OWNER, PASSWORD, Platform, stopped_clock};
 use testkit::{eventually, with_token};
 use tonic_types::StatusExt as _;
 use totp_rs::Totp;
@@ -259,4 +259,48 @@ async fn every_service_keeps_the_download_for_a_recent_sign_in() {
     let file = press(&browser.sign_in_at_the_page(ADA, PASSWORD).await).await;
     let data: Value = serde_json::from_str(&file).expect("a JSON file");
     assert_eq!(data["user"]["email"], ADA);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn her_administrator_counts_unless_she_has_another_tenant() {
+    let (platform, owner, school) = school(&[("help_contact", "help@example.com")]).await;
+    let head = platform.member(&owner, &school, "head@example.com", "owner").await;
+    let ada = platform.member(&owner, &school, ADA, "user").await;
+    let id = text(&ada.get("/api/me").await.expect(200)["id"]).to_owned();
+    add_app(&platform, &ada).await;
+    let help = json!({ "help_text": "Call the <b>office" });
+    head.patch(&format!("/api/organisations/{school}"), &help).await.expect(200);
+    let browser = platform.anonymous();
+    let form = [("email", ADA), ("password", PASSWORD)];
+    let asked = browser.submit_with_cookie(&browser.url("/sign-in"), &form, "").await;
+    let page =
+        browser.open_with_cookie("/second-factor", &asked.cookie.expect("a challenge")).await;
+    assert!(page.contains("help@example.com") && page.contains("Call the &#60;b"), "{page}");
+
+    let member = format!("/organisations/{school}/members/{id}");
+    let as_head = browser.sign_in_at_the_page("head@example.com", PASSWORD).await;
+    let url = browser.url(&format!("{member}/factor-reset"));
+    let ask = async || browser.submit_with_cookie(&url, &[], &as_head).await.page;
+    let answer = ask().await;
+    assert!(answer.contains("The reset is requested"), "{answer}");
+    let account = format!("/platform/users/{id}");
+    let as_owner = browser.sign_in_at_the_page(OWNER, PASSWORD).await;
+    assert!(browser.open_with_cookie(&account, &as_owner).await.contains("Agree to the reset"));
+
+    let club = owner.create_organisation("Club", None).await;
+    let elsewhere = owner.invite(&club, ADA, "user").await;
+    let agree = async || owner.post(&format!("/api/users/{id}/factor-reset"), &json!({})).await;
+    assert_eq!(agree().await.reason(), "NO_SECOND_ADMINISTRATOR");
+    assert_eq!(ask().await, answer);
+    head.post(&format!("/api{member}/request-factor-reset"), &json!({})).await.expect(204);
+    eventually("an email to the platform for each request", async || {
+        let emails = platform.texts_mailed_to(OWNER).await;
+        (emails.iter().filter(|it| it.contains(&account)).count() == 3).then_some(())
+    })
+    .await;
+    let page = browser.open_with_cookie(&account, &as_owner).await;
+    assert!(page.contains("They do not count") && !page.contains("Agree to the reset"), "{page}");
+
+    owner.set_state(&elsewhere, "revoked").await.expect(200);
+    assert!(agree().await.expect(200)["due_at"].is_string());
 }

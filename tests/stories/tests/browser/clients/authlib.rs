@@ -76,11 +76,18 @@ async fn the_flask_api_checks_permissions_of_people_and_service_accounts() {
     let archive = company.add_api("Archive").await;
     let (job, secret) = company.add_service_account("nightly-export").await;
     company.give_new_role(&archive, &job, "reader").await;
+    let mut schools = Vec::new();
+    for number in 1..=100 {
+        let name = format!("School {number}");
+        schools.push(company.owner.create_organisation(&name, Some(&company.id)).await);
+    }
     let run = async || {
         let token = access_token_of_ada(&company, &payroll, client_secret).await;
         let output = Command::new("python3")
             .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/clients/authlib_service.py"))
-            .args([&company.platform.http, &job, &secret, &payroll, &archive, &company.id, &token])
+            .args([&company.platform.http, &job, &secret, &payroll])
+            .args([client_secret, &archive, &token, &company.id])
+            .args(&schools)
             .env("PYTHONPATH", variable("USHER_TEST_AUTHLIB"))
             .output()
             .await
@@ -88,17 +95,19 @@ async fn the_flask_api_checks_permissions_of_people_and_service_accounts() {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         serde_json::from_slice::<Value>(&output.stdout).expect("JSON")
     };
-    for (key, permission, here) in [
-        ("guest", "payslips.count", json!([403, 403])),
-        ("reader", "payslips.read", json!([job, ada])),
+    for (key, permission, here, below) in [
+        ("guest", "payslips.count", json!([403, 403]), 0),
+        ("reader", "payslips.read", json!([job, ada]), 0),
+        ("head", "payslips.read", json!([job, ada]), 100),
     ] {
-        let role = json!({ "key": key, "permissions": [permission] });
+        let role =
+            json!({ "key": key, "permissions": [permission], "applies_below": key != "reader" });
         company.owner.post(&format!("/api/applications/{payroll}/roles"), &role).await.expect(201);
         for caller in [&job, &ada] {
             let access = format!("{applications}/{payroll}/access/{caller}");
             company.owner.put(&access, &json!({ "roles": [key] })).await.expect(200);
         }
-        let expected = json!({ "here": here, "elsewhere": [403, 403], "other_audience": 401 });
+        let expected = json!({ "here": here, "below": [below, below], "elsewhere": [403, 403], "other_audience": 401 });
         assert_eq!(run().await, expected);
     }
 }

@@ -16,6 +16,7 @@ use crate::{
     trusts::{TESS, Trusts},
 };
 
+mod first_token;
 mod strict_realm;
 
 const ROLE_CLIENT: &str = "7c1f1d5e-0b7a-4c55-9d5e-2f4f1b0c6a11";
@@ -141,8 +142,8 @@ async fn logs(service: &Process, words: &str) {
     println!("{line}");
 }
 
-/// Signs Tess in at Keycloak through Usher, and returns the claims of Keycloak's token.
-async fn sign_in(keycloak: &Keycloak, staffbook: &str) -> Value {
+/// Returns the URL that starts a sign-in at Keycloak through Usher.
+fn sign_in_url(keycloak: &Keycloak, staffbook: &str) -> String {
     let query = [
         ("client_id", "staffbook"),
         ("response_type", "code"),
@@ -155,9 +156,19 @@ async fn sign_in(keycloak: &Keycloak, staffbook: &str) -> Value {
         query,
     )
     .expect("a URL");
+    url.into()
+}
+
+/// Signs Tess in, and returns the claims of Keycloak's token.
+async fn sign_in(keycloak: &Keycloak, staffbook: &str) -> Value {
     let browser = Browser::start("en").await;
-    browser.open(url.as_str()).await;
+    browser.open(&sign_in_url(keycloak, staffbook)).await;
     browser.sign_in(TESS).await;
+    redeem_code(&browser, keycloak, staffbook).await
+}
+
+/// Waits until the browser arrives at Staffbook, and returns the claims of Keycloak's token.
+async fn redeem_code(browser: &Browser, keycloak: &Keycloak, staffbook: &str) -> Value {
     let code = "new URLSearchParams(location.search).get('code')";
     let code = eventually("the code", async || {
         let is_back = browser.value("location.href").await.as_str()?.starts_with(staffbook);

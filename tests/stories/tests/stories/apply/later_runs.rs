@@ -244,3 +244,44 @@ async fn a_taken_external_id_stops_no_run() {
         assert!(!pipeline.expect(0, &["--keep-going"]).await.contains("is skipped"));
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_file_the_api_and_the_page_reserve_roles() {
+    let platform = embedded().await;
+    let file = "[organisations.acme]\ndisplay_name = 'Acme'\n";
+    let pipeline = Pipeline::new(&platform, file);
+    let root = &pipeline.ids().await["organisations.acme"];
+    pipeline.write(&format!(
+        "{file}reserved_roles = ['judge', 'Approver']\n\
+        [organisations.acme.roles.judge]\npermissions = ['organisations.read']\n"
+    ));
+    pipeline.expect(0, &[]).await;
+    let again = pipeline.expect(0, &[]).await;
+    assert!(again.contains("0 to change"), "{again}");
+
+    let owner = platform.owner().await;
+    let tenant = platform.member(&owner, root, "ada@example.com", "owner").await;
+    let resource = format!("/api/organisations/{root}");
+    let stored = async || tenant.get(&resource).await.expect(200)["reserved_roles"].clone();
+    assert_eq!(stored().await, json!(["approver", "judge"]));
+    let lifted = json!({ "reserved_roles": [] });
+    assert_eq!(tenant.patch(&resource, &lifted).await.reason(), "ROLES_RESERVED");
+
+    let cookie = owner.sign_in_at_the_page("ada@example.com", PASSWORD).await;
+    let form = [("email", "bob@example.com"), ("role", "approver")];
+    let url = owner.url(&format!("/invite/{root}"));
+    let page = owner.submit_with_cookie(&url, &form, &cookie).await.page;
+    assert!(page.contains("Only the staff of this platform can grant"), "{page}");
+    assert!(!page.contains("value=\"approver\""), "{page}");
+
+    let cookie = owner.sign_in_at_the_page(stories::OWNER, PASSWORD).await;
+    let url = owner.url(&format!("/organisations/{root}/settings/reserved-roles"));
+    let page = owner.submit_with_cookie(&url, &[("roles", "unknown")], &cookie).await.page;
+    assert!(
+        page.contains("at most 20 roles") && page.contains("value=\"judge\" checked"),
+        "{page}"
+    );
+    assert_eq!(owner.submit_with_cookie(&url, &[("roles", "admin")], &cookie).await.status, 303);
+    assert_eq!(stored().await, json!(["admin"]));
+}

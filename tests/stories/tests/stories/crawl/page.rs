@@ -4,10 +4,10 @@ use html5gum::{Token, Tokenizer, emitters::default::DefaultEmitter};
 
 /// A page of Usher.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Page {
+pub struct Page {
     /// The visible text, one piece for each element.
     pub texts: Vec<String>,
-    pub links: Vec<String>,
+    pub links: Vec<Link>,
     pub forms: Vec<Form>,
     pub headings: usize,
     /// True if the main part has a link or a button, or if the sidebar shows where the page is.
@@ -17,7 +17,13 @@ pub(super) struct Page {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Form {
+pub struct Link {
+    pub label: String,
+    pub href: String,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Form {
     pub is_post: bool,
     pub has_files: bool,
     pub action: String,
@@ -26,7 +32,9 @@ pub(super) struct Form {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Button {
+pub struct Button {
+    /// Its `aria-label`, followed by its text.
+    pub label: String,
     /// Empty for a button that adds nothing to the form.
     pub name: String,
     pub value: String,
@@ -35,7 +43,7 @@ pub(super) struct Button {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Field {
+pub struct Field {
     pub name: String,
     /// The type of an input, or `textarea` or `select`.
     pub kind: String,
@@ -123,7 +131,7 @@ impl Reader {
             "h1" => self.page.headings += 1,
             "label" => self.labelled.push(value("for")),
             "a" => {
-                self.page.links.push(value("href"));
+                self.page.links.push(Link { label: String::new(), href: value("href") });
                 self.naming = Some((format!("the link {}", value("href")), value("aria-label")));
             }
             "form" => {
@@ -142,7 +150,7 @@ impl Reader {
                 self.naming = Some((format!("the button {name}={value}"), label));
                 if let Some(form) = self.form.as_mut().filter(|_| found("popovertarget").is_none())
                 {
-                    form.buttons.push(Button { name, value, action });
+                    form.buttons.push(Button { label: String::new(), name, value, action });
                 }
             }
             "option" => self.option(value("value"), found("selected").is_some()),
@@ -191,9 +199,19 @@ impl Reader {
         }
         if (tag == "a" || tag == "button")
             && let Some((what, name)) = self.naming.take()
-            && name.trim().is_empty()
         {
-            self.page.unnamed.push(what);
+            if name.trim().is_empty() {
+                self.page.unnamed.push(what);
+            }
+            let label = if tag == "a" {
+                self.page.links.last_mut().map(|it| &mut it.label)
+            } else {
+                self.form.as_mut().and_then(|it| it.buttons.last_mut()).map(|it| &mut it.label)
+            };
+            // A button that only opens a dialog is not listed, and must not rename the one before it.
+            if let Some(label) = label.filter(|it| it.is_empty()) {
+                name.trim().clone_into(label);
+            }
         }
         if tag == "form" {
             self.page.forms.extend(self.form.take());

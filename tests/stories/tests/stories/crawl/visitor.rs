@@ -7,7 +7,7 @@ use reqwest::{RequestBuilder, redirect::Policy};
 use super::page::{Field, Form, Page};
 
 /// A browser of one person.
-pub(super) struct Visitor {
+pub struct Visitor {
     base: String,
     http: reqwest::Client,
     cookies: BTreeMap<String, String>,
@@ -15,7 +15,7 @@ pub(super) struct Visitor {
 }
 
 /// An answer to a browser.
-pub(super) struct Visit {
+pub struct Visit {
     pub status: u16,
     /// The path that the browser is redirected to.
     pub location: Option<String>,
@@ -32,9 +32,10 @@ impl Visitor {
         Self { base: base.to_owned(), http, cookies: BTreeMap::new(), language }
     }
 
-    /// Opens the path of a link.
-    pub async fn open(&mut self, path: &str) -> Visit {
-        self.send(self.http.get(format!("{}{path}", self.base))).await
+    /// Opens a path at Usher, or a whole URL.
+    pub async fn open(&mut self, link: &str) -> Visit {
+        let base = if link.starts_with("http") { "" } else { &self.base };
+        self.send(self.http.get(format!("{base}{link}"))).await
     }
 
     /// Presses a button of a form. With `is_rubbish`, every field has a value that nobody expects.

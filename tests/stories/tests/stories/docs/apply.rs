@@ -1,4 +1,4 @@
-//! Applies the manual's files for `usher apply` as they stand.
+//! Applies the manual's file for `usher apply` as it stands.
 
 use std::fs;
 
@@ -10,32 +10,25 @@ use super::{code_blocks, read, up};
 
 const SECRET: &str = "a-secret-of-the-manual-0123456789abcdef";
 
-/// Applies the text of a TOML file to an empty platform. An invitation that names only an application must
-/// then end at its sign-in, with access.
-async fn apply(file: &str, variables: &[(&str, &str)]) {
-    let variables =
-        [variables, &[("USHER_OWNER_EMAIL", OWNER), ("USHER_OWNER_PASSWORD", PASSWORD)]].concat();
-    let start = async |file: &str| {
-        let folder = tempfile::tempdir().unwrap();
-        fs::write(folder.path().join("file.toml"), file).unwrap();
-        let (usher, ready) = up(folder.path(), &["--apply", "file.toml"], &variables).await;
-        assert!(ready["ids"]["invitations.first-owner"].is_string(), "{ready}");
-        (folder, usher, ready)
-    };
-    start(file).await;
+/// An invitation that names only the application must end at its sign-in, with access.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_file_that_introduces_usher_apply_admits_invitees() {
+    let blocks = code_blocks(&read("docs/setup/apply.md"));
+    let (_, file) = blocks.iter().find(|(language, _)| language == "toml").expect("a TOML block");
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("file.toml"), file).unwrap();
+    let variables = [
+        ("SHOP_SECRET", SECRET),
+        ("BILLING_SECRET", SECRET),
+        ("USHER_OWNER_EMAIL", OWNER),
+        ("USHER_OWNER_PASSWORD", PASSWORD),
+    ];
+    let (_usher, ready) = up(folder.path(), &["--apply", "file.toml"], &variables).await;
+    assert!(ready["ids"]["invitations.first-owner"].is_string(), "{ready}");
 
-    // These invitees have no SSO, MFA or phone.
-    let lines = file.split_inclusive('\n').filter(|it| !it.starts_with("sign_in_policy"));
-    let (_folder, _usher, ready) = start(&lines.collect::<String>()).await;
     let visitor = Client::anonymous(ready["url"].as_str().unwrap());
-    let ids = ready["ids"].as_object().unwrap().iter();
-    let applications: Vec<_> = ids
-        .filter(|(name, _)| name.starts_with("applications.") && !name.contains(".roles."))
-        .collect();
-    assert!(!applications.is_empty());
-    for (name, id) in applications {
-        invite_and_enrol(&visitor, id.as_str().unwrap(), &format!("{name}@example.com")).await;
-    }
+    let shop = ready["ids"]["applications.shop"].as_str().unwrap();
+    invite_and_enrol(&visitor, shop, "ada@example.com").await;
 }
 
 async fn invite_and_enrol(visitor: &Client, application_id: &str, email: &str) {
@@ -65,21 +58,4 @@ async fn invite_and_enrol(visitor: &Client, application_id: &str, email: &str) {
     let invitee = visitor.sign_in(email, PASSWORD).await.get("/api/me").await.expect(200);
     let access = owner.get(&format!("{path}/access/{}", invitee["id"].as_str().unwrap())).await;
     assert_eq!(access.expect(200)["roles"], json!(["user"]), "{email}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_file_that_introduces_usher_apply_admits_invitees() {
-    let variables = [("SHOP_SECRET", SECRET), ("BILLING_SECRET", SECRET)];
-    let blocks = code_blocks(&read("docs/setup/apply.md"));
-    let (_, file) = blocks.iter().find(|(language, _)| language == "toml").expect("a TOML block");
-    apply(file, &variables).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_file_for_portals_and_subscribers_admits_invitees() {
-    let secrets =
-        ["ADMIN_SECRET", "PARTNERS_SECRET", "PUBLIC_SECRET", "SSO_SECRET", "LDAP_PASSWORD"];
-    let mut variables = vec![("USHER_ORGANISATION_DEPTH", "4")];
-    variables.extend(secrets.map(|name| (name, SECRET)));
-    apply(&read("deploy/examples/portals.toml"), &variables).await;
 }

@@ -67,6 +67,21 @@ async fn an_earlier_file_and_a_chosen_owner_are_kept() {
 }
 
 #[tokio::test]
+async fn examples_do_not_share_a_data_folder() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::create_dir(folder.path().join("usher-data")).unwrap();
+    let file = read("deploy/examples/staff.toml");
+    fs::write(folder.path().join("usher-data/example.toml"), file).unwrap();
+    let ports = ["--http", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc-port", "0"];
+    for option in ["--example", "--example=schools"] {
+        let arguments = [&["up", option], &ports[..]].concat();
+        let mut usher = Process::start(folder.path(), "usher", &arguments, &[]);
+        assert!(!usher.exit().await.success());
+        assert!(usher.stderr().contains("has another example"), "{}", usher.stderr());
+    }
+}
+
+#[tokio::test]
 async fn production_gets_no_owner_with_a_public_password() {
     let folder = tempfile::tempdir().unwrap();
     let ports = ["--http", "127.0.0.1:0", "--management", "127.0.0.1:0", "--grpc-port", "0"];

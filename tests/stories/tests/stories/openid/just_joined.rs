@@ -127,3 +127,41 @@ async fn in_doubt_the_person_chooses() {
     visit.join("North").await;
     assert!(visit.must_choose().await, "and then a third");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn other_invitations_come_before_the_application() {
+    let mut visit = Visit::begin().await;
+    let north = visit.invite("North").await;
+    let south = visit.invite("South").await;
+    let east = visit.invite("East").await;
+    let west = visit.invite("West").await;
+    let Visit { scene, browser, .. } = &mut visit;
+    let link = eventually("the invitation's email", async || {
+        let emails = scene.platform.texts_mailed_to(ADA).await;
+        let email = emails.iter().find(|it| it.contains("North"))?;
+        email.split_whitespace().find(|it| it.starts_with("http")).map(String::from)
+    })
+    .await;
+    let path = browser.submit(&format!("{link}/accept"), &[("password", PASSWORD)]).await.location;
+    assert_eq!(path, format!("/own-invitations/{}/related", north.id));
+    let page = browser.open(&path).await.body;
+    assert!([&south, &east, &west].iter().all(|it| page.contains(&it.id)), "{page}");
+
+    scene.owner.set_state(&east.id, "revoked").await.expect(200);
+    let refused = browser.submit(&path, &[("id", &east.id), ("id", &south.id)]).await;
+    assert!(refused.body.contains("The organisation has withdrawn it."), "{}", refused.body);
+    assert_eq!(scene.owner.state_of(&south.id).await, "accepted");
+    assert_eq!(scene.owner.state_of(&west.id).await, "pending");
+
+    // Her start page, and a sign-in that the application has begun, lead there too.
+    let from_home = format!("/own-invitations/{}", north.id);
+    assert_eq!(browser.submit(&from_home, &[]).await.location, path);
+    let on_the_way = browser.submit(&from_home, &[("next", "/account")]).await.location;
+    assert_eq!(browser.submit(&on_the_way, &[]).await.location, "/account");
+
+    let foreign = format!("{path}?next=//elsewhere.example");
+    let application = browser.submit(&foreign, &[("id", &west.id)]).await.location;
+    assert!(application.starts_with("http"), "{application}");
+    assert!(page.contains(&format!("href=\"{application}\">Not now")), "{page}");
+    assert_eq!(browser.open(&path).await.location, application, "nothing is left to offer");
+}

@@ -1,0 +1,134 @@
+//! An application with the scope `api.manage`: its two tokens, and the page on which the person confirms a role.
+
+use serde_json::json;
+
+use super::scene::{Application, CALLBACK, Reply, Scene, Tokens, send, text};
+
+/// Makes Ada an administrator of the trust, and signs her in to an application for the school.
+async fn sign_in(scene: &Scene) -> (Application, Tokens) {
+    let ada = format!("/api/organisations/{}/members/{}", scene.trust, scene.ada);
+    scene.owner.patch(&ada, &json!({ "roles": ["admin"] })).await.expect(200);
+    let wiki = scene.register(json!({ "jwt_access_tokens": true, "scopes": ["api.manage"] })).await;
+    scene.grant(&wiki, &scene.school, "editor").await;
+    let tokens = scene.sign_in(&wiki, "scope=openid+api.manage").await;
+    (wiki, tokens)
+}
+
+fn link(wiki: &Application, organisation: &str, change: &str) -> String {
+    let client = format!("client_id={}&redirect_uri={CALLBACK}&state=s", wiki.id);
+    format!("/confirm-role?{client}&organisation_id={organisation}&{change}")
+}
+
+async fn submit(scene: &Scene, link: &str, etag: &str) -> Reply {
+    let request = scene.http.post(scene.owner.url(link)).form(&[("etag", etag)]);
+    send(request.header("accept", "text/html").header("cookie", &scene.cookie)).await
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_sign_in_serves_both_apis() {
+    let scene = Scene::set().await;
+    let (wiki, tokens) = sign_in(&scene).await;
+    let members = format!("/api/organisations/{}/members", scene.school);
+    let less =
+        [("grant_type", "refresh_token"), ("refresh_token", &tokens.refresh), ("scope", "openid")];
+    let narrowed = Tokens::of(&scene.call(&wiki, "token", &less).await);
+    assert_eq!(scene.introspect(&wiki, &narrowed.access).await["scope"], "openid");
+    assert_eq!(scene.introspect(&wiki, &narrowed.refresh).await["scope"], "openid api.manage");
+    scene.owner.with_token(&narrowed.access).get(&members).await.expect(401);
+    let renewed = Tokens::of(&scene.refresh(&wiki, &narrowed).await);
+    for token in [tokens.access, renewed.access] {
+        scene.owner.with_token(&token).get(&members).await.expect(200);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_members_role_is_confirmed_in_usher() {
+    let scene = Scene::set().await;
+    let (wiki, tokens) = sign_in(&scene).await;
+    let Scene { owner, school, .. } = &scene;
+    let bob = scene.platform.member(owner, school, "bob@example.com", "user").await;
+    let bob_id = text(&bob.get("/api/me").await.expect(200)["id"]);
+    let member = format!("/api/organisations/{school}/members/{bob_id}");
+    let application = owner.with_token(&tokens.access);
+    let allowed = application.get(&format!("{member}/allowed-changes")).await.expect(200);
+    assert!(allowed["roles_to_confirm"].as_array().unwrap().contains(&json!("approver")));
+
+    let promote = link(&wiki, school, &format!("user_id={bob_id}&role=approver"));
+    let page = scene.open(&promote).await.body;
+    let cancel = format!("{CALLBACK}?result=cancelled");
+    for part in ["Wiki", "bob@example.com", "Decides on requests", "School", &cancel] {
+        assert!(page.contains(part), "{part}: {page}");
+    }
+    for malformed in [
+        promote.replace("/callback", "/other"),
+        promote.replace(&wiki.id, &bob_id),
+        format!("{promote}&role=admin"),
+        format!("{promote}&email=eve@example.com"),
+        format!("{promote}&action=resume"),
+    ] {
+        for reply in [scene.open(&malformed).await, submit(&scene, &malformed, "").await] {
+            assert!(reply.status == 400 && !reply.body.contains("result="), "{reply:?}");
+        }
+    }
+    for role in ["owner", "unknown"] {
+        let reply = submit(&scene, &promote.replace("approver", role), "").await;
+        assert!(reply.status == 422 && reply.body.contains(&cancel), "{reply:?}");
+    }
+    assert_eq!(submit(&scene, &promote, "v99").await.status, 422);
+    let unchanged = owner.get(&member).await.expect(200);
+    assert_eq!(unchanged["roles"], json!(["user"]));
+
+    let reply = submit(&scene, &promote, &text(&unchanged["etag"])).await;
+    assert_eq!(reply.location, format!("{CALLBACK}?result=confirmed&state=s"));
+    assert_eq!(owner.get(&member).await.expect(200)["roles"], json!(["approver", "user"]));
+    let log = format!("/api/organisations/{school}/audit-records?action=members.update");
+    let log = owner.get(&format!("{log}&actor_id={}", scene.ada)).await.expect(200);
+    assert!(log.to_string().contains(&format!("by_application={}", wiki.id)), "{log}");
+
+    owner.patch(&member, &json!({ "status": "suspended" })).await.expect(200);
+    submit(&scene, &promote.replace("role=approver", "action=resume"), "").await;
+    assert_eq!(owner.get(&member).await.expect(200)["status"], "active");
+
+    let policy = json!({ "invitation_policy": { "approval_required": true } });
+    owner.patch(&format!("/api/organisations/{school}"), &policy).await.expect(200);
+    let reply = submit(&scene, &promote.replace("approver", "admin"), "").await;
+    assert_eq!(reply.location, format!("{CALLBACK}?result=requested&state=s"));
+    assert_eq!(owner.get(&member).await.expect(200)["roles"], json!(["approver", "user"]));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn invitations_and_requests_are_confirmed_within_reach() {
+    let scene = Scene::set().await;
+    let (wiki, _) = sign_in(&scene).await;
+    let Scene { owner, school, trust, .. } = &scene;
+    let confirm = async |organisation: &str, change: &str| {
+        submit(&scene, &link(&wiki, organisation, change), "").await.status
+    };
+    assert_eq!(confirm(trust, "email=eve@example.com&role=admin").await, 422);
+    let above = owner.invite(trust, "above@example.com", "user").await;
+    let other = scene.register(json!({})).await;
+    let foreign = scene.invite(owner, "other@example.com", &other, &[]).await.expect(201);
+    for id in [above, text(&foreign["id"])] {
+        assert_eq!(confirm(school, &format!("invitation_id={id}&role=admin")).await, 422);
+    }
+
+    assert_eq!(confirm(school, "email=eve@example.com&role=approver").await, 303);
+    let list = format!(
+        "/api/organisation-invitations?view=full&organisation_id={school}&application_id={}",
+        wiki.id
+    );
+    let id = text(&owner.get(&list).await.expect(200)["invitations"][0]["id"]);
+    for change in ["role=admin", "action=resend"] {
+        assert_eq!(confirm(school, &format!("invitation_id={id}&{change}")).await, 303);
+    }
+    let invitation = &owner.get(&list).await.expect(200)["invitations"][0];
+    assert_eq!(invitation["roles"], json!(["admin", "approver"]));
+    assert_eq!(invitation["issue"], 2);
+
+    let bob = scene.platform.member(owner, school, "bob@example.com", "user").await;
+    let request = json!({ "organisation_id": school, "role": "admin" });
+    let id = text(&bob.post("/api/access-requests", &request).await.expect(201)["id"]);
+    assert_eq!(confirm(school, &format!("access_request_id={id}&action=approve")).await, 303);
+    let request = bob.get(&format!("/api/access-requests/{id}")).await.expect(200);
+    assert_eq!(request["status"], "approved");
+}
