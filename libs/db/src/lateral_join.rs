@@ -98,6 +98,20 @@ pub fn lateral_join<E: EntityTrait, T: EntityTrait>(
     rows
 }
 
+/// Joins like [`lateral_join`], and also keeps SQLite from reading the table before those that are joined already.
+pub fn ordered_join<E: EntityTrait, T: EntityTrait>(
+    connection: &crate::Connection,
+    mut rows: Select<E>,
+    table: T,
+    key: Condition,
+) -> Select<E> {
+    if connection.get_database_backend() == DbBackend::Postgres {
+        return lateral_join(connection, rows, table, key);
+    }
+    QueryTrait::query(&mut rows).cross_join(table);
+    rows.filter(key)
+}
+
 /// Returns the condition that a column is among the results of a subquery, which runs only once.
 ///
 /// For `IN`, PostgreSQL may run the subquery for each row, or compare each row with each result. It does so if it

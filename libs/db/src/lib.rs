@@ -38,7 +38,9 @@ pub use connection::{Connection, cte};
 pub use count::{count, last_24_hours, period_of};
 pub use hosts::has_skipped_verification;
 pub use insert::{ROWS_PER_INSERT, insert_all, insert_where};
-pub use lateral_join::{among, by_keys, filter_first, has_word, key_table, lateral_join};
+pub use lateral_join::{
+    among, by_keys, filter_first, has_word, key_table, lateral_join, ordered_join,
+};
 pub use page::{CREATED_AT, Page, PageRequest, time_key};
 pub use prune::{prune, prune_batch};
 pub use refused::{last_refusal, refused_writes};

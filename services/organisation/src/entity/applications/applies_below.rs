@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use db::lateral_join;
+use db::ordered_join;
 use kernel::Time;
 use sea_orm::{
     Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait,
@@ -102,9 +102,9 @@ pub(crate) fn join_roles(
         .add(Membership::SubjectId.into_expr().eq(Access::SubjectId.into_expr()))
         .add(Membership::OrganisationId.into_expr().eq(Access::OrganisationId.into_expr()));
     let reached = Organisation::Id.into_expr().eq(Ancestor::OrganisationId.into_expr());
-    let rows = lateral_join(connection, above, application_access::Entity, access.into());
-    let rows = lateral_join(connection, rows, membership::Entity, holder);
-    lateral_join(connection, rows, organisation::Entity, reached.into())
+    let rows = ordered_join(connection, above, application_access::Entity, access.into());
+    let rows = ordered_join(connection, rows, membership::Entity, holder);
+    ordered_join(connection, rows, organisation::Entity, reached.into())
         .join(JoinType::InnerJoin, Relation::Role.def())
         .join(JoinType::InnerJoin, Relation::Application.def())
         .filter(application_access::is_usable())
@@ -140,7 +140,7 @@ fn select_permissions(connection: &db::Connection, keys: TableRef, now: Time) ->
     let mut places = ancestor::Entity::find();
     QueryTrait::query(&mut places).from_clear().from(keys);
     let is_place = Ancestor::OrganisationId.into_expr().equals(("keys", "column2"));
-    let above = lateral_join(connection, places, ancestor::Entity, is_place.into());
+    let above = ordered_join(connection, places, ancestor::Entity, is_place.into());
     let is_subject = Access::SubjectId.into_expr().equals(("keys", "column1"));
     let is_application = Access::ApplicationId.into_expr().equals(("keys", "column3"));
     join_roles(connection, above, is_subject.and(is_application))
