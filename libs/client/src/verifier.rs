@@ -9,7 +9,8 @@ use std::{
 };
 
 use api::identity::v1::{
-    IdTokenKey, ListIdTokenKeysRequest, open_id_service_client::OpenIdServiceClient,
+    IdTokenKey, IntrospectTokenRequest, ListIdTokenKeysRequest,
+    open_id_service_client::OpenIdServiceClient,
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use chrono::TimeDelta;
@@ -60,7 +61,7 @@ pub struct Claims {
     /// The caller's access to the application. A user's token has it only with the setting `organisations_claim`.
     #[serde(default)]
     pub organisations: Vec<Access>,
-    /// True if `organisations` was cut. `CheckPermission` answers for the others.
+    /// True if `organisations` was cut. [`Verifier::allows`] answers for the others.
     #[serde(default)]
     pub more_organisations: bool,
     /// True if an entry of `organisations` lacks its attributes, for want of room. `GetPersonAccess` has them.
@@ -104,7 +105,7 @@ impl Claims {
 
     /// Returns true if the token lists a permission at exactly this organisation.
     ///
-    /// A token lists about twenty. If it has [`Self::more_organisations`], ask `CheckPermission` before you refuse.
+    /// A token lists only about twenty organisations. [`Verifier::allows`] also finds the others.
     pub fn allows(&self, organisation_id: &str, permission: &str) -> bool {
         let there = self.organisations.iter().filter(|it| it.id == organisation_id);
         there.flat_map(|it| &it.permissions).any(|it| it == permission)
@@ -185,6 +186,47 @@ impl Verifier {
             return Err(invalid("has expired"));
         }
         Ok(claims)
+    }
+
+    /// Verifies a token, and returns true if its caller has a permission at an organisation.
+    ///
+    /// If the token had no room for that organisation, this introspects it with the API's client secret. Unlike
+    /// `CheckPermission`, that applies the organisation's MFA policy to the sign-in.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::verify`]. `UNAVAILABLE` if the introspection fails, also for a wrong secret.
+    pub async fn allows(
+        &self,
+        token: &str,
+        client_secret: &str,
+        organisation_id: &str,
+        permission: &str,
+    ) -> Result<bool, Status> {
+        let claims = self.verify(token).await?;
+        let is_listed = claims.organisations.iter().any(|it| it.id == organisation_id);
+        if is_listed || !claims.more_organisations {
+            return Ok(claims.allows(organisation_id, permission));
+        }
+        let request = IntrospectTokenRequest {
+            client_id: self.0.audience.clone(),
+            client_secret: client_secret.to_owned(),
+            token: token.to_owned(),
+            organisation_id: organisation_id.to_owned(),
+        };
+        let mut client = OpenIdServiceClient::new(anonymous(&self.0.identity));
+        let answer = match client.introspect_token(request).await {
+            Ok(answer) => answer.into_inner(),
+            Err(status) => {
+                let why = status.message();
+                return Err(Status::unavailable(format!("the introspection failed: {why}")));
+            }
+        };
+        if !answer.active {
+            return Err(Status::unauthenticated("the token is no longer active"));
+        }
+        let there = answer.organisations.iter().filter(|it| it.id == organisation_id);
+        Ok(there.flat_map(|it| &it.permissions).any(|it| it == permission))
     }
 
     async fn key(&self, id: &str) -> Result<Option<IdTokenKey>, Status> {

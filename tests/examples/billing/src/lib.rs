@@ -132,6 +132,7 @@ async fn list_invoices(
     let token = token.and_then(|it| it.strip_prefix("Bearer ")).ok_or(StatusCode::UNAUTHORIZED)?;
     let claims = billing.verifier.verify(token).await.map_err(to_http)?;
     let access = billing.access.lock().await.get(&claims.sub).cloned();
+    // Roots come before inherited entries. A user with over twenty customers would need `Verifier::allows`.
     let may_read = |root: &str| {
         claims.allows(root, "invoices.read")
             && access.as_ref().is_none_or(|all| all.iter().any(|it| it.organisation_id == root))

@@ -16,13 +16,16 @@ use sea_orm::{
     sea_query::{SelectStatement, TableRef, UnionType},
 };
 
-use crate::entity::{
-    ancestor::{self, Column as Ancestor},
-    application::{self, UsableApplication},
-    application_access::{self, AccessKey, Column as Access, Relation},
-    membership::{self, Column as Membership},
-    organisation::{self, Column as Organisation, PLATFORM},
-    role,
+use crate::{
+    domain::role::Role,
+    entity::{
+        ancestor::{self, Column as Ancestor},
+        application::{self, UsableApplication},
+        application_access::{self, AccessKey, Column as Access, Relation},
+        membership::{self, Column as Membership},
+        organisation::{self, Column as Organisation, PLATFORM},
+        role,
+    },
 };
 
 /// Returns the condition that a row of access also counts below its organisation.
@@ -36,11 +39,7 @@ pub(crate) fn passes_down() -> Expr {
 }
 
 /// Returns the result of [`passes_down`] for a role that is held at an organisation.
-pub(crate) fn is_passed_down(
-    role: &role::Model,
-    application: &application::Model,
-    held_at: Uuid,
-) -> bool {
+pub(crate) fn is_passed_down(role: &Role, application: &application::Model, held_at: Uuid) -> bool {
     role.applies_below && application.for_organisations_below && held_at != PLATFORM
 }
 

@@ -140,6 +140,7 @@ async fn the_default_role_is_offered_only_to_those_who_may_grant_it(test_infra: 
         default_role_display_name: "Customer".to_owned(),
         may_grant_default_role: true,
         needs_role: true,
+        default_role_applies_below: false,
     };
     assert_eq!(offer_of(&admin).await, expected);
     assert!(!offer_of(&user).await.may_grant_default_role);

@@ -121,7 +121,7 @@ pub(crate) async fn applications_of(
         let application = of_member.entry((fold(name), row.application_id)).or_default();
         application.id = row.application_id.to_string();
         application.display_name.clone_from(name);
-        if applies_below::is_passed_down(&role, &found.application, row.organisation_id) {
+        if applies_below::is_passed_down(&role.role(), &found.application, row.organisation_id) {
             application.roles_applying_below.push(role.key.clone());
         }
         application.roles.push(role.key);

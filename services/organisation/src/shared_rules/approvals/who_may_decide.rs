@@ -15,7 +15,7 @@ use crate::{
     entity::{
         access_request::{Model, find_roles},
         application::{self, UsableApplication},
-        invitation, membership, role,
+        applies_below, invitation, membership, role,
     },
     error::Error,
     foundation::grants::{Grantor, Holding, ResolvedOffer},
@@ -125,8 +125,13 @@ impl RequestFacts {
         self.invitations.get(&found.invitation_id?)
     }
 
-    /// Says in a request to which application its invitation also gives access now.
-    pub(crate) fn name_offered(&self, found: &Model, request: AccessRequest) -> AccessRequest {
+    /// Says in a request to which application its invitation also gives access now, and whether access applies below.
+    pub(crate) fn name_offered(&self, found: &Model, mut request: AccessRequest) -> AccessRequest {
+        if let Some(ResolvedOffer { application: Some(usable), access, .. }) = self.resolve(found) {
+            let at = found.organisation_id;
+            request.applies_below =
+                access.iter().any(|it| applies_below::is_passed_down(it, &usable.application, at));
+        }
         match self.offered(found) {
             Some((offered, access)) if !access.is_empty() => AccessRequest {
                 offered_application_display_name: offered.application.display_name.clone(),

@@ -1,7 +1,10 @@
 //! Ada's role at the trust applies at its colleges, where she is no member.
 
+use std::sync::Arc;
+
 use serde_json::json;
 use stories::{OWNER, PASSWORD};
+use usher_client::{Config, Time, Verifier};
 
 use super::scene::{ADA, Application, Scene, claims_of, request, send, text};
 
@@ -46,11 +49,16 @@ impl Trust {
             assert!(page.contains(words), "{path}: {page}");
             page
         };
+        let wish = json!({ "organisation_id": trust, "application_id": wiki, "role": "head", "reason": "New post" });
+        let asking = scene.platform.anonymous().sign_in(ADA, PASSWORD).await;
+        let id = text(&asking.post("/api/access-requests", &wish).await.expect(201)["id"]);
+        says(format!("/access-requests/{id}"), "Also applies in all sub-organisations").await;
         scene.grant(&self.wiki, trust, "head").await;
 
         let default = json!({ "default_role": "head" });
         owner.patch(&format!("/api/applications/{wiki}"), &default).await.expect(200);
         for path in [
+            format!("/invite/{trust}"),
             format!("/invite/{trust}?application={wiki}"),
             format!("/organisations/{trust}/members/{ada}"),
             format!("/organisations/{trust}/applications/{wiki}"),
@@ -79,7 +87,19 @@ impl Trust {
         let form = [("token", token.as_str()), ("organisation", college)];
         let answer = scene.call(wiki, "introspect", &form).await.json();
         assert_eq!(answer["organisations"][0]["id"], *college);
+
+        let [identity, organisation] = scene.platform.identity_and_organisation_urls();
+        let mut config = Config::new(&identity, &organisation, scene.platform.notification_url());
+        // The platform has its own clock, by which the token has not expired.
+        config.clock = Arc::new(|| Time::MIN_UTC);
+        let api = Verifier::new(&config, &scene.owner.url(""), &wiki.id).expect("a verifier");
+        let allows = async |permission: &str| {
+            api.allows(&token, &wiki.secret, college, permission).await.expect("an answer")
+        };
+        assert!(allows("pages.read").await);
+        assert!(!allows("pages.edit").await);
         self.require_factor("code").await;
+        assert!(!allows("pages.read").await);
     }
 
     async fn ada_signs_in_for_a_college_until_the_role_is_withdrawn(&self) {

@@ -9,7 +9,7 @@ use askama::Template;
 use gateway_web::{Form, FormErrors, translate, translate_count};
 
 use super::offers::Offers;
-use crate::rights::application_role_list;
+use crate::rights::{application_role_list, name_with_reach};
 
 #[derive(Template)]
 #[template(path = "organisation/application_field.html")]
@@ -42,8 +42,11 @@ impl<'a> ApplicationField<'a> {
                 let default = from_ref(&application.default_role);
                 let is_implied = application.assign_on_invite && chosen_roles != Some(default);
                 let keys = if is_implied { &[] } else { default };
-                let names = from_ref(&offer.default_role_display_name);
-                entries.push(Entry::with_roles(application, keys, names));
+                let name = name_with_reach(
+                    &offer.default_role_display_name,
+                    offer.default_role_applies_below,
+                );
+                entries.push(Entry::with_roles(application, keys, &[name]));
             }
             if let Some(keys @ [_, ..]) = chosen_roles
                 && entries.iter().all(|it| it.value != value_of(&application.id, keys))
@@ -132,6 +135,7 @@ mod tests {
             default_role_display_name: "Reader".to_owned(),
             may_grant_default_role,
             needs_role: setting == "closed",
+            default_role_applies_below: false,
         };
         let access = Vec::from_iter((setting != "unknown").then_some(offer));
         let offers = Offers { roles: Vec::new(), applications: vec![application], access };
