@@ -305,7 +305,7 @@ impl Error {
             Self::InviterLostRight => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::SelfInvitation => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter has invited themselves, and may not offer this; revoke the invitation, and invite them again"),
             Self::PrivilegedOrphan => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
-            Self::PersonRequired => plain(PermissionDenied, ErrorReason::PermissionMissing, "only a person can do this"),
+            Self::PersonRequired => plain(PermissionDenied, ErrorReason::PersonRequired, "only a person can do this"),
             Self::InviteeRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "only the invitee can do this"),
             Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to your former address; use the link in its email"),
             Self::SignInPolicyLooser { field } => with(PermissionDenied, ErrorReason::SignInPolicyLooser, "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),

@@ -159,7 +159,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         Operation::post("/api/organisations/{id}/members/{user_id}/request-factor-reset", 204)
             .named("requestMemberFactorReset", "Ask the platform to reset a member's MFA")
             .idempotent()
-            .refuses(403, &[PermissionMissing])
+            .refuses(403, &[PermissionMissing, PersonRequired])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .refuses(409, &[OrganisationArchived, UpgradeInProgress])
             .refuses(429, &[TooManyResetRequests])

@@ -103,7 +103,7 @@ mod tests {
         let robot = fixture.account("robot", "");
         fixture.grant(&robot, root.parse().unwrap(), &["admin"]).await;
         assert_eq!(reason(ask(&ada, &root, &owner, "").await), "PERMISSION_MISSING");
-        assert_eq!(reason(ask(&robot, &root, &ada, "").await), "PERMISSION_MISSING");
+        assert_eq!(reason(ask(&robot, &root, &ada, "").await), "PERSON_REQUIRED");
         assert_eq!(reason(ask(&eve, &other, &ada, "").await), "MEMBERSHIP_NOT_FOUND");
         assert_eq!(violations(ask(&owner, &root, &owner, "").await), ["user_id"]);
 
