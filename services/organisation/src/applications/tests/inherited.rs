@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use sea_orm::{ConnectionTrait as _, Set};
+use sea_orm::{ConnectionTrait as _, DbBackend, QueryTrait as _, Set};
 use testkit::TestInfra;
 use transfer::Record;
 
@@ -11,6 +11,8 @@ use crate::{
     Exporter, Importer,
     entity::{
         ancestor,
+        application_access::is_of,
+        applies_below,
         organisation::{self, PLATFORM},
     },
     testing::{reason, violations},
@@ -401,6 +403,20 @@ async fn a_transfer_keeps_the_mark(test_infra: TestInfra) {
     let bob = scene.fixture.person("bob@example.com");
     scene.admit(&bob, &scene.trust, "deputy").await;
     assert!(scene.counts(&bob, &scene.school).await);
+}
+
+#[tokio::test]
+async fn sqlite_reads_only_the_subjects_access() {
+    let fixture = TestService::set(TestInfra::sqlite().await).await;
+    let database = fixture.service.database.read();
+    let whose = is_of(Uuid::max(), Uuid::max());
+    let places = applies_below::organisations(database, whose, fixture.now());
+    let mut statement = places.build(DbBackend::Sqlite);
+    statement.sql.insert_str(0, "EXPLAIN QUERY PLAN ");
+    let plan = database.query_all_raw(statement).await.unwrap();
+    let steps = plan.iter().map(|row| row.try_get::<String>("", "detail").unwrap());
+    let reads = Vec::from_iter(steps.filter(|step| step.contains(" application_access")));
+    assert!(!reads.is_empty() && reads.iter().all(|it| it.contains("(subject_id=?")), "{reads:?}");
 }
 
 async fn a_large_tree_costs_no_more_statements(test_infra: TestInfra) {

@@ -217,9 +217,11 @@ pub(crate) fn active(now: Time) -> Select<application::Entity> {
         .filter(is_active(now))
 }
 
-/// Selects the identifiers of the organisations at which some [`active`] access is held.
+/// Selects the identifiers of the organisations at which some [`active`] access is held, once for each role.
 pub(crate) fn held_at(whose: Expr, now: Time) -> Select<application::Entity> {
-    active(now).filter(whose).select_only().column(Column::OrganisationId)
+    // Without the role, SQLite prefers the smaller index by application, and reads everybody's access.
+    let roles = active(now).join(JoinType::InnerJoin, Relation::Role.def());
+    roles.filter(whose).select_only().column(Column::OrganisationId)
 }
 
 /// Returns the condition that the query's membership is active, and that its row of organisations is not archived.

@@ -159,8 +159,7 @@ pub(crate) fn organisations(
     now: Time,
 ) -> Select<organisation::Entity> {
     let held_at = application_access::held_at(whose, now);
-    let sources =
-        held_at.clone().join(JoinType::InnerJoin, Relation::Role.def()).filter(passes_down());
+    let sources = held_at.clone().filter(passes_down());
     let below = ancestor::Entity::find()
         .select_only()
         .column(Ancestor::OrganisationId)
