@@ -177,6 +177,22 @@ impl Scene {
         answers[0]
     }
 
+    /// Returns the marked role as an export has it.
+    async fn export_role(&self) -> transfer::Role {
+        let infra = &self.fixture.test_infra.infra;
+        let mut marked = Vec::new();
+        let write = |record| {
+            if let Record::Role(role) = record
+                && role.applies_below
+            {
+                marked.push(role);
+            }
+            Ok(())
+        };
+        Exporter::open(infra, false, None).await.unwrap().catalogue(write).await.unwrap();
+        marked.remove(0)
+    }
+
     /// Writes a thousand schools of the trust.
     async fn add_schools(&self) {
         let service = &self.fixture.service;
@@ -305,11 +321,15 @@ async fn marking_is_like_adding_a_permission(test_infra: TestInfra) {
 async fn marking_waits_for_the_upgrade_on_postgres() {
     let scene = Scene::set(TestInfra::postgres().await).await;
     let Scene { fixture, owner, application, role, .. } = &scene;
+    let mut dry_run = Importer::open(&fixture.test_infra.infra, "other", true).await.unwrap();
+    let line = transfer::Role { key: "deputy".to_owned(), ..scene.export_role().await };
     let released = fixture.service.database.begin().await.unwrap();
     let name = "SET LOCAL application_name = 'usher-identity 0.4.0'";
     released.execute_unprepared(name).await.unwrap();
     let deputy = CreateRoleRequest { key: "deputy".to_owned(), ..head(application) };
     assert_eq!(reason(owner.roles().create_role(deputy).await), "UPGRADE_IN_PROGRESS");
+    let refusal = dry_run.role(&line, &mut Vec::new()).await.unwrap_err();
+    assert!(refusal.to_string().contains("finish the upgrade"), "{refusal}");
     for (is_marked, expected) in [(true, "OK"), (false, "OK"), (true, "UPGRADE_IN_PROGRESS")] {
         assert_eq!(mark(owner, role, is_marked).await, expected);
     }
@@ -387,17 +407,7 @@ async fn administrators_see_nobody_from_above(test_infra: TestInfra) {
 async fn a_transfer_keeps_the_mark(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let infra = &scene.fixture.test_infra.infra;
-    let mut marked = Vec::new();
-    let write = |record| {
-        if let Record::Role(role) = record
-            && role.applies_below
-        {
-            marked.push(role);
-        }
-        Ok(())
-    };
-    Exporter::open(infra, false, None).await.unwrap().catalogue(write).await.unwrap();
-    let line = transfer::Role { key: "deputy".to_owned(), ..marked.remove(0) };
+    let line = transfer::Role { key: "deputy".to_owned(), ..scene.export_role().await };
     let mut importer = Importer::open(infra, "other", false).await.unwrap();
     importer.role(&line, &mut Vec::new()).await.unwrap();
     let bob = scene.fixture.person("bob@example.com");

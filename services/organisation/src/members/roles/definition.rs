@@ -47,7 +47,7 @@ pub(crate) fn read(
 }
 
 /// Refuses to mark a role `applies_below` while an older release runs, which would deny the access below.
-pub(super) async fn require_inheritance_support(connection: &db::Connection) -> Result<(), Error> {
+pub(crate) async fn require_inheritance_support(connection: &db::Connection) -> Result<(), Error> {
     if is_blocked(connection, Feature::InheritedRoles).await? {
         return Err(Error::UpgradeInProgress);
     }
