@@ -12,9 +12,10 @@ use crate::{
     entity::{
         ancestor,
         application_access::is_of,
-        applies_below,
+        applies_below, audit_record,
         organisation::{self, PLATFORM},
     },
+    invitations::tests::policy,
     testing::{reason, violations},
     tests::attributes::{pairs, set_member, set_organisation},
     tree::organisations::tests::{
@@ -27,6 +28,7 @@ testkit::on_both_databases!(
     a_marked_role_counts_only_downward,
     nothing_passes_from_the_platform,
     marking_is_like_adding_a_permission,
+    approval_is_needed_only_where_it_is_held,
     direct_entries_come_first,
     an_entry_has_its_own_policy_and_attributes,
     administrators_see_nobody_from_above,
@@ -163,17 +165,20 @@ impl Scene {
             organisation_id: at.to_owned(),
         }];
         let lost = reader.applications().find_lost_access(FindLostAccessRequest { sign_ins }).await;
+        let batch = BatchCheckPermissionsRequest { checks: vec![check.clone()] };
+        let batch = reader.permissions().batch_check_permissions(batch).await.unwrap();
         let has_entry = |access: &[ClientAccess]| access.iter().any(|it| it.organisation_id == at);
         let answers = [
             reader.permissions().check_permission(check).await.unwrap().into_inner().allowed,
             list.into_inner().organisation_ids.iter().any(|it| it == at),
+            batch.into_inner().allowed[0],
             lost.unwrap().into_inner().ids.is_empty(),
             self.explain(&reader, who, at).await.allowed,
             has_entry(&self.client(who, at).await.access),
             has_entry(&self.client(who, "").await.access),
             has_entry(&self.person_access(who).await),
         ];
-        assert_eq!(answers, [answers[0]; 7]);
+        assert_eq!(answers, [answers[0]; 8]);
         answers[0]
     }
 
@@ -300,6 +305,9 @@ async fn marking_is_like_adding_a_permission(test_infra: TestInfra) {
     assert_eq!(mark(&robot, role, true).await, "ROLE_NOT_INVITABLE");
     assert_eq!(mark(&admin, role, true).await, "PERMISSION_MISSING");
     assert_eq!(mark(owner, role, true).await, "OK");
+    let records = audit_record::Entity::find().all(fixture.service.database.read()).await.unwrap();
+    let count = |detail: &str| records.iter().filter(|it| it.details.contains(detail)).count();
+    assert_eq!([count("applies_below=true"), count("applies_below=false")], [2, 1]);
     let of_root =
         CreateRoleRequest { organisation_id: root.clone(), permissions: Vec::new(), ..head("") };
     assert_eq!(violations(owner.roles().create_role(of_root).await), ["applies_below"]);
@@ -335,6 +343,18 @@ async fn marking_waits_for_the_upgrade_on_postgres() {
     }
     released.commit().await.unwrap();
     assert_eq!(mark(owner, role, true).await, "OK");
+}
+
+async fn approval_is_needed_only_where_it_is_held(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, owner, root, trust, school, application, .. } = &scene;
+    policy(fixture, trust, |row| row.approval_required = true).await;
+    let bob = fixture.member("bob@example.com", trust, &["user"]).await;
+    let request = grant(application, trust, &bob, &["head"]);
+    let refused = owner.applications().grant_application_access(request).await;
+    assert_eq!(reason(refused), "APPROVAL_REQUIRED");
+    scene.admit(&bob, root, "head").await;
+    assert!(scene.counts(&bob, trust).await && scene.counts(&bob, school).await);
 }
 
 async fn direct_entries_come_first(test_infra: TestInfra) {

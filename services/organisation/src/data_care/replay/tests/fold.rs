@@ -163,6 +163,7 @@ fn each_history_leaves_the_changes_in_the_table() {
         groups.update group;added=0;removed=1;scim => Provisioning
         groups.update group;removed_ids=ADA => GroupMember
         groups.update group;removed_ids=ADA | groups.update group;added=99 =>
+        roles.update role;applies_below=false => Settings
         invitations.resend invitation => Secret
         invitations.renew invitation => Secret
         service_accounts.disable service_account;reason=full_sync => Settings
