@@ -182,48 +182,48 @@ mod tests {
     }
 
     proptest! {
-            #![proptest_config(ProptestConfig {
-                cases: 2_000,
-                failure_persistence: None,
-                ..ProptestConfig::default()
-            })]
+        #![proptest_config(ProptestConfig {
+            cases: 2_000,
+            failure_persistence: None,
+            ..ProptestConfig::default()
+        })]
 
-            #[test]
-            fn t06_a_grant_succeeds_only_within_the_rights_of_the_giver(
-                held in some_roles(),
-                offered in some_roles(),
-                within: bool,
-                archived: bool,
-                grantor_kind in prop_oneof![Just(GrantorKind::Person), Just(GrantorKind::ServiceAccount)],
-            ) {
-                let held = held.into_iter().map(|(distance, permissions)| HeldRole {
-                    distance,
-                    role: Uuid::from_u128(100),
-                    permissions,
-                    until: None,
-                    is_from_group: false,
-                });
-                let rights = Rights { held: held.collect(), archived, ..Rights::default() };
-                let has = rights.permissions();
-                let offered: Roles = offered
-                    .into_iter()
-                    .map(|(number, permissions)| Role {
-                        id: Uuid::from_u128(number.unsigned_abs().into()),
-                        key: format!("role-{number}"),
-                        display_name: String::new(),
-                        permissions: if within { permissions.intersection(has) } else { permissions },
-                        invitable: number != 0,
-                        given_below: None,
-    applies_below: false,
-                    })
-                    .collect();
-                let all_held = offered.permissions().iter().all(|it| rights.allow(it));
-                let invitable = grantor_kind == GrantorKind::Person || offered.iter().all(|role| role.invitable);
-                prop_assert_eq!(rights.require_to_hold(&offered).is_ok(), all_held);
-                let granted = rights.require_to_give(&offered, grantor_kind, None).is_ok();
-                prop_assert_eq!(granted, all_held && invitable);
-            }
+        #[test]
+        fn t06_a_grant_succeeds_only_within_the_rights_of_the_giver(
+            held in some_roles(),
+            offered in some_roles(),
+            within: bool,
+            archived: bool,
+            grantor_kind in prop_oneof![Just(GrantorKind::Person), Just(GrantorKind::ServiceAccount)],
+        ) {
+            let held = held.into_iter().map(|(distance, permissions)| HeldRole {
+                distance,
+                role: Uuid::from_u128(100),
+                permissions,
+                until: None,
+                is_from_group: false,
+            });
+            let rights = Rights { held: held.collect(), archived, ..Rights::default() };
+            let has = rights.permissions();
+            let offered: Roles = offered
+                .into_iter()
+                .map(|(number, permissions)| Role {
+                    id: Uuid::from_u128(number.unsigned_abs().into()),
+                    key: format!("role-{number}"),
+                    display_name: String::new(),
+                    permissions: if within { permissions.intersection(has) } else { permissions },
+                    invitable: number != 0,
+                    given_below: None,
+                    applies_below: false,
+                })
+                .collect();
+            let all_held = offered.permissions().iter().all(|it| rights.allow(it));
+            let invitable = grantor_kind == GrantorKind::Person || offered.iter().all(|role| role.invitable);
+            prop_assert_eq!(rights.require_to_hold(&offered).is_ok(), all_held);
+            let granted = rights.require_to_give(&offered, grantor_kind, None).is_ok();
+            prop_assert_eq!(granted, all_held && invitable);
         }
+    }
 
     #[test]
     fn a_service_account_grants_only_invitable_roles() {
