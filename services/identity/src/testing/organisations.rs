@@ -98,6 +98,7 @@ impl Organisations {
                 public,
                 open,
                 scopes,
+                organisation_needed,
                 organisations_claim,
                 attribute_keys,
                 ..
@@ -108,6 +109,7 @@ impl Organisations {
                 public,
                 open,
                 scopes,
+                organisation_needed,
                 organisations_claim,
                 attribute_keys,
                 ..Default::default()

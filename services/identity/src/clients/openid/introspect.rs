@@ -6,7 +6,7 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use futures::future::{OptionFuture, join};
-use kernel::{Duration, parse_client_id};
+use kernel::{Duration, Uuid, parse_client_id, parse_id};
 use prost_types::Timestamp;
 use service::{ACCESS_TOKEN_SECONDS, Caller};
 
@@ -34,19 +34,13 @@ pub(crate) async fn introspect(
 ) -> Result<IntrospectTokenResponse, Error> {
     let IntrospectTokenRequest { client_id, client_secret, token, organisation_id } = request;
     let id = parse_client_id(&client_id).ok();
+    let named = NamedOrganisation::parse(&organisation_id);
     let access = access_token::read(identity, &token).await?;
     if access.is_none()
         && let Some(token) = service_token::find_valid(identity, &token).await?
         && parse_client_id(&token.aud).is_ok_and(|audience| Some(audience) == id)
     {
-        return introspect_service_token(
-            identity,
-            client_id,
-            client_secret,
-            token,
-            organisation_id,
-        )
-        .await;
+        return introspect_service_token(identity, client_id, client_secret, token, named).await;
     }
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
@@ -55,6 +49,7 @@ pub(crate) async fn introspect(
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
     let is_own = move |terms: GrantTerms| Some(audience.unwrap_or(terms.application)) == id;
     let find_clients = |terms: Option<GrantTerms>| {
+        let terms = terms.map(|it| named.narrow(it));
         // Usually the caller has got the token itself. Then one call also reads the person's access.
         let own = terms.filter(|it| Some(it.application) == id);
         let request = GetClientRequest {
@@ -94,11 +89,13 @@ pub(crate) async fn introspect(
         return Ok(IntrospectTokenResponse::default());
     }
     let session = grant.session;
-    let mut holder = match other.unwrap_or(Ok(client)) {
-        Ok(holder) if holder.admits(&session) => holder,
-        Ok(_) | Err(Error::TokenInvalid) => return Ok(IntrospectTokenResponse::default()),
+    let terms = GrantTerms::of(&session);
+    let holder = match other.unwrap_or(Ok(client)) {
+        Ok(holder) => named.admit(identity, holder, terms, |it| it.admits(&session)).await?,
+        Err(Error::TokenInvalid) => None,
         Err(error) => return Err(error),
     };
+    let Some(mut holder) = holder else { return Ok(IntrospectTokenResponse::default()) };
     let mut answer = IntrospectTokenResponse {
         active: true,
         sub: subject.unwrap_or_else(|| session.subject()),
@@ -108,12 +105,10 @@ pub(crate) async fn introspect(
         is_refresh_token,
         ..Default::default()
     };
-    let claim = OrganisationsClaim::of_person(identity, &mut holder, &session, audience).await?;
-    if let Some(claim) = claim {
-        let request =
-            GetClientRequest { client_id, organisation_id, ..GrantTerms::of(&session).request() };
-        let OrganisationsClaim { entries, has_more } =
-            claim.narrow(identity, request, Some(&session)).await?;
+    let terms = named.narrow(terms);
+    let claim =
+        OrganisationsClaim::of_person(identity, &mut holder, &session, terms, audience).await?;
+    if let Some(OrganisationsClaim { entries, has_more }) = claim.map(|it| named.filter(it)) {
         answer.organisations = entries;
         answer.has_organisations = true;
         answer.has_more_organisations = has_more;
@@ -143,26 +138,23 @@ async fn introspect_service_token(
     client_id: String,
     client_secret: String,
     token: ServiceToken,
-    only_at: String,
+    named: NamedOrganisation,
 ) -> Result<IntrospectTokenResponse, Error> {
     let organisation_id = token.organisation_id.map(|id| id.to_string()).unwrap_or_default();
-    let request = GetClientRequest {
-        client_id,
-        client_secret,
-        user_id: token.sub.to_string(),
-        organisation_id: organisation_id.clone(),
-        access_only: true,
-        query: String::new(),
+    let terms = GrantTerms {
+        application: parse_client_id(&client_id).map_err(|_| Error::ClientInvalid)?,
+        user: token.sub,
+        organisation: token.organisation_id,
+        has_roles: true,
     };
-    let mut client = authenticate(identity, request.clone()).await?;
-    if client.access.is_empty() {
-        return Ok(IntrospectTokenResponse::default());
-    }
+    let request = GetClientRequest { client_id, client_secret, ..named.narrow(terms).request() };
+    let client = authenticate(identity, request).await?;
+    let client = named.admit(identity, client, terms, |it| !it.access.is_empty()).await?;
+    let Some(mut client) = client else { return Ok(IntrospectTokenResponse::default()) };
     if token.organisation_id.is_some() {
         client.retain_held_roles();
     }
-    let request = GetClientRequest { organisation_id: only_at, ..request };
-    let claim = OrganisationsClaim::of(&client).narrow(identity, request, None).await?;
+    let claim = named.filter(OrganisationsClaim::of(&client));
     Ok(IntrospectTokenResponse {
         active: true,
         sub: token.sub.to_string(),
@@ -183,4 +175,51 @@ async fn introspect_service_token(
 async fn authenticate(identity: &Identity, request: GetClientRequest) -> Result<Client, Error> {
     let client = client::authenticate(identity, request).await?;
     if client.application.public { Err(Error::ClientInvalid) } else { Ok(client) }
+}
+
+/// The organisation that an introspection asks about, if any. Only the access there is read, not a whole tree.
+#[derive(Clone, Copy)]
+struct NamedOrganisation(Option<Uuid>);
+
+impl NamedOrganisation {
+    /// An API passes on what its caller has sent, so a malformed identifier is an unknown one.
+    fn parse(id: &str) -> Self {
+        Self((!id.is_empty()).then(|| parse_id(id).unwrap_or(Uuid::max())))
+    }
+
+    /// Limits the terms of a token to this organisation. A token for one organisation never gains another.
+    fn narrow(self, terms: GrantTerms) -> GrantTerms {
+        GrantTerms { organisation: terms.organisation.or(self.0), ..terms }
+    }
+
+    /// Returns a client that was read with [`Self::narrow`], if it admits the token with these terms.
+    ///
+    /// Naming an organisation changes neither this verdict nor the flat roles. If the access there does not settle
+    /// them, a remote call reads all access.
+    async fn admit(
+        self,
+        identity: &Identity,
+        mut client: Client,
+        terms: GrantTerms,
+        admits: impl Fn(&Client) -> bool + Send,
+    ) -> Result<Option<Client>, Error> {
+        let is_admitted = admits(&client);
+        let has_flat_roles = !client.access.is_empty() && !client.application.organisation_needed;
+        if self.narrow(terms) == terms || is_admitted && has_flat_roles {
+            return Ok(is_admitted.then_some(client));
+        }
+        let whole = Box::pin(client::find(identity, terms.request())).await?;
+        let Some(whole) = whole.filter(admits) else { return Ok(None) };
+        client.roles = whole.roles;
+        client.policy = whole.policy;
+        Ok(Some(client))
+    }
+
+    /// Removes the entry of a token that is for another organisation.
+    fn filter(self, mut claim: OrganisationsClaim) -> OrganisationsClaim {
+        if let Some(id) = self.0.map(|id| id.to_string()) {
+            claim.entries.retain(|it| it.id == id);
+        }
+        claim
+    }
 }

@@ -81,7 +81,9 @@ pub(crate) async fn issue_tokens(
     let narrowed = narrowed.as_deref().filter(|_| !is_code);
     // The code must also stay valid if this lookup fails.
     let audience = access_token::audience(&client, &session, narrowed).filter(|_| is_admitted);
-    let claim = OrganisationsClaim::of_person(identity, &mut client, &session, audience).await?;
+    let terms = GrantTerms::of(&session);
+    let claim =
+        OrganisationsClaim::of_person(identity, &mut client, &session, terms, audience).await?;
     let next = if is_admitted { replace(identity, generation, session).await? } else { None };
     let (Some(session), Some(user)) = (next, user) else {
         let used = Column::Id.eq(id).and(Column::Generation.gt(0));

@@ -1,6 +1,6 @@
 //! The claim `organisations` of JWT access tokens. It has one form for people and for service accounts.
 
-use api::{identity::v1::SignInOrganisation, organisation::v1::GetClientRequest};
+use api::identity::v1::SignInOrganisation;
 use kernel::Uuid;
 use serde_json::{Value, json};
 
@@ -28,11 +28,13 @@ impl OrganisationsClaim {
 
     /// Returns the claim for a sign-in that `holder` admits. `None` without the setting, or without an audience.
     ///
-    /// It leaves out the access for which the sign-in is too weak. A separate API takes a remote call.
+    /// It leaves out the access for which the sign-in is too weak. A separate API takes a remote call, with the
+    /// `terms` by which `holder` was read.
     pub(super) async fn of_person(
         identity: &Identity,
         holder: &mut Client,
         session: &client_session::Model,
+        terms: GrantTerms,
         audience: Option<Uuid>,
     ) -> Result<Option<Self>, Error> {
         let audience = audience.filter(|_| holder.application.organisations_claim);
@@ -44,34 +46,9 @@ impl OrganisationsClaim {
         if audience == holder.id {
             return Ok(Some(claim(holder)));
         }
-        let request = GrantTerms { application: audience, ..GrantTerms::of(session) }.request();
+        let request = GrantTerms { application: audience, ..terms }.request();
         let mut api = client::find(identity, request).await?;
         Ok(Some(api.as_mut().map(claim).unwrap_or_default()))
-    }
-
-    /// Keeps only the entry of the organisation that `request` names, if it names one. A service account has no `session`.
-    ///
-    /// Only a list that was cut takes a remote call. So a token for one organisation never gains another.
-    pub(super) async fn narrow(
-        mut self,
-        identity: &Identity,
-        request: GetClientRequest,
-        session: Option<&client_session::Model>,
-    ) -> Result<Self, Error> {
-        if request.organisation_id.is_empty() {
-            return Ok(self);
-        }
-        self.entries.retain(|it| it.id.eq_ignore_ascii_case(&request.organisation_id));
-        if self.entries.is_empty()
-            && self.has_more
-            && let Some(mut audience) = Box::pin(client::find(identity, request)).await?
-        {
-            if let Some(session) = session {
-                audience.retain_access_of(session);
-            }
-            return Ok(Self::of(&audience));
-        }
-        Ok(Self { has_more: false, ..self })
     }
 
     /// Adds the entries that fit to the claims of a token, and `more_organisations` if that leaves some out.

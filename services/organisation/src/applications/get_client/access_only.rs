@@ -52,6 +52,7 @@ pub(crate) fn trim(application: Application) -> Application {
         public,
         open,
         scopes,
+        organisation_needed,
         organisations_claim,
         attribute_keys,
         ..
@@ -62,6 +63,7 @@ pub(crate) fn trim(application: Application) -> Application {
         public,
         open,
         scopes,
+        organisation_needed,
         organisations_claim,
         attribute_keys,
         ..Default::default()

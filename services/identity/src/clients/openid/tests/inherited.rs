@@ -32,15 +32,19 @@ async fn large_trust(test_infra: TestInfra) -> Scene {
     scene
 }
 
-/// Introspects a token for one organisation, and returns the names in the answer.
-async fn introspect_at(scene: &Scene, token: &str, organisation: u128) -> Vec<String> {
+async fn answer_at(scene: &Scene, token: &str, organisation: u128) -> IntrospectTokenResponse {
     let request = IntrospectTokenRequest {
         client_id: PORTAL.to_owned(),
         client_secret: format!("the secret of {PORTAL}"),
         token: token.to_owned(),
         organisation_id: id(organisation),
     };
-    let answer = scene.fixture.open_id().introspect_token(request).await.unwrap().into_inner();
+    scene.fixture.open_id().introspect_token(request).await.unwrap().into_inner()
+}
+
+/// Introspects an active token for one organisation, and returns the names in the answer.
+async fn introspect_at(scene: &Scene, token: &str, organisation: u128) -> Vec<String> {
+    let answer = answer_at(scene, token, organisation).await;
     assert!(answer.active && !answer.has_more_organisations);
     answer.organisations.into_iter().map(|it| it.display_name).collect()
 }
@@ -63,7 +67,10 @@ async fn introspection_finds_any_organisation_of_the_sign_in(test_infra: TestInf
     assert_eq!(claims["organisations"][0].get("inherited_from"), None);
     assert_eq!(claims["organisations"][1]["inherited_from"], id(1));
     assert_eq!(introspect_at(&scene, &token, 2).await, ["School 2"]);
+    let lookups = || scene.fixture.organisations().client_lookups;
+    let before = lookups();
     assert_eq!(introspect_at(&scene, &token, 5000).await, ["School 5000"]);
+    assert_eq!(lookups() - before, 1, "only the access at that school is read");
     assert!(introspect_at(&scene, &token, STRICT).await.is_empty());
     assert!(introspect_at(&scene, &token, 6000).await.is_empty());
 
@@ -71,6 +78,14 @@ async fn introspection_finds_any_organisation_of_the_sign_in(test_infra: TestInf
     let limited = scene.issue(exchange(&code)).await.unwrap().access_token;
     assert_eq!(introspect_at(&scene, &limited, 5000).await, ["School 5000"]);
     assert!(introspect_at(&scene, &limited, 2).await.is_empty());
+
+    scene.change(|it| it.application.organisation_needed = true);
+    let before = lookups();
+    assert_eq!(introspect_at(&scene, &token, 5000).await, ["School 5000"]);
+    assert_eq!(lookups() - before, 2, "the school's roles must not become the flat ones");
+
+    scene.change(|it| it.access.clear());
+    assert!(!answer_at(&scene, &token, 2).await.active);
 }
 
 async fn a_service_account_inherits_too(test_infra: TestInfra) {
