@@ -91,6 +91,29 @@ async fn attributes_travel_from_a_list_to_the_member_and_the_files() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn the_reach_of_a_role_is_noted() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let usher = Terminal(&platform, &owner);
+    let trust = owner.create_organisation("Trust", None).await;
+    owner.create_organisation("Hillside", Some(&trust)).await;
+    platform.member(&owner, &trust, MARY, "user").await;
+    let payroll = usher.id("applications create --organisation Trust --name Payroll").await;
+    for (key, applies_below) in [("clerk", false), ("head", true)] {
+        let role = json!({ "key": key, "applies_below": applies_below });
+        owner.post(&format!("/api/applications/{payroll}/roles"), &role).await.expect(201);
+        let grant = "applications grant --application Payroll --organisation Trust";
+        let (_, note) = usher.run(&format!("{grant} --user {MARY} --role {key}"), 0).await;
+        assert_eq!(note.contains("also applies in all sub-organisations"), applies_below);
+        let (list, note) =
+            usher.run("applications access Payroll --organisation Hillside", 0).await;
+        assert_eq!(note.contains("above may also have access"), applies_below);
+        assert!(!list.contains(MARY));
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_ambiguous_name_lists_the_candidates_and_changes_nothing() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
