@@ -180,7 +180,7 @@ async fn derive(
         | Cause::Invitation(_, offered)
         | Cause::Approval(_, offered) => {
             report(change, difference, cause).await?;
-            let has_joined = matches!(difference.0[..], [(_, Effect::Created(_)), ..]);
+            let has_joined = matches!(difference.0[..], [(_, Effect::Created { .. }), ..]);
             offered.settle(change, has_joined).await?;
             for member in members {
                 if let Cause::Addition(Some(mail), _) = cause {

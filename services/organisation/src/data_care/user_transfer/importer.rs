@@ -67,8 +67,6 @@ impl Importer {
     /// Refuses the people whose memberships or subjects are wrong, before they get an account.
     pub async fn check(&mut self, entries: &mut [Entry]) -> anyhow::Result<()> {
         let database = self.service.database.read();
-        let has_attributes =
-            |entry: &Entry| entry.person.memberships.iter().any(|it| !it.attributes.is_empty());
         if entries.iter().any(has_attributes) {
             attribute_upgrade_gate::require_open(database).await.map_err(failure)?;
         }
@@ -142,7 +140,10 @@ impl Importer {
             offered.push(offers);
         }
 
-        let updated = entries.iter().filter(|(_, entry)| entry.outcome == Outcome::Updated);
+        // A new membership's attributes also reach the applications in which the person inherits a role there.
+        let updated = entries
+            .iter()
+            .filter(|(_, entry)| entry.outcome == Outcome::Updated || has_attributes(entry));
         let mut updated = BTreeSet::from_iter(updated.map(|(user, _)| *user));
         updated.extend(copies.effects.iter().map(|(user, _)| *user));
         let subject = [application_access::Column::SubjectId];
@@ -174,6 +175,10 @@ impl Importer {
         let (organisations, applications) = references(entries);
         Catalogue::read(connection, &self.planned, organisations, applications).await
     }
+}
+
+fn has_attributes(entry: &Entry) -> bool {
+    entry.person.memberships.iter().any(|it| !it.attributes.is_empty())
 }
 
 /// Returns the organisations and the applications that the accepted entries name.

@@ -15,7 +15,10 @@ pub(crate) type MemberKey = (Uuid, Uuid);
 /// One change of a membership, or of its access to an application.
 #[derive(Debug)]
 pub(crate) enum Effect {
-    Created(Roles),
+    Created {
+        roles: Roles,
+        has_attributes: bool,
+    },
     Updated {
         before: Roles,
         roles: Roles,

@@ -106,7 +106,10 @@ impl Grant {
             Some(Effect::Updated { before: before.roles.clone(), roles: roles.clone() })
         };
         let mut effects = Vec::from_iter(match before {
-            None => Some(Effect::Created(after.roles.clone())),
+            None => Some(Effect::Created {
+                roles: after.roles.clone(),
+                has_attributes: !after.attributes.is_empty(),
+            }),
             Some(it) if !self.named.roles.is_empty() => updated(it, &self.named.roles),
             Some(it) if it.roles != after.roles => updated(it, &after.roles),
             Some(it) => (it.is_suspended && !after.is_suspended).then_some(Effect::Resumed),

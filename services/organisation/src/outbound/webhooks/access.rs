@@ -5,7 +5,7 @@ use kernel::{Attributes, Uuid};
 use sea_orm::{
     Condition, ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
-    sea_query::{Expr, UnionType},
+    sea_query::{Expr, SelectStatement, UnionType},
 };
 use service::{Event, current_traceparent};
 
@@ -52,12 +52,25 @@ pub(crate) async fn about_member(
     organisation: Uuid,
 ) -> Result<(), DbErr> {
     let held = Access::SubjectId.eq(subject).and(Access::OrganisationId.eq(organisation));
-    publish(change, with_access(held), Some(subject), Some(organisation)).await
+    let mut used = applications_of(held);
+    used.union(UnionType::All, inherited_with_attributes(subject, organisation));
+    publish(change, Column::Id.in_subquery(used), Some(subject), Some(organisation)).await
+}
+
+/// Calls the applications that get a new member's attributes because of a role from above.
+pub(crate) async fn about_new_attributes(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), DbErr> {
+    let inherited = inherited_with_attributes(subject, organisation);
+    publish(change, Column::Id.in_subquery(inherited), Some(subject), Some(organisation)).await
 }
 
 /// Calls all applications to which a person has access.
 pub(crate) async fn about_person(change: &Change<'_>, subject: Uuid) -> Result<(), DbErr> {
-    publish(change, with_access(Access::SubjectId.eq(subject)), Some(subject), None).await
+    let used = applications_of(Access::SubjectId.eq(subject));
+    publish(change, Column::Id.in_subquery(used), Some(subject), None).await
 }
 
 /// Tells an application to compare everybody.
@@ -156,8 +169,7 @@ async fn about_place(
     only: Option<Expr>,
 ) -> Result<(), DbErr> {
     let inherited = applies_below::applications_inherited_at(place).into_query();
-    let direct = application_access::Entity::find().select_only().column(Access::ApplicationId);
-    let mut used = direct.filter(held).into_query();
+    let mut used = applications_of(held);
     used.union(UnionType::All, inherited.clone());
     let called = application::Entity::find()
         .select_only()
@@ -178,9 +190,23 @@ async fn about_place(
     Ok(())
 }
 
-fn with_access(condition: Expr) -> Expr {
+fn applications_of(access: Expr) -> SelectStatement {
     let held = application_access::Entity::find().select_only().column(Access::ApplicationId);
-    Column::Id.in_subquery(held.filter(condition).into_query())
+    held.filter(access).into_query()
+}
+
+/// Selects the applications that name attributes, and in which a person inherits a role at an organisation.
+///
+/// Only the attributes of an inherited entry depend on a membership at its own organisation.
+fn inherited_with_attributes(subject: Uuid, organisation: Uuid) -> SelectStatement {
+    applies_below::sources()
+        .select_only()
+        .column(Access::ApplicationId)
+        .filter(Access::SubjectId.eq(subject))
+        .filter(Access::OrganisationId.in_subquery(ancestor::chain(organisation)))
+        .filter(Access::OrganisationId.ne(organisation))
+        .filter(Column::AttributeKeys.ne(""))
+        .into_query()
 }
 
 /// Publishes an event for each of these applications that has an access URL.

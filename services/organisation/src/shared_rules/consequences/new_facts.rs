@@ -35,7 +35,7 @@ pub(super) async fn write(
                 add(Kind::AccessReduced(application));
             }
             _ if !is_decision => {}
-            Effect::Created(_) | Effect::Updated { .. } => add(Kind::MemberSet),
+            Effect::Created { .. } | Effect::Updated { .. } => add(Kind::MemberSet),
             Effect::Suspended => add(Kind::MemberExcluded),
             Effect::AccessWithdrawn(application) => add(Kind::AccessWithdrawn(application)),
             Effect::Begun | Effect::Resumed | Effect::AccessGranted { .. } => {}

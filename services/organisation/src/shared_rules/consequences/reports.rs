@@ -37,7 +37,7 @@ pub(super) async fn announce(
 ) -> Result<(), DbErr> {
     for &((subject, organisation), ref effect) in &difference.0 {
         let key = match effect {
-            Effect::Created(_) => api::events::MEMBERSHIP_CREATED,
+            Effect::Created { .. } => api::events::MEMBERSHIP_CREATED,
             Effect::Updated { .. } => api::events::MEMBERSHIP_UPDATED,
             Effect::Begun => api::events::MEMBERSHIP_BEGUN,
             Effect::Suspended => api::events::MEMBERSHIP_SUSPENDED,
@@ -70,9 +70,13 @@ pub(super) async fn announce(
             }
             continue;
         }
-        // A new member's access has effects of its own. That of an ended one is gone: see `endings::end`.
-        if !matches!(effect, Effect::Created(_) | Effect::Ended) {
-            webhooks::access::about_member(change, subject, organisation).await?;
+        match effect {
+            Effect::Created { has_attributes: true, .. } => {
+                webhooks::access::about_new_attributes(change, subject, organisation).await?;
+            }
+            // A new member's access has effects of its own. That of an ended one is gone: see `endings::end`.
+            Effect::Created { .. } | Effect::Ended => {}
+            _ => webhooks::access::about_member(change, subject, organisation).await?,
         }
         let event = MembershipChanged { organisation_id, subject_id };
         change.publish([Event::optional(key, organisation, &event)]).await?;
@@ -88,7 +92,7 @@ pub(super) fn records(difference: &Difference, cause: &Cause<'_>) -> Vec<Record>
 /// Returns the action of the call that has this effect, for changes that no such call has made.
 pub(crate) fn action_of(effect: &Effect) -> AuditAction {
     match effect {
-        Effect::Created(_) => AuditAction::MembersCreate,
+        Effect::Created { .. } => AuditAction::MembersCreate,
         Effect::Updated { .. } | Effect::Begun => AuditAction::MembersUpdate,
         Effect::Suspended => AuditAction::MembersSuspend,
         Effect::Resumed => AuditAction::MembersResume,
@@ -114,7 +118,7 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
         ]
     };
     let record = match (effect, cause) {
-        (Effect::Created(roles), _)
+        (Effect::Created { roles, .. }, _)
         | (Effect::Updated { roles, .. }, Cause::Invitation(..) | Cause::Approval(..))
         | (Effect::Ended, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
             member.detail(AuditDetail::Roles(roles.to_string()))

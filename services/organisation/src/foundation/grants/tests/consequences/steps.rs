@@ -25,6 +25,7 @@ use crate::{
     requests_and_reviews::access_requests::remind_and_expire::remind_and_expire,
     shared_rules::consequences::deferred,
     testing::{Account, TestService},
+    tests::attributes::pairs,
 };
 
 /// Makes a request whose other fields have their defaults.
@@ -109,6 +110,12 @@ impl<'a> Scene<'a> {
             ["import", role, "with", "newer", "account"] => {
                 self.import(role, fixture.now()).await?
             }
+            ["import", role, "with", "only", attribute] => {
+                let roles = vec![role.to_owned()];
+                let attributes = pairs(attribute);
+                let line = transfer::Membership { roles, attributes, ..Default::default() };
+                self.import_membership(line, Time::UNIX_EPOCH).await?;
+            }
             ["account", ref words @ ..] => self.change_account(words).await?,
             ["directory", ref words @ ..] => self.change_directory(words).await?,
             ["organisation", ref words @ ..] => self.change_organisation(words).await?,
@@ -132,6 +139,7 @@ impl<'a> Scene<'a> {
             }
             _ => None,
         };
+        let attributes = pairs(&words.join(" "));
         let by = if words[0] == "leave" { &self.member } else { &self.owner };
         let mut client = by.memberships();
         match *words {
@@ -142,6 +150,7 @@ impl<'a> Scene<'a> {
                     roles: vec![role.to_owned()],
                     valid_from,
                     expires_at,
+                    attributes,
                     is_service_account: self.member.email.is_empty()
                 });
                 client.create_membership(request).await?;
@@ -153,7 +162,8 @@ impl<'a> Scene<'a> {
                     user_id,
                     roles,
                     valid_from,
-                    expires_at
+                    expires_at,
+                    attributes
                 });
                 let membership = Some(membership);
                 let update_mask = mask(field);
@@ -258,6 +268,13 @@ impl<'a> Scene<'a> {
                     user_id: self.member.id.to_string()
                 });
                 client.withdraw_application_access(request).await?;
+            }
+            ["name", key] => {
+                let attribute_keys = vec![key.to_owned()];
+                let application = Some(request!(Application { id, attribute_keys }));
+                let update_mask = mask("attribute_keys");
+                let request = request!(UpdateApplicationRequest { application, update_mask });
+                client.update_application(request).await?;
             }
             ["open"] => {
                 let application = Some(request!(Application { id, open: true }));
@@ -496,13 +513,17 @@ impl<'a> Scene<'a> {
 
     /// Imports Ada with a role, and as an editor of the wiki.
     async fn import(&self, role: &str, updated_at: Time) -> Result<()> {
-        let Account { id, email, .. } = self.member.clone();
-        let memberships = vec![transfer::Membership {
-            organisation: self.id("school"),
+        let line = transfer::Membership {
             roles: vec![role.to_owned()],
             applications: BTreeMap::from([(self.id("wiki"), vec!["editor".to_owned()])]),
             ..Default::default()
-        }];
+        };
+        self.import_membership(line, updated_at).await
+    }
+
+    async fn import_membership(&self, line: transfer::Membership, updated_at: Time) -> Result<()> {
+        let Account { id, email, .. } = self.member.clone();
+        let memberships = vec![transfer::Membership { organisation: self.id("school"), ..line }];
         let person =
             transfer::Person { subject: id.to_string(), memberships, ..Default::default() };
         let account = Some(transfer::Account { id, email, updated_at, ..Default::default() });
