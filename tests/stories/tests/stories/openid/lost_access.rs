@@ -5,7 +5,7 @@ use service::RawSettings;
 use stories::Platform;
 use testkit::{HttpSink, eventually};
 
-use super::scene::{Application, Scene, Tokens, claims_of, send};
+use super::scene::{Application, Scene, Tokens, claims_of, send, text};
 
 /// An application to which Ada has signed in, and its server.
 struct SignIn {
@@ -93,12 +93,7 @@ async fn lose_access_in_each_way(scene: Scene) {
                 change(&member, json!({ "expires_at": soon.to_rfc3339() })).await;
             }
             "archived" => change(&organisation, json!({ "archived": true })).await,
-            "moved" => {
-                let preview = format!("{organisation}/move-preview?new_parent_id={other_trust}");
-                let etag = &owner.get(&preview).await.expect(200)["etag"];
-                let target = json!({ "new_parent_id": other_trust, "etag": etag });
-                owner.post(&format!("{organisation}/move"), &target).await.expect(200);
-            }
+            "moved" => move_to(&scene, &organisation, &other_trust).await,
             _ => {
                 let settings = format!("/api/applications/{}", wiki.application.id);
                 change(&settings, json!({ "for_organisations_below": false })).await;
@@ -113,6 +108,46 @@ async fn lose_access_in_each_way(scene: Scene) {
     scene.open(&format!("/oauth2/logout?id_token_hint={}", bystander.tokens.id)).await;
     bystander.expect_logout(&scene, "signed out").await;
     assert!(told.iter().all(|it| it.server.got().len() == 1), "each application is told once");
+}
+
+async fn move_to(scene: &Scene, path: &str, parent: &str) {
+    let preview = format!("{path}/move-preview?new_parent_id={parent}");
+    let etag = &scene.owner.get(&preview).await.expect(200)["etag"];
+    let target = json!({ "new_parent_id": parent, "etag": etag });
+    scene.owner.post(&format!("{path}/move"), &target).await.expect(200);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_sign_in_ends_with_its_inherited_role() {
+    let scene = Scene::set().await;
+    let Scene { owner, trust, .. } = &scene;
+    let other_trust = owner.create_organisation("Other Trust", None).await;
+    let change = async |path: &str, body: Value| drop(owner.patch(path, &body).await.expect(200));
+    for cause in ["withdrawn", "demoted", "unmarked", "archived", "moved"] {
+        let (server, url) = HttpSink::start(&[]).await;
+        let application = scene.register(json!({ "backchannel_logout_url": url })).await;
+        let roles = format!("/api/applications/{}/roles", application.id);
+        let head = json!({ "key": "head", "applies_below": true });
+        let head = owner.post(&roles, &head).await.expect(201);
+        scene.grant(&application, trust, "head").await;
+        let school = owner.create_organisation(cause, Some(trust)).await;
+        let tokens =
+            scene.sign_in(&application, &format!("scope=openid&organisation={school}")).await;
+        let wiki = SignIn { application, server, tokens };
+        wiki.expect_no_logout(&scene).await;
+
+        let organisation = format!("/api/organisations/{school}");
+        let role = format!("/api/roles/{}", text(&head["id"]));
+        match cause {
+            "withdrawn" => scene.withdraw(&wiki.application, trust).await,
+            "demoted" => scene.grant(&wiki.application, trust, "user").await,
+            "unmarked" => change(&role, json!({ "applies_below": false })).await,
+            "archived" => change(&organisation, json!({ "archived": true })).await,
+            _ => move_to(&scene, &organisation, &other_trust).await,
+        }
+        wiki.expect_logout(&scene, cause).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
