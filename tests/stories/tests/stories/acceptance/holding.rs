@@ -81,6 +81,19 @@ async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &s
     let own = invitee.get("/api/organisations").await.expect(200);
     assert_eq!(column(&own["organisations"], "display_name"), ["ABC Shipping"]);
 
+    // The user "inherits permissions according to their role".
+    for (organisation, permission, is_allowed) in [
+        ("organisations.shipping", "members.read", true),
+        ("organisations.shipping", "members.remove", false),
+        ("organisations.holding", "organisations.read", false),
+        ("organisations.retail", "organisations.read", false),
+    ] {
+        let check =
+            json!({ "organisation_id": example.id(organisation), "permission": permission });
+        let answer = invitee.post("/api/permission-checks", &json!({ "checks": [check] })).await;
+        assert_eq!(answer.expect(200)["allowed"], json!([is_allowed]), "{check}");
+    }
+
     // Only an invitation that names the application gives access to it.
     let second = json!({
         "organisation_id": example.id("organisations.retail"),
@@ -108,6 +121,10 @@ async fn root_users_act_everywhere(example: &Example, grace: &Client) {
     }
 
     grace.invite(holding, "director@example.com", "user").await;
+    let everybody = format!("/api/organisations/{holding}/members?recursive=true");
+    let everybody = grace.get(&everybody).await.expect(200);
+    let emails = column(&everybody["members"], "email");
+    assert!(emails.contains(&GRACE) && emails.contains(&ALAN), "{emails:?}");
     window.open_team(Some("ABC Holdings")).await;
     window.follow("ABC Shipping").await;
     window.sees("Alan Turing");

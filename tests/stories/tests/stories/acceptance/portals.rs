@@ -2,7 +2,7 @@
 
 use kernel::Clock;
 use serde_json::json;
-use stories::Client;
+use stories::{Client, free_address};
 use testkit::{Issuer, Signature};
 
 use super::{
@@ -181,7 +181,10 @@ async fn staff_sign_in_with_sso(example: Example) {
     let issuer = Issuer::start(Issuer::ENTRA, Clock::System).await;
     let blocks = code_blocks(&read("docs/admin/portals.md"));
     let (_, tables) = blocks.iter().find(|(language, _)| language == "toml").expect("a TOML block");
+    let ldap_url = format!("ldaps://{}", free_address());
     let variables = [
+        ("LDAP_URL", ldap_url.as_str()),
+        ("LDAP_PASSWORD", PASSWORD),
         ("SSO_ISSUER", issuer.url.as_str()),
         ("SSO_CLIENT_ID", Issuer::CLIENT_ID),
         ("SSO_SECRET", Issuer::CLIENT_SECRET),
@@ -189,6 +192,10 @@ async fn staff_sign_in_with_sso(example: Example) {
     let example = example.extend(tables, &variables).await;
     let grace = example.client(GRACE).await;
     let acme = example.id("organisations.acme");
+    let directory = format!("/api/directories/{}", example.id("directories.staff"));
+    let directory = example.owner().await.get(&directory).await.expect(200);
+    let searching = [acme, example.id("organisations.partners")];
+    assert_eq!(directory["search_organisation_ids"], json!(searching));
     let refused = grace.try_invite(acme, "outsider@example.com", "user").await;
     assert_eq!(refused.reason(), "PASSWORD_ACCOUNTS_REFUSED");
     grace.invite(example.id("organisations.hillside"), "outsider@example.com", "user").await;

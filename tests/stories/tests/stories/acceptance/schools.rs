@@ -4,7 +4,7 @@ use serde_json::json;
 use stories::{Answer, Client};
 
 use super::{
-    example::{Example, INVITATIONS, SOPHIE},
+    example::{Example, INVITATIONS, SOPHIE, column},
     window::Window,
 };
 
@@ -23,6 +23,7 @@ async fn users_invite_and_approvers_admit() {
     // "They will also be able to ask current approvers to give them access to the service."
     sophie.follow("Ask for access").await;
     sophie.submit("Send the request", &[]).await;
+    example.email(SOPHIE, "Those who can decide have been asked").await;
     example.email(MARY, "Sophie Germain asks for access").await;
     mary.open("/requests").await;
     mary.submit("Approve: Sophie Germain", &[]).await;
@@ -72,6 +73,9 @@ async fn the_api_grants_neither_approver_nor_the_service(example: &Example) {
         "application_id": example.id("applications.placements"),
     });
     assert_eq!(server.post(INVITATIONS, &invitation).await.expect(201)["role"], "user");
+    let members = format!("/api/organisations/{school}/members?query=clerk");
+    let members = example.owner().await.get(&members).await.expect(200);
+    assert_eq!(column(&members["members"], "status"), ["invited"]);
     example.join("clerk@example.com").await.sees("You have no access to Placements yet");
 }
 
@@ -81,6 +85,7 @@ async fn only_support_appoints_approvers(example: &Example) {
     let tim = example.client(TIM).await;
     let request = ask(example, &mary, "approver").await;
     assert_eq!(approve(&mary, &request).await.reason(), "OWN_REQUEST");
+    example.email(MARY, "Those who can decide have been asked").await;
     example.email(TIM, "Mary Somerville asks for access").await;
     example.open_as(TIM, "/requests").await.submit("Approve: Mary Somerville", &[]).await;
     assert_eq!(approve(&tim, &request).await.reason(), "ACCESS_REQUEST_SETTLED");

@@ -20,6 +20,7 @@ async fn invitees_enrol_and_reach_the_application() {
     let id = created["id"].as_str().unwrap();
     let stored = grace.get(&format!("{INVITATIONS}/{id}?view=full")).await.expect(200);
     let time = |field: &str| stored[field].as_str().unwrap().parse::<Time>().unwrap();
+    assert_eq!(stored["display_name"], "Sophie Germain");
     assert_eq!(time("expires_at") - time("created_at"), Duration::days(3));
     let accounts = example.owner().await.get(&format!("/api/users?query={SOPHIE}")).await;
     assert_eq!(column(&accounts.expect(200)["users"], "status"), ["invited"]);
@@ -36,6 +37,14 @@ async fn invitees_enrol_and_reach_the_application() {
     assert_eq!([&claims["given_name"], &claims["family_name"]], ["Sophie", "Germain"]);
     assert_eq!(grace.state_of(id).await, "accepted");
 
+    // The application is optional. Without one, the role must be one of the organisation.
+    let email = "clerk@example.com";
+    let changes = json!({ "email": email, "role": "inviteUsers", "application": null });
+    grace.post(INVITATIONS, &invitation(&example, changes)).await.expect(201);
+    let mut clerk = example.join(email).await;
+    clerk.open("/").await;
+    clerk.sees("Invite people");
+
     a_form_invites_the_other_personas(&example).await;
 }
 
@@ -44,11 +53,11 @@ fn invitation(example: &Example, changes: Value) -> Value {
     let mut request = json!({
         "organisation_id": example.id("organisations.academy"),
         "email": SOPHIE,
-        "first_name": "Sophie",
-        "last_name": "Germain",
+        "firstName": "Sophie",
+        "lastName": "Germain",
         "role": "teacher",
         "institution": "Paris",
-        "application_id": example.id("applications.classroom"),
+        "application": example.id("applications.classroom"),
     });
     request.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
     request
@@ -71,9 +80,9 @@ async fn wrong_requests_end_with_an_error(example: &Example, grace: &Client) {
     let invite = async |changes| grace.post(INVITATIONS, &invitation(example, changes)).await;
     let invalid = json!({
         "email": "nobody",
-        "first_name": "\u{2028}",
+        "firstName": "\u{2028}",
         "role": "emperor",
-        "application_id": "7",
+        "application": "7",
     });
     let problem = invite(invalid).await.expect(400);
     assert_eq!(
@@ -82,11 +91,16 @@ async fn wrong_requests_end_with_an_error(example: &Example, grace: &Client) {
     );
     assert_eq!(invite(json!({ "role": "admin" })).await.reason(), "GRANT_CEILING_EXCEEDED");
     assert_eq!(invite(json!({ "email": "OWNER@example.com" })).await.reason(), "ACCOUNT_EXISTS");
+    let elsewhere = example.owner().await.create_organisation("Elsewhere", None).await;
+    let refused = invite(json!({ "organisation_id": elsewhere })).await;
+    assert_eq!(refused.reason(), "ORGANISATION_NOT_FOUND");
 }
 
 /// "A privileged user enters the invitation credentials manually via a form."
 async fn a_form_invites_the_other_personas(example: &Example) {
-    let mut grace = example.open_as(GRACE, "/").await;
+    let mut grace = example.open_as(GRACE, "/invite").await;
+    grace.sees("Academy");
+    grace.does_not_see("Elsewhere");
     for persona in ["team", "co-admin"] {
         let email = format!("{persona}@example.com");
         grace.open("/").await;
