@@ -77,6 +77,14 @@ impl Client {
         self.post("/api/sessions", &json!({ "email": email, "password": password })).await
     }
 
+    /// Gives a service account a new secret, and signs it in.
+    pub async fn act_as_service_account(&self, id: &str, name: &str) -> Self {
+        let rotated = self.post(&format!("/api/service-accounts/{id}/secret"), &json!({})).await;
+        let credentials = json!({ "name": name, "secret": rotated.expect(200)["secret"] });
+        let issued = self.post("/api/service-accounts/token", &credentials).await.expect(200);
+        self.with_token(issued["access_token"].as_str().expect("a token"))
+    }
+
     /// Sends a GET request.
     pub async fn get(&self, path: &str) -> Answer {
         self.send(self.http.get(self.url(path))).await

@@ -4,22 +4,22 @@
 
 mod client;
 mod crowd;
+mod example;
 mod platform;
 mod process;
 mod prometheus;
 mod provisioning;
 mod scim_client;
 mod seats;
-mod subscribing;
 
 pub use client::{Answer, Client, FormResponse};
 pub use crowd::Crowd;
+pub use example::{CALLBACK_SECRET, CLIENT_SECRET};
 pub use platform::{OWNER, PASSWORD, Platform, free_address, running_clock, stopped_clock};
 pub use process::{Process, binary};
 pub use prometheus::{Prometheus, panel_queries};
 pub use provisioning::{Provisioning, add_directory};
 pub use scim_client::ScimClient;
-pub use subscribing::Subscribing;
 
 /// Runs each test twice: with all services in one process on SQLite, and the same on PostgreSQL.
 ///

@@ -4,7 +4,7 @@
 use std::{process::Stdio, time::Duration};
 
 use serde_json::{Value, json};
-use stories::{Client, free_address};
+use stories::{CLIENT_SECRET, Client, free_address};
 use tokio::{
     io::{AsyncBufReadExt as _, BufReader},
     process::{Child, Command},
@@ -78,11 +78,7 @@ impl Application {
         settings: Value,
     ) -> Self {
         let url = Self::free_url();
-        let mut application = json!({
-            "redirect_urls": [format!("{url}callback")],
-            "logout_urls": [url, format!("{url}signed-out")],
-            "initiate_login_url": format!("{url}sign-in"),
-        });
+        let mut application = urls_below(&url);
         for (name, value) in settings.as_object().expect("settings") {
             application[name] = value.clone();
         }
@@ -91,6 +87,14 @@ impl Application {
         let id = created["application"]["id"].as_str().expect("an id").to_owned();
         let secret = created["client_secret"].as_str().expect("a secret");
         Self::run(library, &administrator.url(""), url, id, secret).await
+    }
+
+    /// Starts an application of [`stories::Platform::apply_example`], and registers its URLs.
+    pub async fn start_applied(library: Library<'_>, administrator: &Client, id: &str) -> Self {
+        let url = Self::free_url();
+        let path = format!("/api/applications/{id}");
+        administrator.patch(&path, &urls_below(&url)).await.expect(200);
+        Self::run(library, &administrator.url(""), url, id.to_owned(), CLIENT_SECRET).await
     }
 
     /// Returns a URL for the page. Usher is at 127.0.0.1, so for browsers this is another site, as in production.
@@ -126,6 +130,15 @@ impl Application {
         assert_eq!(line.as_ref(), Some(&url), "the application with {library:?} has ended");
         Self { id, url, _process: process }
     }
+}
+
+/// Returns the URLs that Usher must know of an application with this page.
+fn urls_below(page: &str) -> Value {
+    json!({
+        "redirect_urls": [format!("{page}callback")],
+        "logout_urls": [page, format!("{page}signed-out")],
+        "initiate_login_url": format!("{page}sign-in"),
+    })
 }
 
 /// Waits until an application shows the claims of the person, and returns them: those of the ID token, and

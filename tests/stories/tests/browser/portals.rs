@@ -2,6 +2,8 @@
 //!
 //! `acceptance::portals` has the whole workflow.
 
+use std::collections::BTreeMap;
+
 use kernel::Duration;
 use serde_json::json;
 use service::RawSettings;
@@ -15,40 +17,23 @@ use crate::{
 const VET: &str = "vet@example.com";
 const ADMINISTRATOR: &str = "administrator@example.com";
 
-/// The tree of `docs/admin/portals.md`, with the applications of a portal and of the public.
+/// The example `portals`, with a third-party client as the application Partners.
 struct Service {
     platform: Platform,
-    root: String,
-    portal: String,
-    schools: String,
-    hillside: String,
-    wetlands: Application,
+    ids: BTreeMap<String, String>,
+    partners: Application,
 }
 
 impl Service {
     async fn set(platform: Platform) -> Self {
+        let ids = platform.apply_example("portals").await;
         let owner = platform.owner().await;
-        let root = owner.create_organisation("Larkfield", None).await;
-        let portal = owner.create_organisation("Wetlands Portal", Some(&root)).await;
-        owner.create_organisation("Farm Portal", Some(&root)).await;
-        let schools = owner.create_organisation("Schools", Some(&root)).await;
-        let hillside = owner.create_organisation("Hillside School", Some(&schools)).await;
-        let wetlands = Application::start(
-            Library::OpenidClient,
-            &owner,
-            &portal,
-            json!({ "display_name": "Wetlands" }),
-        )
-        .await;
-        for (key, name) in [("reviewer", "Reviewer"), ("chair", "Chair")] {
-            let role = json!({ "key": key, "display_name": name });
-            owner
-                .post(&format!("/api/applications/{}/roles", wetlands.id), &role)
-                .await
-                .expect(201);
-        }
-        platform.member(&owner, &root, ADMINISTRATOR, "admin").await;
-        Self { platform, root, portal, schools, hillside, wetlands }
+        let id = &ids["applications.partners"];
+        let partners = Application::start_applied(Library::OpenidClient, &owner, id).await;
+        let role = json!({ "key": "chair", "display_name": "Chair" });
+        owner.post(&format!("/api/applications/{id}/roles"), &role).await.expect(201);
+        platform.member(&owner, &ids["organisations.acme"], ADMINISTRATOR, "admin").await;
+        Self { platform, ids, partners }
     }
 
     fn url(&self, path: &str) -> String {
@@ -63,7 +48,9 @@ impl Service {
 
     /// Goes from the service to one of its organisations, by the tab.
     async fn go_to(&self, browser: &Browser, names: &[&str]) {
-        browser.open(&self.url(&format!("/organisations/{}", self.root))).await;
+        browser
+            .open(&self.url(&format!("/organisations/{}", self.ids["organisations.acme"])))
+            .await;
         for name in names {
             let tab = "document.querySelector('.nav a[href$=\"/organisations\"]').href";
             browser.open(browser.value(tab).await.as_str().expect("the tab")).await;
@@ -72,15 +59,13 @@ impl Service {
     }
 
     async fn go_to_people(&self, browser: &Browser) {
-        self.go_to(browser, &["Wetlands Portal"]).await;
+        self.go_to(browser, &["Partner Portal"]).await;
         browser.press("Applications").await;
         browser
-            .open(
-                &self.url(&format!(
-                    "/organisations/{}/applications/{}",
-                    self.portal, self.wetlands.id
-                )),
-            )
+            .open(&self.url(&format!(
+                "/organisations/{}/applications/{}",
+                self.ids["organisations.partners"], self.partners.id
+            )))
             .await;
     }
 
@@ -121,7 +106,7 @@ async fn invitees_and_visitors_reach_a_third_party_client() {
     let person = Browser::start("en").await;
     let link = service.platform.link_mailed_to(VET).await;
     person.open(&link).await;
-    person.sees("Wetlands (Chair, Reviewer, User)").await;
+    person.sees("Partners (Chair, Reviewer, User)").await;
     choose_password(&person, "Accept and join").await;
     assert_eq!(claims(&person).await["userinfo"]["roles"], json!(["chair", "reviewer", "user"]));
     // An external person sees their portal, and nothing else.
@@ -130,22 +115,24 @@ async fn invitees_and_visitors_reach_a_third_party_client() {
     person.check("home-applications").await;
     let text = person.text().await;
     assert!(
-        text.contains("Wetlands Portal") && !text.contains("Larkfield") && !text.contains("Farm"),
+        text.contains("Partner Portal") && !text.contains("Acme") && !text.contains("Schools"),
         "{text}"
     );
     person.press("Sign out").await;
 
     // "Job Seekers do not have any domain service roles, just authenticated users."
     let owner = service.platform.owner().await;
-    let settings = json!({ "display_name": "Larkfield Public", "open": true });
-    let public =
-        Application::start(Library::OpenidClient, &owner, &service.schools, settings).await;
+    let id = &service.ids["applications.public"];
+    let public = Application::start_applied(Library::OpenidClient, &owner, id).await;
+    // The settings page enables the sign-up again.
+    let closed = json!({ "registration": "nobody" });
+    owner.patch(&format!("/api/applications/{id}"), &closed).await.expect(200);
     administrator.press("Sign out").await;
     service.sign_in(&administrator, OWNER).await;
     administrator
         .open(&service.url(&format!(
             "/organisations/{}/applications/{}/settings",
-            service.schools, public.id
+            service.ids["organisations.schools"], public.id
         )))
         .await;
     administrator.choose("registration", "Everybody, on the sign-in page").await;
@@ -181,10 +168,17 @@ async fn the_day_of_an_administrator_of_a_service() {
     )
     .await;
     let owner = service.platform.owner().await;
-    service.platform.member(&owner, &service.hillside, "head@example.com", "admin").await;
+    service
+        .platform
+        .member(&owner, &service.ids["organisations.hillside"], "head@example.com", "admin")
+        .await;
     let browser = Browser::start("en").await;
     service.sign_in(&browser, ADMINISTRATOR).await;
-    browser.open(&service.url(&format!("/organisations/{}/settings", service.root))).await;
+    browser
+        .open(
+            &service.url(&format!("/organisations/{}/settings", service.ids["organisations.acme"])),
+        )
+        .await;
     browser.press("What everybody may do").await;
     browser.check("settings-colleagues").await;
     browser.press("Settings").await;
@@ -227,7 +221,7 @@ async fn the_day_of_an_administrator_of_a_service() {
     let text = browser.text().await;
     assert!(text.contains("successor@example.com") && !text.contains("head@example.com"), "{text}");
 
-    // "Who can use Wetlands?" is one list.
+    // "Who can use Partners?" is one list.
     service.go_to_people(&browser).await;
     let pressed =
         "[...document.querySelectorAll('[aria-pressed=true]')].map(it => it.ariaLabel).sort()";

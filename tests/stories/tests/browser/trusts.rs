@@ -5,7 +5,7 @@ use api::organisation::v1::{
 };
 use sea_orm::{ConnectionTrait as _, Database, DatabaseConnection, Statement};
 use serde_json::{Value, json};
-use stories::{Client, PASSWORD, Platform};
+use stories::{CLIENT_SECRET, Client, PASSWORD, Platform};
 use testkit::{
     servers::{PostgresDatabase, Servers},
     with_token,
@@ -19,7 +19,7 @@ mod records;
 pub const TESS: &str = "tess@example.com";
 const HELEN: &str = "helen@example.com";
 
-/// Northcare with three trusts and the application Staffbook, as `tests/examples/trusts/README.md` sets them up.
+/// The example `hospitals`: three trusts and the application Staffbook.
 pub struct Trusts {
     pub platform: Platform,
     pub owner: Client,
@@ -27,37 +27,24 @@ pub struct Trusts {
     /// The trusts T1, T2 and T3.
     pub trusts: Vec<String>,
     pub application: String,
-    /// The answer to the creation of the application, with its secrets.
-    pub created: Value,
 }
 
 impl Trusts {
-    /// `settings` are the URLs of the application.
-    pub async fn set(platform: Platform, mut settings: Value) -> Self {
+    /// Applies the example, and gives its application these URLs.
+    pub async fn set(platform: Platform, urls: Value) -> Self {
+        let ids = platform.apply_example("hospitals").await;
+        let organisation = |key: &str| ids[&format!("organisations.{key}")].clone();
+        let root = organisation("health");
+        let trusts = ["north", "south", "west"].map(organisation).into();
+        let application = ids["applications.staffbook"].clone();
         let owner = platform.owner().await;
-        let root = owner.create_organisation("Northcare", None).await;
-        let mut trusts = Vec::new();
-        for code in ["T1", "T2", "T3"] {
-            let trust = json!({"display_name": format!("Trust {code}"), "parent_id": root, "external_id": code});
-            trusts.push(id_of(&owner.post("/api/organisations", &trust).await.expect(201)));
-        }
-        settings["display_name"] = "Staffbook".into();
-        settings["assign_on_invite"] = true.into();
-        let created = owner
-            .post(&format!("/api/organisations/{root}/applications"), &settings)
+        owner.patch(&format!("/api/applications/{application}"), &urls).await.expect(200);
+        let without_permissions = json!({ "key": "user" });
+        owner
+            .post(&format!("/api/applications/{application}/roles"), &without_permissions)
             .await
             .expect(201);
-        let application = id_of(&created["application"]);
-        let records = ["people.read", "people.write", "posts.read", "posts.write"];
-        for (key, name, permissions) in [
-            ("trust-admin", "Trust Admin", records.to_vec()),
-            ("national-admin", "National Admin", [&records[..], &["users.manage"]].concat()),
-            ("sensitive", "Sensitive data", vec!["people.sensitive"]),
-        ] {
-            let role = json!({"key": key, "display_name": name, "permissions": permissions, "given_below": key == "trust-admin"});
-            owner.post(&format!("/api/applications/{application}/roles"), &role).await.expect(201);
-        }
-        Self { platform, owner, root, trusts, application, created }
+        Self { platform, owner, root, trusts, application }
     }
 
     pub fn access(&self, organisation: &str, user: &str) -> String {
@@ -126,10 +113,7 @@ impl Staffbook {
             usher: northcare.owner.url(""),
             url: url.clone(),
             client_id: northcare.application.clone(),
-            client_secret: northcare.created["client_secret"]
-                .as_str()
-                .expect("a secret")
-                .to_owned(),
+            client_secret: CLIENT_SECRET.to_owned(),
             root: northcare.root.clone(),
         };
         tokio::spawn(
@@ -191,7 +175,6 @@ async fn trust_administrators_see_their_trusts() {
     helen.open(&trust_page).await;
     helen.press("Invite somebody").await;
     helen.fill("email", "Tess Trust <tess@example.com>").await;
-    helen.tick("trust-admin").await;
     helen.press("Invite").await;
 
     // A trust administrator gets their rights before their first sign-in.

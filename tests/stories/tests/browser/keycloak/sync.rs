@@ -5,7 +5,7 @@ use api::identity::v1::{
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
-use stories::{Client, Platform, Process, free_address};
+use stories::{CALLBACK_SECRET, CLIENT_SECRET, Client, Platform, Process, free_address};
 use testkit::{eventually, with_token};
 
 use super::{Keycloak, SECRET, account, token, writer};
@@ -36,7 +36,7 @@ fn realm(northcare: &Trusts, staffbook: &str, linked: &str) -> Value {
         "identityProviders": [{"alias": "usher", "providerId": "oidc", "trustEmail": true, "config": {
             "issuer": usher, "authorizationUrl": format!("{usher}/oauth2/authorize"), "tokenUrl": format!("{usher}/oauth2/token"),
             "userInfoUrl": format!("{usher}/oauth2/userinfo"), "clientAuthMethod": "client_secret_basic", "clientId": northcare.application,
-            "clientSecret": northcare.created["client_secret"], "defaultScope": "openid profile email", "pkceEnabled": "true", "pkceMethod": "S256",
+            "clientSecret": CLIENT_SECRET, "defaultScope": "openid profile email", "pkceEnabled": "true", "pkceMethod": "S256",
         }}],
         "identityProviderMappers": [{"name": "username", "identityProviderAlias": "usher", "identityProviderMapper": "oidc-username-idp-mapper", "config": {"template": "usher-${CLAIM.sub}"}}],
         "users": [
@@ -91,10 +91,7 @@ async fn start_service(northcare: &Trusts, keycloak: &Keycloak, listen: &str) ->
             ("USHER_KEYCLOAK_GROUP", "/trusts"),
             ("USHER_KEYCLOAK_ROLE_CLIENT", ROLE_CLIENT),
             ("USHER_KEYCLOAK_APPLICATION", &northcare.application),
-            (
-                "USHER_KEYCLOAK_CALLBACK_SECRET",
-                northcare.created["callback_secret"].as_str().expect("a secret"),
-            ),
+            ("USHER_KEYCLOAK_CALLBACK_SECRET", CALLBACK_SECRET),
         ],
     )
 }
@@ -193,10 +190,7 @@ async fn start_usher(listen: &str, address: &str) -> Trusts {
     );
     let urls = json!({"redirect_urls": [broker], "callback_hosts": [listen], "access_url": format!("http://{listen}/access")});
     let settings = [DEVELOPMENT, &[("USHER_RETRY_STEPS", "1s,2s,3s,4s,5s,6s,7s,8s")]].concat();
-    let northcare = Trusts::set(Platform::on_real_servers_with(&settings).await, urls).await;
-    let application = format!("/api/applications/{}", northcare.application);
-    northcare.owner.patch(&application, &json!({"default_role": "trust-admin"})).await.expect(200);
-    northcare
+    Trusts::set(Platform::on_real_servers_with(&settings).await, urls).await
 }
 
 /// Runs the doctor with the service's settings and some changes, and checks its verdict and its words.
@@ -319,9 +313,11 @@ async fn keycloak_follows_usher_and_is_reconciled() {
         .expect(200);
     keycloak.has(&tess, "disabled").await;
 
-    // A role at Northcare counts everywhere. A user that loses its link loses its rights.
+    // A role at the root counts everywhere. A user that loses its link loses its rights.
     let helen = northcare.person(&northcare.root, "helen@example.com", &["national-admin"]).await;
-    let user = keycloak.has(&helen, "helen@example.com national-admin trust-admin").await;
+    let everywhere =
+        "/trusts/RF4 /trusts/T2 /trusts/T3 helen@example.com national-admin trust-admin";
+    let user = keycloak.has(&helen, everywhere).await;
     hand.delete(&format!("{user}/federated-identity/usher")).await.expect(204);
     northcare.owner.delete(&northcare.access(&northcare.root, &helen)).await.expect(204);
     keycloak.has(&helen, "disabled").await;

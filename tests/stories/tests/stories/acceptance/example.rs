@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use stories::{Client, OWNER, Process};
 use tempfile::TempDir;
 use testkit::eventually;
@@ -69,11 +69,7 @@ impl Example {
     /// Signs a service account in, with a new secret.
     pub async fn service_account(&self, name: &str) -> Client {
         let id = self.id(&format!("service_accounts.{name}"));
-        let path = format!("/api/service-accounts/{id}/secret");
-        let rotated = self.owner().await.post(&path, &json!({})).await.expect(200);
-        let credentials = json!({ "name": name, "secret": rotated["secret"] });
-        let issued = self.anonymous.post("/api/service-accounts/token", &credentials).await;
-        self.anonymous.with_token(issued.expect(200)["access_token"].as_str().unwrap())
+        self.owner().await.act_as_service_account(id, name).await
     }
 
     /// Opens a link or a path in a new private window.

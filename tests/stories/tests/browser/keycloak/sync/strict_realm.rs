@@ -89,8 +89,7 @@ async fn keycloak_syncs_with_email_as_username_required_names_and_a_conflict() {
 
 /// Sends the webhook for everybody as Usher does, and returns the status.
 async fn request_full_sync(northcare: &Trusts, listen: &str) -> u16 {
-    let secret = northcare.created["callback_secret"].as_str().expect("a secret");
-    let key = STANDARD.decode(secret.trim_start_matches("whsec_")).expect("Base64");
+    let key = STANDARD.decode(CALLBACK_SECRET.trim_start_matches("whsec_")).expect("Base64");
     let body = json!({"data": {"application_id": northcare.application}}).to_string();
     let now = kernel::Clock::System.now().timestamp();
     let tag = hmac::sign(
