@@ -21,6 +21,7 @@ use axum::{
     routing::get,
 };
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::Uuid;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -68,6 +69,21 @@ struct Page<'a> {
     person: Option<Person>,
     /// The reason why nobody is signed in. Empty if nothing went wrong.
     problem: String,
+    /// The anonymous registration from which a visitor comes back.
+    registration: Option<Uuid>,
+}
+
+impl<'a> Page<'a> {
+    fn new(issuer: &'a str, client_id: &'a str, clients: &'a ExampleClients) -> Self {
+        Self {
+            issuer,
+            client_id,
+            clients,
+            person: None,
+            problem: String::new(),
+            registration: None,
+        }
+    }
 }
 
 struct Person {
@@ -107,6 +123,11 @@ struct ClientQuery {
     client_id: Option<String>,
     /// The client ID, as Usher returns it when the person has signed out.
     state: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct RegistrationQuery {
+    registration: Option<Uuid>,
 }
 
 /// The parameters with which a person comes back from Usher (RFC 6749, 4.1.2).
@@ -166,9 +187,16 @@ async fn finish(
     State(example): State<Example>,
     headers: HeaderMap,
     Query(outcome): Query<Outcome>,
+    Query(RegistrationQuery { registration }): Query<RegistrationQuery>,
 ) -> Response {
     let (attempt, client_id) =
         outcome.state.split_once('.').unwrap_or(("", example.clients.default_id()));
+    if registration.is_some() {
+        return render(&Page {
+            registration,
+            ..Page::new(&example.issuer, client_id, &example.clients)
+        });
+    }
     let name = format!("example-{attempt}");
     let Some(verifier) = find_cookie(&headers, &name) else {
         // The page was reloaded, or the sign-in has expired or began in another browser.
@@ -293,7 +321,7 @@ impl Example {
             Ok(person) => (person, String::new()),
             Err(error) => (None, format!("{error:#}")),
         };
-        render(&Page { issuer: &self.issuer, client_id, clients: &self.clients, person, problem })
+        render(&Page { person, problem, ..Page::new(&self.issuer, client_id, &self.clients) })
     }
 }
 
@@ -336,10 +364,7 @@ mod tests {
             let prefix = format!("{key} = ");
             messages.lines().find_map(|line| line.strip_prefix(prefix.as_str())).expect(key)
         });
-        let clients = &ExampleClients::default();
-        let page =
-            Page { issuer: "", client_id: "", clients, person: None, problem: String::new() };
-        let html = page.render().unwrap();
+        let html = Page::new("", "", &ExampleClients::default()).render().unwrap();
         let quoted: Vec<_> = html.split(['“', '”']).skip(1).step_by(2).collect();
         assert_eq!(quoted, labels);
     }

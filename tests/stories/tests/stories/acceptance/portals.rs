@@ -114,6 +114,7 @@ async fn an_anonymous_person_registers(example: &Example, service: &Client) {
     visitor.submit("Confirm and go on", &[]).await;
     let back = example.anonymous.url(&format!("/example/callback?registration={id}"));
     assert_eq!(visitor.location, back);
+    visitor.sees(&format!("You come from the registration {id}"));
     assert!(service.get(&path).await.expect(200)["confirmed_at"].is_string());
 }
 
