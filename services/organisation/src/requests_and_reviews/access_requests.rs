@@ -50,6 +50,11 @@ async fn require_to_decide(
     facts.require(found, call.subject, rights, grantor_kind)
 }
 
+/// Returns the kind of grantor that the caller is for a rejection. It grants nothing, so it needs no confirmation.
+fn kind_for_rejection(call: &Call) -> GrantorKind {
+    if call.manages { GrantorKind::Person } else { call.grantor_kind() }
+}
+
 /// Requires that the organisation allows the email domain of a person who would become a member there.
 async fn require_domain(
     change: &Change<'_>,

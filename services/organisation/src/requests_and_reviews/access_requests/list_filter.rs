@@ -6,9 +6,9 @@ use api::organisation::v1::{AccessRequest, ErrorReason};
 use kernel::{Time, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use super::{require_pending, view};
+use super::{kind_for_rejection, require_pending, view};
 use crate::{
-    domain::rights::Rights,
+    domain::rights::{GrantorKind, Rights},
     entity::{
         access_request::{Column, Entity, Model},
         membership,
@@ -43,12 +43,12 @@ impl<'a> Decider<'a> {
     }
 
     /// Requires that the caller may decide on one of the requests. The errors are those of a decision.
-    fn require(&self, found: &Model) -> Result<(), Error> {
+    fn require(&self, found: &Model, grantor_kind: GrantorKind) -> Result<(), Error> {
         let subject = self.call.subject;
         let rights =
             self.rights.get(&(subject, found.organisation_id)).cloned().unwrap_or_default();
         let rights = self.bounds.usable(rights, found.organisation_id);
-        self.facts.require(found, subject, &rights, self.call.grantor_kind())?;
+        self.facts.require(found, subject, &rights, grantor_kind)?;
         require_pending(found, self.facts.now)
     }
 }
@@ -66,20 +66,21 @@ pub(super) async fn build_protos(
     let decider = Decider::of(connection, call, &rows, now).await?;
     let requests = view::build_protos(connection, rows.clone(), now).await?;
     let requests = rows.iter().zip(requests).map(|(row, request)| {
-        let error = decider.require(row).err();
+        let error = decider.require(row, call.grantor_kind()).err();
         let reason = error.as_ref().and_then(Error::reason);
         let obstacle = reason.map_or("", ErrorReason::as_str).to_owned();
         let reserved_role = error.as_ref().and_then(Error::reserved_role);
         // The state is the last thing that a decision checks.
-        let may_reopen =
-            row.can_be_reopened(now) && reason == Some(ErrorReason::AccessRequestSettled);
+        let may_reopen = !call.manages
+            && row.can_be_reopened(now)
+            && reason == Some(ErrorReason::AccessRequestSettled);
         let request = AccessRequest { obstacle, may_reopen, reserved_role, ..request };
         decider.facts.name_offered(row, request)
     });
     Ok(requests.collect())
 }
 
-/// Returns those of the requests on which the caller may decide.
+/// Returns those of the requests on which the caller may decide, even if an approval needs confirmation.
 pub(super) async fn filter_decidable(
     connection: &db::Connection,
     call: &Call,
@@ -90,7 +91,10 @@ pub(super) async fn filter_decidable(
         return Ok(rows);
     }
     let decider = Decider::of(connection, call, &rows, now).await?;
-    Ok(rows.into_iter().filter(|row| decider.require(row).is_ok()).collect())
+    Ok(rows
+        .into_iter()
+        .filter(|row| decider.require(row, kind_for_rejection(call)).is_ok())
+        .collect())
 }
 
 /// Counts the selected requests on which the caller may decide: up to 100, among the oldest 1000.

@@ -1,10 +1,10 @@
 use api::organisation::v1::{RejectAccessRequestRequest, RejectAccessRequestResponse};
 use kernel::{Fields, parse_id};
 
-use super::{already_settled, reload, require_pending, require_to_decide};
+use super::{already_settled, kind_for_rejection, reload, require_pending, require_to_decide};
 use crate::{
     Organisations,
-    domain::{access_request::Reason, rights::GrantorKind},
+    domain::access_request::Reason,
     entity::{access_request::State, membership},
     error::Error,
     foundation::call::Call,
@@ -35,9 +35,7 @@ pub(crate) async fn reject(
     let at = found.organisation_id;
     let rights = membership::lock_rights(&change, call.subject, at, change.now).await?;
     let rights = call.usable(&change, rights, at).await?;
-    // A rejection grants nothing, so an application needs no confirmation for it.
-    let kind = if call.manages { GrantorKind::Person } else { call.grantor_kind() };
-    require_to_decide(&change, call, &found, &rights, kind).await?;
+    require_to_decide(&change, call, &found, &rights, kind_for_rejection(call)).await?;
     require_pending(&found, change.now)?;
     let decision =
         Decision { by: Some(call.subject), reason: reason.as_str(), ..Default::default() };

@@ -144,12 +144,20 @@ async fn other_roles_need_confirmation(test_infra: TestInfra) {
         approve(application, &requested).await,
     ];
     assert_eq!(refusals, ["CONFIRMATION_REQUIRED"; 9]);
-    let rejection = RejectAccessRequestRequest {
-        id: requested,
-        reason: "Not yet".to_owned(),
-        ..Default::default()
-    };
-    application.access_requests().reject_access_request(rejection).await.unwrap();
+    let request = ListAccessRequestsRequest { decidable: true, ..Default::default() };
+    let listed = application.access_requests().list_access_requests(request).await.unwrap();
+    assert_eq!(listed.into_inner().access_requests[0].obstacle, "CONFIRMATION_REQUIRED");
+    for id in [requested, trust.request(teacher, "chief", own).await.unwrap()] {
+        let rejection = RejectAccessRequestRequest {
+            id: id.clone(),
+            reason: "Not yet".to_owned(),
+            ..Default::default()
+        };
+        let mut client = application.access_requests();
+        client.reject_access_request(rejection).await.unwrap();
+        let found = client.get_access_request(GetAccessRequestRequest { id }).await.unwrap();
+        assert!(!found.into_inner().access_request.unwrap().may_reopen);
+    }
     assert_eq!(trust.set_role(application, teacher, "owner").await, "GRANT_CEILING_EXCEEDED");
 
     let request =
