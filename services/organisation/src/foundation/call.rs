@@ -72,7 +72,11 @@ impl Call {
             return Err(Error::from(Denied::Provisioning(why)).into());
         }
         let on_behalf_of = on_behalf_of(&caller, &request)?;
-        let request_key = identified.map_or(Ok(RequestKey::default()), |(id, encoded)| {
+        let request_key = identified.map_or(Ok(RequestKey::default()), |(id, mut encoded)| {
+            // A retry is answered before any check, so it must not get the answer to another application.
+            if let Some(application) = caller.application.filter(|_| caller.manages) {
+                encoded.extend(application.as_bytes());
+            }
             Ok(RequestKey::new(&caller, action.as_str(), parse_id(id)?, &encoded))
         });
         Ok(Arc::new(Self {

@@ -98,7 +98,7 @@ async fn it_stays_in_the_chosen_subtree(test_infra: TestInfra) {
 
 async fn it_sees_no_other_application(test_infra: TestInfra) {
     let trust = Trust::new(test_infra).await;
-    let Trust { head, teacher, root, school, own, other, .. } = &trust;
+    let Trust { fixture, head, teacher, root, school, own, other } = &trust;
     let application = &trust.sign_in(head, root);
     let invited = trust.invite(head, "ada", "user", other).await.unwrap();
     let requested = trust.request(teacher, "user", other).await.unwrap();
@@ -109,8 +109,22 @@ async fn it_sees_no_other_application(test_infra: TestInfra) {
     let mut client = trust.sign_in(teacher, school).access_requests();
     let listed = client.list_own_access_requests(ListOwnAccessRequestsRequest::default()).await;
     assert!(listed.unwrap().into_inner().access_requests.is_empty());
+    let for_itself = trust.request(teacher, "chief", own).await.unwrap();
+    for (id, answer) in [(requested.clone(), "ACCESS_REQUEST_NOT_FOUND"), (for_itself, "OK")] {
+        let request = WithdrawAccessRequestRequest { id, ..Default::default() };
+        assert_eq!(reason(client.withdraw_access_request(request).await), answer);
+    }
 
     assert_eq!(approve(head, &requested).await, "OK");
+    let request = GrantApplicationAccessRequest {
+        request_id: requested,
+        ..grant(other, school, teacher, &["user"])
+    };
+    let first = &fixture.managing(other, head, root, Strength::Password);
+    for (by, answer) in [(first, "OK"), (first, "OK"), (application, "REQUEST_ID_REUSED")] {
+        let granted = by.applications().grant_application_access(request.clone()).await;
+        assert_eq!(reason(granted), answer);
+    }
     assert!(trust.members(application).await[0].applications.is_empty());
     let access = ListApplicationAccessRequest {
         organisation_id: school.clone(),
