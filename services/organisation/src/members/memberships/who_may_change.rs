@@ -8,7 +8,7 @@ use kernel::{Attributes, Time};
 use crate::{
     domain::{
         permission::Permission,
-        rights::{Denied, Rights},
+        rights::{Denied, GrantorKind, Rights},
         role::{BuiltIn, Role, Roles},
         validity::Validity,
     },
@@ -120,15 +120,17 @@ impl Rules<'_> {
         for role in assignable.iter().filter(|role| !self.roles().contains(role.id)) {
             let after: Roles = self.roles().iter().chain([role]).cloned().collect();
             let outcome = self.try_update(&after, validity);
-            if matches!(outcome, Err(Denied::NeedsConfirmation(_))) {
-                allowed.roles_to_confirm.push(role.key.clone());
-            } else if approval_required && self.needs_approval(&after) {
-                allowed.roles_to_propose.extend(self.may_propose(role).then(|| role.key.clone()));
-            } else if outcome.is_ok() {
-                allowed.roles_to_give.push(role.key.clone());
-            } else if self.rights.reserved.contains(role) && self.may_propose(role) {
-                allowed.roles_to_propose.push(role.key.clone());
-            }
+            let may_give = matches!(outcome, Ok(_) | Err(Denied::NeedsConfirmation(_)));
+            let needs_request = approval_required && self.needs_approval(&after)
+                || !may_give && self.rights.reserved.contains(role);
+            let is_possible = if needs_request { self.may_propose(role) } else { may_give };
+            let added = Roles::from_iter([role.clone()]);
+            let list = match self.call.grantor_kind().require_no_confirmation(&added) {
+                Err(_) => &mut allowed.roles_to_confirm,
+                Ok(()) if needs_request => &mut allowed.roles_to_propose,
+                Ok(()) => &mut allowed.roles_to_give,
+            };
+            list.extend(is_possible.then(|| role.key.clone()));
         }
         allowed
     }
@@ -142,7 +144,7 @@ impl Rules<'_> {
         self.update(after, validity, self.member.holding().attributes.clone())
     }
 
-    /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.
+    /// Returns true if `CreateAccessRequest` lets the calling person propose this role for the member.
     fn may_propose(&self, role: &Role) -> bool {
         let role = Roles::from_iter([role.clone()]);
         let until = self.member.holding().validity.expires_at;
@@ -150,7 +152,7 @@ impl Rules<'_> {
             && !self.is_own()
             && self.member.row().state_at(self.now) == MembershipState::Active
             && self.rights.allow(Permission::MembersUpdate)
-            && self.rights.require_to_give(&role, self.call.grantor_kind(), until).is_ok()
+            && self.rights.require_to_give(&role, GrantorKind::Person, until).is_ok()
             && !self.member.row().is_service_account
     }
 

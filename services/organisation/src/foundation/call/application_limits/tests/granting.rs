@@ -6,6 +6,7 @@ use crate::{
     entity::audit_record,
     invitations::tests::{demote, update},
     tests::attributes::set_member,
+    tree::organisations::tests::reserve,
 };
 
 testkit::on_both_databases!(
@@ -131,7 +132,7 @@ async fn other_roles_need_confirmation(test_infra: TestInfra) {
         ..grant(own, school, teacher, &[])
     };
     let requested = trust.request(teacher, "approver", "").await.unwrap();
-    policy(fixture, school, |it| it.default_role = "approver".to_owned()).await;
+    policy(fixture, school, |it| it.default_role = "admin".to_owned()).await;
     let refusals = [
         reason(trust.invite(application, "eve", "admin", "").await),
         reason(invite_with(application, school, "eve@example.com", |it| it.roles.clear()).await),
@@ -166,6 +167,8 @@ async fn other_roles_need_confirmation(test_infra: TestInfra) {
     let keys = |roles: Vec<Role>| Vec::from_iter(roles.into_iter().map(|role| role.key));
     assert_eq!(keys(listed.roles), ["user"]);
     assert_eq!(keys(listed.roles_to_confirm), ["admin", "approver"]);
+    // The person can still propose a reserved role.
+    reserve(&fixture.platform_owner().await, root, &["approver"]).await.unwrap();
     let allowed = trust.allowed(application, teacher).await;
     assert_eq!(allowed.roles_to_confirm, ["admin", "approver"]);
     assert!(allowed.roles_to_give.is_empty());
@@ -218,4 +221,7 @@ async fn approvals_hold(test_infra: TestInfra) {
         let accepted = accept(&fixture.person(&invited.email), &invited.id).await.unwrap();
         assert_eq!(approve(for_admin, &accepted.access_request_id).await, answer);
     }
+    // Nobody can propose a role for a suspended member.
+    assert_eq!(trust.suspend(application, &trust.teacher).await, "OK");
+    assert!(trust.allowed(application, &trust.teacher).await.roles_to_confirm.is_empty());
 }
