@@ -341,6 +341,10 @@ impl OrganisationService for FakeOrganisations {
         &self,
         request: Request<GetOrganisationRequest>,
     ) -> Answer<GetOrganisationResponse> {
+        let chosen = service::Caller::or_application(&request).ok().and_then(|it| it.acts_only_in);
+        if chosen.is_some_and(|it| it.to_string() != request.get_ref().id) {
+            return Err(Status::not_found("no such organisation"));
+        }
         let organisation = Organisation {
             id: request.into_inner().id,
             display_name: "ABC".to_owned(),

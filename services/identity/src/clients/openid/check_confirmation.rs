@@ -82,6 +82,7 @@ async fn manages(
         .filter(Column::ApplicationId.eq(application))
         .filter(Column::HasManageConsent.eq(true))
         .filter(Column::Generation.gt(0))
+        .filter(Column::RevokedAt.is_null())
         .order_by_desc(Column::RefreshedAt)
         .limit(MAX_CONFIRMING_SIGN_INS);
     for sign_in in recent.all(identity.database.read()).await? {
@@ -98,6 +99,8 @@ async fn manages(
         match OrganisationServiceClient::new(peer).get_organisation(request).await {
             Ok(_) => return Ok(true),
             Err(status) if matches!(status.code(), Code::NotFound | Code::PermissionDenied) => {}
+            // This sign-in is too weak for the organisation's MFA policy. Another one may meet it.
+            Err(status) if status.code() == Code::FailedPrecondition => {}
             Err(status) => return Err(Error::Peer(Box::new(status))),
         }
     }

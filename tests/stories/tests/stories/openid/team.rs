@@ -131,4 +131,10 @@ async fn invitations_and_requests_are_confirmed_within_reach() {
     assert_eq!(confirm(school, &format!("access_request_id={id}&action=approve")).await, 303);
     let request = bob.get(&format!("/api/access-requests/{id}")).await.expect(200);
     assert_eq!(request["status"], "approved");
+
+    let class = owner.create_organisation("Class", Some(school)).await;
+    assert_eq!(confirm(&class, "email=cleo@example.com&role=admin").await, 303);
+    let policy = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
+    owner.patch(&format!("/api/organisations/{class}"), &policy).await.expect(200);
+    assert_eq!(confirm(&class, "email=dan@example.com&role=admin").await, 422);
 }

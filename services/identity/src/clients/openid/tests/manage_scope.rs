@@ -105,6 +105,11 @@ async fn a_confirmation_needs_a_managing_sign_in(test_infra: TestInfra) {
     };
     scene.sign_in("openid api").await;
     assert_eq!(check(PORTAL).await, "");
+    scene.change(|it| it.access = vec![access(2)]);
+    scene.sign_in(MANAGING).await;
+    scene.change(|it| it.access.push(access(1)));
+    assert_eq!(check(PORTAL).await, "", "the sign-in is for another organisation");
+    scene.change(|it| it.access = vec![access(1)]);
     let tokens = scene.sign_in(MANAGING).await;
     assert_eq!(check(SHOP).await, "");
 
