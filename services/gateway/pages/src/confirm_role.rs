@@ -23,6 +23,7 @@ use gateway_web::{
     },
     openid::{
         client_error_page::{explain, refuse},
+        follow_appearance,
         parameters::{Parameters, with_query},
     },
     page, translate,
@@ -132,6 +133,7 @@ async fn answer(
             Err(rejection) => errors = rejection.explain(&confirmation.action.form_messages())?,
         }
     }
+    follow_appearance(gateway, &checked.application_id).await;
     let content = ConfirmRole {
         application: checked.application_display_name,
         confirmation,
