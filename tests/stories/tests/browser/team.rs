@@ -52,8 +52,10 @@ async fn the_trusts_head_manages_a_school_in_timetable() {
     };
     change("Make Planner").await;
     grace.sees("George Boole Planner").await;
+    grace.press("Change George Boole").await;
+    assert!(!grace.text().await.contains("Make Planner"));
     grace.check("timetable-team").await;
-    change("Make admin in Usher").await;
+    grace.press("Make admin in Usher").await;
     grace.check("confirm-role").await;
     grace.press("Confirm").await;
     grace.sees("george@example.com · admin, user in Usher").await;

@@ -91,6 +91,7 @@ pub(super) struct Member {
     pub display_name: String,
     pub email: String,
     pub status: String,
+    roles: Vec<String>,
     pub role_display_names: Vec<String>,
     /// Usher lists only this application.
     pub applications: Vec<Access>,
@@ -98,6 +99,7 @@ pub(super) struct Member {
 
 #[derive(Deserialize)]
 pub(super) struct Access {
+    roles: Vec<String>,
     pub role_display_names: Vec<String>,
 }
 
@@ -116,6 +118,16 @@ pub(super) struct Role {
 impl Team {
     pub(super) fn allows(&self, permission: &str) -> bool {
         self.permissions.iter().any(|held| held.permission == permission)
+    }
+}
+
+impl Member {
+    pub(super) fn has_role_in_usher(&self, key: &str) -> bool {
+        self.roles.iter().any(|held| held == key)
+    }
+
+    pub(super) fn has_only_role(&self, key: &str) -> bool {
+        self.applications.iter().any(|access| access.roles == [key])
     }
 }
 
