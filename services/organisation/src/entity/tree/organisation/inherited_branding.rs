@@ -28,7 +28,8 @@ pub(crate) async fn help_text(connection: &db::Connection, id: Uuid) -> Result<S
 
 /// Returns the nearest help text above a person's active memberships, or else that of the platform.
 ///
-/// An organisation that has added the person without their consent must not write on their sign-in pages.
+/// The text appears beside the field for an MFA code, and could ask for that code. So a tenant's text needs the
+/// person's consent to the membership, and is not shown to members of another root or of the platform.
 pub(crate) async fn help_text_for_person(
     connection: &db::Connection,
     user: Uuid,
@@ -39,16 +40,25 @@ pub(crate) async fn help_text_for_person(
         .column(membership::Column::OrganisationId)
         .filter(membership::Column::SubjectId.eq(user))
         .filter(membership::Column::LacksConsent.eq(false))
-        .filter(membership::is_active(now));
+        .filter(membership::is_active(now))
+        .into_query();
     let nearest = help_texts()
-        .filter(ancestor::Column::OrganisationId.in_subquery(places.into_query()))
+        .filter(ancestor::Column::OrganisationId.in_subquery(places.clone()))
         .filter(Column::Id.ne(PLATFORM))
         .filter(Column::ArchivedBy.is_null())
         .order_by_asc(Column::Id);
-    match nearest.into_tuple().one(connection).await? {
-        Some(text) => Ok(text),
-        None => help_text(connection, PLATFORM).await,
+    let roots = Entity::find()
+        .select_only()
+        .column(Column::RootId)
+        .distinct()
+        .filter(Column::Id.in_subquery(places))
+        .limit(2);
+    if let Some(text) = nearest.into_tuple::<String>().one(connection).await?
+        && roots.into_tuple::<Uuid>().all(connection).await?.len() == 1
+    {
+        return Ok(text);
     }
+    help_text(connection, PLATFORM).await
 }
 
 /// Selects the help texts of ancestors, the nearest first.
@@ -61,4 +71,36 @@ fn help_texts() -> Select<Entity> {
         .join(JoinType::InnerJoin, to_ancestor.into())
         .filter(Column::HelpText.ne(""))
         .order_by_asc(ancestor::Column::Distance)
+}
+
+#[cfg(test)]
+mod tests {
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::{invitations::tests::policy, testing::TestService};
+
+    testkit::on_both_databases!(only_a_sole_tenant_writes_on_the_code_page);
+
+    async fn only_a_sole_tenant_writes_on_the_code_page(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let (_, club) = fixture.root("Club").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        policy(&fixture, &root, |row| row.help_text = "Call the trust".to_owned()).await;
+        policy(&fixture, &club, |row| row.help_text = "Call the club".to_owned()).await;
+        let ada = fixture.member("ada@example.com", &school, &["user"]).await;
+        let database = fixture.service.database.write();
+        let text = async || help_text_for_person(database, ada.id, fixture.now()).await.unwrap();
+        assert_eq!(text().await, "Call the trust");
+
+        let club: Uuid = club.parse().unwrap();
+        fixture.grant(&ada, club, &["user"]).await;
+        assert_eq!(text().await, "");
+        let as_stranger = membership::Entity::update_many()
+            .col_expr(membership::Column::LacksConsent, Expr::value(true))
+            .filter(membership::Column::OrganisationId.eq(club));
+        as_stranger.exec(database).await.unwrap();
+        assert_eq!(text().await, "Call the trust");
+    }
 }
