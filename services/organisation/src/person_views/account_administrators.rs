@@ -139,12 +139,16 @@ mod tests {
 
     use super::*;
     use crate::{
-        invitations::tests::{accept, demote, invite, revoke},
+        applications::tests as applications,
+        entity::role,
+        invitations::tests::{accept, application, demote, invite, revoke},
         testing::{Account, TestService},
+        tree::organisations::tests::reserve,
     };
 
     testkit::on_both_databases!(
         an_administrator_must_cover_all_rights,
+        reserved_and_application_roles_count_too,
         a_shared_account_has_no_administrator
     );
 
@@ -179,6 +183,42 @@ mod tests {
         accept(&ada, &offer.id).await.unwrap();
         assert!(!counts(&fixture, &head, &ada).await, "a membership in another school");
         assert!(counts(&fixture, &owner, &ada).await);
+    }
+
+    async fn reserved_and_application_roles_count_too(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let head = fixture.member("head@example.com", &school, &["owner"]).await;
+        let ada = fixture.member("ada@example.com", &school, &["approver"]).await;
+        let bob = fixture.member("bob@example.com", &school, &["user"]).await;
+        let wiki = application(&fixture, &root, "Wiki", false).await;
+        applications::add_role(&fixture, &wiki, "editor", false).await;
+        let mark = role::Entity::update_many()
+            .col_expr(role::Column::AppliesBelow, Expr::value(true))
+            .filter(role::Column::FoldedKey.eq("customer"));
+        mark.exec(fixture.service.database.write()).await.unwrap();
+        let grant = async |to: &Account, at: &str, key: &str| {
+            let request = applications::grant(&wiki, at, to, &[key]);
+            owner.applications().grant_application_access(request).await.unwrap();
+        };
+
+        grant(&ada, &school, "customer").await;
+        assert!(counts(&fixture, &head, &ada).await);
+        grant(&ada, &school, "editor").await;
+        assert!(!counts(&fixture, &head, &ada).await, "a role that only the trust grants");
+        fixture.grant(&bob, root.parse().unwrap(), &["user"]).await;
+        grant(&bob, &root, "customer").await;
+        assert!(!counts(&fixture, &head, &bob).await, "a role from above");
+        assert!(counts(&fixture, &owner, &bob).await);
+
+        assert!(counts(&fixture, &owner, &ada).await);
+        let staff = fixture.operator();
+        reserve(&staff, &root, &["approver"]).await.unwrap();
+        assert!(!counts(&fixture, &owner, &ada).await, "a reserved role");
+        let college = fixture.organisation(&owner, "College", &root).await;
+        invite(&staff, &college, &bob.email, &["approver"]).await.unwrap();
+        assert!(!counts(&fixture, &owner, &bob).await, "an invitation to a reserved role");
     }
 
     async fn a_shared_account_has_no_administrator(test_infra: TestInfra) {

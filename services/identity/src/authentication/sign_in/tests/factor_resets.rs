@@ -173,6 +173,13 @@ async fn a_proposal_counts_only_while_its_author_does(test_infra: TestInfra) {
     assert_eq!(reason(request(&fixture.manager(), &id).await), "NO_SECOND_ADMINISTRATOR");
     assert_eq!(fixture.list(&tokens).await, own_view);
 
+    fixture.organisations().account_administrators = vec![stranger];
+    let suspend = user::Entity::update_many()
+        .col_expr(user::Column::Status, "suspended".into())
+        .filter(user::Column::Email.eq("stranger@example.com"));
+    suspend.exec(fixture.database.write()).await.unwrap();
+    assert_eq!(reason(request(&fixture.manager(), &id).await), "NO_SECOND_ADMINISTRATOR");
+
     fixture.organisations().account_administrators = vec![head];
     let due_at = fixture.test_infra.infra.clock.now() + Duration::hours(24);
     let reset = request(&fixture.manager(), &id).await.unwrap();
