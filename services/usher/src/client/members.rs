@@ -213,7 +213,8 @@ impl MembersCommand {
                 let request =
                     RequestMemberFactorResetRequest { organisation_id, user_id, request_id };
                 response(client.request_member_factor_reset(request).await)?;
-                return Ok(());
+                let text = if output == Output::Json { "{}" } else { "The reset is requested." };
+                return Ok(writeln!(out, "{text}")?);
             }
         };
         let mut membership = membership.unwrap_or_default();
