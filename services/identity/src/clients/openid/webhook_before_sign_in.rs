@@ -1,4 +1,4 @@
-//! An application hears of a person's new access before it signs them in.
+//! An application hears of a grant before it signs the person in.
 //!
 //! Otherwise an invitee could outrun the webhook, and get a first token from Keycloak without groups and roles.
 
@@ -14,7 +14,7 @@ use tokio::time::{sleep, timeout};
 use super::client::Client;
 use crate::{Identity, error::Error};
 
-/// Time that a sign-in waits for the application to answer the webhook about the user's new access.
+/// Time that a sign-in waits for the webhook about the user's newest grant, or half of `rpc_timeout` if that is less.
 const MAX_WEBHOOK_WAIT: Duration = Duration::from_secs(5);
 /// Internal: pause between two checks of that webhook.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);

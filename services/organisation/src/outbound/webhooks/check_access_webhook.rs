@@ -12,7 +12,7 @@ use crate::{
 /// Age of an undelivered access webhook from which sign-ins no longer wait for it.
 const MAX_PENDING_AGE: Duration = Duration::minutes(1);
 
-/// Tells whether an application has yet to answer the webhook about a person's newest access.
+/// Tells whether an application has yet to answer the webhook about a person's newest grant.
 ///
 /// Older webhooks do not matter, because the application reads all of the person's access for each. Needs the scope
 /// `clients.read`.
