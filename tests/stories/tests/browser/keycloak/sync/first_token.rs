@@ -41,7 +41,7 @@ async fn the_first_token_has_group_and_role() {
     let claims = redeem_code(&browser, &keycloak, &staffbook).await;
     assert_eq!(claims["groups"].as_array().map(Vec::len), Some(4), "{claims}");
 
-    let invitation = json!({"organisation_id": northcare.trusts[0], "email": TESS, "given_name": "Tess", "family_name": "Trust", "application_id": northcare.application});
+    let invitation = json!({"organisation_id": northcare.trusts[0], "email": TESS, "first_name": "Tess", "last_name": "Trust", "application_id": northcare.application});
     northcare.owner.post("/api/organisation-invitations", &invitation).await.expect(201);
     let tess = Browser::start("en").await;
     tess.open(&northcare.platform.link_mailed_to(TESS).await).await;
