@@ -275,7 +275,8 @@ async fn a_marked_role_counts_only_downward(test_infra: TestInfra) {
     let robot = fixture.account("robot", "");
     scene.admit(&robot, root, "head").await;
     assert!(scene.counts(&robot, school).await);
-    scene.update_application("for_organisations_below", Application::default()).await;
+    let closed = Application { for_organisations_below: Some(false), ..Default::default() };
+    scene.update_application("for_organisations_below", closed).await;
     assert!(!scene.counts(&robot, school).await);
 }
 
