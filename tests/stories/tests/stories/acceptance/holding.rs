@@ -3,7 +3,10 @@
 use serde_json::{Value, json};
 use stories::Client;
 
-use super::example::{Example, INVITATIONS, SOPHIE, column};
+use super::{
+    example::{Example, SOPHIE, column},
+    window::Window,
+};
 
 const GRACE: &str = "grace@abc.example";
 const ALAN: &str = "alan@abc.example";
@@ -17,9 +20,10 @@ async fn only_the_root_reaches_every_subsidiary() {
     assert_eq!(refused.reason(), "DEPTH_EXCEEDED");
 
     let grace = example.client(GRACE).await;
-    let invitation = creating_an_invitation(&grace, shipping).await;
+    let team = root_users_act_everywhere(&example, &grace).await;
+    let assets = grace.with_token(team.team_token());
+    let invitation = creating_an_invitation(&assets, shipping).await;
     the_invitee_accepts(&example, &grace, &invitation).await;
-    root_users_act_everywhere(&example, &grace).await;
     other_users_stay_in_their_subsidiary(&example).await;
 }
 
@@ -70,7 +74,7 @@ async fn creating_an_invitation(inviter: &Client, organisation: &str) -> String 
 /// The invitee "is informed of their designated role", and accepts by the link or, with an account, by `PATCH`.
 async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &str) {
     let email = "invitee@example.com";
-    assert!(example.email(email, "ABC Shipping").await.contains("Your role: Member"));
+    example.email(email, "Member in the organisation ABC Shipping").await;
     let mut window = example.open(&example.link(email, 1).await).await;
     assert_eq!(inviter.state_of(invitation).await, "pending", "opening consumes nothing");
     assert_eq!(example.emails(email).await.len(), 1);
@@ -82,6 +86,9 @@ async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &s
     assert_eq!(column(&own["organisations"], "display_name"), ["ABC Shipping"]);
 
     // The user "inherits permissions according to their role".
+    let companies = window.claims()["organisations"].take();
+    assert_eq!(column(&companies, "display_name"), ["ABC Shipping"]);
+    assert_eq!(companies[0]["permissions"], json!(["assets.read", "assets.write"]));
     for (organisation, permission, is_allowed) in [
         ("organisations.shipping", "members.read", true),
         ("organisations.shipping", "members.remove", false),
@@ -94,22 +101,19 @@ async fn the_invitee_accepts(example: &Example, inviter: &Client, invitation: &s
         assert_eq!(answer.expect(200)["allowed"], json!([is_allowed]), "{check}");
     }
 
-    // Only an invitation that names the application gives access to it.
-    let second = json!({
-        "organisation_id": example.id("organisations.retail"),
-        "email": email,
-        "role": "user",
-        "application_id": example.id("applications.assets"),
-    });
-    let id = inviter.post(INVITATIONS, &second).await.expect(201)["id"].take();
-    let answer = invitee.set_state(id.as_str().unwrap(), "accepted").await.expect(200);
-    assert_eq!([&answer["id"], &answer["status"]], [&id, &json!("accepted")]);
+    // Sent with a person's own token, the same request names no application, and gives no access to one.
+    let id = creating_an_invitation(inviter, example.id("organisations.retail")).await;
+    assert!(example.email(email, "ABC Retail").await.contains("Your role: Member"));
+    let answer = invitee.set_state(&id, "accepted").await.expect(200);
+    assert_eq!([&answer["id"], &answer["status"]], [id.as_str(), "accepted"]);
     window.open("/example").await;
-    assert_eq!(column(&window.claims()["organisations"], "display_name"), ["ABC Retail"]);
+    assert_eq!(window.claims()["organisations"], companies);
 }
 
 /// Root users "can access and perform actions on all sub-organisations", see their users, and invite to any.
-async fn root_users_act_everywhere(example: &Example, grace: &Client) {
+///
+/// Returns Grace's Team page.
+async fn root_users_act_everywhere(example: &Example, grace: &Client) -> Window {
     let holding = example.id("organisations.holding");
     example.owner().await.create_organisation("ABC Energy", Some(holding)).await;
     let mut window = example.open_as(GRACE, "/example").await;
@@ -131,6 +135,7 @@ async fn root_users_act_everywhere(example: &Example, grace: &Client) {
     window.submit("Invite", &[("email", SOPHIE)]).await;
     let claims = example.join(SOPHIE).await.claims();
     assert_eq!(column(&claims["organisations"], "display_name"), ["ABC Shipping"]);
+    window
 }
 
 /// Other users "cannot access or interact with resources belonging to the root organisation or other

@@ -76,6 +76,11 @@ impl Window {
         self.submit("Continue", &[]).await;
     }
 
+    /// Returns the access token with which the Team page calls Usher.
+    pub fn team_token(&self) -> &str {
+        self.visitor.cookie("team").split_once('|').expect("a client ID and a token").1
+    }
+
     pub fn text(&self) -> String {
         self.page.texts.join(" ")
     }

@@ -32,6 +32,10 @@ impl Visitor {
         Self { base: base.to_owned(), http, cookies: BTreeMap::new(), language }
     }
 
+    pub fn cookie(&self, name: &str) -> &str {
+        &self.cookies[name]
+    }
+
     /// Opens a path at Usher, or a whole URL.
     pub async fn open(&mut self, link: &str) -> Visit {
         let base = if link.starts_with("http") { "" } else { &self.base };
