@@ -87,7 +87,7 @@ async fn wrong_requests_end_with_an_error(example: &Example, grace: &Client) {
     let problem = invite(invalid).await.expect(400);
     assert_eq!(
         column(&problem["errors"], "field"),
-        ["application_id", "email", "first_name", "roles[0]"]
+        ["application_id", "email", "first_name", "role"]
     );
     assert_eq!(invite(json!({ "role": "admin" })).await.reason(), "GRANT_CEILING_EXCEEDED");
     assert_eq!(invite(json!({ "email": "OWNER@example.com" })).await.reason(), "ACCOUNT_EXISTS");
