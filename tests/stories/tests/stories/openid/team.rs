@@ -132,9 +132,11 @@ async fn invitations_and_requests_are_confirmed_within_reach() {
     let request = bob.get(&format!("/api/access-requests/{id}")).await.expect(200);
     assert_eq!(request["status"], "approved");
 
-    let class = owner.create_organisation("Class", Some(school)).await;
-    assert_eq!(confirm(&class, "email=cleo@example.com&role=admin").await, 303);
+    scene.grant(&wiki, trust, "editor").await;
+    scene.sign_in(&wiki, &format!("scope=openid+api.manage&organisation={trust}")).await;
+    let college = owner.create_organisation("College", Some(trust)).await;
+    assert_eq!(confirm(&college, "email=cleo@example.com&role=admin").await, 303);
     let policy = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
-    owner.patch(&format!("/api/organisations/{class}"), &policy).await.expect(200);
-    assert_eq!(confirm(&class, "email=dan@example.com&role=admin").await, 422);
+    owner.patch(&format!("/api/organisations/{college}"), &policy).await.expect(200);
+    assert_eq!(confirm(&college, "email=dan@example.com&role=admin").await, 422);
 }
