@@ -128,7 +128,10 @@ async fn a_reset_that_nobody_could_confirm_does_not_begin(test_infra: TestInfra)
 async fn add_account(fixture: &TestService, email: &str) -> String {
     let request = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
     fixture.account("users.invite").users().create_invited_user(request).await.unwrap();
-    let activate = user::Entity::update_many().col_expr(user::Column::Status, "active".into());
+    let activate = user::Entity::update_many()
+        .col_expr(user::Column::Status, "active".into())
+        .col_expr(user::Column::PasswordHash, "unused".into())
+        .filter(user::Column::Email.eq(email));
     activate.exec(fixture.database.write()).await.unwrap();
     fixture.id_of(email).await
 }
