@@ -280,7 +280,11 @@ async fn her_administrator_counts_unless_she_has_another_tenant() {
     let member = format!("/organisations/{school}/members/{id}");
     let as_head = browser.sign_in_at_the_page("head@example.com", PASSWORD).await;
     let url = browser.url(&format!("{member}/factor-reset"));
-    let ask = async || browser.submit_with_cookie(&url, &[], &as_head).await.page;
+    let ask = async || {
+        let page = browser.submit_with_cookie(&url, &[], &as_head).await.page;
+        // A busy gateway leaves parts of the navbar out.
+        page.split_once("<main").expect("a page").1.to_owned()
+    };
     let answer = ask().await;
     assert!(answer.contains("The reset is requested"), "{answer}");
     let account = format!("/platform/users/{id}");

@@ -142,9 +142,10 @@ async fn other_invitations_come_before_the_application() {
         email.split_whitespace().find(|it| it.starts_with("http")).map(String::from)
     })
     .await;
-    let path = browser.submit(&format!("{link}/accept"), &[("password", PASSWORD)]).await.location;
-    assert_eq!(path, format!("/own-invitations/{}/related", north.id));
-    let page = browser.open(&path).await.body;
+    let page = browser.submit(&format!("{link}/accept"), &[("password", PASSWORD)]).await.body;
+    let path = format!("/own-invitations/{}/related", north.id);
+    let posts_to = |page: &str, path: &str| page.contains(&format!("action=\"{path}\""));
+    assert!(posts_to(&page, &path), "{page}");
     assert!([&south, &east, &west].iter().all(|it| page.contains(&it.id)), "{page}");
 
     scene.owner.set_state(&east.id, "revoked").await.expect(200);
@@ -155,9 +156,11 @@ async fn other_invitations_come_before_the_application() {
 
     // Her start page, and a sign-in that the application has begun, lead there too.
     let from_home = format!("/own-invitations/{}", north.id);
-    assert_eq!(browser.submit(&from_home, &[]).await.location, path);
-    let on_the_way = browser.submit(&from_home, &[("next", "/account")]).await.location;
-    assert_eq!(browser.submit(&on_the_way, &[]).await.location, "/account");
+    assert!(posts_to(&browser.submit(&from_home, &[]).await.body, &path));
+    let on_the_way = format!("{path}?next=/account");
+    let offered = browser.submit(&from_home, &[("next", "/account")]).await.body;
+    assert!(posts_to(&offered, &on_the_way), "{offered}");
+    assert!(browser.submit(&on_the_way, &[]).await.body.contains("Your account</h1>"));
 
     let foreign = format!("{path}?next=//elsewhere.example");
     let application = browser.submit(&foreign, &[("id", &west.id)]).await.location;
