@@ -22,7 +22,7 @@ use super::{clients::Gateway, problem::Problem};
 /// section 2.1); 403 `SCOPE_MISSING` for the token of an application without the scope `api` or `api.manage`.
 pub struct Bearer(Arc<str>);
 
-/// Size of a bearer token. Most have about 700 bytes, but a JWT with a full claim `organisations` has about 7 KiB.
+/// Size of a bearer token. Most have about 700 bytes, but a JWT with a full claim `organisations` has over 6 KiB.
 const MAX_TOKEN_BYTES: usize = 12 * 1024;
 
 /// Returns the token in the header `Authorization`, if it has the form of one.
