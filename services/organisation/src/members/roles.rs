@@ -83,7 +83,8 @@ pub(crate) async fn find_visible_to(
         return Ok(found.map(|(application, rights)| VisibleRole {
             role,
             organisation: application.organisation_id,
-            rights,
+            // An application's role may have the key of a reserved one.
+            rights: Rights { reserved: Default::default(), ..rights },
         }));
     }
     let subject = call.subject;

@@ -43,7 +43,7 @@ pub(super) async fn require_to_define(
 
 /// Refuses to delete a reserved role. `rights` are the caller's at its root.
 pub(super) fn require_to_delete(rights: &Rights, role: &role::Model) -> Result<(), Denied> {
-    if !role.is_application_role && rights.reserved.contains(&role.role()) {
+    if rights.reserved.contains(&role.role()) {
         let why = "the role is reserved; the platform must first remove it from reserved_roles";
         return Err(Denied::Reservation(why));
     }

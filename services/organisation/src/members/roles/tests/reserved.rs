@@ -3,6 +3,7 @@ use testkit::TestInfra;
 
 use super::{create, delete, update};
 use crate::{
+    applications::tests as applications,
     testing::{TestService, reason},
     tree::organisations::tests::reserve,
 };
@@ -30,6 +31,17 @@ async fn a_tenant_neither_copies_nor_changes_a_reserved_role(test_infra: TestInf
     assert_eq!(reason(delete(owner, &clerk.id, "judge").await), "GRANT_CEILING_EXCEEDED");
     let copy = update(staff, widened, &["permissions"]).await.unwrap();
     update(owner, copy, &["display_name"]).await.unwrap();
+
+    // An application's roles with these keys are other roles.
+    let request = CreateRoleRequest {
+        application_id: applications::create(owner, root).await.id,
+        key: "judge".to_owned(),
+        ..Default::default()
+    };
+    applications::add_role(&fixture, &request.application_id, "approver", false).await;
+    let namesake = owner.roles().create_role(request).await.unwrap().into_inner().role.unwrap();
+    reserve(staff, root, &["judge", "approver"]).await.unwrap();
+    delete(owner, &namesake.id, "approver").await.unwrap();
 
     for (who, expected) in [(owner, 0), (staff, 2)] {
         let request = ListRolesRequest {
