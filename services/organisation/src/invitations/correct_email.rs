@@ -5,7 +5,7 @@ use kernel::{Fields, Malformed, Time, parse_id};
 
 use super::{
     draft::{Destinations, Draft},
-    invitee,
+    invitee, inviters_own,
     offer::Offer,
     platform_callback,
     store::create_one,
@@ -25,7 +25,7 @@ use crate::{
 
 /// Revokes a pending or expired invitation and invites another address with the same offer, in one transaction.
 ///
-/// Needs `invitations.revoke` and all that `CreateInvitation` needs, and counts against its rate limits. Events:
+/// Needs all that `RevokeInvitation` and `CreateInvitation` need, and counts against the rate limits. Events:
 /// `organisation.invitation.settled.v1`, `organisation.invitation.created.v1`.
 pub(crate) async fn correct_email(
     service: &Organisations,
@@ -39,7 +39,7 @@ pub(crate) async fn correct_email(
     service.replay_if_repeated(call).await?;
     let now = service.clock.now();
     let visible = invitations::find_visible_to(service.database.read(), id, call, now).await?;
-    let wrong = require_revocable(visible, now)?;
+    let wrong = require_revocable(call, visible, now)?;
     let offer = Invitation {
         email,
         phone: String::new(),
@@ -73,7 +73,7 @@ pub(crate) async fn correct_email(
     let change = service.begin(call).await?;
     onboarding::note_revocation(&change, &wrong, call.subject).await?;
     let locked = invitations::lock_visible_to(&change, id, call, change.now).await?;
-    if require_revocable(locked, change.now)?.version != wrong.version {
+    if require_revocable(call, locked, change.now)?.version != wrong.version {
         return Err(Error::EtagMismatch);
     }
     settlement::end(&change, id, Settlement::Corrected).await?;
@@ -87,9 +87,13 @@ pub(crate) async fn correct_email(
     Ok(answer)
 }
 
-fn require_revocable(visible: Option<(Model, Rights)>, now: Time) -> Result<Model, Error> {
+fn require_revocable(
+    call: &Call,
+    visible: Option<(Model, Rights)>,
+    now: Time,
+) -> Result<Model, Error> {
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
-    rights.require(Permission::InvitationsRevoke)?;
+    inviters_own::or_require(call, &rights, found.inviter_id, Permission::InvitationsRevoke)?;
     match found.state_at(now) {
         State::Pending | State::Expired => Ok(found),
         state => Err(Error::NotPending(state)),

@@ -32,9 +32,11 @@ pub(super) fn or_require(
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::*;
+    use kernel::Strength;
     use testkit::TestInfra;
 
     use crate::{
+        applications::tests as applications,
         invitations::tests::{accept, demote, invite, reissue, revoke},
         testing::{Account, TestService, reason},
     };
@@ -79,15 +81,26 @@ mod tests {
         assert_eq!(list(host, &owner.id.to_string()).await.unwrap().total_size, 0);
         let application = &fixture.application_for(host, root);
         assert_eq!(reason(list(application, "").await), "PERMISSION_MISSING");
-        for (who, id) in [(host, &other), (application, &own)] {
+        let shop = applications::create(owner, root).await.id;
+        let managing = &fixture.managing(&shop, host, root, Strength::Strong);
+        assert_eq!(list(managing, "").await.unwrap().total_size, 1);
+        assert_eq!(reason(reissue(managing, &own).await), "CONFIRMATION_REQUIRED");
+        for (who, id) in [(host, &other), (managing, &other), (application, &own)] {
             assert_eq!(reason(reissue(who, id).await), "INVITATION_NOT_FOUND");
             assert_eq!(reason(revoke(who, id).await), "INVITATION_NOT_FOUND");
         }
         reissue(host, &own).await.unwrap();
+        revoke(managing, &own).await.unwrap();
         revoke(host, &own).await.unwrap();
 
         let eve = fixture.person("eve@example.com");
-        let own = fixture.invite(host, root, &eve.email).await;
+        let correction = CorrectInvitationEmailRequest {
+            id: fixture.invite(host, root, "eve@exmaple.com").await,
+            email: eve.email.clone(),
+            ..Default::default()
+        };
+        let corrected = host.invitations().correct_invitation_email(correction).await.unwrap();
+        let own = corrected.into_inner().invitation.unwrap().id;
         assert_eq!(reissue(host, &own).await.unwrap().issue, 2);
         accept(&eve, &own).await.unwrap();
         assert_eq!(reason(reissue(host, &own).await), "PERMISSION_MISSING");
