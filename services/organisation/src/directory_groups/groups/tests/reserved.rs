@@ -10,7 +10,7 @@ async fn a_group_gives_a_reserved_role_to_nobody_new(test_infra: TestInfra) {
     let member = &trust.person("member").await;
     let newcomer = &trust.person("newcomer").await;
     trust.grant(member, &["user"]).await;
-    trust.map("Heads", &["approver", "user"]).await;
+    let mapping = trust.map("Heads", &["approver", "user"]).await;
     let group = trust.group("Heads", &[holder]).await;
 
     reserve(operator, &trust.root, &["approver"]).await.unwrap();
@@ -21,6 +21,7 @@ async fn a_group_gives_a_reserved_role_to_nobody_new(test_infra: TestInfra) {
     assert_eq!(trust.held(newcomer).await, "user*");
     let refused = create_mapping(operator, trust.mapping("Deputies", &["approver"]), false).await;
     assert_eq!(violations(refused), ["group_mapping.roles"]);
+    update_mapping(operator, GroupMapping { etag: String::new(), ..mapping }, false).await.unwrap();
 
     // The group does not keep a direct grant from being removed.
     trust.grant(member, &["approver"]).await;

@@ -1,4 +1,5 @@
 use api::organisation::v1::*;
+use kernel::Strength;
 use testkit::TestInfra;
 
 use super::{create, remove, resume, set_roles, suspend};
@@ -48,12 +49,13 @@ async fn only_staff_grant_a_reserved_role(test_infra: TestInfra) {
     policy(&fixture, root, |row| row.default_role = "approver".to_owned()).await;
     let program = &fixture.account("program", "");
     fixture.grant(program, PLATFORM, &["admin"]).await;
-    for inviter in [owner, program, &fixture.application_for(staff, school)] {
+    let application = applications::create(owner, root).await.id;
+    let managing = &fixture.managing(&application, staff, root, Strength::Strong);
+    for inviter in [owner, program, managing, &fixture.application_for(staff, school)] {
         assert_reserved(invite(inviter, school, "eve@example.com", &[]).await);
     }
 
     // An application's role with the same key is another role.
-    let application = applications::create(owner, root).await.id;
     applications::add_role(&fixture, &application, "approver", false).await;
     let request = applications::grant(&application, school, ada, &["approver"]);
     owner.applications().grant_application_access(request).await.unwrap();
@@ -76,4 +78,6 @@ async fn only_staff_grant_a_reserved_role(test_infra: TestInfra) {
     assert_reserved(owner.memberships().restore_membership(request).await);
     suspend(staff, school, ada).await.unwrap();
     assert_reserved(resume(owner, school, ada).await);
+    set_roles(owner, school, ada, &["user"]).await.unwrap();
+    resume(owner, school, ada).await.unwrap();
 }
