@@ -339,6 +339,14 @@ async fn only_people_who_may_see_mails_see_what_the_mail_server_said() {
 const CHANGE: &str = "/organisations/o1/invitations/i1/change";
 
 #[tokio::test]
+async fn the_change_form_keeps_a_role_that_is_not_grantable() {
+    let double = Double::start().await;
+    double.roles_are(&["user"]);
+    double.change(|it| it.role_display_names.clone_from(&it.roles));
+    browse_signed_in(&double.gateway, CHANGE).await.says("value=\"approver\" checked");
+}
+
+#[tokio::test]
 async fn only_changed_fields_of_an_invitation_are_saved() {
     let double = Double::start().await;
     double.roles_are(&["approver", "user"]);

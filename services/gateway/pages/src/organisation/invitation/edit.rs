@@ -180,6 +180,14 @@ impl Edit {
         ApplicationField::new(&self.offers, chosen, &self.errors)
     }
 
+    /// Returns the keys and names of offered roles that the person cannot grant. Saving the form would drop them.
+    fn unlisted_roles(&self) -> impl Iterator<Item = (&String, String)> {
+        let offered = self.invitation.roles.iter().zip(&self.invitation.role_display_names);
+        offered
+            .filter(|(key, _)| self.offers.roles.iter().all(|role| role.key != **key))
+            .map(|(key, name)| (key, kernel::role_name(name, language::tag()).to_owned()))
+    }
+
     fn has_role(&self, key: &str) -> bool {
         self.typed.get("role").split_whitespace().any(|role| role == key)
     }
