@@ -71,6 +71,10 @@ async fn one_person_is_invited_with_everything_that_was_typed() {
     let page = browse_signed_in(&double.gateway, next).await;
     page.says("You see only the invitations that you have sent.");
     page.says("popovertarget=\"revoke-ticked\"");
+    double.change(|it| it.may_revoke = true);
+    let correction = "/organisations/o1/invitations/i1/email";
+    browse_signed_in(&double.gateway, "/organisations/o1/invitations/i1").await.says(correction);
+    browse_signed_in(&double.gateway, correction).await.is_page(StatusCode::OK);
 }
 
 #[tokio::test]

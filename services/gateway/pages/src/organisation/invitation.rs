@@ -83,6 +83,11 @@ impl OneInvitation {
         self.is_pending() || self.invitation.state() == InvitationState::Expired
     }
 
+    /// Returns true if the person may revoke the invitation. A release up to 0.4.0 does not say so.
+    fn may_revoke(&self) -> bool {
+        self.invitation.may_revoke || self.tabs.may(Permission::InvitationsRevoke)
+    }
+
     /// Returns true if the invitation has ended, and the person may invite the same address again.
     fn may_invite_again(&self) -> bool {
         let state = self.invitation.state();

@@ -68,7 +68,9 @@ pub(in super::super) async fn show(
     Path(ids): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     let content = Correction::read(&gateway, &person, &ids).await?;
-    content.tabs.require(Permission::InvitationsRevoke)?;
+    if !content.invitation.may_revoke {
+        content.tabs.require(Permission::InvitationsRevoke)?;
+    }
     content.tabs.require(Permission::InvitationsCreate)?;
     if !matches!(content.invitation.state(), InvitationState::Pending | InvitationState::Expired) {
         let its_page = format!("/organisations/{}/invitations/{}", ids.0, ids.1);
