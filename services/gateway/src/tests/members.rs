@@ -14,6 +14,23 @@ const ADA: &str = "/organisations/o1/members/u2";
 const SEEN: &str = "etag=2&seen_roles=clerk+user&seen_until=&seen_suspended=true";
 
 #[tokio::test]
+async fn the_page_says_who_resumes_the_holder_of_a_reserved_role() {
+    let double = Double::start().await;
+    double.roles_are(&["reserved", "user"]);
+    for role in ["reserved", "user"] {
+        double.member_is(Membership {
+            roles: vec![role.to_owned()],
+            state: MembershipState::Suspended.into(),
+            ..Default::default()
+        });
+        let page = browse_signed_in(&double.gateway, ADA).await;
+        page.is_page(StatusCode::OK);
+        let notice = "\"notice\">While the person has a reserved role";
+        assert_eq!(page.text.contains(notice), role == "reserved");
+    }
+}
+
+#[tokio::test]
 async fn the_list_counts_people_and_keeps_its_filter_on_the_next_page() {
     let double = Double::start().await;
     let path = "/organisations/o1?query=ada&role=teacher&state=invited";

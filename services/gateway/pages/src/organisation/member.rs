@@ -219,6 +219,10 @@ impl Member {
         self.member.state() == MembershipState::Suspended
     }
 
+    fn holds_reserved_role(&self) -> bool {
+        self.roles.iter().any(|(role, _)| role.is_reserved && self.member.roles.contains(&role.key))
+    }
+
     /// Returns true if one of the roles can be asked for.
     fn may_ask(&self) -> bool {
         self.roles.iter().any(|(_, offer)| matches!(offer, Offer::Ask))

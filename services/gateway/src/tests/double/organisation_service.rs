@@ -52,7 +52,8 @@ fn named_role(key: &str) -> Role {
     let key = key.to_owned();
     let etag = "3".to_owned();
     let built_in = ["owner", "admin", "approver", "user"].contains(&&*key);
-    Role { id, display_name: key.clone(), key, built_in, etag, ..Role::default() }
+    let is_reserved = key == "reserved";
+    Role { id, display_name: key.clone(), key, built_in, is_reserved, etag, ..Role::default() }
 }
 
 fn application() -> Option<Application> {
