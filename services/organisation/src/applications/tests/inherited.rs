@@ -2,7 +2,7 @@
 
 use std::sync::atomic::Ordering;
 
-use sea_orm::{ConnectionTrait as _, DbBackend, QueryTrait as _, Set};
+use sea_orm::{ConnectionTrait as _, QueryTrait as _, Set};
 use testkit::TestInfra;
 use transfer::Record;
 
@@ -442,7 +442,7 @@ async fn sqlite_reads_only_the_subjects_access() {
     let database = fixture.service.database.read();
     let whose = is_of(Uuid::max(), Uuid::max());
     let places = applies_below::organisations(database, whose, fixture.now());
-    let mut statement = places.build(DbBackend::Sqlite);
+    let mut statement = places.build(database.get_database_backend());
     statement.sql.insert_str(0, "EXPLAIN QUERY PLAN ");
     let plan = database.query_all_raw(statement).await.unwrap();
     let steps = plan.iter().map(|row| row.try_get::<String>("", "detail").unwrap());
