@@ -88,7 +88,9 @@ fn select_places(
     let mut places = applies_below::organisations(connection, whose.clone(), now)
         .order_by_desc(Organisation::Id.eq(own));
     for term in &query.terms {
-        places = places.filter(Organisation::Id.in_subquery(organisation::WORDS.owners_with(term)));
+        let matches = Organisation::Id.in_subquery(organisation::WORDS.owners_with(term));
+        // `IS TRUE` makes PostgreSQL hash the matches. A join could compare each of them with each place.
+        places = places.filter(matches.is(Expr::Constant(true.into())));
     }
     effective_access::direct_first(places, whose, now).limit(MAX_ORGANISATIONS as u64 + 1)
 }

@@ -101,11 +101,13 @@ pub(crate) fn join_roles(
         .add(Membership::SubjectId.into_expr().eq(Access::SubjectId.into_expr()))
         .add(Membership::OrganisationId.into_expr().eq(Access::OrganisationId.into_expr()));
     let reached = Organisation::Id.into_expr().eq(Ancestor::OrganisationId.into_expr());
+    let is_role = role::Column::Id.into_expr().eq(Access::RoleId.into_expr());
+    let is_application = application::Column::Id.into_expr().eq(Access::ApplicationId.into_expr());
     let rows = ordered_join(connection, above, application_access::Entity, access.into());
     let rows = ordered_join(connection, rows, membership::Entity, holder);
-    ordered_join(connection, rows, organisation::Entity, reached.into())
-        .join(JoinType::InnerJoin, Relation::Role.def())
-        .join(JoinType::InnerJoin, Relation::Application.def())
+    let rows = ordered_join(connection, rows, organisation::Entity, reached.into());
+    let rows = ordered_join(connection, rows, role::Entity, is_role.into());
+    ordered_join(connection, rows, application::Entity, is_application.into())
         .filter(application_access::is_usable())
         .filter(Ancestor::Distance.eq(0).or(passes_down()))
 }

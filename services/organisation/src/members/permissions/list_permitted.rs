@@ -65,9 +65,8 @@ pub(crate) async fn list_permitted(
     let permission = match permission {
         AnyPermission::Usher(permission) => permission,
         AnyPermission::Application(application, key) => {
-            let rows = with_access(database, subject, application, &key, now).await?;
-            let rows = page.apply(rows, None::<Column>, organisation::Column::Id);
-            return Ok(respond(&page, rows.into_tuple::<Uuid>().all(database).await?));
+            let ids = with_access(database, subject, application, &key, &page, now).await?;
+            return Ok(respond(&page, ids));
         }
     };
     let given = given(database, subject, permission, now).await?;
@@ -98,20 +97,27 @@ fn respond(page: &PageRequest, ids: Vec<Uuid>) -> ListPermittedOrganisationsResp
     }
 }
 
-/// Selects the organisations at which a subject's access to an application includes one of its permissions.
+/// Reads a page of the organisations at which a subject's access to an application includes one of its permissions.
 async fn with_access(
     connection: &db::Connection,
     subject: Uuid,
     application: Uuid,
     key: &str,
+    page: &PageRequest,
     now: Time,
-) -> Result<Select<organisation::Entity>, DbErr> {
+) -> Result<Vec<Uuid>, DbErr> {
     let mut roles = role::of_application(application).all(connection).await?;
     roles.retain(|role| role.application_permissions.split_whitespace().any(|it| it == key));
     let whose = application_access::is_of(subject, application)
         .and(Access::RoleId.is_in(roles.iter().map(|role| role.id)));
-    let places = applies_below::organisations(connection, whose, now);
-    Ok(places.select_only().column(organisation::Column::Id))
+    if roles.iter().any(|role| role.applies_below) {
+        let id = organisation::Column::Id;
+        let places = applies_below::organisations(connection, whose, now).select_only().column(id);
+        return page.apply(places, None::<Column>, id).into_tuple().all(connection).await;
+    }
+    // This reads only the page's part of the subject's access.
+    let places = application_access::held_at(whose, now).distinct();
+    page.apply(places, None::<Column>, Access::OrganisationId).into_tuple().all(connection).await
 }
 
 /// A role from an active membership, and the organisation where it was given.
