@@ -81,13 +81,31 @@ impl CreateCall {
     }
 
     /// Parses and authorises the invitation.
+    ///
+    /// A managing application that names no application invites for itself, if its person may offer that.
     async fn read(
         &self,
         service: &Organisations,
         destinations: &mut Destinations,
     ) -> Result<Draft, Error> {
-        Draft::read(service, &self.call, destinations, &self.invitation, self.life, "invitation.")
-            .await
+        const PLACE: &str = "invitation.";
+        let Self { call, invitation, life, .. } = self;
+        let mut refusal = None;
+        if let Some(own) = call.managing_application()
+            && invitation.application_id.is_empty()
+        {
+            let for_itself =
+                Box::new(Invitation { application_id: own.to_string(), ..(**invitation).clone() });
+            match Draft::read(service, call, destinations, &for_itself, *life, PLACE).await {
+                Err(error @ (Error::Denied(_) | Error::Invalid(_))) => refusal = Some(error),
+                outcome => return outcome,
+            }
+        }
+        match Draft::read(service, call, destinations, invitation, *life, PLACE).await {
+            // Without the application its roles are unknown, so the first refusal says more.
+            Err(error @ Error::Invalid(_)) => Err(refusal.unwrap_or(error)),
+            outcome => outcome,
+        }
     }
 
     /// Counts the invitation against the rate limits, once.

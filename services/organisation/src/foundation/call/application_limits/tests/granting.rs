@@ -11,6 +11,7 @@ use crate::{
 
 testkit::on_both_databases!(
     it_manages_people_below,
+    it_invites_for_itself_by_default,
     other_roles_need_confirmation,
     it_takes_nothing_from_an_owner,
     approvals_hold,
@@ -118,6 +119,30 @@ async fn it_manages_people_below(test_infra: TestInfra) {
     let refused = accept(&fixture.person("bob@example.com"), &invited.id).await;
     assert_eq!(reason(refused), "INVITER_LOST_RIGHT");
     revoke(application, &invited.id).await.unwrap();
+}
+
+async fn it_invites_for_itself_by_default(test_infra: TestInfra) {
+    let trust = Trust::new(test_infra).await;
+    let Trust { fixture, head, root, school, .. } = &trust;
+    let request = CreateApplicationRequest { assign_on_invite: true, ..new(root) };
+    let created = head.applications().create_application(request).await.unwrap().into_inner();
+    let own = created.application.unwrap().id;
+    add_role(fixture, &own, "chief", false).await;
+    let for_head = &fixture.managing(&own, head, root, Strength::Password);
+    assert_eq!(trust.invite(for_head, "ada", "user", "").await.unwrap().application_id, own);
+
+    // A host may invite, but not grant access.
+    let request = CreateRoleRequest {
+        organisation_id: root.clone(),
+        key: "host".to_owned(),
+        permissions: ["organisations.read", "invitations.create"].map(str::to_owned).to_vec(),
+        ..Default::default()
+    };
+    head.roles().create_role(request).await.unwrap();
+    let host = fixture.member("host@example.com", school, &["host", "user"]).await;
+    let for_host = &fixture.managing(&own, &host, school, Strength::Password);
+    assert_eq!(trust.invite(for_host, "bob", "user", "").await.unwrap().application_id, "");
+    assert_eq!(reason(trust.invite(for_host, "eve", "chief", "").await), "PERMISSION_MISSING");
 }
 
 async fn other_roles_need_confirmation(test_infra: TestInfra) {
