@@ -103,9 +103,10 @@ async fn copy(fixture: &TestService, original: Uuid, count: usize) {
     let nodes =
         ids.iter().map(|&id| organisation::Model { id, ..node.clone() }.into_active_model());
     assert!(db::insert_all(database, nodes.collect()).await.unwrap());
-    let links = ids.iter().map(|&organisation_id| {
-        ancestor::Model { organisation_id, ancestor_id: node.root_id, distance: 1 }
-            .into_active_model()
+    let links = ids.iter().flat_map(|&organisation_id| {
+        [(organisation_id, 0), (node.root_id, 1)].map(|(ancestor_id, distance)| {
+            ancestor::Model { organisation_id, ancestor_id, distance }.into_active_model()
+        })
     });
     ancestor::Entity::insert_many(links).exec_without_returning(database).await.unwrap();
     let members = ids.iter().map(|&organisation_id| {
