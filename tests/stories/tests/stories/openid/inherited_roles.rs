@@ -98,7 +98,8 @@ impl Trust {
         };
         assert!(allows("pages.read").await);
         assert!(!allows("pages.edit").await);
-        self.require_factor("code").await;
+        let policy = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
+        scene.owner.patch(&format!("/api/organisations/{college}"), &policy).await.expect(200);
         assert!(!allows("pages.read").await);
     }
 
@@ -116,18 +117,12 @@ impl Trust {
         let chosen = format!("scope=openid&organisation={college}");
         let step_up = scene.open(&request(wiki, &chosen)).await;
         assert!(step_up.location.starts_with("/second-factor"), "{step_up:?}");
-        self.require_factor("inherit").await;
-        let tokens = scene.sign_in(wiki, &chosen).await;
-        assert_eq!(claims_of(&tokens.id)["organisation_id"], *college);
+        let later = scene.owner.create_organisation("New College", Some(&scene.trust)).await;
+        let tokens = scene.sign_in(wiki, &format!("scope=openid&organisation={later}")).await;
+        assert_eq!(claims_of(&tokens.id)["organisation_id"], later);
         assert_eq!(claims_of(&tokens.id)["roles"], json!(["head"]));
 
         scene.withdraw(wiki, &scene.trust).await;
         assert_eq!(scene.refresh(wiki, &tokens).await.status, 400);
-    }
-
-    async fn require_factor(&self, factor: &str) {
-        let policy = json!({ "sign_in_policy": { "sign_in_factor": factor } });
-        let path = format!("/api/organisations/{}", self.college);
-        self.scene.owner.patch(&path, &policy).await.expect(200);
     }
 }
