@@ -72,6 +72,9 @@ pub enum MailError {
     /// The server did not answer in time.
     #[error("late: the mail server did not answer in time ({0})")]
     Late(&'static str),
+    /// The server has received the whole email, but its answer is unreadable. It has probably accepted the email.
+    #[error("unreadable: {0}")]
+    Unreadable(MailReply),
     /// The email can never be sent: the server refuses it (5xx), or SMTP or the server does not support it.
     #[error("refused: {0}")]
     Refused(MailReply),

@@ -154,7 +154,10 @@ impl Smtp {
                 self.keep(session);
                 Ok(())
             }
-            Err(failure) => Err(self.abort_email(session, failure).await),
+            Err(failure) => Err(match failure.unreadable_answer() {
+                Some(reply) => MailError::Unreadable(reply),
+                None => self.abort_email(session, failure).await,
+            }),
         }
     }
 

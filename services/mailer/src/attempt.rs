@@ -230,7 +230,10 @@ async fn attempt(
         Some(delivery) if delivery.state() == DeliveryState::Bounced => Ok(()),
         // The event is a copy for an early retry. The first one still waits for the planned attempts.
         _ if !cause.must_arrive => Ok(()),
-        Some(delivery) => Err(dead_letter(&delivery).unwrap_or_else(|| retry(mailer, cause, kind))),
+        Some(delivery) if delivery.state() == DeliveryState::Failed => {
+            dead_letter(&delivery).map_or(Ok(()), Err)
+        }
+        Some(_) => Err(retry(mailer, cause, kind)),
         None => Err(HandlerError::Retry(kind.to_owned())),
     }
 }

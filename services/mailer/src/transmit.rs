@@ -61,7 +61,7 @@ pub(crate) async fn transmit(
     }
     // An answer about this email is an answer, too. Code 421 ends the connection, and another 5xx refuses the login.
     let answers = match &sent {
-        Ok(()) | Err(MailError::Refused(_)) => true,
+        Ok(()) | Err(MailError::Refused(_) | MailError::Unreadable(_)) => true,
         Err(_) if turn.was_throttled() => true,
         Err(MailError::Delayed(reply)) => reply.code.is_some_and(|code| {
             code != 421 && (code < 500 || matches!(reply.blame(), Blame::Sender | Blame::Moment))
@@ -83,6 +83,12 @@ fn send_failure(error: MailError) -> Failure {
             is_permanent: true,
             reason: "refused",
             kind: "the mail server refuses the email",
+            reply,
+        },
+        MailError::Unreadable(reply) => Failure {
+            is_permanent: false,
+            reason: "unreadable",
+            kind: "the mail server's answer to the email is unreadable",
             reply,
         },
         MailError::Late(_) => Failure::without_reply(

@@ -25,9 +25,12 @@ impl Instruments {
         for state in ["queued", "sent"] {
             deliveries.begin_at_zero(&[("state", state), ("reason", "")]);
         }
-        for (state, reason) in
-            [("failed", "refused"), ("failed", "exhausted"), ("bounced", "address")]
-        {
+        for (state, reason) in [
+            ("failed", "refused"),
+            ("failed", "exhausted"),
+            ("failed", "unreadable"),
+            ("bounced", "address"),
+        ] {
             deliveries.begin_at_zero(&[("state", state), ("reason", reason)]);
         }
         let failures_in_a_row = Arc::<AtomicU32>::default();

@@ -53,10 +53,43 @@ fn code(error: &smtp::Error) -> Option<u16> {
 }
 
 fn reply(error: &smtp::Error) -> MailReply {
-    MailReply { code: code(error), words: error.to_string() }
+    let words = if is_unreadable(error) {
+        format!(
+            "the mail server's answer is unreadable; expected a code, a space and text in UTF-8 ({error})"
+        )
+    } else {
+        error.to_string()
+    };
+    MailReply { code: code(error), words }
+}
+
+fn unexpected_answer() -> MailReply {
+    MailReply { code: None, words: "the mail server sent an unexpected answer".to_owned() }
+}
+
+/// Returns true if the server has answered, but lettre cannot parse the answer, and so hides its code.
+///
+/// Only the text tells this from a lost connection: lettre reports invalid UTF-8 as a network error, and a closed
+/// connection as an invalid response.
+fn is_unreadable(error: &smtp::Error) -> bool {
+    let text = error.to_string();
+    if error.is_response() {
+        !text.ends_with("incomplete response")
+    } else {
+        code(error).is_none() && text.ends_with("valid UTF-8")
+    }
 }
 
 impl CommandError {
+    /// Returns the answer if it neither accepts nor refuses the command.
+    pub(super) fn unreadable_answer(&self) -> Option<MailReply> {
+        match self {
+            Self::Answered(error) if is_unreadable(error) => Some(reply(error)),
+            Self::Unexpected => Some(unexpected_answer()),
+            Self::Answered(_) | Self::Late(_) | Self::NoToken(_) => None,
+        }
+    }
+
     pub(super) fn about_the_email(self) -> MailError {
         match self {
             // A client error comes from Usher itself, such as an address that SMTP cannot express, and a
@@ -82,10 +115,7 @@ impl CommandError {
             Self::Answered(error) => MailError::Delayed(reply(&error)),
             Self::NoToken(reply) => MailError::Delayed(reply),
             Self::Late(to_what) => MailError::Late(to_what),
-            Self::Unexpected => {
-                let words = "the mail server sent an unexpected answer".to_owned();
-                MailError::Delayed(MailReply { code: None, words })
-            }
+            Self::Unexpected => MailError::Delayed(unexpected_answer()),
         }
     }
 }

@@ -86,7 +86,7 @@ async fn encrypted(sink: &SmtpSink, has_starttls: bool) -> u16 {
 
 /// Starts a server with a fixed answer to each command. `CONN` stands for the greeting, and `.` for the email.
 ///
-/// A command without a line never gets an answer.
+/// A command without a line never gets an answer. Answers are sent in Latin-1.
 async fn server(lines: &'static [(&'static str, &'static str)]) -> Smtp {
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -102,7 +102,8 @@ async fn server(lines: &'static [(&'static str, &'static str)]) -> Smtp {
                     let always = [("QUIT", "221 bye"), ("RSET", OK)];
                     let answer = lines.iter().chain(&always).find(|(asked, _)| *asked == verb);
                     if let (Some((_, line)), true) = (answer, !is_mail || heard == ".") {
-                        write.write_all(format!("{line}\r\n").as_bytes()).await.unwrap();
+                        let latin_1 = line.chars().map(|it| u8::try_from(it).unwrap());
+                        write.write_all(&Vec::from_iter(latin_1.chain(*b"\r\n"))).await.unwrap();
                         is_mail = line.starts_with("354");
                     }
                     let Ok(Some(line)) = read.next_line().await else { return };
@@ -192,7 +193,7 @@ async fn a_connection_is_reused_even_after_a_refused_email() {
         outcomes.push(match smtp.send(&mail("ada@example.com")).await {
             Ok(()) => None,
             Err(MailError::Delayed(reply) | MailError::Refused(reply)) => reply.code,
-            Err(MailError::Late(_) | MailError::Stopped) => Some(0),
+            Err(_) => Some(0),
         });
     }
     assert_eq!(outcomes, [None, Some(451), Some(550), None]);
@@ -221,6 +222,32 @@ async fn the_connections_of_concurrent_emails_are_reused() {
     }
     let greetings = sink.commands().iter().filter(|line| line.starts_with("EHLO")).count();
     assert_eq!(greetings, 12);
+}
+
+#[tokio::test]
+async fn an_answer_is_unreadable_only_after_the_data() {
+    let send = async |to_rcpt: &'static str, to_email: &'static str| {
+        let envelope = [GREETED, KNOWN, ("MAIL", OK), ("RCPT", to_rcpt)];
+        let lines = [&envelope[..], &[("DATA", "354 go on"), (".", to_email)]].concat();
+        let smtp = server(lines.leak()).await;
+        let error = smtp.send(&mail("ada@example.com")).await.unwrap_err();
+        assert!(lock(&smtp.idle).is_empty());
+        error
+    };
+    let too_long = &*"250 ".repeat(1_000).leak();
+    for answer in ["250", "250 übernommen", "250-ok\r\n250", "250-ok\r\n251 ok", "OK", too_long] {
+        let after = send(OK, answer).await;
+        assert!(matches!(after, MailError::Unreadable(_)), "{answer}: {after}");
+        let before = send(answer, OK).await.to_string();
+        assert!(before.starts_with("delayed: the mail server's answer is unreadable"), "{before}");
+    }
+    assert!(matches!(send(OK, "354 more").await, MailError::Unreadable(_)));
+
+    // A server that has crashed has not answered, and the email must not be lost.
+    let sink = SmtpSink::start().await;
+    sink.reply(&[Reply::Cut]);
+    let cut = open(sink.address()).send(&mail("ada@example.com")).await;
+    assert!(matches!(cut, Err(MailError::Delayed(_))), "{cut:?}");
 }
 
 #[tokio::test]

@@ -92,6 +92,17 @@ async fn a_delayed_mail_is_sent_again_with_the_same_message_id() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn an_unreadable_answer_is_retried_until_its_delivery_fails() {
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Line("250"); 2]);
+    let event = fixture.event();
+    assert!(matches!(fixture.consume(event.clone()).await, Err(HandlerError::Retry(_))));
+    assert_eq!(fixture.world().replies[0].0, "unreadable");
+    fixture.world().gives_up = Some(("RecordAttempt", "unreadable"));
+    assert_eq!(fixture.consume(Message { attempt: 2, ..event }).await, Ok(()));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_refused_mail_is_recorded_and_not_retried() {
     let fixture = TestService::set(World::default()).await;
     fixture.sink.reply(&[Reply::Line("550 no such user")]);

@@ -155,6 +155,8 @@ async fn apply_outcome(
             if let Some(next) = next_attempt(tx, notification, row, reason, link_end, now).await? {
                 row.change_state(State::Queued, reason, now);
                 row.overdue_at = Some(next + QUEUE_GRACE);
+            } else if reason == Reason::Unreadable {
+                row.change_state(State::Failed, reason, now);
             } else {
                 row.change_state(State::Failed, Reason::Exhausted, now);
             }
@@ -211,7 +213,25 @@ mod tests {
         throttled_attempts_use_no_retry_step_and_end_with_the_link,
         a_sent_mail_is_published_once,
         each_attempt_of_a_batch_has_its_own_outcome,
+        unreadable_answers_cause_one_duplicate_at_most,
     );
+
+    async fn unreadable_answers_cause_one_duplicate_at_most(test_infra: TestInfra) {
+        use DeliveryState::{Failed, Queued};
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        for (why, state) in [
+            ("delayed", Queued),
+            ("unreadable", Queued),
+            ("timeout", Queued),
+            ("unreadable", Failed),
+        ] {
+            let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, why).await;
+            assert_eq!((delivery.state(), delivery.reason.as_str()), (state, why));
+        }
+        let replayed = ClaimDeliveryRequest { replayed: true, ..mail };
+        assert_eq!(fixture.claim(&replayed).await.claim_id, "");
+    }
 
     async fn each_attempt_of_a_batch_has_its_own_outcome(test_infra: TestInfra) {
         use AttemptOutcome::{Delayed, Failed, Sent};

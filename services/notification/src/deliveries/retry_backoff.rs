@@ -26,6 +26,10 @@ pub(super) async fn next_attempt(
     link_end: Option<Time>,
     now: Time,
 ) -> Result<Option<Time>, DbErr> {
+    // The mail server has probably accepted the email each time. One retry is for the case that it has not.
+    if reason == Reason::Unreadable && attempt::has_earlier(tx, row, reason).await? {
+        return Ok(None);
+    }
     let delays = row.delays.unsigned_abs();
     let next = match notification.retry_steps.after(delays) {
         _ if reason == Reason::Throttled => now,

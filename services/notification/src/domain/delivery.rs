@@ -88,6 +88,7 @@ pub(crate) enum Reason {
     Throttled,
     Unreachable,
     Timeout,
+    Unreadable,
     Template,
     Composing,
     Other,
@@ -123,6 +124,7 @@ impl Reason {
             Self::Throttled => "throttled",
             Self::Unreachable => "unreachable",
             Self::Timeout => "timeout",
+            Self::Unreadable => "unreadable",
             Self::Template => "template",
             Self::Composing => "composing",
             Self::Other => "other",
@@ -146,8 +148,10 @@ impl Reason {
     pub(crate) fn of_attempt(word: &str) -> Self {
         use Reason::{
             Composing, Delayed, Other, Refused, Template, Throttled, Timeout, Unreachable,
+            Unreadable,
         };
-        let known = [Refused, Delayed, Throttled, Unreachable, Timeout, Template, Composing];
+        let known =
+            [Refused, Delayed, Throttled, Unreachable, Timeout, Unreadable, Template, Composing];
         known.into_iter().find(|reason| reason.as_str() == word).unwrap_or(Other)
     }
 }

@@ -103,6 +103,20 @@ pub(crate) async fn start_of_generation(
     Ok(first.one(&**tx).await?.map(|attempt| attempt.begun_at))
 }
 
+/// Returns true if an earlier attempt since the delivery was last started has ended with this reason.
+pub(crate) async fn has_earlier(
+    tx: &Transaction,
+    delivery: &delivery::Model,
+    reason: Reason,
+) -> Result<bool, DbErr> {
+    let earlier = Entity::find()
+        .filter(Column::DeliveryId.eq(delivery.id))
+        .filter(Column::Generation.eq(delivery.generation))
+        .filter(Column::Number.lt(delivery.attempts))
+        .filter(Column::Reason.eq(reason.as_str()));
+    Ok(earlier.one(&**tx).await?.is_some())
+}
+
 impl Model {
     /// Returns the last counted attempt of a delivery, which begins now.
     fn running(delivery: &delivery::Model, now: Time) -> Self {

@@ -158,7 +158,7 @@ const REFUSED_MAIL: &str =
 /// Returns the answer of a mail server, and whether it refuses the login.
 fn refusal(error: MailError) -> (bool, String) {
     match error {
-        MailError::Delayed(reply) | MailError::Refused(reply) => {
+        MailError::Delayed(reply) | MailError::Refused(reply) | MailError::Unreadable(reply) => {
             // RFC 4954, section 4.
             (matches!(reply.code, Some(530 | 534 | 535)), reply.to_string())
         }
