@@ -37,7 +37,7 @@ use super::{
     oauth::TokenCache,
     url::{Security, SmtpUrl},
 };
-use command::{CommandError, ask, can_continue, has_ended};
+use command::{CommandError, about_the_sender, ask, can_continue, has_ended};
 
 /// Time to connect to one IP address of the mail server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -140,7 +140,7 @@ impl Smtp {
         let envelope = &self.envelope(mail);
         let raw = self.signed(mail);
         let preparing = async {
-            let mut session = self.begin(envelope, &raw).await?;
+            let mut session = self.begin(envelope, &raw).await.map_err(about_the_sender)?;
             match start_data(&mut session, envelope).await {
                 Ok(()) => Ok(session),
                 Err(failure) => Err(self.abort_email(session, failure).await),

@@ -64,7 +64,9 @@ pub(crate) async fn transmit(
         Ok(()) | Err(MailError::Refused(_) | MailError::Unreadable(_)) => true,
         Err(_) if turn.was_throttled() => true,
         Err(MailError::Delayed(reply)) => reply.code.is_some_and(|code| {
-            code != 421 && (code < 500 || matches!(reply.blame(), Blame::Sender | Blame::Moment))
+            code != 421
+                && (code < 500
+                    || matches!(reply.blame(), Blame::Sender | Blame::Address | Blame::Moment))
         }),
         Err(MailError::Late(_) | MailError::Stopped) => false,
     };

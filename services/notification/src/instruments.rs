@@ -27,6 +27,7 @@ impl Instruments {
         }
         for (state, reason) in [
             ("failed", "refused"),
+            ("failed", "address"),
             ("failed", "exhausted"),
             ("failed", "unreadable"),
             ("bounced", "address"),

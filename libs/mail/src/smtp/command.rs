@@ -48,6 +48,17 @@ pub(super) fn can_continue(failure: &CommandError) -> bool {
     matches!(failure, CommandError::Answered(error) if code(error).is_some_and(|code| code != 421))
 }
 
+/// Corrects the error of MAIL. The server does not know the recipient yet, so an address that it refuses is the
+/// sender's. Otherwise one wrong From address would put all recipients on the suppression list.
+pub(super) fn about_the_sender(error: MailError) -> MailError {
+    match error {
+        MailError::Refused(reply) if Blame::of_bounce(&reply.words, None) == Blame::Address => {
+            MailError::Delayed(reply)
+        }
+        error => error,
+    }
+}
+
 fn code(error: &smtp::Error) -> Option<u16> {
     error.status().map(u16::from)
 }

@@ -1,7 +1,7 @@
-//! The effect of a bounce or a complaint, whether it arrives as an email or by webhook.
+//! The effect of a bounce or a complaint, whether it arrives as an email, by webhook or as the mail server's reply.
 
 use api::notification::v1::{BounceOutcome, ReportBounceResponse};
-use db::DbErr;
+use db::{DbErr, Transaction};
 use kernel::{Uuid, sha256};
 use mail::{Blame, ReturnTag};
 
@@ -10,7 +10,7 @@ use crate::{
     Notification,
     domain::{
         bounce::{Report, Verdict},
-        delivery::{Reason, delivery_id_of, without_brackets},
+        delivery::{Reason, Reply, delivery_id_of, without_brackets},
         template::Template,
     },
     entity::{
@@ -67,7 +67,7 @@ async fn process_report(
     let is_current = without_brackets(&row.message_id) == without_brackets(&report.message_id)
         || tag.is_some() && tag == ReturnTag::of(&row.message_id);
     let outcome = if is_current { outcome_for(&row, &verdict) } else { BounceOutcome::Overtaken };
-    let suppresses = match (outcome, verdict) {
+    match (outcome, verdict) {
         (BounceOutcome::Bounced, Verdict::Bounced { diagnosis, is_hard, words }) => {
             let reason = match Blame::of_bounce(&diagnosis, is_hard) {
                 Blame::Address => Reason::Address,
@@ -79,25 +79,53 @@ async fn process_report(
             row.last_error = words;
             delivery::save(&tx, row.clone()).await?;
             publish(&tx, notification, &row).await?;
-            // Inviters can see a suppression, and must not learn that the person has asked for this email.
-            let is_private = row.template == Template::EnrolmentPending.key();
-            (reason == Reason::Address && !is_private).then_some(suppression::Reason::Bounced)
+            suppress_unknown_address(&tx, notification, &row).await?;
         }
         (BounceOutcome::Complained, _) => {
             // The delivery does not record a complaint. A repeated one must not undo the lifting of its suppression.
             let email =
                 Uuid::from_slice(&sha256(row.message_id.as_bytes())[..16]).unwrap_or(row.id);
-            let is_first = db::inbox::claim(&tx, "notification.complaints", email, now).await?;
-            is_first.then_some(suppression::Reason::Complained)
+            if db::inbox::claim(&tx, "notification.complaints", email, now).await? {
+                let id = notification.clock.new_id();
+                suppression::insert_recipient(&tx, &row, id, suppression::Reason::Complained, now)
+                    .await?;
+            }
         }
-        _ => None,
-    };
-    if let Some(reason) = suppresses {
-        let id = notification.clock.new_id();
-        suppression::insert_recipient(&tx, &row, id, reason, now).await?;
+        _ => {}
     }
     tx.commit().await?;
     Ok((outcome, Some(row)))
+}
+
+/// Returns the reason of a failed delivery. A mail server's refusal blames the address when a bounce with its words
+/// would.
+pub(super) fn reason_of_failure(of_attempt: Reason, reply: &Reply) -> Reason {
+    let status = reply.status.map(|it| it.to_string()).unwrap_or_default();
+    let diagnosis = format!("{} {} {status}", reply.code, reply.words);
+    let is_address = reply.code >= 500 && Blame::of_bounce(&diagnosis, None) == Blame::Address;
+    if is_address { Reason::Address } else { of_attempt }
+}
+
+/// Puts the recipient on the suppression list if the delivery has ended because their address does not exist.
+pub(super) async fn suppress_unknown_address(
+    tx: &Transaction,
+    notification: &Notification,
+    row: &Model,
+) -> Result<(), DbErr> {
+    // Inviters can see a suppression, and must not learn that the person has asked for this email.
+    let is_private = row.template == Template::EnrolmentPending.key();
+    if row.reason != Reason::Address.as_str() || is_private {
+        return Ok(());
+    }
+    let clock = &notification.clock;
+    suppression::insert_recipient(
+        tx,
+        row,
+        clock.new_id(),
+        suppression::Reason::Bounced,
+        clock.now(),
+    )
+    .await
 }
 
 /// Returns the outcome of a report, which depends on the current state of the delivery.

@@ -7,7 +7,7 @@ use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use mail::ReturnTag;
 use service::{Caller, batch};
 
-use super::{event, require_worker, retry_backoff::next_attempt, to_api};
+use super::{bounces, event, require_worker, retry_backoff::next_attempt, to_api};
 use crate::{
     Notification,
     domain::delivery::{Outcome, QUEUE_GRACE, Reason, Reply, redact_message_id},
@@ -120,6 +120,10 @@ async fn record_all(
         }
         // Otherwise the outcome was recorded before, or the email bounced before the worker could record it.
         if earlier.is_none() && row.state == State::Sending {
+            let reason = match outcome {
+                Outcome::Failed => bounces::reason_of_failure(reason, &reply),
+                Outcome::Sent | Outcome::Delayed => reason,
+            };
             apply_outcome(&tx, notification, row, outcome, reason, link_end, now).await?;
             row.last_error = reply.words;
             changed.push(row.clone());
@@ -129,6 +133,11 @@ async fn record_all(
     attempt::save_outcomes(&tx, ended).await?;
     delivery::save_all(&tx, changed.clone()).await?;
     changed.retain(|row| row.state.is_final());
+    // Two batches must lock the same addresses in the same order.
+    changed.sort_by(|a, b| a.recipient.cmp(&b.recipient));
+    for row in &changed {
+        bounces::suppress_unknown_address(&tx, notification, row).await?;
+    }
     let events: Vec<_> = changed.iter().filter_map(event).collect();
     service::publish(&tx, &notification.clock, events).await?;
     tx.commit().await?;
@@ -214,7 +223,35 @@ mod tests {
         a_sent_mail_is_published_once,
         each_attempt_of_a_batch_has_its_own_outcome,
         unreadable_answers_cause_one_duplicate_at_most,
+        a_refused_address_is_suppressed_like_a_bounced_one,
     );
+
+    async fn a_refused_address_is_suppressed_like_a_bounced_one(test_infra: TestInfra) {
+        use AttemptOutcome::{Delayed, Failed};
+        let fixture = TestService::set(test_infra).await;
+        let mut private = fixture.new_mail();
+        private.user_id = std::mem::take(&mut private.invitation_id);
+        private.template = "enrolment-pending".to_owned();
+        // Each email can be claimed only if no earlier one has suppressed the address.
+        for (mail, outcome, words, why) in [
+            (fixture.new_mail(), Failed, "5.2.2 mailbox full", "refused"),
+            (fixture.new_mail(), Failed, "5.1.1 rejected as spam", "refused"),
+            (fixture.new_mail(), Delayed, "5.1.1 User unknown", "refused"),
+            (private, Failed, "5.1.1 User unknown", "address"),
+            (fixture.new_mail(), Failed, "5.1.1 User unknown", "address"),
+        ] {
+            let request = RecordAttemptRequest {
+                reply_code: 550,
+                error: words.to_owned(),
+                ..record_of(&fixture.claim(&mail).await, outcome, "refused")
+            };
+            let mut mailer = fixture.account("deliveries.write").deliveries();
+            let recorded = mailer.record_attempt(request).await.unwrap().into_inner();
+            assert_eq!(recorded.delivery.unwrap().reason, why, "{words}");
+        }
+        let next = fixture.claim(&fixture.new_mail()).await.delivery.unwrap();
+        assert_eq!((next.state(), next.reason.as_str()), (DeliveryState::Suppressed, "bounced"));
+    }
 
     async fn unreadable_answers_cause_one_duplicate_at_most(test_infra: TestInfra) {
         use DeliveryState::{Failed, Queued};

@@ -182,6 +182,9 @@ async fn the_cause_of_a_reply_decides_whether_it_is_final() {
     let replies = samples(include_str!("../../blame/replies.txt"));
     for ((cause, text), command) in replies.zip(COMMANDS.into_iter().cycle()) {
         let lines: &str = text.replace("\\n", "\r\n").leak();
+        // An address that is refused at MAIL is the sender's.
+        let is_address = crate::Blame::of_bounce(lines, None) == crate::Blame::Address;
+        let command = if is_address { "RCPT" } else { command };
         let error = PROVIDERS[0].refuse((command, lines)).await;
         let is_final =
             text.starts_with('5') && ["Address", "MailboxFull", "Policy", "Other"].contains(&cause);
