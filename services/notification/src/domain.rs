@@ -1,6 +1,7 @@
 //! Rules without I/O.
 
 pub(crate) mod bounce;
+pub(crate) mod bounce_text;
 pub(crate) mod delivery;
 pub(crate) mod place;
 pub(crate) mod status;

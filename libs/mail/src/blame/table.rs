@@ -71,6 +71,8 @@ pub(super) const ROWS: &[(Blame, &[&str])] = &[
     ]),
     // The sending server is at fault. AOL refuses spam with `521 5.2.1`.
     (Policy, &["5.7.23|5.7.25|5.7.26", "ip address not|does|unknown", "521 5.2.1"]),
+    // The recipient's server had only heard the sender's address when it refused.
+    (Sender, &["HARD|SOFT|BOUNCE .. after|pipelined|our mail from", "HARD|SOFT|BOUNCE .. reply to mail from"]),
     // These words are clear, whatever the status is.
     (Address, &[
         "no such user|mailbox|recipient|address|account|person|domain|local",
@@ -196,6 +198,7 @@ pub(super) const ROWS: &[(Blame, &[&str])] = &[
         "no longer valid|active|exists",
         "host|domain not found",
         "host unknown",
+        "BOUNCE .. domain does not exist",
         "not a registered|valid .. user|mailbox|recipient",
     ]),
 ];

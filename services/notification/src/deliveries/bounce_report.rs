@@ -1,15 +1,22 @@
 //! Parses emails that contain a report about another email.
 //!
-//! Such an email is a `multipart/report` (RFC 6522). It has a `message/delivery-status` (RFC 3464) or a
-//! `message/feedback-report` (RFC 5965), and the returned email or its headers.
+//! Such an email should be a `multipart/report` (RFC 6522). It has a `message/delivery-status` (RFC 3464) or a
+//! `message/feedback-report` (RFC 5965), and the returned email or its headers. Some mail servers put these into
+//! another multipart type, and some send only text.
 //!
 //! Anybody can send such an email. The parts are found by their boundary alone, one level deep and in one pass. A
 //! parser for whole emails would follow any depth of nesting.
 
 use mail::ReturnTag;
-use mail_parser::{ContentType, Message, MessageParser, MimeHeaders as _};
+use mail_parser::{
+    ContentType, Message, MessageParser, MimeHeaders as _,
+    decoders::{base64::base64_decode, quoted_printable::quoted_printable_decode},
+};
 
-use crate::domain::bounce::{Kind, Report, parse_feedback, parse_status};
+use crate::domain::{
+    bounce::{Kind, Report, mailbox, parse_feedback, parse_status},
+    bounce_text,
+};
 
 /// Size of a bounce or complaint report.
 pub(super) const MAX_REPORT_BYTES: usize = 1_048_576;
@@ -21,13 +28,21 @@ const MAX_FIELD_BYTES: usize = 4_096;
 /// Parses a report. Returns `None` if the email is not a report, or has neither a `Message-ID` nor a [`ReturnTag`].
 pub(super) fn parse(raw: &[u8]) -> Option<Report> {
     let (head, body) = split(raw);
-    let boundary = boundary(head)?;
-    let (mut kind, mut message_id) = (None, None);
-    for part in parts(body, &boundary) {
+    let parts = boundary(head).map_or_else(|| vec![raw], |boundary| parts(body, &boundary));
+    let text = plain_text(parts.first()?).unwrap_or_default();
+    let failed =
+        field_text(head, "X-Failed-Recipients").and_then(|it| mailbox(it.split(',').next()?));
+    // A person's reply or absence note can quote the email, and use a mail server's words.
+    let is_bounce = failed.is_some() || is_from_mail_server(head);
+    let statement = bounce_text::parse(&text, failed).filter(|_| is_bounce);
+    let cause = statement.as_ref().and_then(|it| it.cause.clone()).unwrap_or_default();
+    let mut kind = statement.map(Kind::of_text);
+    let mut message_id = None;
+    for part in parts {
         let (head, body) = split(part);
         match content_type(head).as_str() {
             "message/delivery-status" | "message/global-delivery-status" => {
-                kind = Some(Kind::Status(parse_status(&String::from_utf8_lossy(body))));
+                kind = Some(Kind::Status(parse_status(&String::from_utf8_lossy(body), &cause)));
             }
             "message/feedback-report" => {
                 kind = Some(parse_feedback(&String::from_utf8_lossy(body)));
@@ -42,8 +57,41 @@ pub(super) fn parse(raw: &[u8]) -> Option<Report> {
             _ => {}
         }
     }
-    let message_id = message_id.or_else(|| ReturnTag::find(raw).map(|_| String::new()))?;
+    let message_id = message_id
+        .or_else(|| quoted_message_id(&text))
+        .or_else(|| field_text(head, "In-Reply-To"))
+        .or_else(|| field_text(head, "References"))
+        .or_else(|| ReturnTag::find(raw).map(|_| String::new()))?;
     Some(Report { message_id, kind: kind? })
+}
+
+fn is_from_mail_server(head: &[u8]) -> bool {
+    let from = field_text(head, "From").unwrap_or_default().to_lowercase();
+    ["mailer-daemon", "mailer daemon", "postmaster", "mail delivery"]
+        .iter()
+        .any(|it| from.contains(it))
+}
+
+/// Returns the decoded body of an email or part, if it is plain text.
+fn plain_text(part: &[u8]) -> Option<String> {
+    let (head, body) = split(part);
+    if !matches!(content_type(head).as_str(), "" | "text/plain") {
+        return None;
+    }
+    let encoding = field_text(head, "Content-Transfer-Encoding").unwrap_or_default();
+    let decoded = match encoding.to_lowercase().as_str() {
+        "base64" => base64_decode(body),
+        "quoted-printable" => quoted_printable_decode(body),
+        _ => None,
+    };
+    Some(String::from_utf8_lossy(decoded.as_deref().unwrap_or(body)).into_owned())
+}
+
+/// Returns the first `Message-ID` in a text that contains the returned email.
+fn quoted_message_id(text: &str) -> Option<String> {
+    let start = text.to_ascii_lowercase().find("\nmessage-id:")?;
+    let (_, rest) = text[start..].split_once('<')?;
+    Some(rest.split_once('>')?.0.to_owned())
 }
 
 /// Splits an email or part into its head, with the blank line, and its body.
@@ -58,12 +106,12 @@ fn split(raw: &[u8]) -> (&[u8], &[u8]) {
     raw.split_at(from)
 }
 
-/// Returns the boundary of a `multipart/report`.
+/// Returns the boundary of a multipart email.
 fn boundary(head: &[u8]) -> Option<Vec<u8>> {
     let mail = parse_field(head, "Content-Type")?;
     let kind = mail.content_type()?;
     let boundary = kind.attribute("boundary")?;
-    (type_name(kind) == "multipart/report").then(|| boundary.as_bytes().to_vec())
+    type_name(kind).starts_with("multipart/").then(|| boundary.as_bytes().to_vec())
 }
 
 fn content_type(head: &[u8]) -> String {
@@ -79,8 +127,17 @@ fn message_id_of(head: &[u8]) -> Option<String> {
     parse_field(head, "Message-ID")?.message_id().map(str::to_owned)
 }
 
-/// Parses only the last header field with this name. Returns `None` if it is missing or too large.
 fn parse_field<'a>(head: &'a [u8], name: &str) -> Option<Message<'a>> {
+    MessageParser::default().parse_headers(find_field(head, name)?)
+}
+
+fn field_text(head: &[u8], name: &str) -> Option<String> {
+    let field = String::from_utf8_lossy(find_field(head, name)?);
+    Some(field.split_once(':')?.1.trim().to_owned())
+}
+
+/// Finds the last header field with this name. Returns `None` if it is missing or too large.
+fn find_field<'a>(head: &'a [u8], name: &str) -> Option<&'a [u8]> {
     let mut start = head.len();
     let mut end = head.len();
     for line in head.split_inclusive(|byte| *byte == b'\n').rev() {
@@ -91,8 +148,7 @@ fn parse_field<'a>(head: &'a [u8], name: &str) -> Option<Message<'a>> {
         }
         let line_name = line.split(|byte| *byte == b':').next()?.trim_ascii();
         if line_name.eq_ignore_ascii_case(name.as_bytes()) {
-            let field = Some(&head[start..end]).filter(|it| it.len() <= MAX_FIELD_BYTES)?;
-            return MessageParser::default().parse_headers(field);
+            return Some(&head[start..end]).filter(|it| it.len() <= MAX_FIELD_BYTES);
         }
         end = start;
     }
@@ -126,9 +182,82 @@ fn parts<'a>(body: &'a [u8], boundary: &[u8]) -> Vec<&'a [u8]> {
 
 #[cfg(test)]
 mod tests {
+    use mail::Blame;
+    use proptest::{prelude::*, test_runner::RngSeed};
+
     use super::*;
     use crate::domain::bounce::Verdict;
     use crate::testing::{complaint, dsn};
+
+    const EXIM: &str = "X-Failed-Recipients: ada@example.com\nMessage-Id: <own@mx>\n\n\
+        Diese Adressen sind unzustellbar:\n\n  ada@example.com\n    CAUSE\n\n\
+        ------ This is a copy of the message, including all the headers. ------\n\n\
+        Message-ID:\n <7@usher>\n\nNo such user\nMessage-ID: <8@usher>\n";
+    const OPENSMTPD: &str = "From: Mailer Daemon <MAILER-DAEMON@mx>\n\n\
+        An error has occurred while attempting to deliver a message for\n    the following list of recipients:\n\n\
+        ada@example.com: CAUSE\n\n    Below is a copy of the original message:\n\n\
+        Message-ID: <7@usher>\n\nNo such user\n";
+    const QMAIL: &str = "From: MAILER-DAEMON@mx\nContent-Transfer-Encoding: quoted-printable\n\n\
+        This is a perma=\nnent error.\n\n<ada@example.com>:\nCAUSE\n\nMessage-ID: <7@us=\nher>\n";
+
+    fn verdict(raw: &str) -> Option<Verdict> {
+        let report = parse(raw.as_bytes())?;
+        assert_eq!(report.message_id, "7@usher");
+        assert_eq!(report.verdict("eve@example.com"), None);
+        report.verdict("ada@example.com")
+    }
+
+    #[test]
+    fn a_bounce_in_prose_gives_its_cause() {
+        // Later versions add a status without a diagnostic code.
+        let status = "--b\nContent-Type: message/delivery-status\n\n\
+            Final-Recipient: rfc822; ada@example.com\nAction: failed\nStatus: 5.0.0\n\n\
+            --b\nContent-Type: text/rfc822-headers\n\nMessage-ID";
+        let mixed = OPENSMTPD
+            .replacen("\n\n", "\nContent-Type: multipart/mixed;boundary=\"b\"\n\n--b\n\n", 1)
+            .replace("Message-ID", status);
+        for (cause, blame) in [
+            ("550 5.1.1 User unknown", Blame::Address),
+            ("Unrouteable address", Blame::Address),
+            ("Domain does not exist", Blame::Address),
+            ("552 5.2.2 Mailbox full", Blame::MailboxFull),
+            ("Envelope expired", Blame::Other),
+            ("error after MAIL FROM:<hr@abc.example>: 550 5.1.1 User unknown", Blame::Sender),
+        ] {
+            for raw in [EXIM, OPENSMTPD, &mixed, QMAIL, &EXIM.replace('\n', "\r\n")] {
+                let raw = raw.replace("CAUSE", cause);
+                let Some(Verdict::Bounced { diagnosis, words, .. }) = verdict(&raw) else {
+                    panic!("{raw}");
+                };
+                assert_eq!(words.trim_start_matches("5.0.0 "), cause);
+                assert_eq!(Blame::of_bounce(&diagnosis, None), blame, "{raw}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_warning_and_a_persons_reply_are_not_bounces() {
+        let warning = OPENSMTPD.replace("An error", "Warning: an error");
+        assert_eq!(verdict(&warning), Some(Verdict::Noted));
+        assert_eq!(verdict(&OPENSMTPD.replace("An error has occurred", "All went well")), None);
+        assert_eq!(verdict(&QMAIL.replace("MAILER-DAEMON@mx", "ada@example.com")), None);
+        assert_eq!(verdict(&OPENSMTPD.replace("Message-ID", "Subject")), None);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig {
+            failure_persistence: None,
+            rng_seed: RngSeed::Fixed(7),
+            ..ProptestConfig::default()
+        })]
+
+        #[test]
+        fn the_returned_email_changes_nothing(returned in "(\n|--|eve@example.com|delayed|.)*", times in 1..400_usize) {
+            for raw in [EXIM, OPENSMTPD] {
+                prop_assert_eq!(verdict(&[raw, &returned.repeat(times)].concat()), verdict(raw));
+            }
+        }
+    }
 
     #[test]
     fn a_report_names_its_mail_and_the_result() {
@@ -166,7 +295,6 @@ mod tests {
             String::new(),
             "\0".repeat(1_000),
             "Subject: hello\r\n\r\nMessage-ID: <7@usher>\r\nAction: failed\r\n".to_owned(),
-            whole.replace("multipart/report", "multipart/mixed"),
             whole.replace("message/delivery-status", "text/plain"),
             whole.replace("message/rfc822", "text/plain"),
             whole.replace("Message-ID", "X-Message-ID"),

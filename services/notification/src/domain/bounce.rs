@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use kernel::EmailAddress;
 
-use super::{delivery::sanitise_reply, status::EnhancedStatus};
+use super::{bounce_text::BounceText, delivery::sanitise_reply, status::EnhancedStatus};
 
 /// A report about one email.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,6 +87,17 @@ impl Kind {
         }])
     }
 
+    /// Describes a bounce that has no delivery status.
+    pub(crate) fn of_text(BounceText { recipient, cause }: BounceText) -> Self {
+        match cause {
+            Some(cause) => Self::failure(recipient.as_str(), &cause, None),
+            None => Self::Status(vec![Recipient {
+                addresses: vec![recipient],
+                verdict: Verdict::Noted,
+            }]),
+        }
+    }
+
     /// Describes a complaint that an email provider has reported.
     pub(crate) fn complaint(recipient: &str) -> Self {
         Self::Complaint(mailbox(recipient))
@@ -96,20 +107,24 @@ impl Kind {
 /// Parses the body of a `message/delivery-status` (RFC 3464, section 2.1).
 ///
 /// The body has groups of fields with blank lines between them. The first group is about the message, and
-/// each other group is about one recipient.
-pub(crate) fn parse_status(body: &str) -> Vec<Recipient> {
+/// each other group is about one recipient. Exim and OpenSMTPD may give the `cause` only in the report's text.
+pub(crate) fn parse_status(body: &str, cause: &str) -> Vec<Recipient> {
     // Some mail servers leave out the first group.
     let groups = groups(body).into_iter();
-    groups.filter(|group| group.contains_key("final-recipient")).map(|it| recipient(&it)).collect()
+    groups
+        .filter(|group| group.contains_key("final-recipient"))
+        .map(|it| recipient(&it, cause))
+        .collect()
 }
 
-fn recipient(group: &HashMap<String, String>) -> Recipient {
+fn recipient(group: &HashMap<String, String>, cause: &str) -> Recipient {
     let field = |name: &str| group.get(name).map(String::as_str).unwrap_or_default();
     let addresses = ["original-recipient", "final-recipient"].map(|name| address(field(name)));
     let status =
         EnhancedStatus::parse(field("status")).map(|it| it.to_string()).unwrap_or_default();
     let reply = field("diagnostic-code");
     let reply = reply.split_once(';').map_or(reply, |(_, words)| words).trim();
+    let reply = if reply.is_empty() { cause } else { reply };
     // The action `failed` is final, whatever the status is (RFC 3464, section 2.3.3). With `4.4.7`, for example,
     // the mail server has stopped trying.
     let verdict = if field("action").eq_ignore_ascii_case("failed") {
@@ -141,7 +156,7 @@ fn address(field: &str) -> Option<EmailAddress> {
 }
 
 /// Parses `Ada <ada@example.com>`, or an address alone.
-fn mailbox(text: &str) -> Option<EmailAddress> {
+pub(crate) fn mailbox(text: &str) -> Option<EmailAddress> {
     address(text.rsplit('<').next()?)
 }
 
@@ -191,7 +206,7 @@ mod tests {
         Status: 4.4.1\r\n";
 
     fn report(status: &str) -> Report {
-        Report { message_id: String::new(), kind: Kind::Status(parse_status(status)) }
+        Report { message_id: String::new(), kind: Kind::Status(parse_status(status, "")) }
     }
 
     #[test]

@@ -1,0 +1,70 @@
+//! Bounces that explain the failure in prose, as those of Exim, OpenSMTPD and qmail do.
+//!
+//! The text has an introduction, the recipient, the cause, and then the returned email.
+
+use kernel::EmailAddress;
+
+/// Internal: text that is read from a bounce without a delivery status.
+const MAX_BOUNCE_TEXT_BYTES: usize = 16_384;
+/// Phrases with which a mail server says that it keeps trying.
+const DELAYED: [&str; 4] = ["delayed", "not yet been delivered", "warning", "temporary"];
+/// Phrases with which a mail server says that it has given up.
+const FAILED: [&str; 6] = [
+    "permanent",
+    "could not be delivered",
+    "unable to deliver",
+    "wasn't able to deliver",
+    "error has occurred while attempting to deliver",
+    "error delivering your mail",
+];
+/// The first line of the returned email, or its heading, begins with one of these.
+const RETURNED: [&str; 10] = [
+    "--",
+    "below is a copy",
+    "message headers follow",
+    "original message follows",
+    "received:",
+    "return-path:",
+    "dkim-signature:",
+    "message-id:",
+    "from:",
+    "subject:",
+];
+
+/// The statement of such a bounce. Usher's emails have one recipient.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct BounceText {
+    pub recipient: EmailAddress,
+    /// The cause of the failure. `None` if the email is only delayed.
+    pub cause: Option<String>,
+}
+
+/// Parses the text of a bounce. Returns `None` unless it reports a failure or a delay.
+///
+/// `failed` is the address in the header `X-Failed-Recipients`, which says so in any language.
+pub(crate) fn parse(text: &str, failed: Option<EmailAddress>) -> Option<BounceText> {
+    let text = &text[..text.floor_char_boundary(MAX_BOUNCE_TEXT_BYTES)];
+    // The returned email has a secret link, and words that a tenant has chosen.
+    let lines = text.lines().take_while(|line| !begins_returned_email(line));
+    let words: Vec<_> = lines.flat_map(str::split_whitespace).collect();
+    let named = words.iter().enumerate().find_map(|(index, word)| {
+        let address =
+            EmailAddress::parse(word.trim_matches(['<', '>', '"', ':', ',', '.'])).ok()?;
+        failed.as_ref().is_none_or(|failed| *failed == address).then_some((index, address))
+    });
+    let Some((index, recipient)) = named else {
+        return Some(BounceText { recipient: failed?, cause: Some(words.join(" ")) });
+    };
+    let introduction = words[..index].join(" ").to_lowercase();
+    let says = |phrases: &[&str]| phrases.iter().any(|it| introduction.contains(it));
+    if failed.is_none() && says(&DELAYED) {
+        return Some(BounceText { recipient, cause: None });
+    }
+    let cause = Some(words[index + 1..].join(" "));
+    (failed.is_some() || says(&FAILED)).then_some(BounceText { recipient, cause })
+}
+
+fn begins_returned_email(line: &str) -> bool {
+    let line = line.trim_start().to_lowercase();
+    RETURNED.iter().any(|start| line.starts_with(start))
+}
