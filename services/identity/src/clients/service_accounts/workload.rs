@@ -112,8 +112,9 @@ pub(super) fn check_binding(identity: &Identity, fields: &mut Fields, issuer: &s
     if !identity.workload_issuers.iter().any(|it| it.name == issuer) {
         fields.reject("workload_issuer", Malformed("an entry of the setting workload_issuers"));
     }
-    // A pattern would silently match nothing.
-    let is_exact = subject.bytes().all(|it| it.is_ascii_graphic() && it != b'*');
+    // A pattern, or a space from copying, would silently match nothing.
+    let is_exact =
+        subject.trim() == subject && !subject.contains(|it: char| it == '*' || it.is_control());
     if !is_exact || !(1..=MAX_WORKLOAD_SUBJECT_BYTES).contains(&subject.len()) {
         let expected = Malformed("an exact subject, such as system:serviceaccount:NAMESPACE:NAME");
         fields.reject("workload_subject", expected);

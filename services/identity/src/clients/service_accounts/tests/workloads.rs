@@ -14,6 +14,7 @@ testkit::on_both_databases!(
     t28_an_assertion_needs_the_subject_audience_and_lifetime,
     a_former_or_disabled_workload_is_out_at_once,
     only_the_operator_binds_to_a_trusted_issuer_and_exact_subject,
+    a_subject_may_have_spaces_and_any_letters,
     pods_sign_in_through_a_key_rotation_and_an_outage,
     a_cancelled_call_still_counts_as_a_request_for_keys,
 );
@@ -149,6 +150,16 @@ async fn a_former_or_disabled_workload_is_out_at_once(test_infra: TestInfra) {
     scene.expect_refusal(&scene.token(), "is disabled").await;
 }
 
+async fn a_subject_may_have_spaces_and_any_letters(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let token = |subject: &str| scene.cluster.token(&scene.audience, &json!({"sub": subject}));
+    for subject in ["repo:o/r:environment:Production EU", "sc://o/Zürich/本番"] {
+        scene.bind(&scene.owner, "kubernetes", subject).await.unwrap();
+        scene.sign_in(&token(subject)).await.unwrap();
+        scene.expect_refusal(&token("repo:o/r:environment:Production"), "not bound").await;
+    }
+}
+
 async fn only_the_operator_binds_to_a_trusted_issuer_and_exact_subject(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     for who in [scene.fixture.manager(), scene.sign_in(&scene.token()).await.unwrap()] {
@@ -159,6 +170,8 @@ async fn only_the_operator_binds_to_a_trusted_issuer_and_exact_subject(test_infr
         ("", SUBJECT, "workload_issuer"),
         ("kubernetes", "", "workload_subject"),
         ("kubernetes", "system:serviceaccount:shop:*", "workload_subject"),
+        ("kubernetes", "repo:o/r ", "workload_subject"),
+        ("kubernetes", "repo:\0o/r", "workload_subject"),
     ] {
         assert_eq!(violations(scene.bind(&scene.owner, issuer, subject).await), [field]);
     }
