@@ -1,6 +1,6 @@
 //! The rule whether an organisation's administrator counts as the first of the two who agree on an MFA reset.
 //!
-//! Whoever takes over an account gets all that it holds. So an administrator counts only if they could grant all of
+//! An account takeover gives all of the account's access. So an administrator counts only if they could grant all of
 //! that anyway, and if no other tenant relies on the account.
 
 use api::organisation::v1::{

@@ -70,7 +70,7 @@ async fn disposal_of_accounts_that_were_never_activated() {
     dispose(&owner, false).await;
     assert_eq!(accounts(&owner, "joe@example.com").await, 0);
     assert_eq!(platform.texts_mailed_to("joe@example.com").await.len(), 2);
-    // "Service Admin can reissue an expired link": that makes the account anew.
+    // "Service Admin can reissue an expired link": that creates the account again.
     let path = format!("/api/organisation-invitations/{expiring}/reissue");
     owner.post(&path, &json!({})).await.expect(200);
     let link = platform.nth_link_mailed_to("joe@example.com", 3).await;

@@ -82,7 +82,7 @@ async fn an_unused_account_is_removed_after_its_email(test_infra: TestInfra) {
     }
     assert_eq!(status(&fixture, &ada).await, UserStatus::Disposed);
     assert_eq!(status(&fixture, &eve).await, UserStatus::Invited);
-    // A later invitation makes the account anew.
+    // A later invitation creates the account again.
     assert_ne!(invite(&fixture, "ada@example.com").await, ada);
 }
 
