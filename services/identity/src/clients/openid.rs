@@ -40,7 +40,6 @@ pub(crate) mod keys;
 pub(crate) mod list_keys;
 pub(crate) mod logout_token;
 mod only_users_with_access;
-mod organisation_choice;
 mod organisations_claim;
 mod parameters;
 mod pkce;
@@ -48,7 +47,6 @@ pub(crate) mod revoke;
 mod service_token;
 mod single_use_codes_and_tokens;
 mod terms;
-mod webhook_before_sign_in;
 
 use std::sync::Arc;
 

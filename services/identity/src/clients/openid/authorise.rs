@@ -1,3 +1,6 @@
+mod organisation_choice;
+mod webhook_before_sign_in;
+
 use api::{
     identity::v1::{
         AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, SignInNeeded, SignInOutcome,
@@ -17,9 +20,7 @@ use super::{
     client::{self, Client},
     id_token,
     only_users_with_access::refuse_access,
-    organisation_choice,
     parameters::{Parameters, refusal},
-    webhook_before_sign_in,
 };
 use crate::{
     Identity,

@@ -11,8 +11,7 @@ use kernel::Uuid;
 use service::batch::with_half_deadline;
 use tokio::time::{sleep, timeout};
 
-use super::client::Client;
-use crate::{Identity, error::Error};
+use crate::{Identity, clients::openid::client::Client, error::Error};
 
 /// Time that a sign-in waits for the webhook about the user's newest grant, or half of `rpc_timeout` if that is less.
 const MAX_WEBHOOK_WAIT: Duration = Duration::from_secs(5);

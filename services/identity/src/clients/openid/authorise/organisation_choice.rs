@@ -3,8 +3,11 @@
 use api::{identity::v1::OrganisationNeeded, organisation::v1::GetClientRequest};
 use kernel::{Uuid, parse_id};
 
-use super::client::{self, Client};
-use crate::{Identity, error::Error};
+use crate::{
+    Identity,
+    clients::openid::client::{self, Client},
+    error::Error,
+};
 
 /// Lists the organisations of a person that match a search by name or identifier. Without one, all match.
 ///
