@@ -23,4 +23,5 @@ pub(crate) mod service_account;
 pub(crate) mod session;
 pub(crate) mod sign_in;
 pub(crate) mod ticket;
+pub(crate) mod used_application;
 pub(crate) mod user;

@@ -102,6 +102,7 @@ service::rpcs! {
     OpenIdService {
         batch_get_user_info => openid::get_user_info::get_user_info_batch;
         exchange_access_token => openid::exchange_access_token::exchange_access_token;
+        preview_sign_in => openid::preview_sign_in::preview_sign_in;
         check_confirmation => openid::check_confirmation::check_confirmation;
         batch_introspect_tokens => openid::introspect::introspect_batch;
         #[public] authorise => openid::authorise::authorise(optional_caller());

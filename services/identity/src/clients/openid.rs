@@ -43,6 +43,7 @@ mod only_users_with_access;
 mod organisations_claim;
 mod parameters;
 mod pkce;
+pub(crate) mod preview_sign_in;
 pub(crate) mod revoke;
 mod service_token;
 mod single_use_codes_and_tokens;

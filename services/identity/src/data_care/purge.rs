@@ -15,7 +15,7 @@ use crate::{
     Identity,
     accounts::users,
     clients::service_accounts,
-    entity::{client_session, directory, service_account, sign_in, ticket, user},
+    entity::{client_session, directory, service_account, sign_in, ticket, used_application, user},
     error::Error,
     foundation::permissions::require_organisation_service,
     sso_and_scim::directories,
@@ -40,6 +40,7 @@ pub(crate) async fn purge_organisations(
     let for_organisation = client_session::Column::OrganisationId.is_in(organisations.clone());
     let at_application = client_session::Column::ApplicationId.is_in(applications.clone());
     let sign_ins = sign_in::Column::ApplicationId.is_in(applications.clone());
+    let used = used_application::Column::Id.is_in(applications.clone());
     let client_sessions = client_session::Entity::find;
     let has_more = delete_service_accounts(identity, &organisations).await?
         || end_directory_searches(identity, &organisations).await?
@@ -47,6 +48,7 @@ pub(crate) async fn purge_organisations(
         || db::prune_batch(database, client_sessions().filter(for_organisation)).await?
         || db::prune_batch(database, client_sessions().filter(at_application)).await?
         || db::prune_batch(database, sign_in::Entity::find().filter(sign_ins)).await?
+        || db::prune_batch(database, used_application::Entity::find().filter(used)).await?
         || clear_sign_ups(identity, applications).await?;
     Ok(PurgeOrganisationsResponse { has_more })
 }

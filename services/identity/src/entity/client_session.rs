@@ -7,11 +7,11 @@ use service::ACCESS_TOKEN_SECONDS;
 
 use crate::{
     domain::client_scope::{self, MANAGE},
-    entity::session,
+    entity::{session, used_application},
 };
 
 /// One sign-in of a person to an application, from the code to the last refresh token.
-#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "client_sessions")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
@@ -298,6 +298,7 @@ pub(crate) async fn confirm_logout(
 /// Those whose code was used stay until the session of the person is deleted. It must know which applications it
 /// has reached, and which of them have confirmed its end.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
+    used_application::add_new(database).await?;
     let over = Entity::find()
         .left_join(session::Entity)
         .filter(Column::ExpiresAt.lt(now).or(Column::RevokedAt.is_not_null()))

@@ -6,5 +6,9 @@ ALTER TABLE challenges ADD COLUMN given_name text NOT NULL DEFAULT '';
 ALTER TABLE challenges ADD COLUMN family_name text NOT NULL DEFAULT '';
 -- The accounts that may still get these parts from their SCIM record. Sign-ins wait for one scan of the table.
 CREATE INDEX users_name_parts_due ON users (id) WHERE name_version = 0 AND provisioned_by IS NOT NULL;
+-- The applications to which somebody has signed in.
+CREATE TABLE used_applications (
+    id uuid NOT NULL PRIMARY KEY
+);
 -- True if the person has consented to the scope `api.manage`. No table is rewritten.
 ALTER TABLE client_sessions ADD COLUMN has_manage_consent boolean NOT NULL DEFAULT false;

@@ -27,6 +27,8 @@ pub(crate) struct Organisations {
     pub managers: HashSet<Uuid>,
     /// The callers who have the permission `users.support` there.
     pub helpdesk: HashSet<Uuid>,
+    /// The organisations at which every caller has the permission `applications.manage`.
+    pub managed_organisations: Vec<String>,
     /// True if only one person could agree to an MFA reset.
     pub has_sole_manager: bool,
     /// The administrators of organisations who count towards every MFA reset.
@@ -165,6 +167,11 @@ impl PermissionService for FakeOrganisations {
         request: Request<CheckPermissionRequest>,
     ) -> Answer<CheckPermissionResponse> {
         let subject = service::Caller::of(&request)?.subject;
+        if request.get_ref().permission == "applications.manage" {
+            let organisation = &request.get_ref().organisation_id;
+            let allowed = self.state().managed_organisations.contains(organisation);
+            return Ok(Response::new(CheckPermissionResponse { allowed }));
+        }
         assert_eq!(request.get_ref().organisation_id, Uuid::nil().to_string());
         let allowed = match request.get_ref().permission.as_str() {
             "users.manage" => self.state().managers.contains(&subject),

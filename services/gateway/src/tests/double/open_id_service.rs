@@ -26,6 +26,11 @@ answering!(OpenIdService as services {
             has_organisations: true,
             ..Default::default()
         };
+    preview_sign_in(PreviewSignInRequest) -> PreviewSignInResponse =
+        PreviewSignInResponse {
+            user_info: Some(GetUserInfoResponse { email: "ada@example.com".to_owned(), ..Default::default() }),
+            ..Default::default()
+        };
     exchange_access_token(ExchangeAccessTokenRequest) -> ExchangeAccessTokenResponse =
         ExchangeAccessTokenResponse { access_token: "a.b.c".to_owned() };
     introspect_token(IntrospectTokenRequest) -> IntrospectTokenResponse =

@@ -1,6 +1,7 @@
 use api::{identity::v1::GetUserInfoResponse, organisation::v1::Application};
 use serde_json::Value;
 
+use super::client::Client;
 use crate::{
     domain::client_scope::has,
     entity::{
@@ -81,10 +82,7 @@ fn is_allowed(scopes: &[&str], allowed: &[String]) -> bool {
 /// Returns true if userinfo has the claim `organisations`.
 ///
 /// An application that names attributes wants the claim, but most libraries ask only for the standard scopes.
-pub(super) fn has_organisations(
-    session: &client_session::Model,
-    application: &Application,
-) -> bool {
+fn has_organisations(session: &client_session::Model, application: &Application) -> bool {
     let wants_attributes = !application.attribute_keys.is_empty()
         && is_allowed(&["organisations"], &application.scopes);
     session.has_scope("organisations") || wants_attributes && session.has_scope("profile")
@@ -95,6 +93,25 @@ pub(super) fn contain(scope: &str, claims: &str, claim: &str) -> bool {
     let by_scope =
         CLAIMS.iter().any(|(name, of)| *name == claim && of.iter().any(|it| has(scope, it)));
     by_scope || has(claims, claim)
+}
+
+/// Returns the answer of userinfo. `client` has the access that counts for the sign-in, if that includes `roles`.
+pub(super) fn user_info(
+    user: Profile,
+    session: &client_session::Model,
+    client: Option<&Client>,
+) -> GetUserInfoResponse {
+    let mut known = of_person(user, session, &session.scope, &session.claims);
+    if let Some(client) = client {
+        known.roles = client.roles.clone();
+        known.has_roles = true;
+        if has_organisations(session, &client.application) {
+            known.organisations = client.organisations();
+            known.has_organisations = true;
+            known.has_more_organisations = client.has_more_access;
+        }
+    }
+    known
 }
 
 /// Returns the claims about a person that these scopes and single claims contain, except the roles and the

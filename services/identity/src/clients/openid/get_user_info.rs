@@ -16,20 +16,12 @@ pub(crate) async fn get_user_info(
     request: GetUserInfoRequest,
 ) -> Result<GetUserInfoResponse, Error> {
     let GetUserInfoRequest { access_token } = request;
-    let (session, user, client) =
+    let (session, user, mut client) =
         access_token::find_valid(identity, &access_token, |terms| terms.has_roles).await?;
-    let mut known = claims_by_scope::of_person(user, &session, &session.scope, &session.claims);
-    if let Some(mut client) = client {
+    if let Some(client) = &mut client {
         client.retain_access_of(&session);
-        known.roles = client.roles.clone();
-        known.has_roles = true;
-        if claims_by_scope::has_organisations(&session, &client.application) {
-            known.organisations = client.organisations();
-            known.has_organisations = true;
-            known.has_more_organisations = client.has_more_access;
-        }
     }
-    Ok(known)
+    Ok(claims_by_scope::user_info(user, &session, client.as_ref()))
 }
 
 /// Answers several requests of [`get_user_info`], by the rules of [`answer_all`].

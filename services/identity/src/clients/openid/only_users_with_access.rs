@@ -4,6 +4,7 @@ use api::{
     identity::v1::{AccessNeeded, authorise_response::Next},
     organisation::v1::{GetClientRequest, SignInPolicy},
 };
+use kernel::Strength;
 
 use super::{
     claims_by_scope,
@@ -47,19 +48,27 @@ impl Client {
     ///
     /// `access` must be that of the sign-in, as [`find_of`] returns it.
     pub(super) fn admits(&self, session: &client_session::Model) -> bool {
-        let is_open = self.application.open && session.organisation_id.is_none();
-        let has_access = !self.access.is_empty() || is_open;
         let allowed = &self.application.scopes;
-        has_access
+        self.has_access(session)
             && Methods::read(&session.methods).strength() >= self.policy.strength
             && client_scope::are_allowed(&session.scope, allowed)
             && claims_by_scope::are_allowed(&session.claims, allowed)
             && claims_by_scope::are_allowed(&session.id_token_claims, allowed)
     }
 
+    /// Returns true if the person of a sign-in has access, or needs none.
+    pub(super) fn has_access(&self, session: &client_session::Model) -> bool {
+        let is_open = self.application.open && session.organisation_id.is_none();
+        !self.access.is_empty() || is_open
+    }
+
     /// Leaves out the access and the roles for which a sign-in is too weak.
     pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
-        let strength = Methods::read(&session.methods).strength();
+        self.retain_access_at(Methods::read(&session.methods).strength());
+    }
+
+    /// Leaves out the access and the roles that need more than this strength.
+    pub(super) fn retain_access_at(&mut self, strength: Strength) {
         if strength < self.policy.strength {
             self.access.clear();
             self.roles.clear();

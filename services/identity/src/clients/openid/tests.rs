@@ -11,6 +11,7 @@ mod keys;
 mod logout;
 mod manage_scope;
 mod organisations_claim;
+mod preview;
 mod tokens;
 mod webhook;
 

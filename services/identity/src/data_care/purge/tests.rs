@@ -40,6 +40,8 @@ async fn a_purge_deletes_in_batches_and_only_what_it_names(test_infra: TestInfra
         sign_in::add(&tx, entries.collect()).await.unwrap();
         let link = ticket::Entity::insert(link.into_active_model());
         link.exec_without_returning(&*tx).await.unwrap();
+        let used = used_application::Model { id }.into_active_model();
+        used_application::Entity::insert(used).exec_without_returning(&*tx).await.unwrap();
         tx.commit().await.unwrap();
     }
     let sign_up =
@@ -61,6 +63,8 @@ async fn a_purge_deletes_in_batches_and_only_what_it_names(test_infra: TestInfra
     }
     let sign_ins = sign_in::Entity::find().all(database.read()).await.unwrap();
     assert_eq!(Vec::from_iter(sign_ins.iter().filter_map(|it| it.application_id)), [kept]);
+    let used = used_application::Entity::find().all(database.read()).await.unwrap();
+    assert_eq!(used, [used_application::Model { id: kept }]);
     let tickets = ticket::Entity::find().all(database.read()).await.unwrap();
     assert_eq!(Vec::from_iter(tickets.iter().filter_map(|it| it.organisation_id)), [kept]);
     let directory = directory::Entity::find().one(database.read()).await.unwrap().unwrap();

@@ -1,0 +1,50 @@
+//! The applications to which somebody has signed in.
+//!
+//! A client session proves that until it is pruned. So the pruning writes this table, and no sign-in has to.
+
+use db::Database;
+use sea_orm::{
+    IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::OnConflict,
+};
+
+use crate::entity::client_session::{self, Column as ClientSession};
+
+#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "used_applications")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: Uuid,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// Returns true if an application has ever exchanged a code for tokens.
+pub(crate) async fn is_used(connection: &db::Connection, id: Uuid) -> Result<bool, DbErr> {
+    // In this order, a client session that is pruned in between is not missed.
+    Ok(redeemed().filter(ClientSession::ApplicationId.eq(id)).one(connection).await?.is_some()
+        || Entity::find_by_id(id).one(connection).await?.is_some())
+}
+
+/// Adds the applications whose use only a client session proves so far.
+pub(crate) async fn add_new(database: &Database) -> Result<(), DbErr> {
+    let new = redeemed()
+        .select_only()
+        .column(ClientSession::ApplicationId)
+        .distinct()
+        .filter(ClientSession::ApplicationId.not_in_subquery(Entity::find().into_query()));
+    for id in new.into_tuple::<Uuid>().all(database.read()).await? {
+        Entity::insert(Model { id }.into_active_model())
+            .on_conflict(OnConflict::column(Column::Id).do_nothing().to_owned())
+            .exec_without_returning(database.write())
+            .await?;
+    }
+    Ok(())
+}
+
+fn redeemed() -> Select<client_session::Entity> {
+    client_session::Entity::find().filter(ClientSession::Generation.gt(0))
+}
