@@ -16,20 +16,33 @@ const MIN_CONTRAST: f64 = 4.5;
 impl Colour {
     /// Parses a colour such as `#1f4f8f`. It refuses a colour with too little contrast to a light page.
     pub fn parse(text: &str) -> Result<Self, Malformed> {
-        let is_hex = |digits: &&str| digits.bytes().all(|it| it.is_ascii_hexdigit());
-        let digits = text.strip_prefix('#').filter(|it| it.len() == 6).filter(is_hex);
-        let number = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok());
-        let [_, channels @ ..] = number.ok_or(Malformed("a colour such as #1f4f8f"))?.to_be_bytes();
-        let colour = Self(channels);
+        let colour = Self::parse_any(text)?;
         if colour.contrast(BACKGROUND) < MIN_CONTRAST {
             return Err(Malformed("a darker colour: text needs a contrast of 4.5 to a light page"));
         }
         Ok(colour)
     }
 
+    /// Returns the lightest shade of a colour that has enough contrast. It keeps the hue and the saturation.
+    pub fn nearest_readable(text: &str) -> Result<Self, Malformed> {
+        let Self(channels) = Self::parse_any(text)?;
+        let shade =
+            |brightness: u16| Self(channels.map(|it| (u16::from(it) * brightness / 255) as u8));
+        let mut shades = (1..=255).rev().map(shade);
+        Ok(shades.find(|it| it.contrast(BACKGROUND) >= MIN_CONTRAST).unwrap_or(Self([0; 3])))
+    }
+
     /// Returns a light shade of the colour, for dark pages.
     pub fn for_dark_pages(self) -> Self {
         Self(self.0.map(|channel| 255 - (255 - channel) / 5 * 2))
+    }
+
+    fn parse_any(text: &str) -> Result<Self, Malformed> {
+        let is_hex = |digits: &&str| digits.bytes().all(|it| it.is_ascii_hexdigit());
+        let digits = text.strip_prefix('#').filter(|it| it.len() == 6).filter(is_hex);
+        let number = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok());
+        let [_, channels @ ..] = number.ok_or(Malformed("a colour such as #1f4f8f"))?.to_be_bytes();
+        Ok(Self(channels))
     }
 
     fn contrast(self, other: Self) -> f64 {
@@ -65,6 +78,20 @@ mod tests {
             ["", "1f4f8f", "#123", "#+12345", "#1f4f8f;", "#ééé", "red", "#ffcc00", "#777777"]
         {
             assert!(Colour::parse(wrong).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn the_nearest_readable_colour_just_passes() {
+        assert_eq!(Colour::nearest_readable("#ffcc00").unwrap().to_string(), "#896d00");
+        assert!(Colour::nearest_readable("yellow").is_err());
+        for number in (0..0x100_0000).step_by(9973) {
+            let text = format!("#{number:06x}");
+            let nearest = Colour::nearest_readable(&text).unwrap();
+            match Colour::parse(&text) {
+                Ok(colour) => assert_eq!(nearest, colour),
+                Err(_) => assert!((MIN_CONTRAST..4.6).contains(&nearest.contrast(BACKGROUND))),
+            }
         }
     }
 
