@@ -44,7 +44,13 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .forward::<DeleteTemplateRequest>(),
         Operation::post("/api/organisations/{id}/mail-templates/{template}/preview", 200)
             .named("previewMailTemplate", "Preview an email template")
-            .query(Field::all::<PreviewTemplateRequest>(&["organisation_id", "template", "source"]))
+            .query(Field::all::<PreviewTemplateRequest>(&[
+                "organisation_id",
+                "template",
+                "source",
+                "colour",
+                "logo",
+            ]))
             .body(Field::some::<PreviewTemplateRequest>(&["source"]))
             .answers::<PreviewTemplateResponse>()
             .refuses(404, &[OrganisationNotFound])

@@ -1,6 +1,6 @@
 use api::notification::v1::{PreviewTemplateRequest, PreviewTemplateResponse};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
-use kernel::Fields;
+use kernel::{Colour, Fields};
 use service::Caller;
 
 use super::{application, fill, parse_key};
@@ -23,11 +23,19 @@ pub(crate) async fn preview_template(
     caller: &Caller,
     request: PreviewTemplateRequest,
 ) -> Result<PreviewTemplateResponse, Error> {
-    let PreviewTemplateRequest { organisation_id, application_id, template, language, source } =
-        request;
+    let PreviewTemplateRequest {
+        organisation_id,
+        application_id,
+        template,
+        language,
+        source,
+        colour,
+        logo,
+    } = request;
     let mut fields = Fields::default();
     let key = parse_key(&mut fields, &organisation_id, &application_id, &template, &language);
-    let Some((key, locale)) = key else { return Err(Error::Invalid(fields)) };
+    let colour = fields.read_optional("colour", &colour, Colour::parse);
+    let Some(((key, locale), colour)) = key.zip(colour) else { return Err(Error::Invalid(fields)) };
     rights::require_read(notification, caller, key.organisation_id).await?;
     let branding = branding::read(&notification.peers, key.organisation_id).await;
     let variables = Variables::preview(key.template, branding.platform_name(), branding.time_zone);
@@ -49,11 +57,12 @@ pub(crate) async fn preview_template(
         }
         notification.engine.render(&source, &key.language, &variables)?
     };
-    let logo =
-        branding.logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
+    let logo = if logo.is_empty() { branding.logo } else { Some(logo) };
+    // Browsers tell a JPEG file by its content.
+    let logo = logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
     Ok(PreviewTemplateResponse {
         subject,
         text,
-        html: engine::brand(html, branding.colour, logo.as_deref()),
+        html: engine::brand(html, colour.or(branding.colour), logo.as_deref()),
     })
 }

@@ -274,6 +274,19 @@ async fn a_preview_shows_an_unsaved_text_or_the_template_that_applies(test_infra
     for template in TemplateName::ALL {
         assert!(!preview(template.key(), "de", "").await.text.is_empty());
     }
+
+    let branded = |colour: &str| PreviewTemplateRequest {
+        organisation_id: tree.path[2].to_string(),
+        template: NEW_USER.to_owned(),
+        source: "Subject: Hello\n\n[Go]({{ link }})".to_owned(),
+        colour: colour.to_owned(),
+        logo: b"logo".to_vec(),
+        ..Default::default()
+    };
+    let mut templates = tree.operator.templates();
+    let html = templates.preview_template(branded("#0b5d4b")).await.unwrap().into_inner().html;
+    assert!(html.contains("color:#0b5d4b") && html.contains("base64,bG9nbw=="), "{html}");
+    assert_eq!(violations(templates.preview_template(branded("red")).await), ["colour"]);
 }
 
 async fn a_list_shows_the_origin_only_to_callers_who_may_see_it(test_infra: TestInfra) {

@@ -171,6 +171,7 @@ impl TemplatesCommand {
                     template,
                     language: place.language,
                     source,
+                    ..Default::default()
                 };
                 let answer = client.preview_template(request).await.map_err(|it| to_error(&it))?;
                 let mail = answer.into_inner();

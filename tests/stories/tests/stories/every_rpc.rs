@@ -380,6 +380,7 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "email" | "recipient" => "eve@example.com",
         "name" | "key" | "replacement" => "another",
         "code" => "123456",
+        "colour" => "#1f4f8f",
         "time_zone" => "UTC",
         "template" => "invitation-new-user",
         "locale" | "language" => "en",
