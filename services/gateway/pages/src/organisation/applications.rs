@@ -4,13 +4,12 @@ mod people;
 mod role;
 mod roles;
 mod settings;
+mod tabs;
 mod webhooks;
 
 use api::{
     Reason,
-    organisation::v1::{
-        Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest, Role,
-    },
+    organisation::v1::{Application, ApplicationRegistration, ListApplicationsRequest},
 };
 use askama::Template;
 use axum::{
@@ -29,10 +28,10 @@ use gateway_web::{
     },
     page, translate, translate_with,
 };
-use kernel::Permission;
 use service::Auth;
 use tonic::Status;
 
+use self::tabs::ApplicationTabs;
 use crate::tabs::Tabs;
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -80,80 +79,6 @@ async fn list(
     let applications = listed.applications;
     let next_page_token = listed.next_page_token;
     Ok(page(StatusCode::OK, Applications { tabs, applications, next_page_token }))
-}
-
-/// The header of each page of an application: the organisation, and the application with its own tabs.
-struct ApplicationTabs {
-    tabs: Tabs,
-    application: Application,
-    /// The name of the current tab of the application.
-    part: &'static str,
-}
-
-impl ApplicationTabs {
-    async fn read(
-        gateway: &Gateway,
-        person: &Auth,
-        organisation: &str,
-        application: &str,
-        part: &'static str,
-    ) -> Result<Self, Status> {
-        let request = GetApplicationRequest { id: application.to_owned() };
-        let mut applications = gateway.applications(person.clone());
-        let (tabs, application) = tokio::try_join!(
-            Tabs::read(gateway, person, organisation, "applications"),
-            applications.get_application(request),
-        )?;
-        let application = application.into_inner().application;
-        let application = application.ok_or_else(|| Status::internal("no application"))?;
-        Ok(Self { tabs, application, part })
-    }
-
-    /// Returns true if the person may change the application. Only the organisation that runs it can.
-    fn may_manage(&self) -> bool {
-        self.is_run_here() && self.tabs.may(Permission::ApplicationsManage)
-    }
-
-    fn is_run_here(&self) -> bool {
-        self.application.organisation_id == self.tabs.organisation.id
-    }
-
-    /// Says that only the organisation that runs the application may do something.
-    fn only_owner(&self) -> String {
-        if !self.is_run_here() {
-            return translate("application-role-owner");
-        }
-        self.tabs.wording("application-below-no")
-    }
-
-    /// Says who may grant a role of the application.
-    fn granted_by(&self, role: &Role) -> String {
-        let is_given_below = role.given_below.unwrap_or(role.key == self.application.default_role);
-        if is_given_below && self.application.for_organisations_below != Some(false) {
-            let is_of_platform =
-                self.application.organisation_id == kernel::Uuid::nil().to_string();
-            translate(if is_of_platform {
-                "application-below-yes.platform"
-            } else {
-                "application-below-yes"
-            })
-        } else {
-            self.only_owner()
-        }
-    }
-
-    /// Returns the tabs of the application: the name of each, and its path.
-    fn parts(&self) -> [(&'static str, String); 4] {
-        let at = &self.tabs.organisation.id;
-        let id = &self.application.id;
-        let path = |end: &str| format!("/organisations/{at}/applications/{id}{end}");
-        [
-            ("application-people", path("")),
-            ("application-roles", path("/roles")),
-            ("application-webhooks", path("/webhooks")),
-            ("application-settings", path("/settings")),
-        ]
-    }
 }
 
 /// The fields of an application, as people fill them in: one address or host on each line.
