@@ -2,11 +2,11 @@ use api::identity::v1::{IntrospectTokenRequest, IntrospectTokenResponse};
 use axum::{Json, extract::State, http::HeaderMap, response::IntoResponse};
 use gateway_web::{
     http::{clients::Gateway, token_calls::IntrospectionCall},
-    openid::{error::OAuthError, parameters::Parameters},
+    openid::{error::OAuthError, parameters::Parameters, user_info::Organisation},
 };
 use serde::Serialize;
 
-use super::{client::Client, user_info::Organisation};
+use super::client::Client;
 
 /// The state of a token (RFC 7662, section 2.2). A token that is not active has no other members.
 #[derive(Serialize)]
