@@ -58,6 +58,8 @@ pub enum Feature {
     PrehashedBcrypt,
     /// They ignore `protected` of `usher apply`.
     ProtectedResources,
+    /// They end the grant when an application retries a refresh after more than a minute.
+    RefreshRetries,
     /// They let a tenant grant a role that the platform has reserved.
     ReservedRoles,
     /// They rely on old rows, and do not read what pruning keeps of them.
@@ -110,6 +112,7 @@ impl Feature {
             | Self::ManageScope
             | Self::MemberFactorResets
             | Self::NameParts
+            | Self::RefreshRetries
             | Self::ReservedRoles
             | Self::RootErasure
             | Self::SelectiveTakeOver => Version(0, 5),

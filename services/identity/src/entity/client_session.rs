@@ -52,6 +52,8 @@ pub(crate) struct Model {
     pub generation: i32,
     /// The time at which the current refresh token was issued.
     pub refreshed_at: Option<DateTimeUtc>,
+    /// The generations and times of the used refresh tokens that may come again, as JSON. May be empty.
+    pub refresh_history: String,
     pub expires_at: DateTimeUtc,
     /// The latest end of all tokens, if the session began with SSO.
     pub ends_at: Option<DateTimeUtc>,
@@ -128,16 +130,21 @@ pub(crate) async fn is_known(
     Ok(used.one(connection).await?.is_some())
 }
 
-/// Replaces the current token by that of the next generation, which is in `next`.
+/// Replaces the token of the generation `current` by that of `next`.
 ///
 /// Returns false if another call has done it before, or if the tokens were revoked.
-pub(crate) async fn advance(database: &Database, next: &Model) -> Result<bool, DbErr> {
+pub(crate) async fn advance(
+    database: &Database,
+    current: i32,
+    next: &Model,
+) -> Result<bool, DbErr> {
     let advanced = Entity::update_many()
         .col_expr(Column::Generation, Expr::value(next.generation))
         .col_expr(Column::RefreshedAt, Expr::value(next.refreshed_at))
+        .col_expr(Column::RefreshHistory, Expr::value(next.refresh_history.clone()))
         .col_expr(Column::ExpiresAt, Expr::value(next.expires_at))
         .filter(Column::Id.eq(next.id))
-        .filter(Column::Generation.eq(next.generation - 1))
+        .filter(Column::Generation.eq(current))
         .filter(Column::RevokedAt.is_null())
         .exec(database.write())
         .await?;

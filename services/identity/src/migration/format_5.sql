@@ -12,3 +12,5 @@ CREATE TABLE used_applications (
 );
 -- True if the person has consented to the scope `api.manage`. No table is rewritten.
 ALTER TABLE client_sessions ADD COLUMN has_manage_consent boolean NOT NULL DEFAULT false;
+-- The used refresh tokens that may come again. No table is rewritten.
+ALTER TABLE client_sessions ADD COLUMN refresh_history text NOT NULL DEFAULT '';

@@ -246,6 +246,7 @@ async fn admit(
         created_at: now,
         generation: 0,
         refreshed_at: None,
+        refresh_history: String::new(),
         expires_at: now + CODE_LIFETIME,
         revoked_at: None,
         access_lost_at: None,

@@ -6,9 +6,13 @@ use kernel::{Fields, Malformed, Sealed, parse_client_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, ExprTrait as _};
 
 use super::{
-    access_token, client, client_credentials, grant::Grant, id_token, keys,
-    organisations_claim::OrganisationsClaim, pkce::is_of_request,
-    single_use_codes_and_tokens::replace, terms::GrantTerms,
+    access_token, client, client_credentials,
+    grant::Grant,
+    id_token, keys,
+    organisations_claim::OrganisationsClaim,
+    pkce::is_of_request,
+    single_use_codes_and_tokens::{Redemption, replace},
+    terms::GrantTerms,
 };
 use crate::{
     Identity,
@@ -25,6 +29,7 @@ use crate::{
 ///
 /// A conditional update allows each of them once. If a code or an old refresh token is used again, somebody may
 /// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
+/// [`super::single_use_codes_and_tokens`] has the exceptions.
 ///
 /// The person must still have access to the application. This takes one query, one call to the organisation
 /// service and one update. Every few minutes, two more statements prolong the session of the person.
@@ -84,11 +89,19 @@ pub(crate) async fn issue_tokens(
     let terms = GrantTerms::of(&session);
     let claim =
         OrganisationsClaim::of_person(identity, &mut client, &session, terms, audience).await?;
-    let next = if is_admitted { replace(identity, generation, session).await? } else { None };
-    let (Some(session), Some(user)) = (next, user) else {
-        let used = Column::Id.eq(id).and(Column::Generation.gt(0));
-        client_session::revoke(identity.database.write(), used, identity.clock.now()).await?;
-        return Err(Error::GrantInvalid);
+    let next = if is_admitted {
+        replace(identity, generation, session).await?
+    } else {
+        Redemption::Invalid
+    };
+    let (session, user) = match (next, user) {
+        (Redemption::Successor(session), Some(user)) => (*session, user),
+        (Redemption::Stale, _) => return Err(Error::GrantInvalid),
+        _ => {
+            let used = Column::Id.eq(id).and(Column::Generation.gt(0));
+            client_session::revoke(identity.database.write(), used, identity.clock.now()).await?;
+            return Err(Error::GrantInvalid);
+        }
     };
     if last_used_at.is_some_and(|at| identity.is_due_to_prolong(at))
         && let Some(signed_in) =

@@ -1,6 +1,16 @@
-//! An authorisation code is redeemed once. So is an application's refresh token, but for a short grace period.
+//! An authorisation code is redeemed once. So is an application's refresh token, with these exceptions:
+//!
+//! | A used refresh token comes again | Its successor is unused | Its successor was used |
+//! |---|---|---|
+//! | Within a minute | It gets the same successor | It is refused |
+//! | Within a day | It gets a new successor, which displaces the first | The grant ends |
+//! | Later | The grant ends | The grant ends |
+//!
+//! A displaced token ends the grant, too: its response was not lost, so two parties hold tokens.
 
-use kernel::{Duration, Sealed};
+use db::migration::{Feature, is_blocked};
+use kernel::{Duration, Sealed, Time};
+use serde::{Deserialize, Serialize};
 
 use super::grant::Grant;
 use crate::{
@@ -10,36 +20,138 @@ use crate::{
     error::Error,
 };
 
-/// Grace period in which an application's used refresh token returns the same successor. Tabs may refresh at once.
+/// Grace period in which reusing an application's refresh token revokes nothing. Tabs may refresh at once.
 const REFRESH_REUSE_TIMEOUT: Duration = Duration::minutes(1);
+/// Time in which an application can retry a refresh whose response was lost.
+const REFRESH_RETRY_TIMEOUT: Duration = Duration::days(1);
 /// Lifetime of a refresh token with the scope `offline_access`.
 const OFFLINE_TOKEN_LIFETIME: Duration = Duration::days(90);
 
-/// Replaces a code or refresh token by the next refresh token. `None` if it was used before.
+/// The outcome of presenting a code or a refresh token.
+pub(super) enum Redemption {
+    /// The sign-in, with the generation of the next refresh token.
+    Successor(Box<Model>),
+    /// The token is refused, but the newest one stays valid.
+    Stale,
+    /// The token is refused, and the grant must end.
+    Invalid,
+}
+
+/// Replaces a code or refresh token by the next refresh token.
 pub(super) async fn replace(
     identity: &Identity,
     generation: i32,
     session: Model,
-) -> Result<Option<Model>, Error> {
+) -> Result<Redemption, Error> {
     let now = identity.clock.now();
+    let mut history = History::of(&session, now);
+    let is_late_retry = |it: &Rotation| {
+        it.generation == generation
+            && !history.is_recent(generation)
+            && now < it.first_used_at + REFRESH_RETRY_TIMEOUT
+    };
+    let rotation = if generation == session.generation {
+        Rotation { generation, successor: generation + 1, first_used_at: now }
+    } else if let Some(last) = history.last.filter(is_late_retry)
+        && !is_blocked(identity.database.read(), Feature::RefreshRetries).await?
+    {
+        // Without the gap, 0.4.0 would take the displaced token for the predecessor after a rollback.
+        Rotation { successor: session.generation + 2, ..last }
+    } else {
+        return Ok(answer_reuse(generation, session, now));
+    };
+    history.record(rotation, now);
     let expires_at = match session.ends_at {
         Some(end) => end,
         None if session.has_scope(OFFLINE) => now + OFFLINE_TOKEN_LIFETIME,
         None => session.signed_in_at + identity.session_life,
     };
-    let generation = generation + 1;
-    let next = Model { generation, refreshed_at: Some(now), expires_at, ..session };
-    if client_session::advance(&identity.database, &next).await? {
-        return Ok(Some(next));
+    let replaced = session.generation;
+    let next = Model {
+        generation: rotation.successor,
+        refreshed_at: Some(now),
+        refresh_history: serde_json::to_string(&history)
+            .map_err(|error| Error::Internal(error.to_string()))?,
+        expires_at,
+        ..session
+    };
+    if client_session::advance(&identity.database, replaced, &next).await? {
+        return Ok(Redemption::Successor(Box::new(next)));
     }
-    // A code has no second use. For a refresh token, another call may have been faster.
-    if generation == 1 {
-        return Ok(None);
-    }
+    // Another call was faster.
     let current = Grant::find(identity, Some(Sealed { id: next.id, generation })).await?;
-    let current = current.filter(|it| it.user.is_some()).map(|it| it.session);
-    Ok(current.filter(|it| {
-        it.generation == generation
-            && it.refreshed_at.is_some_and(|at| now < at + REFRESH_REUSE_TIMEOUT)
-    }))
+    let current = current.filter(|it| it.user.is_some());
+    Ok(current.map_or(Redemption::Invalid, |it| answer_reuse(generation, it.session, now)))
+}
+
+/// Answers a used code or token that gets no new successor.
+fn answer_reuse(generation: i32, session: Model, now: Time) -> Redemption {
+    let history = History::of(&session, now);
+    if !history.is_recent(generation) {
+        Redemption::Invalid
+    } else if history.last.is_some_and(|it| it.generation == generation) {
+        Redemption::Successor(Box::new(session))
+    } else {
+        Redemption::Stale
+    }
+}
+
+/// The used refresh tokens of a sign-in that may come again.
+#[derive(Default, Serialize, Deserialize)]
+struct History {
+    /// The rotation that has issued the current token.
+    last: Option<Rotation>,
+    /// The tokens that were rotated within the grace period.
+    recent: Vec<RotatedTokens>,
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct Rotation {
+    generation: i32,
+    successor: i32,
+    first_used_at: Time,
+}
+
+/// Consecutive generations that were rotated in the same second. This bounds the history of a busy client.
+#[derive(Serialize, Deserialize)]
+struct RotatedTokens {
+    first: i32,
+    last: i32,
+    at: Time,
+}
+
+impl History {
+    fn of(session: &Model, now: Time) -> Self {
+        let mut history: Self = serde_json::from_str(&session.refresh_history).unwrap_or_default();
+        let successor = session.generation;
+        // 0.4.0 rotates without writing the history.
+        if let Some(at) = session.refreshed_at
+            && history.last.is_none_or(|it| it.successor != successor)
+        {
+            history
+                .record(Rotation { generation: successor - 1, successor, first_used_at: at }, at);
+        }
+        history.recent.retain(|it| now < it.at + REFRESH_REUSE_TIMEOUT);
+        history
+    }
+
+    fn record(&mut self, rotation: Rotation, at: Time) {
+        let generation = rotation.generation;
+        // A code has no second use.
+        if generation == 0 {
+            return;
+        }
+        self.last = Some(rotation);
+        match self.recent.last_mut() {
+            Some(same) if same.last + 1 == generation && at.timestamp() <= same.at.timestamp() => {
+                same.last = generation;
+                same.at = same.at.max(at);
+            }
+            _ => self.recent.push(RotatedTokens { first: generation, last: generation, at }),
+        }
+    }
+
+    fn is_recent(&self, generation: i32) -> bool {
+        self.recent.iter().any(|it| (it.first..=it.last).contains(&generation))
+    }
 }

@@ -12,6 +12,7 @@ mod logout;
 mod manage_scope;
 mod organisations_claim;
 mod preview;
+mod rotation;
 mod tokens;
 mod webhook;
 

@@ -24,8 +24,6 @@ testkit::on_both_databases!(
     t19_a_code_needs_its_verifier,
     t26_a_code_that_is_used_twice_ends_the_tokens_of_the_first_use,
     t28_a_token_is_worth_nothing_to_another_application,
-    ten_parallel_refreshes_get_one_successor,
-    an_old_refresh_token_ends_the_sign_in,
     an_application_that_is_used_keeps_the_person_signed_in,
     a_person_who_has_lost_access_gets_no_more_tokens,
     a_revoked_token_takes_all_others_with_it,
@@ -397,40 +395,6 @@ async fn an_application_that_is_used_keeps_the_person_signed_in(test_infra: Test
         tokens = scene.issue(refresh(&tokens.refresh_token)).await.unwrap();
     }
     scene.code(request()).await;
-}
-
-async fn ten_parallel_refreshes_get_one_successor(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let tokens = scene.sign_in("openid").await;
-    let open_id = scene.fixture.open_id();
-    let successors = race(10, |_| {
-        let mut open_id = open_id.clone();
-        let request = refresh(&tokens.refresh_token);
-        async move { open_id.issue_tokens(request).await.unwrap().into_inner().refresh_token }
-    });
-    let successors = successors.await;
-    assert_ne!(successors[0], tokens.refresh_token);
-    assert!(successors.iter().all(|it| *it == successors[0]), "{successors:?}");
-    scene.issue(refresh(&successors[0])).await.unwrap();
-}
-
-async fn an_old_refresh_token_ends_the_sign_in(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let first = scene.sign_in("openid").await;
-    let second = scene.issue(refresh(&first.refresh_token)).await.unwrap();
-    scene.fixture.pass(Duration::seconds(59));
-    let repeated = scene.issue(refresh(&first.refresh_token)).await.unwrap();
-    assert_eq!(repeated.refresh_token, second.refresh_token);
-    scene.fixture.pass(Duration::seconds(1));
-    assert_eq!(reason(scene.issue(refresh(&first.refresh_token)).await), "GRANT_INVALID");
-    assert_eq!(scene.use_both(&second).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
-
-    // The successor was used, so the first one is old at once.
-    let first = scene.sign_in("openid").await;
-    let second = scene.issue(refresh(&first.refresh_token)).await.unwrap();
-    let third = scene.issue(refresh(&second.refresh_token)).await.unwrap();
-    assert_eq!(reason(scene.issue(refresh(&first.refresh_token)).await), "GRANT_INVALID");
-    assert_eq!(scene.use_both(&third).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
 }
 
 async fn a_person_who_has_lost_access_gets_no_more_tokens(test_infra: TestInfra) {
