@@ -55,6 +55,8 @@ struct IssuerState {
     /// The claims of the next tokens, beside or in place of the usual ones.
     claims: Value,
     signature: Signature,
+    /// Members of the discovery document and of the token response, beside or in place of the usual ones.
+    members: Value,
     is_away: bool,
     /// The answer of the userinfo endpoint. Without one, discovery names no such endpoint.
     user_info: Option<Value>,
@@ -83,6 +85,7 @@ impl Issuer {
             key: new_key(),
             claims: json!({}),
             signature: Signature::Genuine,
+            members: json!({}),
             is_away: false,
             user_info: None,
             wants_basic: false,
@@ -107,6 +110,11 @@ impl Issuer {
         let mut state = self.lock();
         state.claims = claims;
         state.signature = signature;
+    }
+
+    /// Chooses members of the discovery document and of the token response. `null` leaves a usual one out.
+    pub fn set_members(&self, members: Value) {
+        self.lock().members = members;
     }
 
     /// Chooses the answer of the userinfo endpoint. With `null`, it refuses the access token.
@@ -162,10 +170,8 @@ impl Issuer {
     fn write_token(&self, nonce: &str) -> String {
         let state = self.lock();
         let now = self.clock.now().timestamp();
-        let mut claims = json!({"iss": self.url, "aud": Self::CLIENT_ID, "sub": "pairwise", "iat": now, "exp": now + 300, "auth_time": now, "nonce": nonce});
-        let all = claims.as_object_mut().expect("an object");
-        all.extend(state.claims.as_object().cloned().unwrap_or_default());
-        all.retain(|_, value| !value.is_null());
+        let claims = json!({"iss": self.url, "aud": Self::CLIENT_ID, "sub": "pairwise", "iat": now, "exp": now + 300, "auth_time": now, "nonce": nonce});
+        let claims = merge(claims, &state.claims);
         let algorithm = match state.signature {
             Signature::None => "none",
             Signature::ClientSecret => "HS256",
@@ -199,6 +205,13 @@ impl Issuer {
     }
 }
 
+fn merge(mut usual: Value, chosen: &Value) -> Value {
+    let all = usual.as_object_mut().expect("an object");
+    all.extend(chosen.as_object().cloned().unwrap_or_default());
+    all.retain(|_, value| !value.is_null());
+    usual
+}
+
 pub(crate) fn new_key() -> EcdsaKeyPair {
     let random = SystemRandom::new();
     let key =
@@ -225,7 +238,7 @@ async fn describe(State(issuer): State<Issuer>) -> Response {
     if issuer.lock().user_info.is_some() {
         description["userinfo_endpoint"] = json!(format!("{url}/userinfo"));
     }
-    Json(description).into_response()
+    Json(merge(description, &issuer.lock().members)).into_response()
 }
 
 async fn user_info(
@@ -295,8 +308,9 @@ async fn token(
         it["code_challenge"] == challenge && it["redirect_uri"] == form["redirect_uri"]
     }) {
         Some((_, token)) => {
-            Json(json!({"token_type": "Bearer", "access_token": "access", "id_token": token}))
-                .into_response()
+            let tokens =
+                json!({"token_type": "Bearer", "access_token": "access", "id_token": token});
+            Json(merge(tokens, &issuer.lock().members)).into_response()
         }
         None => refuse("invalid_grant"),
     }

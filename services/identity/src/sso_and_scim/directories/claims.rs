@@ -2,8 +2,11 @@ use api::identity::v1::DirectoryFailure::AnswerInvalid;
 use kernel::{DisplayName, EmailAddress, PersonName, Time};
 use serde_json::Value;
 
-use super::failure::Failure;
+use super::{failure::Failure, provider::json};
 use crate::domain::{issuer::IssuerKind, name_parts};
+
+/// A greater `auth_time` is in milliseconds. Read as seconds, it would make every sign-in look recent.
+const LAST_PLAUSIBLE_SECOND: i64 = 100_000_000_000;
 
 /// A person, as a verified token of their directory describes them.
 pub(super) struct Claims {
@@ -27,8 +30,9 @@ pub(super) struct Claims {
 
 impl Claims {
     pub(super) fn read(kind: IssuerKind, claims: &Value) -> Result<Self, Failure> {
-        let text = |name: &str| claims[name].as_str().unwrap_or_default();
-        let subject = text(kind.subject_claim());
+        let text = |name: &str| json::text(&claims[name]);
+        let exact = |name: &str| claims[name].as_str().unwrap_or_default();
+        let subject = exact(kind.subject_claim());
         if !(1..=255).contains(&subject.len()) || subject.contains(char::is_control) {
             return Err(Failure::new(
                 AnswerInvalid,
@@ -37,10 +41,11 @@ impl Claims {
         }
         let email = EmailAddress::parse(text("email")).ok();
         // A private Google account can have an employer's address. Only those of a Workspace have `hd`.
-        let is_managed = kind != IssuerKind::Google || !text("hd").is_empty();
+        let is_managed = kind != IssuerKind::Google || !exact("hd").is_empty();
         let vouches = match &claims[kind.address_claim()] {
             Value::Null => None,
-            value => Some(*value == true || *value == "true" || *value == "1" || *value == 1),
+            value if kind == IssuerKind::Entra && (*value == "1" || *value == 1) => Some(true),
+            value => Some(*value == true || *value == "true"),
         };
         let user_names = ["preferred_username", "upn"].map(|it| EmailAddress::parse(text(it)));
         let user_names = Vec::from_iter(user_names.into_iter().flatten());
@@ -50,19 +55,21 @@ impl Claims {
             email: email.or_else(|| user_names.first().cloned()),
             user_names,
             name: read_name(text("given_name").trim(), text("family_name").trim(), text("name")),
-            authenticated_at: claims["auth_time"]
-                .as_f64()
-                .and_then(|seconds| Time::from_timestamp(seconds as i64, 0)),
-            has_mfa: claims["amr"]
-                .as_array()
-                .is_some_and(|methods| methods.iter().any(|it| it == "mfa")),
+            authenticated_at: json::time(&claims["auth_time"])
+                .filter(|at| at.timestamp() <= LAST_PLAUSIBLE_SECOND),
+            has_mfa: json::has(&claims["amr"], "mfa"),
             user_info_failure: None,
             all: claims.clone(),
         })
     }
 
+    pub(super) fn has_unusable_email(&self) -> bool {
+        let email = &self.all["email"];
+        !json::list(email).is_empty() && EmailAddress::parse(json::text(email)).is_err()
+    }
+
     pub(super) fn has_amr(&self) -> bool {
-        self.all["amr"].as_array().is_some_and(|it| !it.is_empty())
+        !json::list(&self.all["amr"]).is_empty()
     }
 }
 
@@ -77,12 +84,13 @@ fn read_name(given: &str, family: &str, name: &str) -> Option<PersonName> {
 
 /// Adds the claims of userinfo to those of an ID token with the same subject.
 pub(super) fn add_user_info(claims: &mut Value, info: &Value) -> Result<(), Failure> {
-    let address = |of: &Value| EmailAddress::parse(of["email"].as_str()?).ok();
-    if !info["email"].is_null() {
-        if !claims["email"].is_null() && address(claims) != address(info) {
+    let address = |of: &Value| EmailAddress::parse(json::text(&of["email"])).ok();
+    let has_email = |of: &Value| !json::list(&of["email"]).is_empty();
+    if has_email(info) {
+        if has_email(claims) && address(claims) != address(info) {
             return Err(Failure::new(
                 AnswerInvalid,
-                "userinfo names another address than the ID token",
+                "userinfo names another email address than the ID token",
             ));
         }
         // The address and its verdict must come from the same place.
@@ -91,7 +99,7 @@ pub(super) fn add_user_info(claims: &mut Value, info: &Value) -> Result<(), Fail
         }
     }
     for name in ["name", "given_name", "family_name", "preferred_username"] {
-        if !info[name].is_null() {
+        if !json::text(&info[name]).is_empty() {
             claims[name] = info[name].clone();
         }
     }

@@ -1,24 +1,27 @@
 //! OpenID Connect as a client: the code flow with PKCE.
+//!
+//! Usher reads only the members of an answer that it needs. The types of `openidconnect` refuse a whole answer for one
+//! odd member, so that library only verifies signatures.
 
-use std::{sync::Arc, time::Duration};
+mod http;
+pub(super) mod json;
+pub(super) mod metadata;
+mod signature;
+
+use std::sync::Arc;
 
 use api::identity::v1::DirectoryFailure::{AnswerInvalid, Unavailable};
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use futures::future::BoxFuture;
-use openidconnect::{
-    AsyncHttpClient, AuthType, AuthorizationCode, ClaimsVerificationError, ClientId, ClientSecret,
-    CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, HttpRequest, HttpResponse, IssuerUrl,
-    Nonce, OAuth2TokenResponse as _, PkceCodeChallenge, PkceCodeVerifier, RedirectUrl,
-    RequestTokenError, Scope, SubjectIdentifier, TokenResponse as _,
-    core::{
-        CoreAuthPrompt, CoreAuthenticationFlow, CoreClient, CoreClientAuthMethod, CoreIdToken,
-        CoreIdTokenVerifier, CoreProviderMetadata, CoreTokenResponse, CoreUserInfoClaims,
-    },
+use base64::{
+    Engine as _,
+    engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD},
 };
-use secrecy::ExposeSecret as _;
+use kernel::sha256;
+use openidconnect::http::Request;
+use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
-use service::{HttpClient, HttpError};
+use url::form_urlencoded;
 
+use self::metadata::Metadata;
 use super::{
     claims::{Claims, add_user_info},
     failure::Failure,
@@ -30,25 +33,14 @@ use crate::{
     entity::directory,
 };
 
-/// Timeout of one request to an SSO identity provider.
-const PROVIDER_TIMEOUT: Duration = Duration::from_secs(4);
-
-type Client = CoreClient<
-    EndpointSet,
-    EndpointNotSet,
-    EndpointNotSet,
-    EndpointNotSet,
-    EndpointMaybeSet,
-    EndpointMaybeSet,
->;
-
-type Exchanged = Result<CoreTokenResponse, String>;
+/// The answer of the token endpoint, or the code with which it has refused.
+type Exchanged = Result<Value, String>;
 
 /// The provider of a directory, with its endpoints and keys.
 pub(super) struct Provider<'a> {
     identity: &'a Identity,
     row: &'a directory::Model,
-    metadata: Arc<CoreProviderMetadata>,
+    metadata: Arc<Metadata>,
 }
 
 impl<'a> Provider<'a> {
@@ -57,18 +49,7 @@ impl<'a> Provider<'a> {
         identity: &'a Identity,
         row: &'a directory::Model,
     ) -> Result<Self, Failure> {
-        let http = Http::of(identity, row);
-        let read = async {
-            let issuer = IssuerUrl::new(row.issuer.clone())
-                .map_err(|error| Failure::of(Unavailable, "the issuer", &error))?;
-            let metadata = CoreProviderMetadata::discover_async(issuer, &http)
-                .await
-                .map_err(|error| Failure::of(Unavailable, "discovery", &error))?;
-            http.client.check(metadata.authorization_endpoint().url()).map_err(|why| {
-                Failure::new(Unavailable, format!("authorization_endpoint: {why}"))
-            })?;
-            Ok::<_, Failure>(Arc::new(metadata))
-        };
+        let read = async { metadata::read(identity, row).await.map(Arc::new) };
         let metadata = identity.directories.metadata.try_get_with_by_ref(&row.issuer, read).await;
         Ok(Self { identity, row, metadata: metadata.map_err(Arc::unwrap_or_clone)? })
     }
@@ -88,27 +69,27 @@ impl<'a> Provider<'a> {
         pending: &PendingAuthorisation,
         hint: &str,
     ) -> Result<String, Failure> {
-        let state = CsrfToken::new(pending.state(self.identity));
-        let nonce = Nonce::new(pending.nonce(self.identity));
-        let verifier = PkceCodeVerifier::new(pending.verifier(self.identity));
-        let client = self.client()?;
-        let mut request = client
-            .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
-            .add_scopes(["email", "profile"].map(|it| Scope::new(it.to_owned())))
-            .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier));
-        if !hint.is_empty() {
-            request = request.add_extra_param("login_hint", hint);
-        }
-        if pending.prompt_login {
-            request = request.add_prompt(CoreAuthPrompt::Login);
-        }
-        if let Some(seconds) = pending.max_age {
-            request = request.set_max_age(Duration::from_secs(seconds.into()));
-        }
-        if let Some(claims) = claims_request(self.row, pending) {
-            request = request.add_extra_param("claims", claims);
-        }
-        Ok(request.url().0.into())
+        // Without the secret, the person would sign in there in vain.
+        self.client_secret()?;
+        let challenge = sha256(pending.verifier(self.identity).as_bytes());
+        let optional = [
+            ("login_hint", (!hint.is_empty()).then(|| hint.to_owned())),
+            ("prompt", pending.prompt_login.then(|| "login".to_owned())),
+            ("max_age", pending.max_age.map(|seconds| seconds.to_string())),
+            ("claims", claims_request(self.row, pending)),
+        ];
+        let mut url = self.metadata.authorisation_url.clone();
+        url.query_pairs_mut()
+            .append_pair("response_type", "code")
+            .append_pair("client_id", &self.row.client_id)
+            .append_pair("state", &pending.state(self.identity))
+            .append_pair("code_challenge", &URL_SAFE_NO_PAD.encode(challenge))
+            .append_pair("code_challenge_method", "S256")
+            .append_pair("redirect_uri", &redirect_url(self.identity, self.row.id))
+            .append_pair("scope", "openid email profile")
+            .append_pair("nonce", &pending.nonce(self.identity))
+            .extend_pairs(optional.into_iter().filter_map(|(name, value)| Some((name, value?))));
+        Ok(url.into())
     }
 
     /// Exchanges the code for an ID token, verifies that, and returns the person.
@@ -136,45 +117,36 @@ impl<'a> Provider<'a> {
     async fn read_claims(
         &self,
         pending: &PendingAuthorisation,
-        tokens: CoreTokenResponse,
+        tokens: Value,
     ) -> Result<Claims, Failure> {
         let kind = IssuerKind::of(&self.row.issuer)
             .map_err(|error| Failure::new(AnswerInvalid, error.0))?;
-        let token = tokens
-            .id_token()
-            .ok_or_else(|| Failure::new(AnswerInvalid, "the token endpoint sent no ID token"))?;
-        let nonce = Nonce::new(pending.nonce(self.identity));
-        let verified = match self.verify(token, &nonce) {
-            // The provider may have a new key.
-            Err(ClaimsVerificationError::SignatureVerification(_)) => {
-                Self::rediscover(self.identity, self.row).await?.verify(token, &nonce)
-            }
-            verified => verified,
-        };
-        let subject =
-            verified.map_err(|error| Failure::of(AnswerInvalid, "the ID token", &error))?;
-        let mut claims = payload(&token.to_string())
-            .ok_or_else(|| Failure::new(AnswerInvalid, "the ID token is no JSON"))?;
-        // Zitadel adds its project to the audience.
-        let client_id = self.row.client_id.as_str();
-        let has_others =
-            claims["aud"].as_array().is_some_and(|all| all.iter().any(|it| it != client_id));
-        if has_others && claims["azp"] != client_id {
+        let token = json::text(&tokens["id_token"]);
+        if token.is_empty() {
             return Err(Failure::new(
                 AnswerInvalid,
-                "the ID token has other audiences, and azp is not Usher's client",
+                "the token endpoint sent no ID token (id_token)",
             ));
         }
-        let is_complete = !claims["email"].is_null() && !claims["email_verified"].is_null();
+        let mut verified = self.metadata.keys.verify(token);
+        // The provider may have a new key.
+        if verified.is_err() {
+            verified = Self::rediscover(self.identity, self.row).await?.metadata.keys.verify(token);
+        }
+        let invalid = |why: String| Failure::new(AnswerInvalid, format!("the ID token: {why}"));
+        let mut claims = verified.map_err(invalid)?;
+        self.check_id_token(&claims, pending).map_err(invalid)?;
+        let is_complete =
+            !json::text(&claims["email"]).is_empty() && !claims["email_verified"].is_null();
         if is_complete || kind == IssuerKind::Entra {
             return Claims::read(kind, &claims);
         }
-        let info = self.user_info(&tokens, subject).await;
+        let info = self.user_info(&tokens, &claims["sub"]).await;
         let failure = info.and_then(|info| add_user_info(&mut claims, &info)).err();
         let person = Claims::read(kind, &claims)?;
         match failure {
-            Some(failure) if person.email.is_none() => Err(failure),
-            // An unverified address is enough for some sign-ins, and AD FS often refuses userinfo.
+            Some(failure) if person.email.is_none() && !person.has_unusable_email() => Err(failure),
+            // An unverified or unusable address is enough for some sign-ins, and AD FS often refuses userinfo.
             failure => Ok(Claims { user_info_failure: failure.map(|it| it.reason), ..person }),
         }
     }
@@ -185,15 +157,13 @@ impl<'a> Provider<'a> {
         client_refusal(&answer).map_or(Ok(()), |error| Err(refused(error.clone())))
     }
 
-    /// Calls the token endpoint. Its inner error is the code with which the endpoint has refused.
+    /// Calls the token endpoint.
     ///
     /// Discovery does not tell for which authentication method the client is registered. So after a refusal of the
     /// client, the other method is tried, and remembered if it works.
     async fn exchange(&self, code: String, verifier: String) -> Result<Exchanged, Failure> {
-        let methods = self.metadata.token_endpoint_auth_methods_supported();
-        let takes = |method| methods.is_some_and(|it| it.contains(&method));
-        let takes_body = takes(CoreClientAuthMethod::ClientSecretPost);
-        if !takes_body || !takes(CoreClientAuthMethod::ClientSecretBasic) {
+        let takes_body = self.metadata.takes_body;
+        if !takes_body || !self.metadata.takes_basic {
             return self.exchange_with(!takes_body, &code, &verifier).await;
         }
         let remembered = &self.identity.directories.uses_basic_auth;
@@ -218,81 +188,120 @@ impl<'a> Provider<'a> {
         code: &str,
         verifier: &str,
     ) -> Result<Exchanged, Failure> {
-        let method = if uses_basic { AuthType::BasicAuth } else { AuthType::RequestBody };
-        let client = self.client()?.set_auth_type(method);
-        let request = client
-            .exchange_code(AuthorizationCode::new(code.to_owned()))
-            .map_err(|error| Failure::of(Unavailable, "discovery", &error))?;
-        match request
-            .set_pkce_verifier(PkceCodeVerifier::new(verifier.to_owned()))
-            .request_async(&self.http())
-            .await
-        {
-            Ok(tokens) => Ok(Ok(tokens)),
-            Err(RequestTokenError::ServerResponse(refusal)) => Ok(Err(refusal.error().to_string())),
-            Err(RequestTokenError::Parse(error, body)) => {
-                // Okta refuses an unknown client in the form of its own API.
-                let body: Value = serde_json::from_slice(&body).unwrap_or_default();
-                let reason =
-                    format!("the answer of the token endpoint is malformed at {}", error.path());
-                let code = body["errorCode"].as_str().map(|it| Err(it.to_owned()));
-                code.ok_or_else(|| Failure::new(AnswerInvalid, reason))
-            }
-            Err(error) => Err(Failure::of(Unavailable, "the token endpoint", &error)),
+        let secret = self.client_secret()?;
+        let redirect = redirect_url(self.identity, self.row.id);
+        let mut request = Request::post(self.metadata.token_url.as_str())
+            .header("content-type", "application/x-www-form-urlencoded");
+        let mut form = vec![
+            ("grant_type", "authorization_code"),
+            ("code", code),
+            ("code_verifier", verifier),
+            ("redirect_uri", redirect.as_str()),
+        ];
+        let client =
+            [("client_id", self.row.client_id.as_str()), ("client_secret", secret.expose_secret())];
+        if uses_basic {
+            // Both parts are form-encoded (RFC 6749, section 2.3.1).
+            let parts = client
+                .map(|(_, it)| String::from_iter(form_urlencoded::byte_serialize(it.as_bytes())));
+            request = request
+                .header("authorization", format!("Basic {}", STANDARD.encode(parts.join(":"))));
+        } else {
+            form.extend(client);
+        }
+        let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(form).finish();
+        let response =
+            http::send(self.identity, self.row, "the token endpoint", request, body).await?;
+        let status = response.status();
+        let answer = json::object(response.body()).unwrap_or_default();
+        let first_of = |names: [&str; 2]| {
+            names.into_iter().map(|it| json::text(&answer[it]).to_owned()).find(|it| !it.is_empty())
+        };
+        if status.is_success() && first_of(["id_token", "access_token"]).is_some() {
+            return Ok(Ok(answer));
+        }
+        // Okta refuses an unknown client in the form of its own API.
+        match first_of(["error", "errorCode"]) {
+            Some(error) => Ok(Err(error)),
+            None if status.as_u16() == 401 => Ok(Err(status.to_string())),
+            None => Err(Failure::new(
+                if answer.is_null() { Unavailable } else { AnswerInvalid },
+                format!("the token endpoint answered {status}, without id_token or error in JSON"),
+            )),
         }
     }
 
-    /// Verifies signature, issuer, audience, end and nonce. Only the published keys count, never the client secret.
-    fn verify(
-        &self,
-        token: &CoreIdToken,
-        nonce: &Nonce,
-    ) -> Result<SubjectIdentifier, ClaimsVerificationError> {
+    /// Checks issuer, audience, subject, expiry and nonce (OpenID Connect Core, 3.1.3.7).
+    fn check_id_token(&self, claims: &Value, pending: &PendingAuthorisation) -> Result<(), String> {
+        self.check_parties(claims)?;
+        // Zitadel adds its project to the audience.
+        let client_id = self.row.client_id.as_str();
+        let has_others = json::list(&claims["aud"]).iter().any(|it| it != client_id);
+        if has_others && claims["azp"] != client_id {
+            return Err("aud has other audiences, and azp is not Usher's client".to_owned());
+        }
+        if !claims["sub"].is_string() {
+            return Err("the claim sub is missing, or no string".to_owned());
+        }
+        let end = json::time(&claims["exp"]).ok_or("the claim exp is missing, or no time")?;
         let now = self.identity.clock.now();
-        let verifier = CoreIdTokenVerifier::new_public_client(
-            ClientId::new(self.row.client_id.clone()),
-            self.metadata.issuer().clone(),
-            self.metadata.jwks().clone(),
-        )
-        .set_allowed_algs(self.metadata.id_token_signing_alg_values_supported().clone())
-        // The caller checks `azp`.
-        .set_other_audience_verifier_fn(|_| true)
-        .set_time_fn(move || now - MAX_CLOCK_SKEW);
-        Ok(token.claims(&verifier, nonce)?.subject().clone())
+        if end <= now - MAX_CLOCK_SKEW {
+            return Err(format!("Expired: exp is {end}, and Usher's clock says {now}"));
+        }
+        match claims["nonce"].as_str() {
+            Some(nonce) if nonce == pending.nonce(self.identity) => Ok(()),
+            Some(_) => Err("nonce mismatch".to_owned()),
+            None => Err("missing nonce".to_owned()),
+        }
+    }
+
+    /// Checks that signed claims are from this provider, and for Usher.
+    fn check_parties(&self, claims: &Value) -> Result<(), String> {
+        let directory::Model { issuer, client_id, .. } = self.row;
+        if claims["iss"] != *issuer {
+            return Err(format!("Invalid issuer: iss is {}, not {issuer:?}", claims["iss"]));
+        }
+        let audience = &claims["aud"];
+        if !json::has(audience, client_id) || !json::list(audience).iter().all(Value::is_string) {
+            return Err(format!("Invalid audiences: aud is {audience}, not {client_id:?}"));
+        }
+        Ok(())
     }
 
     /// Returns the claims of userinfo, which must name this subject. `null` if there is no such endpoint.
-    async fn user_info(
-        &self,
-        tokens: &CoreTokenResponse,
-        subject: SubjectIdentifier,
-    ) -> Result<Value, Failure> {
-        let client = self.client()?;
-        let Ok(request) = client.user_info(tokens.access_token().clone(), Some(subject)) else {
-            return Ok(Value::Null);
+    async fn user_info(&self, tokens: &Value, subject: &Value) -> Result<Value, Failure> {
+        let Some(url) = &self.metadata.user_info_url else { return Ok(Value::Null) };
+        let invalid = |why: String| Failure::new(AnswerInvalid, format!("userinfo: {why}"));
+        let token = json::text(&tokens["access_token"]);
+        if token.is_empty() {
+            return Err(invalid("the token endpoint sent no access_token".to_owned()));
+        }
+        let request = Request::get(url.as_str()).header("authorization", format!("Bearer {token}"));
+        let response =
+            http::send(self.identity, self.row, "userinfo", request, String::new()).await;
+        // The health check cannot call userinfo, and learns of its outage only from invalid answers.
+        let response = response.map_err(|failure| Failure { cause: AnswerInvalid, ..failure })?;
+        if !response.status().is_success() {
+            return Err(invalid(format!("the provider answered {}", response.status())));
+        }
+        let info = match json::object(response.body()) {
+            Some(info) => info,
+            None => {
+                let signed = String::from_utf8_lossy(response.body());
+                let info = self.metadata.keys.verify(&signed).map_err(invalid)?;
+                self.check_parties(&info).map_err(invalid)?;
+                info
+            }
         };
-        let info: CoreUserInfoClaims = request
-            .request_async(&self.http())
-            .await
-            .map_err(|error| Failure::new(AnswerInvalid, format!("userinfo: {error}")))?;
-        Ok(serde_json::to_value(info).unwrap_or_default())
+        if info["sub"] != *subject {
+            return Err(invalid("sub is not that of the ID token".to_owned()));
+        }
+        Ok(info)
     }
 
-    fn client(&self) -> Result<Client, Failure> {
-        let secret = secrets::decrypt(self.identity, self.row.id, &self.row.client_secret)
-            .map_err(|why| Failure::new(Unavailable, why))?;
-        let redirect = RedirectUrl::new(redirect_url(self.identity, self.row.id))
-            .map_err(|error| Failure::of(Unavailable, "public_url", &error))?;
-        let client = CoreClient::from_provider_metadata(
-            (*self.metadata).clone(),
-            ClientId::new(self.row.client_id.clone()),
-            Some(ClientSecret::new(secret.expose_secret().to_owned())),
-        );
-        Ok(client.set_redirect_uri(redirect))
-    }
-
-    fn http(&self) -> Http<'a> {
-        Http::of(self.identity, self.row)
+    fn client_secret(&self) -> Result<SecretString, Failure> {
+        secrets::decrypt(self.identity, self.row.id, &self.row.client_secret)
+            .map_err(|why| Failure::new(Unavailable, why))
     }
 }
 
@@ -315,48 +324,4 @@ fn client_refusal(answer: &Exchanged) -> Option<&String> {
 
 fn refused(error: String) -> Failure {
     Failure::new(AnswerInvalid, format!("the token endpoint refuses with {error}"))
-}
-
-/// Returns all claims of a token that was verified. The library has types only for the standard ones.
-fn payload(token: &str) -> Option<Value> {
-    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?)
-        .ok()
-        .filter(Value::is_object)
-}
-
-/// Our HTTP client, for the library.
-struct Http<'a> {
-    client: &'a HttpClient,
-    authorities: &'a str,
-}
-
-impl<'a> Http<'a> {
-    fn of(identity: &'a Identity, row: &'a directory::Model) -> Self {
-        Self { client: &identity.directories.http, authorities: &row.authorities }
-    }
-}
-
-impl<'c> AsyncHttpClient<'c> for Http<'_> {
-    type Error = HttpError;
-    type Future = BoxFuture<'c, Result<HttpResponse, HttpError>>;
-
-    fn call(&'c self, request: HttpRequest) -> Self::Future {
-        let late = |_| {
-            Err(HttpError::Unreachable(format!(
-                "no answer within {} s",
-                PROVIDER_TIMEOUT.as_secs()
-            )))
-        };
-        Box::pin(async move {
-            let fetch = self.client.fetch(request, self.authorities);
-            let response =
-                tokio::time::timeout(PROVIDER_TIMEOUT, fetch).await.unwrap_or_else(late)?;
-            // The library would read the body of an outage as a refusal of the client, or as a malformed token.
-            let status = response.status();
-            if status.is_server_error() || status.as_u16() == 429 {
-                return Err(HttpError::Unreachable(format!("the provider answered {status}")));
-            }
-            Ok(response)
-        })
-    }
 }

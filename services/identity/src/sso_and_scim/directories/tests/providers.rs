@@ -72,6 +72,61 @@ async fn auth0_writes_updated_at_as_text(test_infra: TestInfra) {
     assert_eq!(fixture.sign_in_at(&auth0, token).await.user.unwrap().email, STAFF.0);
 }
 
+#[tokio::test]
+async fn odd_members_refuse_nobody() {
+    let fixture = TestService::set(TestInfra::sqlite().await).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    issuer.set_members(json!({"expires_in": "3599", "token_type": null, "scope": ["openid"],
+        "subject_types_supported": null, "op_tos_uri": "", "claims_parameter_supported": "true",
+        "id_token_signing_alg_values_supported": "ES256"}));
+    issuer.set_user_info(staff_with(json!({"email": [STAFF.0], "address": "London", "name": 7})));
+    let end = fixture.test_infra.infra.clock.now().timestamp() + 300;
+    for odd in [
+        json!({"email": [STAFF.0], "email_verified": null, "name": ["Ada King"]}),
+        json!({"amr": "pwd", "acr": 1, "locale": [], "picture": {}, "updated_at": "today"}),
+        json!({"exp": end.to_string(), "iat": null, "auth_time": "", "azp": 7}),
+        // The account is linked by now, and needs no address.
+        json!({"email": [STAFF.0, "king@staff.example"]}),
+    ] {
+        let answer = fixture.sign_in_at(&issuer, staff_with(odd.clone())).await;
+        assert!(answer.tokens.is_some(), "{odd}: {}", last_failure(&fixture).await);
+    }
+}
+
+#[tokio::test]
+async fn a_refusal_names_its_claim() {
+    let fixture = TestService::set(TestInfra::sqlite().await).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    for (wrong, cause) in [
+        (json!({"iss": [issuer.url]}), "iss is"),
+        (json!({"aud": null}), "aud is"),
+        (json!({"sub": 7}), "claim sub"),
+        (json!({"sub": ["ada"]}), "claim sub"),
+        (json!({"exp": "inf"}), "claim exp"),
+        (json!({"exp": "1000"}), "exp is"),
+        (json!({"email": [STAFF.0, "eve@staff.example"]}), "claim email"),
+        (json!({"email_verified": 1}), "email_verified"),
+        (json!({"email_verified": [true]}), "email_verified"),
+    ] {
+        assert!(fixture.sign_in_at(&issuer, staff_with(wrong)).await.tokens.is_none(), "{cause}");
+        assert!(last_failure(&fixture).await.contains(cause), "{cause}");
+    }
+    for (members, cause) in [
+        (json!({"id_token": "a.b.c.d.e"}), "encrypted"),
+        (json!({"id_token": null}), "id_token"),
+        // An invalid token makes Usher read the discovery document again.
+        (json!({"id_token": "a", "issuer": "another"}), "discovery: issuer"),
+    ] {
+        issuer.set_members(members);
+        assert!(fixture.sign_in_at(&issuer, staff()).await.tokens.is_none(), "{cause}");
+        assert!(last_failure(&fixture).await.contains(cause), "{cause}");
+    }
+}
+
+async fn last_failure(fixture: &TestService) -> String {
+    directory::all(fixture.database.read()).await.unwrap().remove(0).last_failure
+}
+
 async fn zitadel_adds_its_project_to_the_audience(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (zitadel, _) = fixture.with_directory(false).await;
@@ -109,7 +164,7 @@ async fn the_directory_test_says_when_amr_was_missing(test_infra: TestInfra) {
     fixture.sign_in_at(&issuer, staff()).await;
     assert_eq!(hinted_checks(&fixture, &directory).await, ["mfa"]);
     assert_eq!(issuer.parameter("claims"), None);
-    fixture.sign_in_at(&issuer, staff_with(json!({"amr": ["pwd"]}))).await;
+    fixture.sign_in_at(&issuer, staff_with(json!({"amr": "pwd"}))).await;
     assert!(hinted_checks(&fixture, &directory).await.is_empty());
 }
 
