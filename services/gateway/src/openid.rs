@@ -10,7 +10,6 @@
 //! | `authorise`, `logout` | endpoints to which applications send people |
 //! | `token`, `user_info`, `introspect`, `revoke` | endpoints that applications call |
 //! | `front_channel`, `client` | readers for requests |
-//! | `reply` | the answer that a person takes back to the application |
 //! | `sites` | access for pages of other sites |
 
 mod authorise;
@@ -21,7 +20,6 @@ mod introspect;
 mod keys;
 mod logout;
 mod organisation_choice;
-mod reply;
 mod revoke;
 mod sites;
 mod token;

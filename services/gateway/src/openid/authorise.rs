@@ -18,6 +18,7 @@ use gateway_web::{
         client_error_page::refuse,
         follow_appearance, invitations_for,
         parameters::Parameters,
+        reply::{ClientRedirect, RESPONSE_MODES, Reply},
     },
     page,
     request_context::user,
@@ -28,11 +29,7 @@ use gateway_web::{
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 
-use super::{
-    front_channel::FrontChannelRequest,
-    organisation_choice::OrganisationChoice,
-    reply::{ClientRedirect, Reply},
-};
+use super::{front_channel::FrontChannelRequest, organisation_choice::OrganisationChoice};
 
 /// The value of `prompt` that lets the person go on with their account, or choose another one.
 const SELECT_ACCOUNT: &str = "select_account";
@@ -88,15 +85,9 @@ pub(super) async fn authorise(
         Err(status) => return refuse(status.into(), &parameters),
     };
     let application = answer.application_display_name;
-    let is_form = parameters.for_reply("response_mode") == "form_post";
-    let state = parameters.for_reply("state");
-    let reply = Reply {
-        application: &application,
-        redirect_uri: parameters.text("redirect_uri"),
-        state: &state,
-        issuer: &gateway.public_url,
-        is_form,
-    };
+    let reply =
+        Reply { application: &application, request: &parameters, issuer: &gateway.public_url };
+    let is_form = reply.is_form();
     if let Some(client_error) = client_error {
         return Ok(reply.refuse("invalid_request", client_error));
     }
@@ -170,8 +161,9 @@ pub(super) async fn authorise(
 
 /// Finds a parameter that has no translation.
 fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&'static str> {
-    if !["", "query", "form_post"].contains(&parameters.text("response_mode")) {
-        return Some("response_mode must be query or form_post.");
+    let mode = parameters.text("response_mode");
+    if !mode.is_empty() && !RESPONSE_MODES.contains(&mode) {
+        return Some("response_mode must be query, fragment or form_post.");
     }
     let is_number = parameters.text("max_age").is_empty() || request.max_age.is_some();
     (!is_number).then_some("max_age must be a number of seconds.")

@@ -1,5 +1,9 @@
 use axum::{Json, extract::State, http::header::CACHE_CONTROL, response::IntoResponse};
-use gateway_web::{http::clients::Gateway, language, openid::authorisation};
+use gateway_web::{
+    http::clients::Gateway,
+    language,
+    openid::{authorisation, reply::RESPONSE_MODES},
+};
 use serde_json::json;
 
 /// `GET /.well-known/openid-configuration` → 200: returns the metadata of this provider (OpenID Connect
@@ -27,7 +31,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
             "phone_number_verified", "preferred_username", "roles", "organisations",
         ],
         "response_types_supported": ["code"],
-        "response_modes_supported": ["query", "form_post"],
+        "response_modes_supported": RESPONSE_MODES,
         "grant_types_supported": ["authorization_code", "refresh_token", "client_credentials"],
         "subject_types_supported": ["public"],
         "acr_values_supported": kernel::Strength::ALL.map(kernel::Strength::acr),

@@ -8,11 +8,10 @@ use gateway_web::{
     openid::{
         authorisation::{PATH, SEARCH, to_request},
         parameters::Parameters,
+        reply::ClientRedirect,
     },
 };
 use service::Auth;
-
-use super::reply::ClientRedirect;
 
 /// The most organisations that the page lists without offering a search.
 const SHORT_LIST: usize = 10;

@@ -59,6 +59,25 @@ async fn t27_every_answer_names_the_issuer_and_keeps_the_state() {
 }
 
 #[tokio::test]
+async fn an_answer_can_come_in_the_fragment() {
+    let double = Double::start().await;
+    let request = REQUEST.replace("https%3A", "millapp%3A");
+    let path = format!("{PATH}?{request}&response_mode=fragment");
+    for (next, name, value) in [(code(), "code", "c1"), (error(), "error", "invalid_scope")] {
+        double.authorisation_is(next);
+        let answer = browse_signed_in(&double.gateway, &path).await;
+        let (url, fragment) = answer.header("location").split_once('#').unwrap();
+        assert_eq!(url, "millapp://payroll.example/cb?x=1");
+        let back = parameters(&format!("/?{fragment}"));
+        assert_eq!([&*back[name], &*back["state"], &*back["iss"]], [value, STATE, ISSUER]);
+    }
+    double.authorisation_is(Next::Confirmation(ConfirmationNeeded::default()));
+    let page = browse_signed_in(&double.gateway, &path).await;
+    page.says("href=\"millapp://payroll.example/cb?x=1#error=access_denied");
+    assert!(!page.header("content-security-policy").contains("form-action"));
+}
+
+#[tokio::test]
 async fn an_answer_can_come_as_a_form() {
     let double = Double::start().await;
     let path = format!("{PATH}?{REQUEST}&response_mode=form_post");
@@ -153,7 +172,7 @@ async fn t22_an_unregistered_url_gets_a_page_and_no_redirect() {
 async fn a_parameter_without_a_translation_creates_no_code() {
     let double = Double::start().await;
     double.authorisation_is(code());
-    for wrong in ["response_mode=fragment", "max_age=soon"] {
+    for wrong in ["response_mode=web_message", "max_age=soon"] {
         let path = format!("{PATH}?{REQUEST}&{wrong}");
         let answer = browse_signed_in(&double.gateway, &path).await;
         let back = parameters(answer.header("location"));

@@ -6,6 +6,7 @@ pub mod client_error_page;
 pub mod error;
 pub mod parameters;
 mod refusal;
+pub mod reply;
 pub mod user_info;
 
 pub use application::{Application, application_of, follow_appearance, invitations_for};

@@ -8,27 +8,32 @@ use axum::{
     },
     response::{IntoResponse as _, Response},
 };
-use gateway_web::{
+
+use super::{
+    error::printable,
+    parameters::{Parameters, with_query},
+};
+use crate::{
     http::security_headers::{allow_redirects, allow_script},
-    openid::{error::printable, parameters::with_query},
     page,
     session::set_user,
 };
 
-/// The way back to the application. The identity service has checked the URL.
-pub(super) struct Reply<'a> {
+/// The values of `response_mode`. The first is the default.
+pub const RESPONSE_MODES: [&str; 3] = ["query", "fragment", "form_post"];
+
+/// The way back to the application.
+pub struct Reply<'a> {
     /// The name of the application.
     pub application: &'a str,
-    pub redirect_uri: &'a str,
-    pub state: &'a str,
+    /// The authorisation request. The identity service must have checked its redirect URL.
+    pub request: &'a Parameters,
     /// The URL of this site, by which the application knows whose answer it gets (RFC 9207).
     pub issuer: &'a str,
-    /// True if a form carries the answer (`response_mode=form_post`), and not the query of the URL.
-    pub is_form: bool,
 }
 
 /// A link to the application, or a form if it has fields.
-pub(super) struct ClientRedirect {
+pub struct ClientRedirect {
     pub application: String,
     pub url: String,
     pub fields: Vec<(&'static str, String)>,
@@ -47,10 +52,15 @@ struct FormPost {
 const SCRIPT: &str = "document.getElementById('answer').submit()";
 
 impl Reply<'_> {
+    /// Returns true if a form carries the answer, and not the URL.
+    pub fn is_form(&self) -> bool {
+        self.request.for_reply("response_mode") == "form_post"
+    }
+
     /// Sends the person back with these parameters, and with `state` and `iss`.
     pub fn send(&self, outcome: &[(&'static str, &str)]) -> Response {
         let redirect = self.redirect(outcome);
-        if !self.is_form {
+        if !self.is_form() {
             return (StatusCode::SEE_OTHER, [(LOCATION, redirect.url)]).into_response();
         }
         // Nobody sees this page for long, so it does not wait for the navbar.
@@ -75,14 +85,19 @@ impl Reply<'_> {
     }
 
     fn redirect(&self, outcome: &[(&'static str, &str)]) -> ClientRedirect {
-        let ours = [("state", self.state), ("iss", self.issuer)];
+        let state = self.request.for_reply("state");
+        let ours = [("state", state.as_str()), ("iss", self.issuer)];
         let fields = outcome.iter().copied().chain(ours).filter(|(_, value)| !value.is_empty());
         let application = self.application.to_owned();
-        let url = self.redirect_uri;
-        if self.is_form {
+        let url = self.request.text("redirect_uri");
+        if self.is_form() {
             let fields = fields.map(|(name, value)| (name, value.to_owned())).collect();
             return ClientRedirect { application, url: url.to_owned(), fields };
         }
-        ClientRedirect { application, url: with_query(url, fields), fields: Vec::new() }
+        let url = match self.request.for_reply("response_mode").as_str() {
+            "fragment" => format!("{url}#{}", with_query("", fields).trim_start_matches('?')),
+            _ => with_query(url, fields),
+        };
+        ClientRedirect { application, url, fields: Vec::new() }
     }
 }
