@@ -124,6 +124,7 @@ directory-failed = Sie sind nicht angemeldet
     .unavailable = { $directory } antwortet nicht. Versuchen Sie es in einigen Minuten noch einmal.
     .invalid = Die Antwort von { $directory } konnte nicht angenommen werden. Versuchen Sie es noch einmal. Hilft das nicht, wenden Sie sich an die Betreiber dieser Plattform: Diese sehen den Grund.
     .denied = Die Anmeldung bei { $directory } wurde abgebrochen, oder Sie dürfen sie hier nicht verwenden.
+    .not-recent = Die Anwendung verlangt eine neue Anmeldung, aber { $directory } hat nicht bestätigt, dass Sie sich vor Kurzem angemeldet haben. Wenden Sie sich an die Betreiber der Anwendung.
     .unverified = { $directory } hat nicht bestätigt, dass Ihre E-Mail-Adresse Ihnen gehört.
     .connect = Wurden Sie eingeladen, öffnen Sie den Link in der Einladung. Haben Sie hier ein Konto, melden Sie sich mit dessen Passwort an und verbinden Sie es auf der Seite Ihres Kontos.
     .no-account = { $directory } kennt Sie, aber Sie haben hier kein Konto. Bitten Sie um eine Einladung.

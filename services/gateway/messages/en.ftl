@@ -124,6 +124,7 @@ directory-failed = You are not signed in
     .unavailable = { $directory } does not answer. Try again in a few minutes.
     .invalid = The answer of { $directory } could not be accepted. Try again. If that does not help, tell the people who run this platform: they can see the reason.
     .denied = The sign-in at { $directory } was cancelled, or you are not allowed to use it here.
+    .not-recent = The application asks for a recent sign-in, but { $directory } has not confirmed that you signed in recently. Tell the people who run the application.
     .unverified = { $directory } has not confirmed that your email address is yours.
     .connect = If you were invited, open the link in the invitation. If you have an account here, sign in with its password, and connect it on the page of your account.
     .no-account = { $directory } knows you, but you have no account here. Ask for an invitation.

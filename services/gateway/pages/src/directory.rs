@@ -24,7 +24,12 @@ use gateway_web::{
     },
     language,
     notice::notice,
-    openid::{application_of, authorisation::demands_on_directory},
+    openid::{
+        application_of,
+        authorisation::{PATH, demands_on_directory},
+        parameters::Parameters,
+        reply::{ClientRedirect, Reply},
+    },
     page,
     session::{NewSession, Session, sign_in_path},
 };
@@ -53,6 +58,13 @@ struct Failed {
     advice: Option<String>,
     /// True if the person has come from the page of their account, and is still signed in.
     is_from_account: bool,
+}
+
+#[derive(Template)]
+#[template(path = "directory/not_recent.html")]
+struct NotRecent {
+    directory: String,
+    redirect: ClientRedirect,
 }
 
 #[derive(Template)]
@@ -129,6 +141,7 @@ pub(crate) fn failed(
         DirectoryFailure::OtherPerson => (StatusCode::FORBIDDEN, "other-person"),
         DirectoryFailure::AccountUnusable => (StatusCode::FORBIDDEN, "unusable"),
         DirectoryFailure::DomainRemoved => (StatusCode::FORBIDDEN, "domain-removed"),
+        DirectoryFailure::NotRecent => (StatusCode::FORBIDDEN, "not-recent"),
     };
     let is_from_account = is_signed_in && next.starts_with("/account?");
     let advice = match (message, is_from_account) {
@@ -203,7 +216,23 @@ async fn come_back(
         return Ok(page(StatusCode::OK, content));
     }
     if answer.tokens.is_none() {
-        application_of(&gateway, &return_to.next).await;
+        // Only a request with a registered redirect URL has an application.
+        let application = application_of(&gateway, &return_to.next).await;
+        if answer.failure() == DirectoryFailure::NotRecent
+            && let Some(application) = application
+            && let Some(request) = Parameters::of_path(&return_to.next, PATH)
+        {
+            let reply = Reply {
+                application: &application.name,
+                request: &request,
+                issuer: &gateway.public_url,
+            };
+            let content = NotRecent {
+                directory: answer.directory_display_name,
+                redirect: reply.login_required(),
+            };
+            return Ok(allow_redirects(page(StatusCode::FORBIDDEN, content)));
+        }
         return match answer.challenge_token.as_str() {
             "" => Ok(failed(answer, &return_to.next, earlier.0.is_some())),
             token => second_factor::lead(&gateway, token, return_to).await,

@@ -84,6 +84,14 @@ impl Reply<'_> {
         ])
     }
 
+    /// Returns the way back for people whose identity provider confirms no recent sign-in.
+    pub fn login_required(&self) -> ClientRedirect {
+        self.redirect(&[
+            ("error", "login_required"),
+            ("error_description", "The identity provider has not confirmed a recent sign-in."),
+        ])
+    }
+
     fn redirect(&self, outcome: &[(&'static str, &str)]) -> ClientRedirect {
         let state = self.request.for_reply("state");
         let ours = [("state", state.as_str()), ("iss", self.issuer)];

@@ -1,6 +1,6 @@
 use api::identity::v1::{
     CreateSessionResponse,
-    DirectoryFailure::{AnswerInvalid, Denied},
+    DirectoryFailure::{AnswerInvalid, Denied, NotRecent},
     FinishDirectorySignInRequest, FinishDirectorySignInResponse, SignInOutcome,
 };
 use sea_orm::EntityTrait;
@@ -131,7 +131,12 @@ async fn read_answer(
     if !error.is_empty() || code.is_empty() {
         let is_code =
             error.len() <= 64 && error.bytes().all(|it| it.is_ascii_lowercase() || it == b'_');
-        let cause = if error == "access_denied" { Denied } else { AnswerInvalid };
+        let cause = match error.as_str() {
+            "access_denied" => Denied,
+            // The provider cannot sign the person in again (OpenID Connect Core, 3.1.2.1).
+            "login_required" | "interaction_required" if pending.max_age.is_some() => NotRecent,
+            _ => AnswerInvalid,
+        };
         return Err(Failure::new(
             cause,
             format!(
@@ -146,11 +151,11 @@ async fn read_answer(
         pending.max_age.map(|age| pending.began_at - i64::from(age) - MAX_CLOCK_SKEW.num_seconds());
     match (earliest, claims.authenticated_at) {
         (Some(_), None) => Err(Failure::new(
-            AnswerInvalid,
-            "an application wants a recent sign-in, but the token has no auth_time",
+            NotRecent,
+            "an application wants a recent sign-in, but the token has no auth_time in seconds",
         )),
         (Some(earliest), Some(at)) if at.timestamp() < earliest => {
-            Err(Failure::new(AnswerInvalid, "auth_time is older than max_age allows"))
+            Err(Failure::new(NotRecent, "auth_time is older than max_age allows"))
         }
         _ => Ok(claims),
     }

@@ -65,6 +65,29 @@ fn payload(token: &str) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_old_sign_in_leads_back_with_login_required() {
+    let staff = Staff::set().await;
+    let wiki = staff.scene.register(json!({})).await;
+    let yesterday = staff.now() - 86_400;
+    for (query, auth_time, way_back) in [
+        ("max_age=600", json!(null), "?error=login_required"),
+        ("prompt=login&response_mode=fragment", json!(yesterday), "#error=login_required"),
+        ("max_age=0&response_mode=form_post", json!(yesterday * 1_000), "value=\"login_required"),
+    ] {
+        staff.entra.answer_with(grace_with(json!({"auth_time": auth_time})), Signature::Genuine);
+        let next = request(&wiki, &format!("scope=openid&{query}"));
+        let page = staff.browser().go_on(GRACE, &next).await;
+        for text in ["asks for a recent sign-in", CALLBACK, way_back] {
+            assert_says(&page, 403, text);
+        }
+    }
+    let next = format!("/oauth2/authorize?client_id={}&redirect_uri=other:/&max_age=0", wiki.id);
+    let page = staff.browser().go_on(GRACE, &next).await;
+    assert_says(&page, 403, "asks for a recent sign-in");
+    assert!(!page.body.contains("login_required"), "an unregistered URL gets no link");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
 async fn auth_time_is_the_directorys_and_its_demands_are_passed_on() {
     let staff = Staff::set().await;
@@ -91,7 +114,7 @@ async fn auth_time_is_the_directorys_and_its_demands_are_passed_on() {
             assert_says(
                 &staff.enter(&mut browser, &wiki, &query).await,
                 403,
-                "could not be accepted",
+                "error=login_required",
             );
             assert!(staff.last_failure().await.contains("auth_time"));
         }
