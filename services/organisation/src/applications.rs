@@ -14,6 +14,7 @@ pub(crate) mod get_person_access;
 pub(crate) mod list;
 mod named_attributes;
 mod platform_only_settings;
+mod private_schemes;
 pub(crate) mod remove;
 mod roles_claim;
 pub(crate) mod rotate_client_secret;

@@ -12,7 +12,7 @@ use super::{
     new_client_secret,
     platform_only_settings::{require_api, require_subject_source, settle_registration},
     require_attribute_support, require_claim_support, require_upgrade,
-    settings::{FIELDS, Settings, check_access_host, require_callable},
+    settings::{FIELDS, Settings, check_access_host, check_confidential, require_callable},
 };
 use crate::{
     Organisations,
@@ -52,7 +52,12 @@ pub(crate) async fn create(
     let public = request.public;
     let resource_key = resource_keys::read(&mut fields, &request.resource_key);
     let chosen = Chosen::read(&mut fields, &request);
-    let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
+    let application = with_defaults(request);
+    let mask = Mask::of(FIELDS);
+    let mut settings = Settings::read(&mut fields, "", &mask, &application);
+    if !public {
+        check_confidential(&mut fields, "", &mask, &application);
+    }
     check_access_host(&mut fields, "access_url", &settings.row, None);
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())

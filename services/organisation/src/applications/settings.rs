@@ -6,11 +6,12 @@ use sea_orm::ActiveValue::Set;
 use service::HttpClient;
 use url::{Host, Position, Url};
 
+use super::private_schemes::scheme_of_app;
 use crate::{
     domain::{client_scope, role::RoleKey},
     entity::application::{ActiveModel, IdTokenAlgorithm, Model},
     error::Error,
-    outbound::webhooks::url_syntax::{CallbackUrl, parse_exact_url, parse_plain_url},
+    outbound::webhooks::url_syntax::{CallbackUrl, parse_plain_url},
 };
 
 /// The fields of an application that callers set.
@@ -160,6 +161,25 @@ pub(super) fn check_access_host(
     }
 }
 
+/// Notes the URLs that only a public client may have: those whose scheme is not the name of a domain.
+pub(super) fn check_confidential(
+    fields: &mut Fields,
+    prefix: &str,
+    mask: &Mask,
+    from: &Application,
+) {
+    const EXPECTED: Malformed =
+        Malformed("an https URL: only a public client can have a scheme such as myapp://");
+    let lists = [("redirect_urls", &from.redirect_urls), ("logout_urls", &from.logout_urls)];
+    for (field, urls) in lists.into_iter().filter(|(field, _)| mask.has(field)) {
+        for (index, url) in urls.iter().enumerate().take(MAX_ENTRIES) {
+            if scheme_of_app(url).is_some_and(|it| !it.contains('.')) {
+                fields.reject(format!("{prefix}{field}[{index}]"), EXPECTED);
+            }
+        }
+    }
+}
+
 /// Parses a list and removes duplicates. Returns `None` if an entry is wrong or there are too many.
 fn read_all(
     fields: &mut Fields,
@@ -212,15 +232,15 @@ fn parse_url(text: &str) -> Result<String, Malformed> {
 
 /// Parses a URL to which people come back after they have signed in or out.
 ///
-/// It can also belong to an app on people's devices, such as `com.example.app:/callback` (RFC 8252, 7.1). The
-/// scheme of such a URL has a dot, because it is the name of a domain.
+/// It can also belong to an app on people's devices.
 fn parse_return_url(text: &str) -> Result<String, Malformed> {
-    // `example.com:8443/callback` belongs to no app: its https is missing.
-    let is_of_app = |url: Url| url.scheme().contains('.') && !url.cannot_be_a_base();
-    match parse_exact_url(text).is_some_and(is_of_app) {
-        true => refuse_pattern(text).map(|()| text.to_owned()),
-        false => parse_url(text),
-    }
+    const EXPECTED: Malformed = Malformed(
+        "an absolute https URL (http for this machine), or one with an app's own scheme, \
+         without fragment and user information, of at most 2000 characters",
+    );
+    refuse_pattern(text)?;
+    let is_valid = parse_plain_url(text).is_some() || scheme_of_app(text).is_some();
+    is_valid.then(|| text.to_owned()).ok_or(EXPECTED)
 }
 
 /// Refuses a URL with `*` in its host, or as the beginning or end of a part of its path.

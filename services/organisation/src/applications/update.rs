@@ -9,7 +9,7 @@ use super::{
     api_of_same_organisation::{OWN_API, lock_api},
     platform_only_settings::{require_api, require_subject_source, settle_registration},
     require_attribute_support, require_claim_support, require_upgrade,
-    settings::{FIELDS, Settings, check_access_host, require_callable},
+    settings::{FIELDS, Settings, check_access_host, check_confidential, require_callable},
 };
 use crate::{
     Organisations,
@@ -62,6 +62,9 @@ pub(crate) async fn update(
     // The needed rights, the webhook and the feed entries all depend on the settings before.
     let locked = application::Entity::find_by_id(id).lock(LockType::NoKeyUpdate);
     let found = locked.one(change.connection()).await?.ok_or(Error::ApplicationNotFound)?;
+    if !found.is_public {
+        check_confidential(&mut fields, "application.", &mask, &application);
+    }
     check_access_host(&mut fields, "application.access_url", &settings.row, Some(&found));
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));

@@ -16,6 +16,7 @@ testkit::on_both_databases!(
     rotating_the_secret_returns_a_new_one,
     a_url_that_a_browser_would_repair_is_refused,
     a_redirect_url_is_stored_unchanged,
+    a_public_client_may_have_its_own_scheme,
     a_server_that_usher_may_not_call_is_refused,
     only_the_platform_lets_an_application_use_the_api,
     a_removed_scope_api_does_not_come_back,
@@ -148,6 +149,48 @@ async fn a_redirect_url_is_stored_unchanged(test_infra: TestInfra) {
     let created = created.application.unwrap();
     assert_eq!(created.redirect_urls, urls);
     assert_eq!(created.callback_hosts, ["hooks.example.com", "127.0.0.1:8080"]);
+}
+
+async fn a_public_client_may_have_its_own_scheme(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let urls = ["millapp://callback", "mill-app:/back", "MillApp://", "data-app://a:81/--/?b=c"];
+    let redirect_urls = urls.map(str::to_owned).to_vec();
+    let display_name = "Mill".to_owned();
+    let request =
+        CreateApplicationRequest { redirect_urls, display_name, public: true, ..new(&root) };
+    let created = owner.applications().create_application(request).await.unwrap().into_inner();
+    let public = created.application.unwrap();
+    assert_eq!(public.redirect_urls, urls);
+
+    let update = async |id: &str, url: &str| {
+        let logout_urls = vec![url.to_owned()];
+        let application =
+            Application { id: id.to_owned(), logout_urls, public: true, ..Default::default() };
+        let request = UpdateApplicationRequest {
+            application: Some(application),
+            update_mask: Some(FieldMask { paths: vec!["logout_urls".to_owned()] }),
+            ..Default::default()
+        };
+        owner.applications().update_application(request).await
+    };
+    update(&public.id, urls[0]).await.unwrap();
+    let refused = ["application.logout_urls[0]"];
+    assert_eq!(violations(update(&create(&owner, &root).await.id, urls[0]).await), refused);
+    for url in [
+        "JavaScript://a/%0Aalert(1)",
+        "data:/a",
+        "file:///a",
+        "http://payroll.example/",
+        "intent://a",
+        "chrome-extension://a/b",
+        "web+mill://a",
+        "localhost:3000/back",
+        "millapp://a#b",
+        "millapp://*",
+    ] {
+        assert_eq!(violations(update(&public.id, url).await), refused, "{url}");
+    }
 }
 
 async fn a_server_that_usher_may_not_call_is_refused(mut test_infra: TestInfra) {
