@@ -83,7 +83,10 @@ impl TokenCache {
         let status = response.status();
         let body = http::read_json(response).await;
         if let Some(secret) = body["access_token"].as_str() {
-            let seconds = body["expires_in"].as_i64().unwrap_or_default().clamp(0, 86_400);
+            // The first version of Entra ID's endpoint sends a string.
+            let lifetime = &body["expires_in"];
+            let seconds = lifetime.as_i64().or_else(|| lifetime.as_str()?.parse().ok());
+            let seconds = seconds.unwrap_or_default().clamp(0, 86_400);
             let renew_at = self.clock.now() + Duration::seconds(seconds) - RENEWAL_MARGIN;
             return Ok(Token { secret: secret.into(), renew_at });
         }

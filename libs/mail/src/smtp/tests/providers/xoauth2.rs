@@ -28,9 +28,9 @@ async fn microsoft_365_gets_one_token_until_shortly_before_it_expires() {
     let clock = ManualClock::at(Clock::System.now());
     let (smtp, entra) = microsoft(ACCEPTED, Clock::Manual(clock.clone())).await;
     entra.answer(200, TOKEN);
-    entra.answer(200, TOKEN);
+    entra.answer(200, r#"{"expires_in":"3599","access_token":"eyJ0eXAi"}"#);
     let mail = mail("ada@example.com");
-    for (minutes, requests) in [(0, 1), (50, 1), (6, 2)] {
+    for (minutes, requests) in [(0, 1), (50, 1), (6, 2), (50, 2)] {
         clock.advance(kernel::Duration::minutes(minutes));
         smtp.send(&mail).await.unwrap();
         assert_eq!(entra.got().len(), requests);
