@@ -7,6 +7,7 @@ pub(crate) mod explain;
 mod from_above;
 mod mfa;
 mod places;
+mod self_grant;
 
 use api::organisation::v1::{Diagnosis, DiagnosisReason as Reason};
 use kernel::Uuid;

@@ -10,6 +10,7 @@ use super::{
     account::{self, Account},
     advice, blocking, emails, from_above, mfa,
     places::Places,
+    self_grant,
 };
 use crate::{
     Organisations,
@@ -83,6 +84,7 @@ pub(crate) async fn explain(
         let mut diagnoses = account.diagnoses.clone();
         diagnoses.extend(mfa::diagnose(&places).await?);
         diagnoses.extend(places.diagnose().await?);
+        answer.self_grant_organisations = self_grant::organisations(&places, call).await?;
         let checked = emails::check(service, call, &view, &account.email, &mut diagnoses);
         let checked = deadline::within(NOTIFICATION_TIMEOUT, checked).await;
         answer.user_id = user.to_string();

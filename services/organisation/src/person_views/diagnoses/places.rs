@@ -100,7 +100,7 @@ impl Places<'_> {
         self.view.covers(column).add_option(users)
     }
 
-    fn memberships(&self) -> Select<membership::Entity> {
+    pub(super) fn memberships(&self) -> Select<membership::Entity> {
         membership::Entity::find()
             .filter(membership::Column::SubjectId.eq(self.account.id))
             .filter(self.counts(membership::Column::OrganisationId))

@@ -14,6 +14,7 @@ testkit::on_both_databases!(
     a_removal_is_diagnosed_and_a_move_is_not,
     another_tenants_application_is_explained_like_an_unknown_one,
     the_member_list_has_diagnoses_only_with_invitations_read,
+    a_self_grant_is_offered_where_it_works,
 );
 
 async fn explain(
@@ -93,4 +94,37 @@ async fn the_member_list_has_diagnoses_only_with_invitations_read(test_infra: Te
         let ada = listed.iter().find(|it| it.state() == MembershipState::Invited).unwrap();
         assert_eq!(ada.invitation_diagnosis(), expected);
     }
+}
+
+async fn a_self_grant_is_offered_where_it_works(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Northfield").await;
+    let (stranger, rival) = fixture.root("Rival").await;
+    let hill = fixture.organisation(&owner, "Hillside", &root).await;
+    let head = fixture.member("head@example.com", &hill, &["admin"]).await;
+    let approver = fixture.member("ada@example.com", &root, &["approver"]).await;
+    let wiki = application(&fixture, &root, "Wiki", false).await;
+    let about_self = ExplainAccessRequest { application_id: wiki.clone(), ..Default::default() };
+    for (who, at, is_allowed) in [
+        (&owner, &root, true),
+        (&head, &hill, false),
+        (&approver, &root, false),
+        (&stranger, &rival, false),
+    ] {
+        let answer =
+            who.permissions().explain_access(about_self.clone()).await.unwrap().into_inner();
+        let offered = Vec::from_iter(answer.self_grant_organisations.iter().map(|it| &it.id));
+        assert_eq!(offered, Vec::from_iter(is_allowed.then_some(at)));
+        let grant = GrantApplicationAccessRequest {
+            application_id: wiki.clone(),
+            organisation_id: at.clone(),
+            user_id: who.id.to_string(),
+            ..Default::default()
+        };
+        assert_eq!(who.applications().grant_application_access(grant).await.is_ok(), is_allowed);
+    }
+    let about_head =
+        ExplainAccessRequest { user_id: head.id.to_string(), organisation_id: root, ..about_self };
+    let answer = owner.permissions().explain_access(about_head).await.unwrap().into_inner();
+    assert!(answer.self_grant_organisations.is_empty());
 }
