@@ -4,7 +4,7 @@ mod applications;
 mod attributes;
 pub(crate) mod audit_log;
 mod below;
-mod grant;
+pub(crate) mod grant;
 mod import;
 mod invitation;
 pub(crate) mod invitations;

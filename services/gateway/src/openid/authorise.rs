@@ -118,7 +118,7 @@ pub(super) async fn authorise(
             };
             // Another invitation makes the person a member, but may not open this application.
             let is_invited = invitations.iter().any(|it| it.application_id == application_id);
-            let refusal = Refusal::read(&gateway, &caller, &application_id).await;
+            let refusal = Refusal::read(&gateway, &caller, &application_id, &next).await;
             let heading = match (is_invited, refusal.is_withdrawn) {
                 (true, _) => "access-invitation",
                 (false, true) => "openid-access-withdrawn",
@@ -127,9 +127,9 @@ pub(super) async fn authorise(
             let heading = translate_with(heading, "application", &application);
             let content =
                 NoAccess { heading, next, invitations, refusal, ask, redirect: reply.deny() };
-            match content.invitations.is_empty() {
+            match content.invitations.is_empty() && content.refusal.grantable_at.is_empty() {
                 true => page(StatusCode::FORBIDDEN, content),
-                // Accepting ends at the application.
+                // Accepting and granting end at the application.
                 false => allow_redirects(page(StatusCode::FORBIDDEN, content)),
             }
         }

@@ -7,6 +7,7 @@ mod inherited_roles;
 mod invitee;
 mod just_joined;
 mod lost_access;
+mod own_access;
 mod prompts;
 pub mod scene;
 mod setup;

@@ -17,7 +17,7 @@ use service::Auth;
 
 use crate::{answers::Answer, form_messages, tabs::name_or_address};
 
-pub(super) enum Outcome {
+pub(crate) enum Outcome {
     Granted,
     /// Contains the path of the access request.
     Proposed(String),
@@ -60,6 +60,18 @@ pub(super) async fn save(
     let created = gateway.access_requests(person.clone()).create_access_request(proposal).await?;
     let id = created.into_inner().access_request.unwrap_or_default().id;
     Ok(Outcome::Proposed(format!("/access-requests/{id}")))
+}
+
+/// Grants the signed-in person the default role, unless they have access at this organisation already.
+pub(crate) async fn to_self(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    application: &str,
+) -> Result<Outcome, Problem> {
+    let me = user().ok_or_else(Problem::internal)?.id;
+    let grant = RoleGrant { gateway, person, organisation, application, role: "" };
+    grant.add(&me, organisation).await
 }
 
 /// One role of an application, for the members that a list of `organisation` has chosen.
@@ -122,7 +134,7 @@ impl RoleGrant<'_> {
 }
 
 /// Returns the sentences for the reasons why a member's access cannot be changed.
-pub(super) fn refusals(member: &str) -> Vec<Row> {
+pub(crate) fn refusals(member: &str) -> Vec<Row> {
     let is_oneself = user().is_some_and(|user| user.id == member);
     let own = if is_oneself { form_messages::OWN_APPLICATION_ACCESS } else { &[] };
     [own, form_messages::APPLICATION_ACCESS].concat()

@@ -15,13 +15,14 @@ use gateway_web::{
     offer::Offer,
     openid::{Application, Refusal, application_of, invitations_for},
     page,
+    request_context::user,
     session::{SignedIn, local_path, sign_in_path},
     translate_with,
 };
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 
-use crate::form_messages;
+use crate::{form_messages, organisation::grant};
 
 #[derive(Template)]
 #[template(path = "requests/application.html")]
@@ -57,7 +58,7 @@ impl Ask {
         memberships.retain(|it| it.organisation_id != kernel::Uuid::nil().to_string());
         Ok(Self {
             invitations: invitations_for(gateway, person, &next).await,
-            refusal: Refusal::read(gateway, person, &application.id).await,
+            refusal: Refusal::read(gateway, person, &application.id, &next).await,
             application,
             next,
             organisation: memberships
@@ -76,8 +77,8 @@ impl Ask {
     }
 
     fn show(self) -> Response {
-        // Accepting an invitation ends at the application.
-        let leaves = !self.invitations.is_empty();
+        // Accepting an invitation and granting access end at the application.
+        let leaves = !self.invitations.is_empty() || !self.refusal.grantable_at.is_empty();
         let page = page(self.errors.status(), self);
         if leaves { allow_redirects(page) } else { page }
     }
@@ -98,12 +99,25 @@ pub(super) async fn show(
 /// `POST /requests/application`: asks for the default role of the application, and leads to the request (303). A
 /// person who has asked before gets to their earlier request.
 ///
+/// With `grant_at`, the person grants themselves the role at this organisation, and the sign-in goes on (303).
+///
 /// Errors: 422 with the form, the typed text and the reason.
 pub(super) async fn ask(
     State(gateway): State<Gateway>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut content = Ask::read(&gateway, &person, form.text("next").to_owned()).await?;
+    let grant_at = form.text("grant_at");
+    if !grant_at.is_empty() {
+        let granted =
+            form.submit(grant::to_self(&gateway, &person, grant_at, &content.application.id)).await;
+        let rejection = match granted {
+            Ok(outcome) => return Ok(Redirect::to(&outcome.path_or(content.next)).into_response()),
+            Err(rejection) => rejection,
+        };
+        content.errors = rejection.explain(&grant::refusals(&user().unwrap_or_default().id))?;
+        return Ok(content.show());
+    }
     form.text("choice").clone_into(&mut content.organisation);
     form.text("reason").clone_into(&mut content.reason);
     let request = CreateAccessRequestRequest {

@@ -1,8 +1,11 @@
 //! Tells a person why an application does not let them in, and what they can do.
 
-use api::organisation::v1::{Diagnosis, DiagnosisReason as Reason, ExplainAccessRequest};
+use api::organisation::v1::{
+    Diagnosis, DiagnosisReason as Reason, ExplainAccessRequest, OrganisationName,
+};
 use service::Auth;
 
+use super::{authorisation::PATH, parameters::Parameters};
 use crate::{
     http::{clients::Gateway, timestamp::moment},
     language, markup_with,
@@ -19,19 +22,28 @@ pub struct Refusal {
     pub may_ask: bool,
     /// True if a membership is suspended or has ended, or its organisation is archived.
     pub is_withdrawn: bool,
+    /// The organisations at which the person may grant themselves access.
+    pub grantable_at: Vec<OrganisationName>,
 }
 
 impl Refusal {
-    /// Asks the services. Without an answer, the page offers the form to ask for access.
-    pub async fn read(gateway: &Gateway, person: &Auth, application: &str) -> Self {
+    /// Asks the services about the sign-in `next`. Without an answer, the page offers the form to ask for access.
+    pub async fn read(gateway: &Gateway, person: &Auth, application: &str, next: &str) -> Self {
         let request =
             ExplainAccessRequest { application_id: application.to_owned(), ..Default::default() };
         let answer = gateway.permissions(person.clone()).explain_access(request).await;
-        let mut found = answer.map(|it| it.into_inner().diagnoses).unwrap_or_default();
+        let answer = answer.map(|it| it.into_inner()).unwrap_or_default();
+        let mut grantable_at = answer.self_grant_organisations;
+        // If the application has named an organisation, access at another one would not help.
+        let parameters = Parameters::of_path(next, PATH);
+        let named = parameters.as_ref().map_or("", |it| it.text("organisation"));
+        grantable_at.retain(|it| named.is_empty() || it.id == named);
+        let mut found = answer.diagnoses;
         found.retain(|it| it.is_blocking);
         let withdrawn =
             [Reason::MembershipSuspended, Reason::MembershipEnded, Reason::OrganisationArchived];
         Self {
+            grantable_at,
             is_withdrawn: found.iter().any(|it| withdrawn.contains(&it.reason())),
             may_ask: found.is_empty()
                 || found.iter().any(|it| it.reason() == Reason::NoApplicationAccess),
