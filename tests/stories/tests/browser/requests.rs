@@ -37,6 +37,8 @@ async fn an_approver_decides_about_a_role_and_a_service() {
     browser.sees("is not a web address").await;
     browser.check("application-errors").await;
     browser.fill("redirect_urls", "https://timetable.example.com/").await;
+    // This removes the tick, so that nobody has access.
+    browser.choose_option("Give me access").await;
     browser.press("Add an application").await;
     browser.sees("Usher cannot show it again.").await;
     browser.check("application-secret").await;

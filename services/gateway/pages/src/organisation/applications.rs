@@ -1,4 +1,5 @@
 mod create;
+mod creator_access;
 mod member;
 mod people;
 mod role;

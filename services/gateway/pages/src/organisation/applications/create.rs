@@ -14,7 +14,11 @@ use gateway_web::{
 };
 use kernel::Permission;
 
-use super::{ApplicationForm, audience, has_rare_error, lines, list_possible_apis};
+use super::{
+    ApplicationForm, audience,
+    creator_access::{self, CreatorAccess},
+    has_rare_error, lines, list_possible_apis,
+};
 use crate::{form_messages, tabs::Tabs};
 
 #[derive(Template)]
@@ -22,6 +26,7 @@ use crate::{form_messages, tabs::Tabs};
 struct New {
     tabs: Tabs,
     typed: ApplicationForm,
+    own_access: CreatorAccess,
     /// True if the application can keep no secret. Nobody can change this later.
     public: bool,
     /// Empty if Usher generates it.
@@ -47,6 +52,8 @@ pub(super) struct Secrets {
     pub issuer: String,
     pub client_secret: String,
     pub callback_secret: String,
+    /// The sentence about the creator's access, if they have asked for it.
+    pub access_notice: Option<String>,
 }
 
 /// `GET /organisations/{id}/applications/new`: shows the form.
@@ -72,7 +79,9 @@ pub(super) async fn show(
     };
     let errors = FormErrors::default();
     let client_id = String::new();
-    let content = New { tabs, typed, public: false, client_id, others, request_id, errors };
+    let own_access = CreatorAccess::read(&gateway, &person, &tabs, true).await?;
+    let content =
+        New { tabs, typed, own_access, public: false, client_id, others, request_id, errors };
     Ok(page(StatusCode::OK, content))
 }
 
@@ -87,6 +96,7 @@ pub(super) async fn create(
     let typed = ApplicationForm::read(&form);
     let client_id = form.text("client_id").trim().to_owned();
     let public = !form.text("public").is_empty();
+    let wants_access = !form.text("own_access").is_empty();
     let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
     let others = list_possible_apis(&gateway, &person, &id).await?;
     let request = CreateApplicationRequest {
@@ -118,33 +128,40 @@ pub(super) async fn create(
         api_application_id: typed.api_application_id.clone().unwrap_or_default(),
         ..Default::default()
     };
-    let rejection =
-        match form.submit(gateway.applications(person).create_application(request)).await {
-            Ok(answer) => {
-                let CreateApplicationResponse { application, callback_secret, client_secret } =
-                    answer.into_inner();
-                let application = application.ok_or_else(Problem::internal)?;
-                let content = Secrets {
-                    heading: translate_with(
-                        "application-created",
-                        "application",
-                        &application.display_name,
-                    ),
-                    tabs,
-                    application,
-                    others,
-                    issuer: gateway.public_url.to_string(),
-                    client_secret,
-                    callback_secret,
-                };
-                return Ok(page(StatusCode::CREATED, content));
-            }
-            Err(rejection) => rejection,
-        };
+    let mut applications = gateway.applications(person.clone());
+    let rejection = match form.submit(applications.create_application(request)).await {
+        Ok(answer) => {
+            let CreateApplicationResponse { application, callback_secret, client_secret } =
+                answer.into_inner();
+            let application = application.ok_or_else(Problem::internal)?;
+            let access_notice = match wants_access {
+                true => Some(creator_access::obtain(&gateway, &person, &application).await),
+                false => None,
+            };
+            let content = Secrets {
+                heading: translate_with(
+                    "application-created",
+                    "application",
+                    &application.display_name,
+                ),
+                tabs,
+                application,
+                others,
+                issuer: gateway.public_url.to_string(),
+                client_secret,
+                callback_secret,
+                access_notice,
+            };
+            return Ok(page(StatusCode::CREATED, content));
+        }
+        Err(rejection) => rejection,
+    };
     let errors = rejection.explain_with(form_messages::APPLICATION, |problem, errors| {
         typed.add_errors(problem, errors)
     })?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(errors.status(), New { tabs, typed, public, client_id, others, request_id, errors }))
+    let own_access = CreatorAccess::read(&gateway, &person, &tabs, wants_access).await?;
+    let content = New { tabs, typed, own_access, public, client_id, others, request_id, errors };
+    Ok(page(content.errors.status(), content))
 }

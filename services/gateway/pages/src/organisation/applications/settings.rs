@@ -345,7 +345,15 @@ async fn make_secret(
         (translate("application-secret-title"), String::new(), secret)
     };
     let issuer = gateway.public_url.to_string();
-    let content =
-        Secrets { heading, tabs, application, others, issuer, client_secret, callback_secret };
+    let content = Secrets {
+        heading,
+        tabs,
+        application,
+        others,
+        issuer,
+        client_secret,
+        callback_secret,
+        access_notice: None,
+    };
     Ok(page(StatusCode::OK, content))
 }
