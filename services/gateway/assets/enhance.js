@@ -24,6 +24,13 @@
     field.form?.addEventListener("submit", () => show(false));
   }
 
+  // Shows the URL that a new application gets if the field for its start stays empty.
+  const start = document.querySelector("form[action$='/applications/new'] #initiate_login_url");
+  start?.form.addEventListener("input", () => {
+    const origin = /^\s*(https?:\/\/[^\s/?#]+)/im.exec(start.form.redirect_urls.value)?.[1];
+    start.placeholder = origin ? `${origin}/` : "";
+  });
+
   // Only https and localhost have a clipboard.
   if (navigator.clipboard) {
     for (const element of document.querySelectorAll("main :is(input[type=text][readonly], [data-copy])")) {

@@ -146,6 +146,7 @@ async fn the_secret_of_a_new_application_is_shown_once() {
     page.says("value=\"http://127.0.0.1:8080/.well-known/openid-configuration\"");
     let request = double.last_request::<CreateApplicationRequest>();
     assert_eq!(request.redirect_urls, ["https://a.example/", "https://b.example/"]);
+    assert_eq!(request.initiate_login_url, "https://a.example/");
     assert!(!request.public && !request.open && !request.organisation_needed);
     assert_eq!(request.for_organisations_below, None);
     // The form proposes that organisations below cannot use the application.
@@ -178,11 +179,13 @@ async fn the_secret_of_a_new_application_is_shown_once() {
     page.says("href=\"#backchannel_logout_url\">Usher may not call “10.0.0.7”");
     let mut fields = kernel::Fields::default();
     fields.reject("redirect_urls[1]", "expected another");
+    fields.reject("initiate_login_url", "expected another");
     double.refuse("create_application", service::invalid(&fields));
     let page = submit_signed_in(&double.gateway, path, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("“https://b.example/” is not a web address");
     page.says("value=\"Payroll\"");
+    page.does_not_say("href=\"#initiate_login_url\"");
     // The service names a host as it stores it.
     for (typed, host) in [("Localhost", "localhost"), ("10.0.0.7:443", "10.0.0.7")] {
         let private = refusal(Code::FailedPrecondition, "ADDRESS_FORBIDDEN", &[("host", host)]);

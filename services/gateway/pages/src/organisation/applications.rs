@@ -5,6 +5,7 @@ mod people;
 mod role;
 mod roles;
 mod settings;
+mod start_url;
 mod tabs;
 mod webhooks;
 
@@ -231,7 +232,10 @@ impl ApplicationForm {
                 "redirect_urls" => &self.redirect_urls,
                 "callback_hosts" => &self.callback_hosts,
                 "logout_urls" => &self.logout_urls,
-                "initiate_login_url" => &self.initiate_login_url,
+                // An empty field was filled from a redirect URL, which has its own error.
+                "initiate_login_url" if !self.initiate_login_url.is_empty() => {
+                    &self.initiate_login_url
+                }
                 "backchannel_logout_url" => &self.backchannel_logout_url,
                 "access_url" => {
                     errors.add("access_url", translate("application-access-url-wrong"));

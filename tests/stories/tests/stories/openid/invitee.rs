@@ -25,7 +25,8 @@ async fn userinfo_has_her_names_role_and_institution() {
     let page = maria.open(&link).await.body;
     let mut form = vec![("password", PASSWORD), ("password_again", PASSWORD)];
     form.extend(["given_name", "family_name"].map(|name| (name, value_of(&page, name))));
-    assert_eq!(maria.submit(&format!("{link}/enrol"), &form).await.location, CALLBACK);
+    let start = maria.submit(&format!("{link}/enrol"), &form).await.location;
+    assert!(start.starts_with("https://wiki.example/?iss="), "{start}");
     let back = maria.open(&request(&studio, "scope=openid+profile+email")).await;
     let tokens = scene.redeem(&studio, &back).await;
 

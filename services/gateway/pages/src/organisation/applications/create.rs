@@ -17,7 +17,7 @@ use kernel::Permission;
 use super::{
     ApplicationForm, audience,
     creator_access::{self, CreatorAccess},
-    has_rare_error, lines, list_possible_apis,
+    has_rare_error, lines, list_possible_apis, start_url,
 };
 use crate::{form_messages, tabs::Tabs};
 
@@ -112,7 +112,7 @@ pub(super) async fn create(
         open: typed.open,
         organisation_needed: typed.organisation_needed,
         logout_urls: lines(&typed.logout_urls),
-        initiate_login_url: typed.initiate_login_url.clone(),
+        initiate_login_url: start_url::of(&typed, public),
         // The default is what every application understands.
         id_token_algorithm: String::new(),
         backchannel_logout_url: typed.backchannel_logout_url.clone(),
