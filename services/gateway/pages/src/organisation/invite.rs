@@ -117,6 +117,21 @@ impl Invite {
         ApplicationField::new(&self.offers, &chosen, &self.errors)
     }
 
+    /// Chooses the only application that people can be invited to, if the invitation then gives access.
+    fn preselect_application(&mut self) {
+        let mut invitable =
+            self.offers.applications.iter().filter(|it| !it.redirect_urls.is_empty());
+        let Some(only) = invitable.next().filter(|_| invitable.next().is_none()) else { return };
+        let Some(offer) = self.offers.access_to(&only.id) else { return };
+        let needs_no_grant = !offer.needs_role && !only.assign_on_invite;
+        if offer.may_grant_default_role || needs_no_grant {
+            self.typed.application.clone_from(&only.id);
+        }
+        if offer.may_grant_default_role && !only.assign_on_invite {
+            self.typed.application_roles = vec![only.default_role.clone()];
+        }
+    }
+
     /// Ticks the default role of the application, unless a role is ticked.
     fn tick_default(mut self) -> Self {
         let default = self.application().map(|it| it.default_role.clone());
@@ -222,6 +237,7 @@ impl Invite {
 }
 
 /// `GET /invite/{organisation_id}?again=&application=`: shows the form. The default role of the organisation is chosen.
+/// So is its application, if it has only one.
 ///
 /// `again` is the id of an earlier invitation into the organisation. Then the form has its text. With
 /// `application`, the form is for this application, and offers its roles.
@@ -237,6 +253,7 @@ pub(super) async fn show(
     let again = parameters.text("again");
     let application = parameters.text("application");
     ensure_valid([parameters.fields])?;
+    let is_blank = again.is_empty() && application.is_empty();
     let mut typed = match again.is_empty() {
         true => TypedInvitation {
             is_for_application: !application.is_empty(),
@@ -253,6 +270,10 @@ pub(super) async fn show(
     content.tabs.require(Permission::InvitationsCreate)?;
     if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
         content.typed.role = content.offers.first_choice(&content.tabs.organisation).to_owned();
+    }
+    // Staff are invited to run the platform, not to use its application.
+    if is_blank && !content.tabs.is_platform {
+        content.preselect_application();
     }
     Ok(page(StatusCode::OK, content.tick_default()))
 }

@@ -41,6 +41,28 @@ async fn userinfo_has_her_names_role_and_institution() {
     assert_eq!(school["member_attributes"], json!({ "institution": "Universität Bremen" }));
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_only_application_is_preselected() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    // Nobody can be invited to an API.
+    let applications = format!("/api/organisations/{}/applications", scene.trust);
+    scene.owner.post(&applications, &json!({ "display_name": "API" })).await.expect(201);
+    let mut owner = Browser::of(&scene);
+    owner.sign_in_with_password(OWNER).await;
+    let form = format!("/invite/{}", scene.school);
+    let selected = format!("value=\"{} user\" selected", wiki.id);
+    assert!(owner.open(&form).await.body.contains(&selected));
+
+    // The choice of no application is kept.
+    assert!(!owner.submit(&form, &[("application", "")]).await.body.contains(&selected));
+    let earlier = scene.owner.invite(&scene.school, MARIA, "user").await;
+    assert!(!owner.open(&format!("{form}?again={earlier}")).await.body.contains(&selected));
+
+    scene.register(json!({})).await;
+    assert!(!owner.open(&form).await.body.contains(&selected));
+}
+
 /// Adds an application for the trust's schools, which has the role `teacher` and names `institution`.
 async fn add_with_form(scene: &Scene) -> Application {
     let mut owner = Browser::of(scene);
