@@ -104,4 +104,14 @@ async fn required_names_in_a_list_need_a_comma() {
     let page = owner.submit_with_cookie(&url, &form, &cookie).await.page;
     assert_eq!(page.matches("#email\">This organisation needs the name").count(), 1, "{page}");
     assert!(platform.nth_mail_to(MARIA, 1).await.contains("Maria Berg"));
+
+    // The summary names each empty field, also beside a missing role.
+    let page = owner.submit_with_cookie(&url, &[("email", "al@example.com")], &cookie).await.page;
+    for link in [
+        "#role\">Choose a role",
+        "#first_name\">Enter the first name",
+        "#last_name\">Enter the last name",
+    ] {
+        assert!(page.contains(link), "{link}: {page}");
+    }
 }

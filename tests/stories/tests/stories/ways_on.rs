@@ -168,7 +168,7 @@ async fn an_organisation_requires_fields_of_invitations() {
         .owner
         .submit_with_cookie(&scene.owner.url(&format!("/invite/{}", scene.school)), &form, &cookie)
         .await;
-    assert!(page.page.contains("this organisation needs it"), "{page:?}");
+    assert!(page.page.contains("Enter the institution"), "{page:?}");
 
     let earlier = format!("/api/organisation-invitations/{earlier}");
     scene.owner.patch(&earlier, &json!({ "first_name": "Earl" })).await.expect(200);

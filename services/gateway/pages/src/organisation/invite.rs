@@ -6,6 +6,7 @@ mod member;
 mod name;
 pub(super) mod offers;
 pub(super) mod recipients;
+mod required;
 pub(super) mod results;
 mod search;
 mod table;
@@ -148,30 +149,6 @@ impl Invite {
 
     fn requires_phone(&self) -> bool {
         self.tabs.organisation.effective_sign_in_policy.is_some_and(|it| it.requires_phone())
-    }
-
-    /// Says that a required field is empty, where the service has refused it.
-    fn name_missing(mut self) -> Self {
-        let typed = &self.typed;
-        let mut errors = FormErrors::default();
-        for (field, sentence) in self.errors.all() {
-            let is_empty = match field {
-                "first_name" => typed.first_name.is_empty(),
-                "last_name" => typed.last_name.is_empty(),
-                "institution" => typed.institution.is_empty(),
-                _ => false,
-            };
-            if !is_empty || !self.is_required(field) {
-                errors.add(field, sentence.to_owned());
-            } else if field == "institution" || self.results.left.len() < 2 {
-                errors.add(field, translate("invite-required"));
-            } else if errors.of("email").is_none() {
-                // The fields for a name fit only one person.
-                errors.add("email", translate("invite-name-required"));
-            }
-        }
-        self.errors = errors;
-        self
     }
 
     /// Returns true if the form is shown: at first, and as long as something must be corrected.
@@ -337,7 +314,10 @@ pub(super) async fn create(
         Err(rejection) => {
             let errors = rejection.explain(&[])?;
             let content = Invite::read(&gateway, &person, &organisation, typed).await?;
-            return Ok(page(errors.status(), Invite { spelling, errors, ..content }));
+            return Ok(page(
+                errors.status(),
+                Invite { spelling, errors, ..content }.name_missing(),
+            ));
         }
     };
     let errors = std::mem::take(&mut results.errors);
