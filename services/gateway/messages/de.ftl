@@ -339,6 +339,7 @@ welcome-later =
 welcome-next-now = Sie können diese Seite schließen und sich bei Ihrer Anwendung mit <strong>{ $email }</strong> anmelden.
 welcome-next-later = Sie können diese Seite schließen. Ab dann können Sie sich bei Ihrer Anwendung mit <strong>{ $email }</strong> anmelden.
 welcome-onward = { $organisation } öffnen
+welcome-no-application = Sie melden sich hier mit <strong>{ $email }</strong> an. Wenn Sie Zugang zu einer Anwendung brauchen, fragen Sie einen Administrator dieser Organisation.
 
 ## An invitation that cannot be accepted
 

@@ -339,6 +339,7 @@ welcome-later =
 welcome-next-now = You can close this page, and sign in at your application with <strong>{ $email }</strong>.
 welcome-next-later = You can close this page. From then on, sign in at your application with <strong>{ $email }</strong>.
 welcome-onward = Go to { $organisation }
+welcome-no-application = You sign in here with <strong>{ $email }</strong>. If you need access to an application, ask an administrator of this organisation.
 
 ## An invitation that cannot be accepted
 

@@ -135,6 +135,8 @@ async fn enrolling_makes_the_person_a_member() {
     let page = submit(&double.gateway, "/invitations/t1/enrol", &enrolment()).await;
     page.is_page(StatusCode::OK);
     page.says("Welcome to ABC Holdings");
+    page.says("If you need access to an application");
+    page.does_not_say("your application");
     assert_eq!(
         double.calls(),
         [
@@ -359,6 +361,7 @@ async fn a_new_member_is_redirected_only_to_the_application() {
         let page = submit(&double.gateway, "/invitations/t1/accept", "password=mine").await;
         page.is_page(StatusCode::OK);
         page.says("Welcome to ABC Holdings");
+        page.does_not_say("If you need access to an application");
         assert_eq!(page.header("location"), "", "{bad}");
     }
 }

@@ -35,6 +35,8 @@ struct Welcome {
     membership: Membership,
     /// The sentence about the roles in the application, as markup. It may be empty.
     access: String,
+    /// True if the invitation lets the person into an application.
+    has_application: bool,
     /// The date on which the membership begins, for people and for machines, if it is in the future.
     begins: Option<(String, String)>,
     /// The other invitations that wait for the person.
@@ -167,10 +169,19 @@ pub(super) async fn join(
             let begins = begins.map(|from| (language::date(&from), api::stamp(&from)));
             let invitation = accepted.clone();
             let access = access(&link.invitation, &link.application);
+            let has_application = !link.application.is_empty() && !link.invitation.gives_no_access;
             let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
             allow_redirects(page(
                 StatusCode::OK,
-                Welcome { organisation, invitation, membership, access, begins, invitations },
+                Welcome {
+                    organisation,
+                    invitation,
+                    membership,
+                    access,
+                    has_application,
+                    begins,
+                    invitations,
+                },
             ))
         }
     };
