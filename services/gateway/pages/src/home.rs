@@ -1,4 +1,4 @@
-mod checklist;
+pub(crate) mod checklist;
 
 use api::organisation::v1::{
     AccessRequest, AccessRequestState, ListOrganisationsRequest, ListOwnAccessRequestsRequest,

@@ -201,7 +201,7 @@ async fn a_new_platform_owner_is_asked_for_a_name_before_anybody_is_invited() {
     assert!(double.calls().is_empty());
     let answer = submit_signed_in(&double.gateway, path, "display_name=ABC&your_name=Grace").await;
     assert_eq!(answer.header("location"), "/invite/o1");
-    assert_eq!(double.calls(), ["UpdateUser as dean", "create_organisation as dean"]);
+    assert_eq!(double.calls()[..2], ["UpdateUser as dean", "create_organisation as dean"]);
     let request = double.last_request::<api::identity::v1::UpdateUserRequest>();
     assert_eq!(request.user.unwrap().display_name, "Grace");
     assert_eq!(request.update_mask.unwrap().paths, ["display_name"]);

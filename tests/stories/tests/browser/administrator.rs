@@ -23,6 +23,8 @@ async fn an_administrator_invites_promotes_and_removes_people() {
     browser.press("Create").await;
     // The bar has the name now. So do invitations.
     browser.sees("Grace Hopper").await;
+    browser.press("Home").await;
+    browser.press("Invite people").await;
     browser.fill("email", "Eve <eve@example.com>").await;
     browser.press("Invite").await;
     browser.sees("eve@example.com is invited").await;

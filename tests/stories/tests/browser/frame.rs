@@ -83,26 +83,3 @@ async fn somebody_else_is_asked_who_goes_on() {
         browser.check_first_screen().await;
     }
 }
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "long, needs Chromium: cargo xtask test --all"]
-async fn a_new_owner_has_a_checklist_until_its_steps_are_done() {
-    let platform = Platform::on_sqlite().await;
-    let owner = platform.owner().await;
-    let home = platform.anonymous().url("/");
-    let root = owner.create_organisation("ABC Holdings", None).await;
-    let browser = Browser::start("en").await;
-    let done = async || {
-        browser.open(&home).await;
-        browser.value("[...document.querySelectorAll('ol.rows > li')].map(it => it.innerText.endsWith('Done'))").await
-    };
-    browser.open(&home).await;
-    browser.sign_in(stories::OWNER).await;
-    assert_eq!(done().await, json!([true, false, false]));
-    browser.check("home-checklist").await;
-    owner.invite(&root, "ada@example.com", "user").await;
-    assert_eq!(done().await, json!([true, true, false]));
-    let application = json!({ "display_name": "Payroll" });
-    owner.post(&format!("/api/organisations/{root}/applications"), &application).await.expect(201);
-    assert_eq!(done().await, json!([]));
-}

@@ -13,6 +13,7 @@ mod everyday;
 mod example;
 mod factor_matrix;
 mod factors;
+mod first_run;
 mod frame;
 mod help_desk;
 mod imports;

@@ -1,6 +1,11 @@
-//! The first three steps of a new owner.
+//! The first steps of a new owner: organisation, application, a first sign-in, invitations and branding.
 
-use api::organisation::v1::{ListApplicationsRequest, ListInvitationsRequest, Organisation};
+use api::{
+    identity::v1::PreviewSignInRequest,
+    organisation::v1::{
+        ListApplicationsRequest, ListInvitationsRequest, ListOrganisationsRequest, Organisation,
+    },
+};
 use gateway_web::http::clients::Gateway;
 use kernel::Permission;
 use service::Auth;
@@ -14,7 +19,7 @@ pub(super) struct Step {
     pub message: &'static str,
     /// The identifier of the message that explains it.
     pub about: &'static str,
-    /// The page of the step. Empty until there is an organisation.
+    /// The page of the step. Empty while it needs an earlier step.
     pub path: String,
     pub is_done: bool,
 }
@@ -35,61 +40,116 @@ pub(super) async fn read(
             .allows_at_platform(person.clone(), Permission::OrganisationsCreate)
             .await? =>
         {
-            Ok(steps(None, false, false))
+            Ok(Progress::default().steps())
         }
         [only]
             if may_invite
                 && is_new(only)
                 && gateway.allows(person.clone(), &only.id, Permission::OwnersManage).await? =>
         {
-            let mut invitations = gateway.invitations(person.clone());
-            let mut applications = gateway.applications(person.clone());
-            let (invited, added) = tokio::try_join!(
-                invitations.list_invitations(ListInvitationsRequest {
-                    organisation_id: only.id.clone(),
-                    recursive: true,
-                    page_size: 2,
-                    ..Default::default()
-                }),
-                applications.list_applications(ListApplicationsRequest {
-                    organisation_id: only.id.clone(),
-                    page_size: 1,
-                    ..Default::default()
-                }),
-            )?;
-            // The owner's own invitation does not count.
-            let me = gateway_web::request_context::user().unwrap_or_default().id;
-            let has_invited = invited.get_ref().invitations.iter().any(|it| it.invitee_id != me);
-            let has_added = !added.get_ref().applications.is_empty();
-            let mut steps = steps(Some(&only.id), has_added, has_invited);
-            // A customer with an application of the platform has added none, and needs none.
-            let platform = kernel::Uuid::nil().to_string();
-            if added.get_ref().applications.iter().any(|it| it.organisation_id == platform) {
-                steps.pop();
-            }
-            Ok(if has_invited && has_added { Vec::new() } else { steps })
+            let steps = Progress::read(gateway, person, only).await?.steps();
+            Ok(if steps.iter().all(|it| it.is_done) { Vec::new() } else { steps })
         }
         _ => Ok(Vec::new()),
     }
 }
 
-fn steps(organisation: Option<&str>, has_added: bool, has_invited: bool) -> Vec<Step> {
-    let step = |message, about, path: Option<String>, is_done| Step {
-        message,
-        about,
-        path: path.unwrap_or_default(),
-        is_done,
-    };
-    let add = organisation.map(|id| format!("/organisations/{id}/applications/new"));
-    let invite = organisation.map(|id| format!("/invite/{id}"));
-    vec![
-        step(
-            "create-title",
-            "create-about",
-            Some("/organisations/new".to_owned()),
-            organisation.is_some(),
-        ),
-        step("invite-people", "home-step-invite", invite, has_invited),
-        step("application-add", "home-step-application", add, has_added),
-    ]
+/// Returns the page of an owner's next step. `None` if they have no checklist, or if it cannot be read.
+pub(crate) async fn next_path(gateway: &Gateway, owner: &Auth) -> Option<String> {
+    let request =
+        ListOrganisationsRequest { page_size: 2, show_archived: true, ..Default::default() };
+    let own = gateway.organisations(owner.clone()).list_organisations(request).await.ok()?;
+    let steps = read(gateway, owner, &own.get_ref().organisations, true).await.ok()?;
+    steps.into_iter().find(|it| !it.is_done).map(|it| it.path)
+}
+
+/// The things that an owner has set up so far.
+#[derive(Default)]
+struct Progress {
+    organisation: Option<String>,
+    /// True if the organisation can use an application of the platform, or of an organisation above it.
+    is_customer: bool,
+    /// The first of its own applications that people can sign in to.
+    application: Option<String>,
+    has_first_sign_in: bool,
+    has_invited: bool,
+    has_branding: bool,
+}
+
+impl Progress {
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        organisation: &Organisation,
+    ) -> Result<Self, Status> {
+        let id = &organisation.id;
+        let mut invitations = gateway.invitations(person.clone());
+        let mut applications = gateway.applications(person.clone());
+        let (invited, usable) = tokio::try_join!(
+            invitations.list_invitations(ListInvitationsRequest {
+                organisation_id: id.clone(),
+                recursive: true,
+                page_size: 2,
+                ..Default::default()
+            }),
+            applications.list_applications(ListApplicationsRequest {
+                organisation_id: id.clone(),
+                ..Default::default()
+            }),
+        )?;
+        let mut usable = usable.into_inner().applications;
+        usable.retain(|it| !it.redirect_urls.is_empty());
+        let application =
+            usable.iter().find(|it| it.organisation_id == *id).map(|it| it.id.clone());
+        let has_first_sign_in = match application.clone() {
+            Some(application_id) => {
+                let request = PreviewSignInRequest { application_id };
+                // An identity service of 0.4.0 cannot say.
+                let answer = gateway.open_id(person.clone()).preview_sign_in(request).await;
+                answer.is_ok_and(|it| it.get_ref().has_first_sign_in)
+            }
+            None => false,
+        };
+        // The owner's own invitation does not count.
+        let me = gateway_web::request_context::user().unwrap_or_default().id;
+        let branding = organisation.appearance.as_ref();
+        Ok(Self {
+            organisation: Some(id.clone()),
+            is_customer: usable.iter().any(|it| it.organisation_id != *id),
+            application,
+            has_first_sign_in,
+            has_invited: invited.get_ref().invitations.iter().any(|it| it.invitee_id != me),
+            has_branding: branding
+                .is_some_and(|it| !it.colour.is_empty() || !it.logo_id.is_empty()),
+        })
+    }
+
+    fn steps(&self) -> Vec<Step> {
+        let step = |message, about, path: Option<String>, is_done| Step {
+            message,
+            about,
+            path: path.unwrap_or_default(),
+            is_done,
+        };
+        let organisation = self.organisation.as_ref();
+        let application = self.application.as_ref();
+        let page = |end: &str| organisation.map(|id| format!("/organisations/{id}/{end}"));
+        let create = Some("/organisations/new".to_owned());
+        let mut steps = vec![step("create-title", "create-about", create, organisation.is_some())];
+        // A customer needs no application of their own.
+        if application.is_some() || !self.is_customer {
+            let add = page("applications/new");
+            let connect = application.and_then(|id| page(&format!("applications/{id}/connect")));
+            steps.extend([
+                step("application-add", "home-step-application", add, application.is_some()),
+                step("home-try", "home-step-try", connect, self.has_first_sign_in),
+            ]);
+        }
+        let invite = organisation.map(|id| format!("/invite/{id}"));
+        steps.extend([
+            step("invite-people", "home-step-invite", invite, self.has_invited),
+            step("home-branding", "home-step-branding", page("settings/look"), self.has_branding),
+        ]);
+        steps
+    }
 }

@@ -22,7 +22,7 @@ use prost_types::FieldMask;
 use service::Auth;
 use tonic::Status;
 
-use crate::form_messages;
+use crate::{form_messages, home::checklist};
 
 /// The name that the identity service gives to a new platform owner. Invitations must not come from it.
 const NAME_OF_NEW_OWNER: &str = "Platform owner";
@@ -69,8 +69,8 @@ pub(super) async fn show(
     Ok(form(&gateway, StatusCode::OK, Default::default(), FormErrors::default()))
 }
 
-/// `POST /organisations/new`: creates an organisation, and leads on to inviting people into it (303). Before
-/// that, it saves the name of a person who had none.
+/// `POST /organisations/new`: creates an organisation, and leads on to the next step of the checklist, or else to
+/// inviting people (303). Before that, it saves the name of a person who had none.
 ///
 /// Errors: 422 with the form if a name is not valid.
 pub(super) async fn create(
@@ -97,11 +97,15 @@ pub(super) async fn create(
             request_id: sent.text("request_id").to_owned(),
             ..Default::default()
         };
-        let answer = gateway.organisations(person).create_organisation(request).await?;
+        let answer = gateway.organisations(person.clone()).create_organisation(request).await?;
         Ok::<_, FormRejection>(answer.into_inner().organisation.unwrap_or_default().id)
     };
     let errors = match sent.submit(create).await {
-        Ok(id) => return Ok(Redirect::to(&format!("/invite/{id}")).into_response()),
+        Ok(id) => {
+            let next = checklist::next_path(&gateway, &person).await;
+            let next = next.unwrap_or_else(|| format!("/invite/{id}"));
+            return Ok(Redirect::to(&next).into_response());
+        }
         Err(rejection) => rejection.explain(form_messages::NEW_ORGANISATION)?,
     };
     Ok(form(&gateway, errors.status(), typed, errors))
