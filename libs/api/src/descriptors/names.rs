@@ -149,7 +149,12 @@ pub fn is_nullable(field: &FieldDescriptor) -> bool {
             "obstacle",
             "diagnosis",
         ],
-        "ApplicationAccess" => &["invitation_id", "invitation_diagnosis"],
+        "ApplicationAccess" => &[
+            "invitation_id",
+            "invitation_diagnosis",
+            "membership_diagnosis",
+            "membership_diagnosis_time",
+        ],
         "Diagnosis" => &["actor"],
         "DirectoryConflict" => &["own_account"],
         "FactorReset" => &["requester_id"],

@@ -5,7 +5,7 @@
 
 mod diagnosis;
 mod read;
-mod reasons;
+pub(crate) mod reasons;
 
 use std::collections::HashSet;
 

@@ -476,3 +476,30 @@ async fn a_sign_in_asks_to_accept_an_invitation_only_if_that_gives_access() {
         .expect(200);
     assert!(scene.open(&sign_in).await.body.contains("Accept your invitation to continue"));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_list_says_what_keeps_a_member_out() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    scene.grant(&wiki, &scene.school, "editor").await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let path = format!("/organisations/{}/applications/{}", scene.trust, wiki.id);
+    let open = async || scene.owner.open_with_cookie(&path, &cookie).await;
+    assert!(!open().await.contains("cannot use it now"));
+
+    let member = format!("/api/organisations/{}/members/{}", scene.school, scene.ada);
+    for (change, diagnosis) in [
+        (json!({ "valid_from": "2099-01-01T12:00:00Z" }), "School starts on 1 January 2099"),
+        (json!({ "status": "suspended" }), "School is suspended"),
+    ] {
+        scene.owner.patch(&member, &change).await.expect(200);
+        let page = open().await;
+        assert!(page.contains("cannot use it now") && page.contains(diagnosis), "{page}");
+    }
+    let account = format!("/api/users/{}", scene.ada);
+    scene.owner.patch(&account, &json!({ "status": "suspended" })).await.expect(200);
+    eventually("the account's suspension shows", async || {
+        open().await.contains("The account is suspended").then_some(())
+    })
+    .await;
+}

@@ -3,7 +3,7 @@
 use api::organisation::v1::{Diagnosis, DiagnosisReason as Reason};
 
 /// Returns the icon and the message of a diagnosis. The message is the title, and its attribute `about` the advice.
-pub(super) fn message_of(found: &Diagnosis) -> (&'static str, &'static str) {
+pub(crate) fn message_of(found: &Diagnosis) -> (&'static str, &'static str) {
     match found.reason() {
         Reason::Unspecified | Reason::NoAccount => ("alert", "diagnosis-other"),
         Reason::AccountDeactivated => ("alert", "diagnosis-deactivated"),

@@ -39,6 +39,8 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         invitation_id: offer.id.to_string(),
         organisation_display_name: String::new(),
         invitation_diagnosis: 0,
+        membership_diagnosis: 0,
+        membership_diagnosis_time: None,
         etag: String::new(),
         // Anybody can be invited. A former subject would reveal that a stranger was in the other system.
         subject: String::new(),

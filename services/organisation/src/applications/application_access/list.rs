@@ -1,7 +1,7 @@
 use std::{collections::HashMap, slice::from_ref};
 
 use api::organisation::v1::{
-    ApplicationAccess, ListApplicationAccessRequest, ListApplicationAccessResponse,
+    ApplicationAccess, DiagnosisReason, ListApplicationAccessRequest, ListApplicationAccessResponse,
 };
 use db::PageRequest;
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
@@ -147,8 +147,8 @@ struct People<'a> {
 }
 
 /// An entry of the list.
-enum Row {
-    Member(AccessKey),
+enum Row<'a> {
+    Member(AccessKey, &'a membership::Model),
     Invited(Box<invitation::Model>),
 }
 
@@ -168,11 +168,11 @@ impl People<'_> {
         };
         let members = page.apply(members, by_name, Membership::Id).all(connection).await?;
         let place = |name: &[u8], id: Uuid| (page.key().map_or(Vec::new(), |_| name.to_vec()), id);
-        let row = |it: &membership::Model| {
+        let rows = members.iter().map(|it| {
             let key = (it.subject_id, it.organisation_id, self.application.id);
-            (place(&it.search_name, it.id), Row::Member(key))
-        };
-        let mut rows: Vec<_> = members.iter().map(row).collect();
+            (place(&it.search_name, it.id), Row::Member(key, it))
+        });
+        let mut rows = Vec::from_iter(rows);
         let mut assigned = String::new();
         if include_invited {
             let by_name = page.key().map(|_| Invitation::SearchName);
@@ -192,7 +192,7 @@ impl People<'_> {
         }
         let page = page.cut_ordered(rows, |(place, _)| place.clone());
         let places = page.rows.iter().filter_map(|(_, row)| match row {
-            Row::Member(place) => Some(*place),
+            Row::Member(place, _) => Some(*place),
             Row::Invited(_) => None,
         });
         let places = Vec::from_iter(places);
@@ -209,7 +209,17 @@ impl People<'_> {
             }
         };
         let access = page.rows.into_iter().filter_map(|(_, row)| match row {
-            Row::Member(place) => held.remove(&place),
+            Row::Member(place, member) => {
+                let (reason, time) = match member.is_account_suspended {
+                    true => (DiagnosisReason::AccountSuspended, None),
+                    false => member.diagnose(now),
+                };
+                Some(ApplicationAccess {
+                    membership_diagnosis: reason.into(),
+                    membership_diagnosis_time: time.map(api::timestamp),
+                    ..held.remove(&place)?
+                })
+            }
             Row::Invited(offer) => Some(ApplicationAccess {
                 invitation_diagnosis: evaluated.next().map_or(0, |it| it.diagnosis),
                 ..invited::to_access(*offer, &assigned, now)

@@ -98,6 +98,18 @@ impl Model {
         let state = if self.is_account_suspended { State::Suspended } else { self.state };
         state.at(now, validity)
     }
+
+    /// Returns why the membership itself gives no rights, with its start or end. `Unspecified` if it is in force.
+    pub(crate) fn diagnose(&self, now: Time) -> (proto::DiagnosisReason, Option<Time>) {
+        use proto::{DiagnosisReason as Reason, MembershipState};
+        let Self { valid_from, expires_at, .. } = *self;
+        match self.state.at(now, Validity { valid_from, expires_at }) {
+            MembershipState::Suspended => (Reason::MembershipSuspended, None),
+            MembershipState::NotYetValid => (Reason::MembershipNotStarted, valid_from),
+            MembershipState::Expired => (Reason::MembershipEnded, expires_at),
+            _ => (Reason::Unspecified, None),
+        }
+    }
 }
 
 /// Returns the condition that a membership is that of a subject at an organisation.

@@ -5,16 +5,14 @@ use std::{
     collections::{HashMap, HashSet},
 };
 
-use api::organisation::v1::{
-    Diagnosis, DiagnosisReason as Reason, InvitationState, MembershipState,
-};
+use api::organisation::v1::{Diagnosis, DiagnosisReason as Reason, InvitationState};
 use kernel::{Duration, Time, parse_id};
 use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::{Reader, View, account::Account, blocking};
 use crate::{
     Organisations,
-    domain::{permission::Permission, validity::Validity},
+    domain::permission::Permission,
     entity::{
         access_request, ancestor, application, application_access, invitation, membership,
         organisation,
@@ -115,15 +113,9 @@ impl Places<'_> {
         }
         let is_member = !members.is_empty();
         for member in members {
-            let membership::Model { organisation_id, valid_from, expires_at, state, .. } = member;
-            let (reason, time) = match state.at(self.now, Validity { valid_from, expires_at }) {
-                MembershipState::Suspended => (Reason::MembershipSuspended, None),
-                MembershipState::NotYetValid => (Reason::MembershipNotStarted, valid_from),
-                MembershipState::Expired => (Reason::MembershipEnded, expires_at),
-                // `locate` drops it, unless the organisation is archived.
-                _ => (Reason::Unspecified, None),
-            };
-            findings.open.push(at(organisation_id, reason, time));
+            // `locate` drops an unspecified reason, unless the organisation is archived.
+            let (reason, time) = member.diagnose(self.now);
+            findings.open.push(at(member.organisation_id, reason, time));
         }
         if self.view.may(Permission::AuditRead) {
             let scope = self.counts(history::ORGANISATION);

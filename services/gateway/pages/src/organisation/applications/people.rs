@@ -2,8 +2,8 @@ pub(super) mod change;
 pub(super) mod export;
 
 use api::organisation::v1::{
-    ApplicationAccess, ApplicationAccessState, ListApplicationAccessRequest,
-    ListMembershipsRequest, ListRolesRequest, Membership, Role,
+    ApplicationAccess, ApplicationAccessState, Diagnosis, DiagnosisReason,
+    ListApplicationAccessRequest, ListMembershipsRequest, ListRolesRequest, Membership, Role,
 };
 use askama::Template;
 use axum::{
@@ -13,8 +13,8 @@ use axum::{
 };
 use gateway_web::{
     FormErrors, SignedIn,
-    http::{clients::Gateway, input::Query, problem::Problem},
-    page, translate,
+    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
+    language, markup_with, page, translate,
 };
 use kernel::Permission;
 use service::Auth;
@@ -24,6 +24,7 @@ use crate::{
     answers::Answer,
     lists::{BY_NAME, Choices, List, encode},
     organisation::{invitations::words::invitee_mark, members},
+    person::reasons::message_of,
     rights::{list_roles, role_names},
     tabs::name_or_address,
 };
@@ -105,12 +106,25 @@ fn state_in_words(one: &ApplicationAccess) -> String {
     }
 }
 
-/// Says why an invited person cannot accept, or else in which state the access is.
+/// Says why an invited person cannot accept, that a member is kept out, or else in which state the access is.
 fn mark(one: &ApplicationAccess) -> String {
     match invitee_mark(one.invitation_diagnosis()) {
         Some(message) if one.state() == ApplicationAccessState::Invited => translate(message),
+        _ if is_kept_out(one) => translate("access-kept-out"),
         _ => state_in_words(one),
     }
+}
+
+fn is_kept_out(one: &ApplicationAccess) -> bool {
+    one.membership_diagnosis() != DiagnosisReason::Unspecified
+}
+
+/// Says what keeps a member out, as markup, in the words of their own page.
+fn diagnosis_in_words(one: &ApplicationAccess) -> String {
+    let found = Diagnosis { reason: one.membership_diagnosis, ..Default::default() };
+    let (_, message) = message_of(&found);
+    let date = language::date(&moment(one.membership_diagnosis_time).unwrap_or_default());
+    markup_with(message, 1, &[("organisation", &*one.organisation_display_name), ("date", &*date)])
 }
 
 impl People {
