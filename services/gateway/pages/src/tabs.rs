@@ -104,16 +104,16 @@ static PLATFORM_TABS: [Tab; 13] = [
         permissions: &[InvitationsRead],
     },
     Tab {
-        name: "applications",
-        icon: "apps",
-        path: "/organisations/00000000-0000-0000-0000-000000000000/applications",
-        permissions: &[ApplicationsManage, ApplicationsGrant, AuditRead],
-    },
-    Tab {
         name: "reviews",
         icon: "ok",
         path: "/organisations/00000000-0000-0000-0000-000000000000/reviews",
         permissions: &[MembersRemove, AuditRead],
+    },
+    Tab {
+        name: "applications",
+        icon: "apps",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/applications",
+        permissions: &[ApplicationsManage, ApplicationsGrant, AuditRead],
     },
     Tab {
         name: "service-accounts",
@@ -195,6 +195,18 @@ impl Tabs {
         if self.is_platform && name == "members" { "staff" } else { name }
     }
 
+    /// Returns the message of the heading above a tab. Only the platform has enough tabs to need headings.
+    fn heading(&self, tab: &Tab) -> &'static str {
+        match tab.name {
+            _ if !self.is_platform => "",
+            "users" | "requests" | "organisations" => "bar-people",
+            "members" | "invitations" | "reviews" => "bar-team",
+            "applications" | "service-accounts" | "directories" => "bar-connections",
+            "deliveries" | "settings" | "history" => "bar-operations",
+            _ => "",
+        }
+    }
+
     /// Returns the path of the current tab, if the person may use it.
     fn tab_path(&self) -> Option<String> {
         self.visible().find(|tab| tab.name == self.tab).map(|tab| self.href(tab))
@@ -204,6 +216,7 @@ impl Tabs {
         let link = |tab: &Tab| Link {
             path: self.href(tab),
             message: self.title(tab.name),
+            heading: self.heading(tab),
             icon: tab.icon,
             is_current: tab.name == self.tab,
             count: 0,

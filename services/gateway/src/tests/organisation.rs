@@ -32,10 +32,17 @@ async fn the_start_page_shows_what_waits_and_the_own_organisations() {
 async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
     let double = Double::start().await;
     double.requests_wait(3);
+    double.permissions_are(&[
+        "organisations.read",
+        "members.read",
+        "requests.read",
+        "requests.decide",
+    ]);
     for path in ["/account", "/organisations/o1"] {
         let page = browse_signed_in(&double.gateway, path).await;
         page.says("<strong>ada@example.com</strong><svg");
         page.says("equests</span> <span class=\"count todo\">3</span></a>");
+        assert_eq!(page.text.matches("equests</span>").count(), 1, "{path}");
         let current = if path == "/organisations/o1" { " aria-current=\"true\"" } else { "" };
         page.says(&format!("<li><a href=\"/organisations/o1\"{current}>ABC Holdings</a></li>"));
     }
@@ -55,6 +62,22 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
     let page = browse_signed_in(&double.gateway, "/organisations/o1/members").await;
     page.is_page(StatusCode::OK);
     page.says("<a href=\"/organisations\">All organisations</a>");
+}
+
+#[tokio::test]
+async fn the_platforms_entries_have_headings() {
+    let double = Double::start().await;
+    double.permissions_are(&["organisations.read", "members.read", "users.support"]);
+    let page = browse_signed_in(&double.gateway, "/platform/users").await;
+    for (heading, times) in [
+        ("People and organisations", 1),
+        ("Platform team", 1),
+        ("Connections", 0),
+        ("Operations", 1),
+    ] {
+        assert_eq!(page.text.matches(&format!("<h2>{heading}</h2>")).count(), times, "{heading}");
+    }
+    browse_signed_in(&double.gateway, "/organisations/o1").await.does_not_say("Platform team");
 }
 
 #[tokio::test]

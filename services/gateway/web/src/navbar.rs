@@ -38,7 +38,7 @@ pub(crate) struct Navbar {
     place: Place,
     menu: Menu,
     is_staff: bool,
-    /// The links of the place, and then the person's own.
+    /// The person's own links, which follow those of the place.
     links: Vec<Link>,
     /// True if a form has led to this page with `?saved=1`. The page then begins with a confirmation.
     pub is_saved: bool,
@@ -47,6 +47,11 @@ pub(crate) struct Navbar {
 impl Navbar {
     fn name(&self) -> String {
         if self.place.id.is_empty() { platform_name() } else { self.place.name.clone() }
+    }
+
+    /// Returns the links of the place, grouped by heading.
+    fn groups(&self) -> impl Iterator<Item = &[Link]> {
+        self.place.links.chunk_by(|one, next| one.heading == next.heading)
     }
 }
 
@@ -62,11 +67,12 @@ pub struct Place {
     pub links: Vec<Link>,
 }
 
-#[derive(Clone)]
 pub struct Link {
     pub path: String,
     /// The identifier of the message with its words.
     pub message: &'static str,
+    /// The message of the heading that it stands under. Empty if it has none.
+    pub heading: &'static str,
     pub icon: &'static str,
     pub is_current: bool,
     /// The number of things that wait there.
@@ -171,33 +177,36 @@ impl Calls {
         if self.organisations.is_none() {
             self.list_own();
         }
-        if self.waiting.is_none() {
+        // The person's own entry stands in where the place has none, so a page shows one number of requests.
+        let lacks_requests = self.place.links.iter().all(|link| link.message != "requests");
+        if lacks_requests && self.waiting.is_none() {
             self.count_requests();
         }
-        let (mut menu, mut waiting): (Menu, i32) = Default::default();
-        if let Some((listed, counted)) = self.organisations.zip(self.waiting) {
-            (menu, waiting) = (listed.await.unwrap_or_default(), counted.await.unwrap_or_default());
-        }
-        let mut links = self.place.links.clone();
+        let menu = match self.organisations {
+            Some(listed) => listed.await.unwrap_or_default(),
+            None => Menu::default(),
+        };
         for (message, calls) in self.counts {
-            if let Some(link) = links.iter_mut().find(|link| link.message == message) {
+            if let Some(link) = self.place.links.iter_mut().find(|link| link.message == message) {
                 link.count = calls.await.unwrap_or_default();
             }
         }
         let own = |path: &str, message, icon, count| Link {
             path: path.to_owned(),
             message,
+            heading: "",
             icon,
             is_current: uri.path() == path,
             count,
         };
-        if links.is_empty() {
-            links.push(own("/", "home-title", "home", 0));
+        let has_place = !self.place.links.is_empty();
+        let mut links = vec![own("/", "home-title", if has_place { "user" } else { "home" }, 0)];
+        if let Some(counted) = self.waiting.filter(|_| lacks_requests) {
+            let waiting = counted.await.unwrap_or_default();
             links.push(own("/requests", "requests", "inbox", waiting));
+        }
+        if !has_place {
             links.push(own("/organisations", "organisations", "tree", 0));
-        } else {
-            links.push(own("/", "home-title", "user", 0));
-            links.push(own("/requests", "home-requests-all", "inbox", waiting));
         }
         let user = request_context::user().unwrap_or_default();
         let is_staff =

@@ -97,10 +97,10 @@ impl FromRequestParts<Gateway> for Session {
                 // An authorisation request usually leads on to an application, and needs no navbar.
                 let is_page = !parts.uri.path().starts_with("/oauth2/");
                 if parts.method == Method::GET && is_page {
-                    calls.count_requests();
-                    // The pages of an organisation list its neighbours, as soon as they know its parent.
+                    // The pages of an organisation count its requests and list its neighbours, once they have read it.
                     let of_organisation = ["/organisations/", "/invite/", "/platform"];
                     if !of_organisation.iter().any(|it| parts.uri.path().starts_with(it)) {
+                        calls.count_requests();
                         calls.list_own();
                     }
                 }
