@@ -89,6 +89,7 @@ problem-too-many-attempts = Es gab zu viele Versuche. Versuchen Sie es später w
 ## Start page
 
 home-title = Startseite
+home-unchecked = Nicht alle Ihre Organisationen wurden geprüft. Öffnen Sie eine Organisation, um zu sehen, was dort zu tun ist.
 home-platform = Plattform verwalten
 home-invitations = Einladungen für Sie
 home-requests = Anträge, über die Sie entscheiden können

@@ -89,6 +89,7 @@ problem-too-many-attempts = There were too many attempts. Try again later.
 ## Start page
 
 home-title = Home
+home-unchecked = Not all of your organisations were checked. Open an organisation to see what needs attention there.
 home-platform = Manage the platform
 home-invitations = Invitations for you
 home-requests = Requests that you can decide

@@ -23,6 +23,7 @@ use tonic::Status;
 use self::checklist::Step;
 use crate::{
     directory_notices::DirectoryNotices,
+    organisation::attention::{Attention, MAX_HOME_ORGANISATIONS},
     own_invitations,
     requests::{self, DecisionButtons},
     sign_in,
@@ -39,6 +40,7 @@ struct Home {
     has_mailbox: bool,
     /// The invitations that the person can accept.
     invitations: Vec<Offer>,
+    attention: Attention,
     /// The first applications to which the person has access.
     applications: Vec<OwnApplication>,
     /// The oldest access requests that the person can decide.
@@ -75,22 +77,32 @@ async fn home(
     };
     let own = ListOrganisationsRequest {
         order_by: "display_name".to_owned(),
-        page_size: 10,
+        page_size: MAX_HOME_ORGANISATIONS,
         show_archived: true,
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let (invitations, (mut requests, _), own, invite, is_staff, approvals, inactive, applications) =
-        tokio::try_join!(
-            own_invitations::waiting(&gateway, &person),
-            requests::waiting(&gateway, &person, String::new()),
-            organisations.list_organisations(own),
-            invite(&gateway, &person),
-            gateway.allows_at_platform(person.clone(), Permission::OrganisationsRead),
-            approvals(&gateway, &person),
-            inactive(&gateway, &person),
-            applications(&gateway, &person),
-        )?;
+    let (
+        invitations,
+        (mut requests, _),
+        own,
+        invite,
+        is_staff,
+        approvals,
+        inactive,
+        applications,
+        attention,
+    ) = tokio::try_join!(
+        own_invitations::waiting(&gateway, &person),
+        requests::waiting(&gateway, &person, String::new()),
+        organisations.list_organisations(own),
+        invite(&gateway, &person),
+        gateway.allows_at_platform(person.clone(), Permission::OrganisationsRead),
+        approvals(&gateway, &person),
+        inactive(&gateway, &person),
+        applications(&gateway, &person),
+        Attention::read(&gateway, &person),
+    )?;
     requests.truncate(5);
     let own = own.into_inner();
     let decision_buttons =
@@ -104,6 +116,7 @@ async fn home(
     let home = Home {
         has_mailbox,
         invitations,
+        attention,
         applications,
         requests,
         decision_buttons,

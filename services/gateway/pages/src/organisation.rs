@@ -1,6 +1,7 @@
 //! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
 
 mod applications;
+pub(crate) mod attention;
 mod attributes;
 pub(crate) mod audit_log;
 mod below;
@@ -21,6 +22,7 @@ mod requests;
 mod reviews;
 mod settings;
 mod sources;
+mod task;
 mod typos;
 
 use axum::Router;

@@ -103,3 +103,26 @@ async fn the_overview_leaves_released_pages_at_its_path() {
     double.permissions_are(&READS[..1]);
     assert!(!is_overview(PATH).await);
 }
+
+#[tokio::test]
+async fn home_shows_tasks_to_those_who_can_act() {
+    let double = Double::start().await;
+    let expired = Some(InvitationBacklog { count: 3, ..Default::default() });
+    double.overview_is(GetOrganisationOverviewResponse { expired, ..busy() });
+    double.permissions_are(&READS);
+    let page = browse_signed_in(&double.gateway, "/").await;
+    page.says("href=\"/organisations/o1/members?below=1\"");
+    page.does_not_say("Needs attention");
+    page.does_not_say("Not all of your organisations");
+
+    double.permissions_are(&[&READS[..], &["invitations.reissue"]].concat());
+    let page = browse_signed_in(&double.gateway, "/").await;
+    page.says("3 invitations have expired</strong>\n<span class=\"hint\">ABC Holdings</span>");
+    page.says("/o1/invitations?state=undelivered");
+    page.does_not_say("/o1/invitations?state=waiting");
+    // The double's list of organisations never ends.
+    page.says("Not all of your organisations");
+
+    double.refuse("get_organisation_overview", tonic::Status::unavailable(""));
+    browse_signed_in(&double.gateway, "/").await.is_page(StatusCode::OK);
+}

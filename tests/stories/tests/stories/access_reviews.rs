@@ -43,6 +43,7 @@ async fn a_removal_in_a_review_is_undone_and_decided_again() {
         let page = progress.trim_end_matches("/progress");
         let review = page.replace(&list, "/api/access-reviews");
         says(&open(&home).await, page);
+        says(&open("/").await, page);
         let read_item = async || {
             let listed = head.get(&format!("{review}/items")).await.expect(200);
             let mut items = listed["items"].as_array().expect("items").iter();

@@ -121,6 +121,16 @@ async fn the_list_and_the_overview_say_what_leavers_leave_behind() {
     says(&page, &["still a member of: Oakwood.", "2 invitations no longer work"]);
     let page = scene.press(&page, REMOVE_ALL, ("action", "remove")).await;
     says(&scene.open(&overview).await, &["3 invitations no longer work"]);
+    // Home counts them once for an administrator of both the trust and a school.
+    let deputy =
+        scene.platform.member(&scene.owner, &scene.trust, "deputy@example.com", "admin").await;
+    let id = text(&deputy.get("/api/me").await.expect(200)["id"]);
+    let members = format!("/api/organisations/{}/members", scene.hill);
+    scene.owner.post(&members, &json!({ "user_id": id, "roles": ["admin"] })).await.expect(201);
+    let cookie = deputy.sign_in_at_the_page("deputy@example.com", PASSWORD).await;
+    let home = deputy.open_with_cookie("/", &cookie).await;
+    says(&home, &["3 invitations no longer work"]);
+    assert_eq!(home.matches("no longer work").count(), 1, "{home}");
     // This button takes over only Mary's.
     says(&scene.press(&page, TAKE_OVER, ("action", "")).await, &["2 invitations work again"]);
     let query = format!("organisation_id={}&recursive=true", scene.trust);

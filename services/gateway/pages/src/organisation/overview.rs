@@ -2,9 +2,7 @@
 
 mod charts;
 
-use api::organisation::v1::{
-    AccessReview, GetOrganisationOverviewResponse, ListOrganisationsRequest,
-};
+use api::organisation::v1::{GetOrganisationOverviewResponse, ListOrganisationsRequest};
 use askama::Template;
 use axum::{
     extract::{Path, Request, State},
@@ -16,8 +14,7 @@ use gateway_web::{
     SignedIn,
     chart::Chart,
     http::{clients::Gateway, problem::Problem},
-    language::markup_with,
-    page, translate, translate_with,
+    page, translate_with,
 };
 use kernel::Permission;
 
@@ -26,6 +23,7 @@ use super::{
     members,
     orphans::Orphans,
     own, reviews,
+    task::Task,
 };
 use crate::tabs::Tabs;
 
@@ -37,7 +35,6 @@ const ROWS: i32 = 20;
 struct Overview {
     tabs: Tabs,
     tasks: Vec<Task>,
-    waiting_reviews: Vec<AccessReview>,
     orphans: Orphans,
     counted: GetOrganisationOverviewResponse,
     /// The totals, as a table with the organisation itself as its only row.
@@ -45,16 +42,6 @@ struct Overview {
     charts: Vec<Chart>,
     table: Table,
     has_more: bool,
-}
-
-/// Something that needs attention, with its action.
-struct Task {
-    icon: &'static str,
-    tone: &'static str,
-    /// As markup.
-    title: String,
-    path: String,
-    action: String,
 }
 
 impl Overview {
@@ -128,10 +115,14 @@ async fn show(
     let (counted, charts, orphans, waiting_reviews) =
         tokio::join!(counted, charts, orphans, waiting);
     let (counted, below) = counted?;
+    let mut tasks = Vec::from_iter(waiting_reviews.iter().map(|it| Task::review(&tabs, it)));
+    tasks.extend(Task::unanswered(&tabs, &counted));
+    tasks.extend(Task::expired(&tabs, &counted));
+    tasks.extend(Task::requests(&tabs, &counted));
+    tasks.extend(Task::undelivered(&tabs, &counted));
     let content = Overview {
         orphans,
-        waiting_reviews,
-        tasks: tasks(&tabs, &counted),
+        tasks,
         totals: Table::new(&tabs, vec![tabs.organisation.clone()], &counted),
         table: Table::new(&tabs, below.organisations, &counted),
         has_more: !below.next_page_token.is_empty(),
@@ -140,45 +131,4 @@ async fn show(
         charts,
     };
     Ok(page(StatusCode::OK, content))
-}
-
-/// Returns what needs attention. Each action leads to the list that its title counts.
-fn tasks(tabs: &Tabs, counted: &GetOrganisationOverviewResponse) -> Vec<Task> {
-    let id = &tabs.organisation.id;
-    let say = |message: &str, number: i32| {
-        let count = usize::try_from(number).unwrap_or_default();
-        markup_with(message, count, &[("number", &figure(number))])
-    };
-    let invitations = |number: Option<i32>, group: &str, title: &str| {
-        let number = number.filter(|it| *it > 0)?;
-        let (icon, tone, permission, action) = match group {
-            "undelivered" => ("alert", "back", Permission::InvitationsUpdate, "overview-correct"),
-            _ => ("clock", "wait", Permission::InvitationsReissue, "invitation-again"),
-        };
-        Some(Task {
-            icon,
-            tone,
-            title: say(title, number),
-            path: format!("/organisations/{id}/invitations?state={group}&below=1"),
-            action: translate(if tabs.may(permission) { action } else { "overview-review" }),
-        })
-    };
-    let requests = counted.counts.get(id).map(|it| it.access_requests).filter(|it| *it > 0);
-    let tasks = [
-        invitations(counted.counts.get(id).map(|it| it.invitations), "waiting", "overview-waiting"),
-        invitations(counted.expired.as_ref().map(|it| it.count), "expired", "overview-expired"),
-        requests.map(|number| Task {
-            icon: "inbox",
-            tone: "",
-            title: say("overview-requests", number),
-            path: format!("/organisations/{id}/requests"),
-            action: translate("overview-review"),
-        }),
-        invitations(
-            counted.undelivered.as_ref().map(|it| it.count),
-            "undelivered",
-            "overview-undelivered",
-        ),
-    ];
-    tasks.into_iter().flatten().collect()
 }

@@ -36,7 +36,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/reviews/{review_id}/evidence.csv", get(evidence::export))
 }
 
-/// Returns the reviews that wait for the reader's decisions. An error only leaves them out of the overview.
+/// Returns the reviews that wait for the reader's decisions. An error only leaves them out.
 pub(super) async fn waiting(gateway: &Gateway, person: &Auth, tabs: &Tabs) -> Vec<AccessReview> {
     if !tabs.may(Permission::MembersRemove) {
         return Vec::new();
