@@ -1137,6 +1137,7 @@ change-resumed = das Mitglied ist nicht mehr gesperrt
 role-ask = Rolle beantragen
 role-ask-named = Rolle beantragen: { $role }
 role-waiting = Wartet auf Genehmigung
+roles-change = Rollen ändern
 roles-with-approval = Weitere Rollen
 roles-with-approval-about = Diese Rollen müssen hier genehmigt werden. Beantragen Sie eine Rolle, und jemand anderes entscheidet.
 ask-reason = Begründung (freiwillig)

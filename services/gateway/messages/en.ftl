@@ -1137,6 +1137,7 @@ change-resumed = the member is no longer suspended
 role-ask = Ask for this role
 role-ask-named = Ask for this role: { $role }
 role-waiting = Waiting for approval
+roles-change = Change roles
 roles-with-approval = More roles
 roles-with-approval-about = These roles need an approval here. Ask for a role, and another person decides.
 ask-reason = Reason (optional)

@@ -225,3 +225,20 @@ async fn a_role_that_needs_an_approval_is_asked_for_with_a_reason() {
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("addresses at x.org");
 }
+
+#[tokio::test]
+async fn rare_actions_and_other_roles_are_one_step_away() {
+    let double = Double::start().await;
+    double.roles_are(&["user", "teacher"]);
+    let page = browse_signed_in(&double.gateway, ADA).await;
+    let (_, rest) = page.text.split_once("id=\"member-actions\" popover>").unwrap();
+    let (menu, rest) = rest.split_once("</ul>").unwrap();
+    for dialog in ["member-end-set-dialog", "attributes-dialog"] {
+        let opener = format!("popovertarget=\"{dialog}\">");
+        assert!(menu.contains(&opener) && !rest.contains(&opener), "{dialog}");
+        page.says(&format!("id=\"{dialog}\""));
+    }
+    let (before, roles) = rest.split_once("\"Change roles\" role=\"dialog\" popover>").unwrap();
+    assert!(before.contains("<span class=\"role\">Member</span>"), "{before}");
+    assert!(roles.contains("teacher") && !before.contains("teacher"), "{rest}");
+}

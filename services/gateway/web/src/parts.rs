@@ -147,8 +147,16 @@ struct Confirm<'a> {
     about: &'a str,
     /// True to show the dialog in the page, because it has an error. Only a click can open a popover.
     is_open: bool,
+    /// False if an entry of a menu opens the dialog.
+    has_button: bool,
 }
 
-pub fn confirm<'a>(id: &'a str, label: &'a str, about: &'a str, &is_open: &bool) -> impl Template {
-    Confirm { id, label, about, is_open }
+pub fn confirm<'a>(
+    id: &'a str,
+    label: &'a str,
+    about: &'a str,
+    &is_open: &bool,
+    &has_button: &bool,
+) -> impl Template {
+    Confirm { id, label, about, is_open, has_button }
 }

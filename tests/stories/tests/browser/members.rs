@@ -44,7 +44,9 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     browser.press("Search").await;
     browser.press("Ada Lovelace").await;
 
-    // Each button applies at once.
+    let buttons = "[...document.querySelectorAll('main :is(button, .button)')]\
+        .filter(it => it.checkVisibility()).map(it => it.textContent)";
+    assert_eq!(browser.value(buttons).await, json!(["Actions", "Change roles"]));
     browser.press("Grant the role Approver").await;
     browser.press("Remove the role Approver").await;
     browser.press("Set a last day").await;
@@ -68,6 +70,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     let policy = json!({ "invitation_policy": { "approval_required": true } });
     owner.patch(&format!("/api/organisations/{child}"), &policy).await.expect(200);
     browser.open(&url(&format!("{members}/{id}"))).await;
+    browser.press("Change roles").await;
     browser.fill("reason", "Ada looks after the school's requests.").await;
     browser.check("member-with-approval").await;
     browser.press("Ask for this role: Approver").await;
@@ -85,6 +88,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     // Rights from above are named with their organisation.
     add(&owner, &child, &second).await;
     browser.open(&url(&format!("{members}/{}", id_of(&second).await))).await;
+    browser.press("Rights, and where they come from").await;
     browser.sees("As Administrator of ABC Holdings").await;
     browser.check("member-with-rights-from-above").await;
 

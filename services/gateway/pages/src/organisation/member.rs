@@ -1,5 +1,6 @@
 //! The page of a person, as the administrators of an organisation see it.
 
+mod actions;
 mod change;
 mod departure;
 mod offer;
@@ -28,9 +29,8 @@ use gateway_web::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
-        timestamp::moment,
     },
-    language, markup, markup_with,
+    markup, markup_with,
     notice::notice,
     page,
     request_context::user,
@@ -210,17 +210,16 @@ impl Member {
         role_names(&roles, &keys.split_whitespace().map(str::to_owned).collect::<Vec<_>>())
     }
 
-    /// Returns the last day of the membership. Empty without an end.
-    fn ends_on(&self) -> String {
-        moment(self.member.expires_at).map(|at| language::date(&at)).unwrap_or_default()
-    }
-
     fn is_suspended(&self) -> bool {
         self.member.state() == MembershipState::Suspended
     }
 
     fn holds_reserved_role(&self) -> bool {
         self.roles.iter().any(|(role, _)| role.is_reserved && self.member.roles.contains(&role.key))
+    }
+
+    fn may_change_roles(&self) -> bool {
+        self.roles.iter().any(|(_, offer)| matches!(offer, Offer::Give | Offer::Take | Offer::Ask))
     }
 
     /// Returns true if one of the roles can be asked for.
@@ -254,8 +253,7 @@ async fn waiting_requests(
     Ok(here.flat_map(|it| it.roles.into_iter().map(move |role| (role, it.id.clone()))).collect())
 }
 
-/// `GET /organisations/{id}/members/{user_id}?saved=&role=`: shows a member, with a button for
-/// each role, and where the member's rights come from.
+/// `GET /organisations/{id}/members/{user_id}?saved=&role=`: shows a member's state, roles and applications.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see the member.
 pub(super) async fn show(
