@@ -162,13 +162,22 @@ async fn a_notice_names_the_person_and_what_has_changed() {
 }
 
 #[tokio::test]
-async fn the_role_owner_is_given_only_after_a_question() {
+async fn an_administrative_role_is_confirmed() {
     let double = Double::start().await;
-    double.roles_are(&["user", "owner"]);
-    let page = browse_signed_in(&double.gateway, ADA).await;
-    page.says("aria-label=\"Grant the role Owner\" role=\"dialog\" popover>");
-    page.says("An owner can do everything here");
-    page.says("name=\"give\" value=\"owner\">Grant it now</button>");
+    double.roles_are(&["user", "teacher", "admin", "owner"]);
+    double.permissions_are(&["organisations.read", "members.read", "members.update"]);
+    double.member_is(Membership { user_id: "u2".to_owned(), ..Default::default() });
+    // The list offers the role in the member's row, and for the ticked rows.
+    for (path, role, buttons) in [(ADA, "owner", 1), ("/organisations/o1/members", "admin", 2)] {
+        let page = browse_signed_in(&double.gateway, path).await;
+        page.says(&format!("popovertarget=\"give-{role}\""));
+        assert_eq!(
+            page.text.matches(&format!("{role}\">Grant it now<")).count(),
+            buttons,
+            "{path}"
+        );
+        page.does_not_say("teacher\">Grant it now<");
+    }
 }
 
 #[tokio::test]

@@ -50,6 +50,7 @@ async fn an_administrator_invites_promotes_and_removes_people() {
 
     browser.press("Ada Lovelace").await;
     browser.press("Grant the role Approver").await;
+    browser.press("Grant it now").await;
     browser.sees("Ada Lovelace now has the role Approver.").await;
     browser.press("Remove the role Approver").await;
     browser.sees("Ada Lovelace no longer has the role Approver.").await;

@@ -48,6 +48,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
         .filter(it => it.checkVisibility()).map(it => it.textContent)";
     assert_eq!(browser.value(buttons).await, json!(["Actions", "Change roles"]));
     browser.press("Grant the role Approver").await;
+    browser.press("Grant it now").await;
     browser.press("Remove the role Approver").await;
     browser.press("Set a last day").await;
     browser.press("Save").await;
@@ -63,6 +64,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     // Somebody else changes the member while the page is open.
     owner.patch(&address, &json!({ "roles": ["approver", "user"] })).await.expect(200);
     browser.press("Grant the role Administrator").await;
+    browser.press("Grant it now").await;
     browser.sees("in the meantime: the role Approver was given.").await;
     browser.press("Remove the role Approver").await;
 

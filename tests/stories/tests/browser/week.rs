@@ -75,6 +75,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     browser.press("Members").await;
     browser.press("Actions for Member 1").await;
     browser.press("Administrator").await;
+    browser.press("Grant it now").await;
     browser.sees("Member 1: is now Administrator.").await;
     done("change a role").await;
 
@@ -108,6 +109,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     tick_members().await;
     browser.press("Grant role").await;
     browser.press("Administrator").await;
+    browser.press("Grant it now").await;
     browser.sees("10 people: the roles are saved.").await;
     assert_eq!(roles(&members[9]).await, json!(["admin", "approver", "user"]));
     done("give ten members a role").await;
@@ -133,10 +135,10 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
             ("take ten invitations back", 5),
             ("invite a person", 2),
             ("find a person", 1),
-            ("change a role", 4),
+            ("change a role", 5),
             ("approve ten requests", 10),
             ("reject a request", 2),
-            ("give ten members a role", 14),
+            ("give ten members a role", 15),
             ("undo that", 1),
         ]
     );
@@ -177,6 +179,7 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     browser.tick("Choose =Ada").await;
     browser.press("Grant role").await;
     browser.press("Approver").await;
+    browser.press("Grant it now").await;
     browser.sees("=Ada: is now Approver, Member.").await;
     browser.tick("Choose =Ada").await;
     browser.press("Remove role").await;

@@ -53,7 +53,18 @@ fn named_role(key: &str) -> Role {
     let etag = "3".to_owned();
     let built_in = ["owner", "admin", "approver", "user"].contains(&&*key);
     let is_reserved = key == "reserved";
-    Role { id, display_name: key.clone(), key, built_in, is_reserved, etag, ..Role::default() }
+    let administers = ["owner", "admin"].contains(&&*key);
+    let permissions = Vec::from_iter(administers.then(|| "members.update".to_owned()));
+    Role {
+        id,
+        display_name: key.clone(),
+        key,
+        permissions,
+        built_in,
+        is_reserved,
+        etag,
+        ..Role::default()
+    }
 }
 
 fn application() -> Option<Application> {
