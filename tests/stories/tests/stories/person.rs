@@ -94,7 +94,8 @@ impl Scene {
         .await;
 
         let member = format!("/organisations/{}/members/{}", self.trust, self.tom);
-        let own = ["Hillside</a>", "Nursery</a>", "<strong>Invitation</strong>", "<dd>Not set up"];
+        let own =
+            ["Hillside</a>", "Nursery</a>", "<strong>Invitation</strong>", "<dd>No app or passkey"];
         let page = eventually("the administrator sees their part", async || {
             let page = visitor.open_with_cookie(&member, &admin).await;
             own.iter().all(|it| page.contains(it)).then_some(page)
@@ -123,6 +124,13 @@ impl Scene {
                 assert_eq!(page.contains("is required, but not set up"), is_required, "{page}");
             }
         };
+        let codes = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
+        let school = format!("/organisations/{}", self.school);
+        self.admin.patch(&format!("/api{school}"), &codes).await.expect(200);
+        let page =
+            visitor.open_with_cookie(&format!("{school}/members/{}", self.tom), &admin).await;
+        assert!(page.contains("<dd>Codes by SMS or email"), "{page}");
+
         let policy = json!({ "sign_in_policy": { "sign_in_factor": "strong" } });
         let owner = self.platform.owner().await;
         owner.patch(&format!("/api/organisations/{}", self.rival), &policy).await.expect(200);

@@ -45,7 +45,7 @@ use super::{
     attributes::{AttributesField, attribute_list},
     members::{
         begun_on,
-        sign_in::{last_sign_in, two_step},
+        sign_in::{last_sign_in, two_step, without_strong_factor},
         state_in_words,
     },
     orphans::Orphans,
@@ -208,6 +208,14 @@ impl Member {
     fn role_names(&self, keys: &str) -> String {
         let roles: Vec<_> = self.roles.iter().map(|(role, _)| role.clone()).collect();
         role_names(&roles, &keys.split_whitespace().map(str::to_owned).collect::<Vec<_>>())
+    }
+
+    fn mfa_in_words(&self) -> String {
+        let policy = self.tabs.organisation.effective_sign_in_policy.as_ref();
+        match self.member.has_mfa {
+            Some(false) => without_strong_factor(policy),
+            _ => two_step(&self.member),
+        }
     }
 
     fn is_suspended(&self) -> bool {

@@ -32,6 +32,7 @@ use super::{
 };
 use crate::{
     challenge::{email_changes, list_factors},
+    organisation::members::sign_in::without_strong_factor,
     person::{AccountActions, Banner, NEWEST, Profile},
     person_name::TypedName,
     sign_ins::SignIns,
@@ -184,6 +185,10 @@ impl OneUser {
 
     fn has_mfa(&self) -> bool {
         !self.factors.factors.is_empty()
+    }
+
+    fn second_step(&self) -> String {
+        without_strong_factor(self.factors.sign_in_policy.as_ref())
     }
 
     fn is_active(&self) -> bool {

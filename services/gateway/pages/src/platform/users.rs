@@ -76,11 +76,11 @@ pub(super) fn is_suspendable(user: &User) -> bool {
     user.status() == UserStatus::Active || (is_deactivated(user) && !is_resumable(user))
 }
 
-/// Says whether an enrolled person has set up two-step verification.
-fn mfa_in_words(user: &User) -> String {
+/// Says whether an enrolled person has an app or a passkey. `if_none` is a message; the export keeps its released one.
+fn mfa_in_words(user: &User, if_none: &str) -> String {
     match user.has_mfa.filter(|_| user.status() != UserStatus::Invited) {
         Some(true) => translate("member-two-step-on"),
-        Some(false) => translate("member-two-step-off"),
+        Some(false) => translate(if_none),
         None => String::new(),
     }
 }
@@ -213,7 +213,7 @@ pub(super) async fn export(
     let cells = |user: User, zone| {
         let status = Some(status_in_words(&user)).filter(|it| !it.is_empty());
         let status = status.unwrap_or_else(|| translate("member-active"));
-        let mfa = mfa_in_words(&user);
+        let mfa = mfa_in_words(&user, "member-two-step-off");
         let since = day(user.created_at, zone);
         [user.display_name, user.email, status, since, day(user.last_sign_in_at, zone), mfa]
     };

@@ -1,6 +1,6 @@
 //! The last sign-in of a member, and their two-step verification.
 
-use api::organisation::v1::Membership;
+use api::organisation::v1::{Membership, SignInFactor, SignInPolicy};
 use gateway_web::{language, translate};
 use kernel::TimeZone;
 
@@ -14,7 +14,13 @@ pub(crate) fn last_sign_in(member: &Membership) -> String {
     }
 }
 
-/// Says whether the member has set up two-step verification.
+/// Describes the second step of a person who has no authenticator app and no passkey. Codes need no set-up.
+pub(crate) fn without_strong_factor(policy: Option<&SignInPolicy>) -> String {
+    let gets_codes = policy.is_some_and(|it| it.sign_in_factor() == SignInFactor::Code);
+    translate(if gets_codes { "member-two-step-codes" } else { "member-two-step-no-app" })
+}
+
+/// Says whether the member has set up an authenticator app or a passkey, in the released words of the exports.
 pub(crate) fn two_step(member: &Membership) -> String {
     translate(match member.has_mfa {
         Some(true) => "member-two-step-on",
