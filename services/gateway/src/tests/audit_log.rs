@@ -75,8 +75,8 @@ async fn the_history_is_filtered_and_keeps_its_filter() {
     };
     assert_eq!(double.history_filter(), expected);
     for (wrong, said) in [
-        ("from=soon", "Enter a day such as"),
-        ("from=2026-05-02&until=2026-05-01", "This day is before the first one."),
+        ("from=soon", "Enter a date such as"),
+        ("from=2026-05-02&until=2026-05-01", "The last day cannot be before the first day."),
     ] {
         let page = browse_signed_in(&double.gateway, &format!("{PATH}?{wrong}")).await;
         page.is_page(StatusCode::UNPROCESSABLE_ENTITY);

@@ -246,7 +246,7 @@ async fn a_late_delete_asks_whether_the_person_has_left() {
     {
         let page = ask(&double, conflict(Kind::LateDelete), decision).await;
         page.says(effect);
-        page.does_not_say("that pass");
+        page.does_not_say("that the person gets");
         open(&double, PAGE).await.says(label);
     }
     let form = "decision=same&effects=conflict-left.deactivates";

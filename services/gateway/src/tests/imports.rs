@@ -207,7 +207,7 @@ async fn an_import_says_when_its_last_email_should_leave() {
     let page = browse_signed_in(&double.gateway, &format!("{PATH}/f1")).await;
     page.says("25 emails are waiting to be sent.");
     page.says("stay invited, and waiting emails are still sent");
-    page.says("The last email should leave around 2 July 2040, 00:30 CEST.");
+    page.says("The last email should be sent around 2 July 2040, 00:30 CEST.");
     page.says("Update this page");
     let page = browse_signed_in(&double.gateway, &format!("{PATH}/f1?language=de")).await;
     page.says("voraussichtlich am 02.07.2040, 00:30 Uhr (CEST) gesendet");

@@ -158,7 +158,7 @@ async fn an_error_is_shown_at_its_field_and_the_typed_text_stays() {
         page.says(said);
     }
     let names = format!("{MANY}&first_name=Ada");
-    submit_signed_in(&double.gateway, path, &names).await.says("only one person");
+    submit_signed_in(&double.gateway, path, &names).await.says("one person only");
     let crowd: String = (0..101).map(|n| format!("p{n}%40x.org+")).collect();
     let page =
         submit_signed_in(&double.gateway, path, &format!("role=teacher&email={crowd}")).await;
@@ -225,7 +225,7 @@ async fn invitations_are_listed_in_groups_and_sent_again_from_the_list() {
     let path = "/organisations/o1/invitations?state=undelivered&query=ada+l";
     let page = browse_signed_in(&double.gateway, path).await;
     page.is_page(StatusCode::OK);
-    for group in ["Waiting", "Not delivered", "Expired", "Settled"] {
+    for group in ["Waiting", "Not delivered", "Expired", "Closed"] {
         page.says(&format!(">{group} <span class=\"mark\">7</span>"));
     }
     page.says("query=ada%20l&#38;application=&#38;order=&amp;page_token=next");
@@ -241,7 +241,7 @@ async fn invitations_are_listed_in_groups_and_sent_again_from_the_list() {
     page.says("title=\"28 May 2026, ");
 
     for (rpc, form, reason, told) in [
-        ("RevokeInvitation", "revoke=i1", "INVITATION_ACCEPTED", "was settled in the meantime"),
+        ("RevokeInvitation", "revoke=i1", "INVITATION_ACCEPTED", "has already been accepted"),
         ("ReissueInvitation", "reissue=i1", "DOMAIN_NOT_ALLOWED", "addresses at x.org"),
         ("ReissueInvitation", "reissue=i1", "MEMBERSHIP_SUSPENDED", "is a suspended member"),
     ] {

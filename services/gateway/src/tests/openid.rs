@@ -207,7 +207,7 @@ async fn a_person_signs_in_first_and_comes_back_to_the_same_request() {
     assert!(parameters(&next)["signed_in_since"].parse::<i64>().unwrap() > 1_700_000_000);
     let page = browse_signed_in(&double.gateway, sign_in).await;
     page.is_page(StatusCode::OK);
-    page.says("to go on to <strong>Payroll</strong>");
+    page.says("to continue to <strong>Payroll</strong>");
     page.says("once more");
     let shortcut = "Continue as";
     page.does_not_say(shortcut);
@@ -373,7 +373,7 @@ async fn an_application_signs_a_person_out() {
     double.logout_is(logout.clone());
     let page = browse_signed_in(&double.gateway, &format!("{path}&confirmed=yes")).await;
     page.is_page(StatusCode::OK);
-    page.says("You come from Payroll.");
+    page.says("You were sent here by Payroll.");
     assert!(!page.header("content-security-policy").contains("form-action"));
     assert_eq!(double.calls(), ["check_logout as dean"]);
     let form = format!("{query}&confirmed=yes");

@@ -160,5 +160,5 @@ async fn every_page_confirms_a_save_once() {
 async fn a_dead_invitation_is_marked_without_a_diagnosis() {
     let double = Double::start().await;
     double.change(|invitation| invitation.obstacle = "INVITER_LOST_RIGHT".to_owned());
-    browse_signed_in(&double.gateway, "/organisations/o1/invitations").await.says(">blocked");
+    browse_signed_in(&double.gateway, "/organisations/o1/invitations").await.says(">on hold");
 }

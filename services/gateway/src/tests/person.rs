@@ -261,7 +261,7 @@ async fn the_help_desk_is_not_sent_to_the_organisation_about_a_blocked_address()
         person.diagnoses[0].set_actor(DiagnosisActor::PlatformAdministrator)
     });
     let page = account(&double).await;
-    page.says("This needs an administrator of the platform.");
+    page.says("Ask an administrator of the platform.");
     page.does_not_say("name=\"resend\"");
     page.does_not_say("an administrator of that organisation");
 }

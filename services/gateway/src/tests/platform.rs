@@ -146,7 +146,7 @@ async fn a_manager_decides_which_address_gets_an_account() {
     list.says("<span class=\"mark wait\">address disputed</span>");
     let path = "/platform/users/u1";
     let page = browse_signed_in(&double.gateway, path).await;
-    page.says("The earlier address ada@old.example wants this account back.");
+    page.says("claimed this account from its previous address, ada@old.example.");
     page.says("name=\"winner\" value=\"ada@old.example\"");
     let form = "winner=ada%40old.example";
     let answer = submit_signed_in(&double.gateway, path, form).await;
@@ -156,7 +156,7 @@ async fn a_manager_decides_which_address_gets_an_account() {
     double.refuse("DecideEmailDispute", refusal(Code::AlreadyExists, "EMAIL_TAKEN"));
     let page = submit_signed_in(&double.gateway, path, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    page.says("This address has another account by now.");
+    page.says("Another account now uses this address.");
     let settled = kernel::Fields::rejected("email", "expected one of the two addresses");
     double.refuse("DecideEmailDispute", service::invalid(&settled));
     let page = submit_signed_in(&double.gateway, path, form).await;
@@ -267,7 +267,7 @@ async fn an_operator_reads_what_the_mail_server_said_and_sends_again() {
     submit_signed_in(&double.gateway, path, "action=send").await;
     assert!(!double.last_request::<ResendDeliveryRequest>().force);
     for (reason, told) in [
-        ("ADDRESS_SUPPRESSED", "Take it off the blocked addresses first."),
+        ("ADDRESS_SUPPRESSED", "Emails to this address are blocked."),
         ("DELIVERY_SUPERSEDED", "This invitation can no longer be accepted."),
     ] {
         double.refuse("ResendDelivery", refusal(Code::FailedPrecondition, reason));

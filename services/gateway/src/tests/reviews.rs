@@ -115,7 +115,7 @@ async fn an_old_page_neither_stops_nor_extends_a_review() {
     let path = format!("{PATH}/progress");
     let page = browse_signed_in(&double.gateway, &path).await;
     assert_eq!(page.text.matches(r#"name="etag" value="7""#).count(), 4);
-    page.says("If you stop the repetition");
+    page.says("No further review will start");
     for form in ["etag=6&action=stop", "etag=6&action=extend&due=2030-01-01"] {
         submit_signed_in(&double.gateway, &path, form).await;
         assert_eq!(double.last_request::<UpdateAccessReviewRequest>().etag, "6");
@@ -212,7 +212,7 @@ async fn the_evidence_shows_moves_identifiers_omissions_and_closing_rights() {
     let old = browse_signed_in(&double.gateway, &format!("{PATH}/evidence")).await;
     old.says("An earlier version closed this review");
     old.does_not_say("Rights at closing");
-    old.does_not_say("Every member in");
+    old.does_not_say("Every member that");
 }
 
 #[tokio::test]

@@ -400,7 +400,7 @@ async fn a_root_says_what_its_users_may_do() {
     page.does_not_say(&format!("{roles}/owner"));
     let path = format!("{roles}/user");
     let page = browse_signed_in(&double.gateway, &path).await;
-    page.says("gets exactly these rights, here and in the organisations below.");
+    page.says("gets exactly these rights, here and in all sub-organisations.");
     page.does_not_say("value=\"delete\"");
     page.says("name=\"display_name\" type=\"text\" value=\"Member\"");
     let form = "name=User&display_name=User&permissions=organisations.read\

@@ -58,7 +58,7 @@ usher_directories{kind="ldap",state="down"} 1
     page.says("Failing: LDAP.");
     page.says("Servers down: 1 of 3. Run <code>usher doctor identity</code>");
     page.does_not_say("status-");
-    assert_eq!(page.text.matches("The service that has this data does not answer").count(), 3);
+    assert_eq!(page.text.matches("The service that has this data is not responding").count(), 3);
 }
 
 #[tokio::test]

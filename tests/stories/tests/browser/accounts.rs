@@ -46,7 +46,7 @@ async fn a_person_enrols_forgets_the_password_moves_and_leaves() {
     browser.fill("new_email", "ada@new.example").await;
     browser.fill("email_password", PASSWORD).await;
     browser.press("Send the link").await;
-    browser.sees("Look into the mailbox of ada@new.example").await;
+    browser.sees("Check the inbox of ada@new.example").await;
     browser.check("account-notice").await;
     let confirming = link(&platform, "ada@new.example", 1).await;
     browser.open(&confirming).await;

@@ -169,7 +169,7 @@ async fn the_email_about_an_approval_leads_to_the_application() {
     school.enrol(ADA).await;
     school.open("requests").await;
     browser.press("Approve").await;
-    let mail = school.mail_with("You get what the invitation offered").await;
+    let mail = school.mail_with("your access begins on that day").await;
     assert!(mail.contains("https://timetable.example"), "{mail}");
 
     let ada = platform.anonymous().sign_in(ADA, PASSWORD).await;

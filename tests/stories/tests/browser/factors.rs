@@ -313,7 +313,7 @@ async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
     browser.open(&link_in(&platform, ADA, "/keep-factors/").await).await;
     browser.check("keep-factors").await;
     browser.press("Keep my two-step verification").await;
-    browser.sees("Your two-step verification stays").await;
+    browser.sees("Your two-step verification will not be reset").await;
     let listed = owner.get(&format!("/api/users/{id}/factors")).await.expect(200);
     assert_eq!((&listed["factors"][0]["kind"], &listed["reset"]), (&json!("app"), &json!(null)));
 }

@@ -78,7 +78,7 @@ async fn somebody_else_is_asked_who_goes_on() {
         browser.open(&link).await;
         browser.check("invitation-of-another").await;
         browser.press(words("Als eve@example.com fortfahren", "Continue as eve@example.com")).await;
-        browser.sees(words("Passwort wiederholen", "Password again")).await;
+        browser.sees(words("Passwort wiederholen", "Repeat the password")).await;
         browser.check("invitation-enrol").await;
         browser.check_first_screen().await;
     }

@@ -63,7 +63,7 @@ async fn the_help_desk_answers_i_cannot_sign_in() {
     let sue = member("sue@example.com").await;
     owner.patch(&format!("/api/users/{sue}"), &json!({ "status": "suspended" })).await.expect(200);
     answer(&desk, "sue@example.com", "The account is suspended", None).await;
-    desk.sees("This needs an administrator of the platform.").await;
+    desk.sees("Ask an administrator of the platform.").await;
 
     let ned = member("ned@example.com").await;
     owner.delete(&format!("/api/organisations/{school}/members/{ned}")).await.expect(204);
@@ -108,7 +108,7 @@ async fn the_help_desk_answers_i_cannot_sign_in_with_sso() {
     let path = format!("/api/directories/{}", directory["id"].as_str().expect("an id"));
     owner.patch(&path, &json!({ "domains": ["other.example"] })).await.expect(200);
     answer(&desk, email, "staff.example was removed from the directory Entra", None).await;
-    desk.sees("This needs the owner of the platform.").await;
+    desk.sees("Ask the owner of the platform.").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -25,6 +25,6 @@ async fn an_anonymous_person_registers() {
     browser.open(&platform.link_mailed_to(email).await).await;
     browser.sees("Complete your registration").await;
     browser.check("registration").await;
-    browser.press("Confirm and go on").await;
+    browser.press("Confirm and continue").await;
     browser.sees("This is the studio").await;
 }

@@ -112,7 +112,7 @@ async fn support_decides_where_nobody_else_can() {
     let browser = Browser::start("en").await;
     // The only person who could decide has invited Bob.
     sign_in(&browser, &platform, "head@example.com", "/requests").await;
-    browser.sees("No request waits for your decision.").await;
+    browser.sees("No requests are waiting for your decision.").await;
     let requests = format!("/organisations/{school}/requests");
     browser.open(&platform.anonymous().url(&requests)).await;
     browser.press("Bob wants to join with the role Member").await;

@@ -77,7 +77,7 @@ async fn the_status_page_shows_a_stopped_mailer_and_replays_dead_letters() {
     }
 
     platform.process("notification").kill();
-    let rest = ["Notification Not responding", "has this data does not answer", "Signed in"];
+    let rest = ["Notification Not responding", "has this data is not responding", "Signed in"];
     until_shown(&platform, &browser, &rest).await;
 }
 

@@ -106,7 +106,7 @@ async fn people_who_wait_or_are_suspended_learn_why_and_who_can_help() {
     let browser = signed_in(&platform, "ada@example.com", "/").await;
     browser.sees("ask Platform owner, who invited you.").await;
     browser.sees("An administrator of this organisation can resume your membership.").await;
-    assert!(!browser.text().await.contains("You belong to no organisation"));
+    assert!(!browser.text().await.contains("You do not belong to an organisation"));
     browser.check("home-of-waiting").await;
 
     owner.patch(&format!("/api/users/{id}"), &json!({ "status": "suspended" })).await.expect(200);
@@ -236,7 +236,7 @@ async fn a_new_address_waits_visibly_and_the_platform_owner_can_set_one() {
 
     let other = Browser::start("en").await;
     other.open(&platform.nth_link_mailed_to("ada@new.example", 2).await).await;
-    other.sees("sign in with your present one").await;
+    other.sees("sign in with your current one").await;
     ada.press("Cancel the change").await;
     ada.sees("The change is cancelled.").await;
 
@@ -246,7 +246,7 @@ async fn a_new_address_waits_visibly_and_the_platform_owner_can_set_one() {
     other.fill("new_email", "ada@found.example").await;
     other.fill("own_password", PASSWORD).await;
     other.press("Set the new address").await;
-    other.sees("Without an objection, that happens tomorrow.").await;
+    other.sees("Unless somebody objects, that happens tomorrow.").await;
     ada.open(&platform.nth_link_mailed_to("ada@example.com", 3).await).await;
     ada.press("Keep my address").await;
     ada.sees("Your account keeps its address").await;

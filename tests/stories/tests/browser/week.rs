@@ -170,7 +170,7 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     browser.press("Undo").await;
     browser.sees("Nobody has decided yet.").await;
     browser.open(&platform.anonymous().url(&format!("/organisations/{school}/requests"))).await;
-    browser.sees("Requests that wait\n2").await;
+    browser.sees("Waiting requests\n2").await;
     browser.check("requests-with-chart").await;
     let height = browser.value("document.querySelector('main button').offsetHeight").await;
     assert_eq!(height, 32, "the height of a button for a mouse");
@@ -194,7 +194,7 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     browser.press("Remove").await;
     browser.sees("=Ada: removed.").await;
     browser.sees("Not done").await;
-    browser.choose("state", "Removed within a day").await;
+    browser.choose("state", "Recently removed").await;
     browser.press("Search").await;
     browser.check("members-removed-list").await;
     browser.press("Undo: =Ada").await;

@@ -107,7 +107,7 @@ async fn a_platform_review_has_pages_and_names_a_leavers_other_school() {
     says(&browser.open_with_cookie(&progress, &cookie).await, &format!("href=\"{top}/reviews\""));
 
     let of_school = format!("/organisations/{school}/reviews/{id}");
-    let link = format!("{trust}/reviews/{id}\">Open the list of the level above");
+    let link = format!("{trust}/reviews/{id}\">Open the parent organisation’s list");
     says(&browser.open_with_cookie(&of_school, &cookie).await, &link);
 
     let listed = owner.get(&format!("/api/access-reviews/{id}/items")).await.expect(200);

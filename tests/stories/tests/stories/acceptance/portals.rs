@@ -67,7 +67,7 @@ async fn a_password_user_joins_the_portal(example: &Example, grace: &mut Window)
     let mut later = example.open(&link).await;
     later.sees("help@acme.example");
     later.follow("Go to the application").await;
-    later.sees("You sign in to go on to Partners");
+    later.sees("Sign in to continue to Partners");
     sophie.user_id()
 }
 
@@ -111,7 +111,7 @@ async fn an_anonymous_person_registers(example: &Example, service: &Client) {
     let mut visitor = example.open(&example.link(email, 1).await).await;
     visitor.sees("You are registering with Schools to use Acme Public");
     assert!(service.get(&path).await.expect(200)["confirmed_at"].is_null());
-    visitor.submit("Confirm and go on", &[]).await;
+    visitor.submit("Confirm and continue", &[]).await;
     let back = example.anonymous.url(&format!("/example/callback?registration={id}"));
     assert_eq!(visitor.location, back);
     visitor.sees(&format!("You come from the registration {id}"));

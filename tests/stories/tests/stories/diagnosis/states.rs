@@ -79,7 +79,7 @@ async fn of_account(case: &mut Case, reason: Reason) {
             visitor.submit_with_cookie(&confirmation, &[], &cookie).await;
             visitor.submit_with_cookie(&case.link("/undo-address/", 1).await, &[], "").await;
             case.email = NEW.to_owned();
-            case.is_stuck(reason, STAFF, "Two addresses dispute").await;
+            case.is_stuck(reason, STAFF, "claimed from two email addresses").await;
             case.change_account(&tom, json!({ "email": NEW })).await;
             case.choose_password().await;
         }
@@ -175,7 +175,7 @@ async fn of_directory(case: &mut Case, reason: Reason) {
     mapping.applications.push(MappedApplication { application_id, roles: vec!["user".to_owned()] });
     directory.create_mapping(mapping).await;
     if reason == NoMappedGroup {
-        case.is_stuck(reason, "identity_provider", "in no mapped group").await;
+        case.is_stuck(reason, "identity_provider", "in no group that gives access").await;
         case.tom_reads("in no group that gives access").await;
     }
     directory.scim.create_group("Staff", &[&tom]).await;
@@ -313,11 +313,11 @@ async fn of_invitation(case: &mut Case, reason: Reason) {
             case.admin.delete(&case.member_path(&id)).await.expect(204);
             case.is_stuck(reason, ADMIN, "The inviter has lost their rights").await;
             assert_eq!(case.scene.platform.anonymous().open(&link).await.0, 410);
-            assert!(case.admin_sees(&list, "blocked: inviter lost rights").await);
+            assert!(case.admin_sees(&list, "on hold: sender can no longer invite").await);
             let members = format!("/organisations/{school}/members");
-            assert!(case.admin_sees(&members, "blocked: inviter lost rights").await);
+            assert!(case.admin_sees(&members, "on hold: sender can no longer invite").await);
             let people = format!("/organisations/{school}/applications/{}", case.application.id);
-            assert!(case.admin_sees(&people, "blocked: inviter lost rights").await);
+            assert!(case.admin_sees(&people, "on hold: sender can no longer invite").await);
             let path = format!("/api/organisation-invitations/take-over?organisation_id={school}");
             case.admin.post(&path, &json!({})).await.expect(200);
         }
@@ -327,7 +327,7 @@ async fn of_invitation(case: &mut Case, reason: Reason) {
             )
             .await;
             case.is_stuck(reason, ADMIN, "no longer allows the invited address").await;
-            assert!(case.admin_sees(&list, "blocked: domain not allowed").await);
+            assert!(case.admin_sees(&list, "on hold: address not allowed").await);
             case.change_school(json!({ "invitation_policy": { "allowed_domains": [] } })).await;
         }
         _ => {}
@@ -345,7 +345,7 @@ async fn of_email(case: &mut Case, reason: Reason) {
     }
     let invitation = case.invite(&case.admin, json!({})).await;
     if matches!(reason, EmailQueued | EmailDelayed) {
-        case.is_stuck(reason, STAFF, "has not left yet").await;
+        case.is_stuck(reason, STAFF, "has not been sent yet").await;
         case.sink().accept_all();
         if reason == EmailDelayed {
             case.pass(Duration::minutes(20)).await;

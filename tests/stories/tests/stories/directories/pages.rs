@@ -71,7 +71,7 @@ async fn a_person_with_a_new_subject_gets_their_account_back_by_a_decision() {
     assert_says(&page, 200, &format!("{path}?decision=same"));
     let question = owner.open(&format!("{path}?decision=same")).await;
     assert_says(&question, 200, "<strong>Trust</strong>");
-    assert_says(&question, 200, "present SSO link ends");
+    assert_says(&question, 200, "current SSO link ends");
     assert_says(&owner.open(&format!("{path}?decision=different")).await, 200, "still active");
 
     let form =

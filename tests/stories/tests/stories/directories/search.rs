@@ -197,7 +197,7 @@ async fn the_one_field_takes_names_and_whole_addresses() {
     assert_says(
         &browser.submit(&trust, &[("email", "nobody"), ("role", "user")]).await,
         200,
-        "has nobody like that",
+        "Nobody in the directory matches",
     );
 
     // A person who was ticked stays during the next search. Names from the directory stay text.
@@ -231,7 +231,7 @@ async fn the_one_field_takes_names_and_whole_addresses() {
     assert_says(
         &browser.submit(&trust, &[("email", "turing"), ("role", "user")]).await,
         422,
-        "does not answer. You can still enter whole addresses",
+        "is not responding. You can still enter whole addresses",
     );
     browser.submit(&trust, &[("email", "a.m.t@staff.example"), ("role", "user")]).await;
     staff.scene.platform.link_mailed_to("a.m.t@staff.example").await;

@@ -4,7 +4,7 @@ use stories::{OWNER, Process};
 
 use super::*;
 
-const INVALID: &str = "The answer of Entra could not be accepted";
+const INVALID: &str = "The answer from Entra could not be accepted";
 const UNVERIFIED: &str = "has not confirmed that your email address is yours";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -141,7 +141,7 @@ async fn local_accounts_sign_in_while_the_directory_is_away() {
     staff.with_password().await;
     staff.entra.go_away();
     let mut browser = staff.browser();
-    assert_says(&browser.go_on(GRACE, "/").await, 422, "does not answer");
+    assert_says(&browser.go_on(GRACE, "/").await, 422, "is not responding");
     assert!(staff.last_failure().await.contains("503"));
     for email in [GRACE, OWNER] {
         assert_says(&browser.sign_in_with_password(email).await, 200, email);

@@ -67,7 +67,7 @@ impl Trust {
             says(path, "Head (also in all sub-organisations)").await;
         }
         let people = format!("/organisations/{college}/applications/{wiki}");
-        assert!(!says(people, "above may also have access").await.contains(ADA));
+        assert!(!says(people, "parent organisations may also have access").await.contains(ADA));
 
         let query = format!("organisation_id={college}&user_id={ada}&application_id={wiki}");
         let explained = owner.get(&format!("/api/access-explanation?{query}")).await.expect(200);

@@ -133,9 +133,9 @@ mod tests {
             ("invitations.replace_owner invitation reason=replaced", "Grace replaced"),
             ("users.correct_email invitation reason=address_replaced", "another address"),
             ("members.resume invitation state=revoked reason=joined", "no longer needed"),
-            ("applications.grant_access invitation state=accepted", "nothing new"),
-            ("users.import invitation state=accepted", "nothing new"),
-            ("invitations.accept access_request", "waits for an approval"),
+            ("applications.grant_access invitation state=accepted", "already had its roles"),
+            ("users.import invitation state=accepted", "already had its roles"),
+            ("invitations.accept access_request", "is waiting for approval"),
             ("members.suspend access_request reason=membership_ended", "was suspended"),
             ("members.end access_request reason=membership_ended", "a membership ended"),
             ("access_requests.withdraw access_request reason=membership_ended", "withdrew"),
@@ -158,7 +158,10 @@ mod tests {
             ("users.update user field=factors recovery_code=c1", "Ada used a recovery code."),
             ("users.update user field=factors", "Changed: factors."),
             ("members.remove membership reason=organisation_moved", "service account is bound to."),
-            ("group_mappings.update group_mapping group=Staff state=disabled", "another root."),
+            (
+                "group_mappings.update group_mapping group=Staff state=disabled",
+                "another top-level organisation.",
+            ),
             ("group_mappings.update group_mapping roles=user state=confirmed", "Member again."),
             (
                 "group_mappings.update group_mapping roles=user taken_over=2",
@@ -241,7 +244,7 @@ mod tests {
                 "invitations.import",
                 ("organisation", "o"),
                 &["accounts_told=7"],
-                "Grace Hopper checked which people of a list have an account.",
+                "Grace Hopper checked which people on a list have an account.",
             ),
             (
                 "invitations.correct_email",
