@@ -775,7 +775,8 @@ home-branding = Add your logo and colour
 home-step-branding = People see them on the sign-in page and in emails.
 organisations-none = There are none.
 next-page = Next page
-state = Status
+# A released CSV header, which programs read. Pages do not use it.
+state = State
 mail = Email
 members = Members
 members-search = Search by name or email
@@ -1013,6 +1014,7 @@ members-invited = Invited
 members-suspended = Suspended
 members-later = Begins later
 member-last-sign-in = Last sign-in
+# A released CSV header, which programs read. Pages do not use it.
 member-two-step = Two-step verification
 member-two-step-on = Set up
 member-two-step-off = Not set up

@@ -187,7 +187,7 @@ async fn both_addresses_see_how_their_dispute_stands() {
     page.says("Mein Konto behalten");
     let page = browse(&double.gateway, "/undo-address/undecided").await;
     page.is_page(StatusCode::OK);
-    page.says("Die Verwaltung entscheidet");
+    page.says("Ein Administrator entscheidet");
     page.does_not_say("<button type=\"submit\">");
     assert!(double.calls().is_empty(), "opening a link changes nothing");
 

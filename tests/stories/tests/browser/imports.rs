@@ -85,7 +85,7 @@ async fn a_secretary_answers_the_questions_about_a_german_workbook() {
     browser.sees("Seite 1 von 1").await;
     browser.sees("Diese Sprachen sind nicht bekannt: Elbisch.").await;
     browser.check("import-confirmation").await;
-    browser.choose_option("Ja, diese Rollen geben").await;
+    browser.choose_option("Ja, diese Rollen vergeben").await;
     browser.press("Einladungen senden").await;
     let mail =
         eventually("an email", async || platform.texts_mailed_to("joerg@example.com").await.pop())

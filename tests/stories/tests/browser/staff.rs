@@ -94,7 +94,7 @@ async fn the_pages_of_the_platform_are_free_of_barriers() {
         browser.fill("name", &format!("portal-{language}")).await;
         browser.press(if german { "Anlegen" } else { "Create" }).await;
         browser.check("platform-secret").await;
-        browser.press(if german { "Ich habe ihn kopiert" } else { "I have copied it" }).await;
+        browser.press(if german { "Ich habe es kopiert" } else { "I have copied it" }).await;
         browser.check("platform-service-account").await;
     }
 }
