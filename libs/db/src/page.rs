@@ -24,7 +24,7 @@ const MAX_LARGE_PAGE_SIZE: i32 = 1000;
 /// Rows are ordered by their identifiers, which are UUIDv7 and so sort by creation time. Or they are ordered
 /// by a sort key, and by identifier where two rows have the same key.
 ///
-/// The column of a sort key is BINARY: it holds a folded text ([`kernel::fold`]) as UTF-8 bytes. Every
+/// The column of a sort key is BINARY: it holds a text, such as a [`kernel::sort_key`], as UTF-8 bytes. Every
 /// database sorts bytes alike. A text column has a collation, and two servers can sort the same texts
 /// differently. The exception is the key [`CREATED_AT`]: its column is a time, and [`time_key`] makes its bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]

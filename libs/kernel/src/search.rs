@@ -1,16 +1,17 @@
 //! Text folding and tokenisation, for search and sorting.
 
+mod sort_key;
 mod spelling;
 mod terms;
 
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
-pub use self::terms::{SearchTerm, search_terms, words};
+pub use self::{
+    sort_key::{last_name_key, sort_key},
+    terms::{SearchTerm, search_terms, words},
+};
 
-/// The part of a sort key that is stored.
-const KEY_BYTES: usize = 200;
-
-/// Converts a text to the form that is used for searching and sorting.
+/// Converts a text to the form that is used for searching.
 ///
 /// Case, accents, widths and spacing make no difference: "Élan  ZÜRICH" becomes "elan zurich".
 ///
@@ -29,17 +30,6 @@ pub fn fold(text: &str) -> String {
     }
     folded.truncate(folded.trim_end().len());
     folded
-}
-
-/// Returns the key that sorts people by last name, then by their whole name. If the last name is empty, the whole
-/// name takes its place. The key is empty exactly if `name` is.
-pub fn last_name_key(last_name: &str, name: &str) -> Vec<u8> {
-    if name.is_empty() {
-        return Vec::new();
-    }
-    let parts = [if last_name.is_empty() { name } else { last_name }, name];
-    let key = parts.map(|it| spelling::plain(it).replace(spelling::APOSTROPHES, "")).join("\0");
-    key.bytes().take(KEY_BYTES).collect()
 }
 
 /// Replaces the sigma that ends a word (ς) with the usual one (σ). Otherwise a search for `οδος` would not
@@ -76,21 +66,5 @@ mod tests {
             let once = fold(&format!("a{c}b"));
             assert_eq!(fold(&once), once, "{c:?} U+{:04X}", u32::from(c));
         }
-    }
-
-    #[test]
-    fn people_are_sorted_by_last_name_and_then_by_their_whole_name() {
-        let people = [
-            ("Berg", "Ada Berg"),
-            ("Berg", "Zoe Berg"),
-            ("Berg Aas", "Ada Berg Aas"),
-            ("", "Cher"),
-            ("Łoś", "Jan Łoś"),
-            ("Oakes", "Tom Oakes"),
-            ("O’Brien", "Pat O’Brien"),
-            ("Ødegård", "Liv Ødegård"),
-            ("Zeta", "Abe Zeta"),
-        ];
-        assert!(people.is_sorted_by_key(|(last, name)| last_name_key(last, name)));
     }
 }

@@ -6,7 +6,7 @@ use db::{
     Database, DbErr,
     migration::{Format0, Step, Tables},
 };
-use kernel::{Time, fold};
+use kernel::{Time, sort_key};
 use sea_orm::{EntityTrait, IntoActiveModel, sea_query::OnConflict};
 
 use crate::{
@@ -65,7 +65,7 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
         depth: 0,
         root_id: PLATFORM,
         display_name: NAME.to_owned(),
-        search_name: fold(NAME).into_bytes(),
+        search_name: sort_key(NAME).into_bytes(),
         version: 1,
         created_at: now,
         updated_at: now,

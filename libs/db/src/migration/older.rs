@@ -72,6 +72,8 @@ pub enum Feature {
     RootLocks,
     /// They ignore `skip_privileged`, and also take over the invitations that nobody has chosen.
     SelectiveTakeOver,
+    /// They read the sort key of a name as its folded text, and write that text back.
+    SortKeys,
     /// They ignore the chosen inviters, and take over everybody's invitations.
     TakeOverByInviter,
     /// They do not know the client, and write the application's UUID into its tokens.
@@ -115,7 +117,8 @@ impl Feature {
             | Self::RefreshRetries
             | Self::ReservedRoles
             | Self::RootErasure
-            | Self::SelectiveTakeOver => Version(0, 5),
+            | Self::SelectiveTakeOver
+            | Self::SortKeys => Version(0, 5),
         }
     }
 }

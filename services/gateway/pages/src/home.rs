@@ -154,7 +154,7 @@ async fn applications(gateway: &Gateway, person: &Auth) -> Result<Vec<OwnApplica
     let request = ListOwnApplicationsRequest { page_size: 100, ..Default::default() };
     let listed = gateway.applications(person.clone()).list_own_applications(request).await?;
     let mut applications = listed.into_inner().applications;
-    applications.sort_by_cached_key(|it| kernel::fold(&it.display_name));
+    applications.sort_by_cached_key(|it| kernel::sort_key(&it.display_name));
     Ok(applications)
 }
 

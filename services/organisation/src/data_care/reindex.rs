@@ -1,9 +1,13 @@
-//! Indexes again the names that an earlier release has stored, for search and for the order by last name.
+//! Indexes again the names that an earlier release has stored, for search and for sorting.
 
 use std::time::Duration;
 
-use db::Database;
-use sea_orm::{QueryOrder as _, QuerySelect as _, Select, entity::prelude::*};
+use db::{
+    Database,
+    migration::{Feature, is_blocked},
+};
+use kernel::sort_key;
+use sea_orm::{DbBackend, QueryOrder as _, QuerySelect as _, Select, entity::prelude::*};
 use service::Timer;
 
 use crate::{
@@ -28,7 +32,10 @@ pub(crate) async fn reindex(database: Database) -> Result<bool, DbErr> {
         || applications(&database).await?
         || people(&database).await?
         || memberships(&database).await?
-        || invitations(&database).await?)
+        || invitations(&database).await?
+        || organisation_keys(&database).await?
+        || membership_keys(&database).await?
+        || invitation_keys(&database).await?)
 }
 
 async fn organisations(database: &Database) -> Result<bool, DbErr> {
@@ -90,4 +97,59 @@ async fn invitations(database: &Database) -> Result<bool, DbErr> {
 
 fn with_stale_key<E: EntityTrait>(id: E::Column) -> Select<E> {
     E::find().filter(last_name::is_stale()).order_by_asc(id).limit(100)
+}
+
+async fn organisation_keys(database: &Database) -> Result<bool, DbErr> {
+    use organisation::{Column, Entity};
+    let Some((tx, rows)) = lock_folded::<Entity>(database, Column::Id).await? else {
+        return Ok(false);
+    };
+    for row in rows {
+        let key = sort_key(&row.display_name).into_bytes();
+        let update = Update::keeping_etag(Entity, Column::Id.eq(row.id));
+        update.set(Column::SearchName, key).exec_without_feed(&tx).await?;
+    }
+    tx.commit().await.map(|()| true)
+}
+
+async fn membership_keys(database: &Database) -> Result<bool, DbErr> {
+    use membership::{Column, Entity};
+    let Some((tx, rows)) = lock_folded::<Entity>(database, Column::Id).await? else {
+        return Ok(false);
+    };
+    bookkeeping::rebuild_sort_keys(&tx, rows).await?;
+    tx.commit().await.map(|()| true)
+}
+
+async fn invitation_keys(database: &Database) -> Result<bool, DbErr> {
+    use invitation::{Column, Entity};
+    let Some((tx, rows)) = lock_folded::<Entity>(database, Column::Id).await? else {
+        return Ok(false);
+    };
+    for row in rows {
+        let key = invitation::search_name(&row.display_name, &row.email);
+        let update = Update::keeping_etag(Entity, Column::Id.eq(row.id))
+            .set(Column::LastNameKey, last_name::key(&row.last_name, &key))
+            .set(Column::SearchName, key);
+        update.exec_without_feed(&tx).await?;
+    }
+    tx.commit().await.map(|()| true)
+}
+
+/// Locks a batch of rows that have a folded name in place of its [`sort_key`]. `None` while an earlier release runs.
+async fn lock_folded<E: EntityTrait>(
+    database: &Database,
+    id: E::Column,
+) -> Result<Option<(db::Transaction, Vec<E::Model>)>, DbErr> {
+    // The condition of the index `memberships_folded` and its siblings.
+    let is_folded = match database.read().get_database_backend() {
+        DbBackend::Postgres => {
+            "encode(search_name, 'hex') ~ '^(..)*[c-f]' AND encode(search_name, 'hex') NOT LIKE '%20'"
+        }
+        _ => "CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20'",
+    };
+    let folded = E::find().filter(Expr::cust(is_folded)).order_by_asc(id).limit(100);
+    let Some((tx, rows)) = db::lock_batch(database, folded).await? else { return Ok(None) };
+    let must_wait = is_blocked(&tx, Feature::SortKeys).await?;
+    Ok((!must_wait).then_some((tx, rows)))
 }

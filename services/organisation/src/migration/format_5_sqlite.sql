@@ -11,3 +11,11 @@ WHEN NEW.display_name <> OLD.display_name AND NEW.name_version = OLD.name_versio
 BEGIN
     UPDATE people SET given_name = '', family_name = '' WHERE user_id = NEW.user_id;
 END;
+
+-- The sort keys of earlier releases that a timer rebuilds: they are not ASCII, and do not end with a space.
+CREATE INDEX organisations_folded ON organisations (id)
+WHERE CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20';
+CREATE INDEX memberships_folded ON memberships (id)
+WHERE CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20';
+CREATE INDEX invitations_folded ON invitations (id)
+WHERE CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20';

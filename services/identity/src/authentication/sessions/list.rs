@@ -74,7 +74,7 @@ async fn find_applications(
         .filter(Column::Generation.gt(0));
     let mut found: Vec<(Uuid, Uuid, String, Option<DateTimeUtc>)> =
         found.into_tuple().all(connection).await?;
-    found.sort_by_cached_key(|(_, _, name, _)| kernel::fold(name));
+    found.sort_by_cached_key(|(_, _, name, _)| kernel::sort_key(name));
     let mut by_session = HashMap::<_, Vec<SessionApplication>>::new();
     for (session, id, display_name, confirmed_at) in found {
         let (application_id, known) = (id.to_string(), by_session.entry(session).or_default());

@@ -1,7 +1,7 @@
 use api::identity::v1::{SearchDirectoriesRequest, SearchDirectoriesResponse};
 use cache::RateLimited;
 use futures::future::join_all;
-use kernel::{Fields, Permission, fold, parse_id};
+use kernel::{Fields, Permission, parse_id, sort_key};
 use sea_orm::{ColumnTrait, QueryFilter, QuerySelect, sea_query::Expr};
 use service::Caller;
 
@@ -62,7 +62,7 @@ pub(crate) async fn search(
         answer.people.extend(found.people);
         answer.has_more |= found.has_more || answer.people.len() > MAX_PEOPLE;
     }
-    answer.people.sort_by_cached_key(|it| (fold(&it.display_name), it.email.clone()));
+    answer.people.sort_by_cached_key(|it| (sort_key(&it.display_name), it.email.clone()));
     answer.people.truncate(MAX_PEOPLE);
     Ok(answer)
 }

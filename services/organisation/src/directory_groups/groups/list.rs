@@ -2,8 +2,8 @@ use api::organisation::v1::{
     ListProvisionedGroupsRequest, ListProvisionedGroupsResponse, ProvisionedGroup,
 };
 use db::PageRequest;
-use kernel::{Fields, Malformed, parse_id};
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use kernel::{Fields, parse_id, sort_key};
+use sea_orm::entity::prelude::*;
 
 use crate::{
     Organisations,
@@ -29,9 +29,6 @@ pub(crate) async fn list(
     let (Some(directory), Some(page)) = (directory, page) else {
         return Err(Error::Invalid(fields));
     };
-    let after = str::from_utf8(&page.after_key).ok().filter(|it| !it.contains('\0'));
-    let expected = Malformed("the next_page_token of an earlier answer");
-    let after = Fields::only("page_token", after.ok_or(expected))?;
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
 
@@ -41,11 +38,14 @@ pub(crate) async fn list(
     if only_unmapped {
         rows = rows.filter(Column::Id.is_not_in(mapped.iter().copied()));
     }
-    let total_size = rows.clone().count(database).await? as i32;
-    // Names are unique in a directory. `PageRequest::apply` needs a binary column.
-    rows = rows.filter(Column::FoldedName.gt(after));
-    let rows = rows.order_by_asc(Column::FoldedName).limit(page.limit()).all(database).await?;
-    let page = page.cut_ordered(rows, |row| (row.folded_name.clone().into_bytes(), row.id));
+    // The number of a directory's groups is limited, so they need no stored key.
+    let place = |row: &group::Model| (sort_key(&row.display_name).into_bytes(), row.id);
+    let mut rows = rows.all(database).await?;
+    let total_size = rows.len() as i32;
+    rows.sort_by_cached_key(place);
+    let after = page.after.map(|id| (page.after_key.clone(), id));
+    let start = rows.partition_point(|row| Some(place(row)) <= after);
+    let page = page.cut_ordered(rows.split_off(start), place);
     let convert = |row: group::Model| ProvisionedGroup {
         id: row.id.to_string(),
         is_mapped: mapped.contains(&row.id),

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1::RoleOrigin;
-use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::{
     entity::{
@@ -37,7 +37,8 @@ pub(crate) async fn of_all(
     let links = links.all(connection).await?;
     let links: HashSet<_> = links.iter().map(|it| (it.user_id, it.group_id)).collect();
     let groups = group::Entity::find().filter(group::Column::Id.is_in(mapped));
-    let groups = groups.order_by_asc(group::Column::FoldedName).all(connection).await?;
+    let mut groups = groups.all(connection).await?;
+    groups.sort_by_cached_key(|it| kernel::sort_key(&it.display_name));
     let is_theirs = directory::Column::Id.is_in(people.values().filter_map(|it| it.provisioned_by));
     let directories = directory::Entity::find().filter(is_theirs).all(connection).await?;
     let names: HashMap<_, _> = directories.into_iter().map(|it| (it.id, it.display_name)).collect();

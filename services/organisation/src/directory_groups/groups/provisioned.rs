@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use api::organisation::v1::ProvisionedPerson;
-use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{JoinType, QuerySelect as _, entity::prelude::*};
 
 use crate::entity::{group, group_member, person};
 
@@ -24,14 +24,14 @@ pub(crate) async fn describe(
         .column(group_member::Column::UserId)
         .column(group::Column::DisplayName)
         .join(JoinType::InnerJoin, to_members.into())
-        .filter(group_member::Column::UserId.is_in(people.iter().map(|it| it.user_id)))
-        .order_by_asc(group::Column::FoldedName);
+        .filter(group_member::Column::UserId.is_in(people.iter().map(|it| it.user_id)));
     let mut names = HashMap::<Uuid, Vec<String>>::new();
     for (user, name) in rows.into_tuple::<(Uuid, String)>().all(connection).await? {
         names.entry(user).or_default().push(name);
     }
     let convert = |person: person::Model| {
-        let groups = names.remove(&person.user_id).unwrap_or_default();
+        let mut groups = names.remove(&person.user_id).unwrap_or_default();
+        groups.sort_by_cached_key(|it| kernel::sort_key(it));
         ProvisionedPerson {
             user_id: person.user_id.to_string(),
             email: person.email,

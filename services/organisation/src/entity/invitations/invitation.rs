@@ -6,7 +6,7 @@ mod filters;
 mod lookup;
 
 use api::organisation::v1 as proto;
-use kernel::{Time, Uuid, fold};
+use kernel::{Time, Uuid, sort_key};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
@@ -77,7 +77,7 @@ pub(crate) struct Model {
     pub expires_at: DateTimeUtc,
     /// When to remind the invitee. `None` after the reminder, and for invitations without a reminder.
     pub remind_at: Option<DateTimeUtc>,
-    /// The folded display name, or the address if there is no name, as UTF-8. Lists are ordered by it.
+    /// The [`sort_key`] of the display name, or of the address if there is no name. Lists are ordered by it.
     pub search_name: Vec<u8>,
     /// The key of the order by last name; see [`crate::entity::last_name`].
     pub last_name_key: Vec<u8>,
@@ -282,7 +282,7 @@ pub(crate) async fn find_application_roles(
 
 /// Returns the text that invitations are ordered by: the invitee's name or, without a name, the address.
 pub(crate) fn search_name(display_name: &str, email: &str) -> Vec<u8> {
-    fold(if display_name.is_empty() { email } else { display_name }).into_bytes()
+    sort_key(if display_name.is_empty() { email } else { display_name }).into_bytes()
 }
 
 /// Returns a person's language: the one of the newest accepted invitation that names a language.

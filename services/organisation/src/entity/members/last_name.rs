@@ -1,6 +1,6 @@
 //! The keys that sort people by last name. For an account without a family name, it comes from invitations.
 
-use kernel::{last_name_key, search_terms, words};
+use kernel::{fold, last_name_key, search_terms, sort_key, words};
 use sea_orm::{ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::entity::{
@@ -39,10 +39,19 @@ pub(crate) async fn key_of_member(
         return Ok(member.last_name_key.clone());
     }
     let name = words(&String::from_utf8_lossy(&member.search_name));
-    let is_in_name = |last_name: &String| {
+    let has_words = |last_name: &str| {
         search_terms(last_name).iter().all(|term| term.0.iter().any(|it| name.contains(it)))
     };
+    let is_in_name = |it: &String| has_words(it) || has_words(&sort_key(it));
     Ok(key(&last_names.into_iter().find(is_in_name).unwrap_or_default(), &member.search_name))
+}
+
+/// Returns the last name in a key of a release up to 0.4.0. The whole name restores letters that folding has merged.
+pub(crate) fn in_folded_key(key: &[u8], name: &str) -> String {
+    let key = String::from_utf8_lossy(key);
+    let folded = key.split('\0').next().unwrap_or_default().split(' ');
+    let written = folded.map(|word| name.split(' ').find(|it| fold(it) == word).unwrap_or(word));
+    Vec::from_iter(written).join(" ")
 }
 
 /// Returns the condition of the indexes `memberships_stale` and `invitations_stale`: a row has a name without a

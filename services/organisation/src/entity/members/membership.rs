@@ -53,7 +53,7 @@ pub(crate) struct Model {
     pub expires_at: Option<DateTimeUtc>,
     /// When the timer announces its beginning or end.
     pub next_change_at: Option<DateTimeUtc>,
-    /// The person's folded name as UTF-8. Lists are ordered by it.
+    /// The [`kernel::sort_key`] of the person's name. Lists are ordered by it.
     pub search_name: Vec<u8>,
     /// The key of the order by last name; see [`crate::entity::last_name`].
     pub last_name_key: Vec<u8>,

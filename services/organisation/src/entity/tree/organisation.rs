@@ -47,7 +47,7 @@ pub(crate) struct Model {
     /// The root of the tree: the organisation itself for a root, and the platform for the platform.
     pub root_id: Uuid,
     pub display_name: String,
-    /// The folded name as UTF-8. Lists are ordered by it.
+    /// The [`kernel::sort_key`] of the name. Lists are ordered by it.
     pub search_name: Vec<u8>,
     /// The organisation's identifier in another system, such as the URN of a school. It may be empty.
     /// Otherwise it is unique in the tree.

@@ -1,5 +1,5 @@
 use api::organisation::v1::{AuditPerson, FindAuditPeopleRequest, FindAuditPeopleResponse};
-use kernel::{Fields, Malformed, fold, parse_id, search_terms};
+use kernel::{Fields, Malformed, fold, parse_id, search_terms, sort_key};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::Expr,
@@ -56,13 +56,14 @@ pub(crate) async fn find_people(
             .filter(Column::Action.ne(DECLINE));
         Expr::exists(records.into_query())
     };
-    let found = person::Entity::find()
+    let mut found = person::Entity::find()
         .filter(person::Column::UserId.in_subquery(person::named(&query)))
         .filter(occurs_as(Column::TargetId).or(occurs_as(Column::ActorId)))
         .order_by_asc(person::Column::DisplayName)
         .limit(MAX_PEOPLE)
         .all(database)
         .await?;
+    found.sort_by_cached_key(|it| sort_key(&it.display_name));
     let members = membership::Entity::find()
         .filter(membership::Column::SubjectId.is_in(found.iter().map(|it| it.user_id)))
         .filter(ancestor::is_within(membership::Column::OrganisationId, organisation))

@@ -1,7 +1,7 @@
 //! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
 //! Also the times at which its application roles were granted.
 
-use kernel::{PersonName, Time, Uuid, fold};
+use kernel::{PersonName, Time, Uuid, sort_key};
 use sea_orm::{ExprTrait as _, QuerySelect as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
 use super::{Difference, Effect, MemberKey};
@@ -39,7 +39,7 @@ pub(crate) async fn copy_name(
     name: &PersonName,
     now: Time,
 ) -> Result<(), DbErr> {
-    let search_name = fold(&name.display_name).into_bytes();
+    let search_name = sort_key(&name.display_name).into_bytes();
     let key: Expr = match &*name.family_name {
         "" => {
             Expr::case(Column::SearchName.eq(search_name.clone()), Expr::col(Column::LastNameKey))
@@ -76,6 +76,29 @@ pub(crate) async fn set_last_name_keys(
     let people = person::of(tx, &Vec::from_iter(members.iter().map(|it| it.subject_id))).await?;
     for member in members {
         set_last_name_key(tx, &member, people.get(&member.subject_id)).await?;
+    }
+    Ok(())
+}
+
+/// Replaces the sort keys that an earlier release has given these locked memberships.
+pub(crate) async fn rebuild_sort_keys(
+    tx: &db::Connection,
+    members: Vec<Model>,
+) -> Result<(), DbErr> {
+    let people = person::of(tx, &Vec::from_iter(members.iter().map(|it| it.subject_id))).await?;
+    for mut member in members {
+        let person = people.get(&member.subject_id);
+        let name = person.map_or("", |it| &it.display_name);
+        member.search_name = sort_key(name).into_bytes();
+        // Once the invitation is pruned, only the old key knows the last name.
+        let known = last_name::in_folded_key(&member.last_name_key, name);
+        member.last_name_key = last_name::key(&known, &member.search_name);
+        let key = last_name::key_of_member(tx, &member, person).await?;
+        let set = Entity::update_many()
+            .filter(is_row(&member))
+            .col_expr(Column::SearchName, Expr::value(member.search_name))
+            .col_expr(Column::LastNameKey, Expr::value(key));
+        set.exec(tx).await?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 use std::collections::{BTreeSet, HashMap};
 
-use kernel::{Time, Uuid, fold};
+use kernel::{Time, Uuid, sort_key};
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _,
     entity::prelude::*,
@@ -189,7 +189,7 @@ fn new_row(
         valid_from: holding.validity.valid_from,
         expires_at: holding.validity.expires_at,
         next_change_at: holding.validity.next_change(now),
-        search_name: person.map(|it| fold(&it.display_name)).unwrap_or_default().into_bytes(),
+        search_name: person.map(|it| sort_key(&it.display_name)).unwrap_or_default().into_bytes(),
         last_name_key: Vec::new(),
         version: 1,
         created_at: new.joined_at,

@@ -95,7 +95,7 @@ impl Update<Entity> {
         self.run(tx).await
     }
 
-    /// Runs an update of rows that this transaction has added to the feed already.
+    /// Runs an update of rows that this transaction has added to the feed already, or one that no follower can see.
     pub(crate) async fn exec_without_feed(self, tx: &db::Connection) -> Result<bool, DbErr> {
         self.run(tx).await
     }

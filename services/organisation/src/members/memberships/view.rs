@@ -1,7 +1,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use api::organisation::v1 as proto;
-use kernel::{Attributes, Time, Uuid, fold};
+use kernel::{Attributes, Time, Uuid, sort_key};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 
 use crate::entity::{
@@ -118,7 +118,7 @@ pub(crate) async fn applications_of(
         let Some((found, role)) = found.zip(role) else { continue };
         let name = &found.application.display_name;
         let of_member = held.entry((row.subject_id, row.organisation_id)).or_default();
-        let application = of_member.entry((fold(name), row.application_id)).or_default();
+        let application = of_member.entry((sort_key(name), row.application_id)).or_default();
         application.id = row.application_id.to_string();
         application.display_name.clone_from(name);
         if applies_below::is_passed_down(&role.role(), &found.application, row.organisation_id) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api::organisation::v1::{self as proto, OrganisationChanged};
-use kernel::{Attributes, DisplayName, Fields, Time, fold};
+use kernel::{Attributes, DisplayName, Fields, Time, sort_key};
 use sea_orm::entity::prelude::*;
 use service::Event;
 
@@ -136,7 +136,7 @@ pub(crate) fn new_row(
         parent_id: Some(parent.id),
         depth: parent.depth + 1,
         root_id: if parent.id == PLATFORM { id } else { parent.root_id },
-        search_name: fold(&display_name).into_bytes(),
+        search_name: sort_key(&display_name).into_bytes(),
         display_name,
         external_id,
         version: 1,

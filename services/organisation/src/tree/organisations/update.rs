@@ -4,7 +4,7 @@ use api::organisation::v1::{
     Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
     UpdateOrganisationResponse,
 };
-use kernel::{AuditDetail, Colour, DisplayName, Fields, Mask, TimeZone, fold, parse_id};
+use kernel::{AuditDetail, Colour, DisplayName, Fields, Mask, TimeZone, parse_id, sort_key};
 use sea_orm::{Value, entity::prelude::*};
 use service::Event;
 
@@ -232,8 +232,8 @@ async fn write(
         update = update.filter(Column::Version.eq(version));
     }
     if let Some(name) = &name {
-        let folded = fold(name.as_str()).into_bytes();
-        update = update.set(Column::DisplayName, name.as_str()).set(Column::SearchName, folded);
+        let key = sort_key(name.as_str()).into_bytes();
+        update = update.set(Column::DisplayName, name.as_str()).set(Column::SearchName, key);
     }
     if let Some(external_id) = &external_id {
         update = update.set(Column::ExternalId, external_id.as_str());

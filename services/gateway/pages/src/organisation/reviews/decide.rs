@@ -115,7 +115,7 @@ impl Decide {
         let listed = listed.into_inner();
         let mut rows = Vec::from_iter(listed.items.into_iter().map(Row::of));
         rows.sort_by_cached_key(|it| {
-            (!it.item.is_inactive, !it.item.is_administrator, kernel::fold(&it.name()))
+            (!it.item.is_inactive, !it.item.is_administrator, kernel::sort_key(&it.name()))
         });
         let path = format!("/organisations/{organisation}/reviews/{id}");
         let list = List::read(path, Query::default(), &[], &[])?.found(0, listed.next_page_token);

@@ -7,7 +7,7 @@ use std::collections::{BTreeSet, HashSet};
 use anyhow::{Context as _, ensure};
 use api::operations::v1::AccountUsage;
 use db::by_keys;
-use kernel::{Uuid, fold, parse_id};
+use kernel::{Uuid, fold, parse_id, sort_key};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _};
 use transfer::Person;
 
@@ -84,7 +84,9 @@ pub(super) async fn find(connection: &db::Connection, reference: &str) -> anyhow
     let found = catalogue.find_chain(reference).and_then(<[_]>::first);
     let mut roots = BTreeSet::from_iter(found.filter(|it| it.depth == 1).map(|it| it.id));
     if parse_id(reference).is_err() && reference != transfer::PLATFORM {
-        let has_name = organisation::Column::SearchName.eq(fold(reference).into_bytes());
+        // The key of an earlier release may not be rebuilt yet.
+        let keys = [sort_key(reference), fold(reference)].map(String::into_bytes);
+        let has_name = organisation::Column::SearchName.is_in(keys);
         for is_match in [has_name, organisation::has_external_id(reference)] {
             let named = organisation::Entity::find()
                 .filter(is_match)

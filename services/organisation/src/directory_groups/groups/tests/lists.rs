@@ -64,8 +64,8 @@ async fn the_next_page_stays_if_the_last_group_is_renamed_or_deleted(test_infra:
     let request = DeleteGroupRequest { directory_id: trust.directory.to_string(), id };
     trust.fixture.identity().groups().delete_group(request).await.unwrap();
     assert_eq!(list(&token).await.unwrap().groups, next);
-    // The name in this token ends in NUL, which PostgreSQL refuses.
-    assert_eq!(reason(list(&format!("{token}AAAA")).await), "INVALID_ARGUMENT");
+    trust.group("Đaci", &[]).await;
+    assert_eq!(list(&token).await.unwrap().groups[0].display_name, "Đaci");
 }
 
 async fn people_are_listed_by_address_with_their_groups(test_infra: TestInfra) {

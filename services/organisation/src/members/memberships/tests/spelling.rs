@@ -1,11 +1,11 @@
 use api::organisation::v1::*;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use sea_orm::{ConnectionTrait as _, DbBackend, EntityTrait as _};
 use testkit::TestInfra;
 
 use super::listing::pages;
 use crate::{
     data_care::reindex::reindex,
-    entity::invitation,
+    entity::{invitation, organisation},
     invitations::tests::{accept, invite_with},
     shared_rules::people,
     testing::{Account, TestService, whole_name},
@@ -14,6 +14,7 @@ use crate::{
 testkit::on_both_databases!(
     people_are_found_in_any_spelling_and_sorted_by_last_name,
     names_that_an_earlier_release_writes_are_indexed_again,
+    sort_keys_are_rebuilt_after_the_upgrade,
 );
 
 const BY_LAST_NAME: [&str; 6] = ["zoe", "bjo", "pat", "luk", "ali", "wan"];
@@ -90,6 +91,7 @@ impl School {
         }
         assert_eq!(self.list("", "last_name").await, BY_LAST_NAME);
         assert!(self.list("", "last_name desc").await.iter().rev().eq(BY_LAST_NAME));
+        assert_eq!(self.list("", "display_name").await, ["ali", "bjo", "luk", "pat", "zoe", "wan"]);
         let request = ListOrganisationsRequest {
             query: "grosse".to_owned(),
             recursive: true,
@@ -151,4 +153,33 @@ async fn names_that_an_earlier_release_writes_are_indexed_again(test_infra: Test
     let rows =
         invitation::Entity::find().all(school.fixture.service.database.read()).await.unwrap();
     assert!(rows.iter().find(|it| it.email.is_empty()).unwrap().last_name_key.is_empty());
+}
+
+async fn sort_keys_are_rebuilt_after_the_upgrade(test_infra: TestInfra) {
+    let mut school = School::set(test_infra).await;
+    school.fixture.halt().await;
+    let database = school.fixture.service.database.clone();
+    let is_postgres = database.read().get_database_backend() == DbBackend::Postgres;
+    let binary = if is_postgres { "bytea" } else { "blob" };
+    for table in ["organisations", "memberships", "invitations"] {
+        let folded = format!("UPDATE {table} SET search_name = CAST('ø' AS {binary})");
+        database.write().execute_unprepared(&folded).await.unwrap();
+    }
+    if is_postgres {
+        let released = database.begin().await.unwrap();
+        let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
+        released.execute_unprepared(rename).await.unwrap();
+        while reindex(database.clone()).await.unwrap() {}
+        let rows = invitation::Entity::find().all(database.read()).await.unwrap();
+        assert!(rows.iter().all(|it| it.search_name == "ø".as_bytes()));
+        released.commit().await.unwrap();
+    }
+    // As after pruning, only the members' keys know their last names.
+    school
+        .write_and_reindex("UPDATE invitations SET last_name = '' WHERE state = 'accepted'")
+        .await;
+    school.assert_indexed().await;
+    let rows =
+        organisation::Entity::find().all(school.fixture.service.database.read()).await.unwrap();
+    assert!(rows.iter().any(|it| it.search_name == b"grosse schule"));
 }
