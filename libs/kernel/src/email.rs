@@ -73,6 +73,11 @@ impl MailDomain {
     pub fn as_str(&self) -> &str {
         &self.0
     }
+
+    /// Returns the domain in its own letters, such as `müller.example`. It may look like another domain.
+    pub fn to_unicode(&self) -> String {
+        idna::domain_to_unicode(&self.0).0
+    }
 }
 
 impl fmt::Display for MailDomain {

@@ -1,5 +1,6 @@
 //! Text folding and tokenisation, for search and sorting.
 
+mod address;
 mod sort_key;
 mod spelling;
 mod terms;
@@ -7,6 +8,7 @@ mod terms;
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
 pub use self::{
+    address::address_term,
     sort_key::{last_name_key, sort_key},
     terms::{SearchTerm, search_terms, words},
 };

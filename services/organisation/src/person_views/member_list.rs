@@ -320,8 +320,7 @@ impl Filter<'_> {
                 let person = Entity::belongs_to(person::Entity)
                     .from(Column::SubjectId)
                     .to(person::Column::UserId);
-                rows.join(JoinType::InnerJoin, person.into())
-                    .filter(db::begins(person::Column::SearchEmail, address))
+                rows.join(JoinType::InnerJoin, person.into()).filter(person::has_address(address))
             }
         }
     }
@@ -378,7 +377,7 @@ impl Filter<'_> {
         match &self.query {
             None => rows,
             Some(Query::Name(words)) => words.iter().fold(rows, found),
-            Some(Query::Address(address)) => found(rows, &SearchTerm(vec![address.clone()])),
+            Some(Query::Address(address)) => found(rows, address),
         }
     }
 }

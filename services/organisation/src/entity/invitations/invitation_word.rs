@@ -1,5 +1,5 @@
 use db::Words;
-use kernel::{SearchTerm, Uuid, fold, search_terms, words};
+use kernel::{MailDomain, SearchTerm, Uuid, address_term, fold, search_terms, words};
 use sea_orm::{
     ActiveValue::{self, NotSet, Set},
     QueryTrait as _,
@@ -68,7 +68,7 @@ async fn insert_rows(
     // An erased invitation has no address, and no words.
     for invitation in invitations.iter().filter(|it| !it.email.is_empty()) {
         let invitation::Model { id, organisation_id, email, display_name, .. } = invitation;
-        let name = words(if display_name.is_empty() { email } else { display_name });
+        let name = if display_name.is_empty() { address_words(email) } else { words(display_name) };
         rows.extend(name.into_iter().chain([fold(email)]).map(|word| ActiveModel {
             organisation_id: Set(*organisation_id),
             word: Set(word.into_bytes()),
@@ -88,10 +88,16 @@ async fn insert_rows(
     Ok(())
 }
 
+/// Returns the words of an address as people write it.
+fn address_words(email: &str) -> Vec<String> {
+    let (local, domain) = email.rsplit_once('@').unwrap_or((email, ""));
+    let domain = MailDomain::parse(domain).map(|it| it.to_unicode()).unwrap_or_default();
+    words(&format!("{local}@{domain}"))
+}
+
 /// Returns the terms of a search: a beginning of the address if the text contains `@`, or else of words of the name.
 pub(crate) fn terms(query: &str) -> Vec<SearchTerm> {
-    let folded = fold(query);
-    if folded.contains('@') { vec![SearchTerm(vec![folded])] } else { search_terms(query) }
+    address_term(query).map_or_else(|| search_terms(query), |address| vec![address])
 }
 
 /// Selects the invitations that match a term, in organisations that meet a condition.

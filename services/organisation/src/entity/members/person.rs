@@ -1,9 +1,9 @@
 use std::collections::HashMap;
 
 use db::Words;
-use kernel::{PersonName, Time, Uuid, fold, search_terms};
+use kernel::{PersonName, SearchTerm, Time, Uuid, address_term, search_terms};
 use sea_orm::{
-    QuerySelect as _, QueryTrait as _, RuntimeErr,
+    Condition, QuerySelect as _, QueryTrait as _, RuntimeErr,
     entity::prelude::*,
     sea_query::{LockType, SelectStatement},
 };
@@ -146,9 +146,8 @@ pub(crate) async fn of_emails(
 /// whose address begins with it.
 pub(crate) fn named(text: &str) -> SelectStatement {
     let people = Entity::find().select_only().column(Column::UserId);
-    let folded = fold(text);
-    if folded.contains('@') {
-        return people.filter(db::begins(Column::SearchEmail, &folded)).into_query();
+    if let Some(address) = address_term(text) {
+        return people.filter(has_address(&address)).into_query();
     }
     let named = search_terms(text).iter().fold(people, |people, term| {
         people.filter(Column::UserId.in_subquery(WORDS.owners_with(term)))
@@ -156,10 +155,16 @@ pub(crate) fn named(text: &str) -> SelectStatement {
     named.into_query()
 }
 
+/// Returns the condition that a person's address matches an [`address_term`].
+pub(crate) fn has_address(term: &SearchTerm) -> Condition {
+    let ranges = term.0.iter().map(|it| db::begins(Column::SearchEmail, it));
+    ranges.fold(Condition::any(), Condition::add)
+}
+
 /// Selects people like [`named`], but finds nobody by an unverified address.
 pub(crate) fn named_for_applications(text: &str) -> SelectStatement {
     let mut people = named(text);
-    if fold(text).contains('@') {
+    if address_term(text).is_some() {
         people.and_where(Column::IsEmailUnverified.eq(false));
     }
     people

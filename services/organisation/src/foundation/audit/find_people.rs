@@ -1,5 +1,5 @@
 use api::organisation::v1::{AuditPerson, FindAuditPeopleRequest, FindAuditPeopleResponse};
-use kernel::{Fields, Malformed, fold, parse_id, search_terms, sort_key};
+use kernel::{EmailAddress, Fields, Malformed, fold, parse_id, search_terms, sort_key};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::Expr,
@@ -72,7 +72,8 @@ pub(crate) async fn find_people(
     let is_member =
         |person: &person::Model| members.iter().any(|it| it.subject_id == person.user_id);
     // The addresses of non-members are hidden. A search by prefix would let the caller guess them letter by letter.
-    let address = Some(fold(&query)).filter(|it| it.contains('@'));
+    let normal = EmailAddress::parse(&query).map_or_else(|_| query.clone(), String::from);
+    let address = Some(fold(&normal)).filter(|it| it.contains('@'));
     let is_shown = |person: &person::Model| {
         is_member(person) || address.as_ref().is_none_or(|it| it.as_bytes() == person.search_email)
     };

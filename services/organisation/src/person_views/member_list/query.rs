@@ -1,19 +1,17 @@
-use kernel::{SearchTerm, fold, search_terms};
+use kernel::{SearchTerm, address_term, search_terms};
 
 /// The folded search text: beginnings of words of a name in any order, or the beginning of an address.
 pub(super) enum Query {
     Name(Vec<SearchTerm>),
-    Address(String),
+    Address(SearchTerm),
 }
 
 impl Query {
     pub(super) fn of(text: &str) -> Option<Self> {
-        let folded = fold(text);
-        let words = search_terms(text);
-        match words.is_empty() {
-            _ if folded.contains('@') => Some(Self::Address(folded)),
-            true => None,
-            false => Some(Self::Name(words)),
+        if let Some(address) = address_term(text) {
+            return Some(Self::Address(address));
         }
+        let words = search_terms(text);
+        (!words.is_empty()).then_some(Self::Name(words))
     }
 }

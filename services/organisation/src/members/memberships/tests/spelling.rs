@@ -15,6 +15,7 @@ testkit::on_both_databases!(
     people_are_found_in_any_spelling_and_sorted_by_last_name,
     names_that_an_earlier_release_writes_are_indexed_again,
     sort_keys_are_rebuilt_after_the_upgrade,
+    an_international_address_is_found_as_written,
 );
 
 const BY_LAST_NAME: [&str; 6] = ["zoe", "bjo", "pat", "luk", "ali", "wan"];
@@ -182,4 +183,24 @@ async fn sort_keys_are_rebuilt_after_the_upgrade(test_infra: TestInfra) {
     let rows =
         organisation::Entity::find().all(school.fixture.service.database.read()).await.unwrap();
     assert!(rows.iter().any(|it| it.search_name == b"grosse schule"));
+}
+
+async fn an_international_address_is_found_as_written(test_infra: TestInfra) {
+    let school = School::set(test_infra).await;
+    school.fixture.member("max@xn--mller-kva.example", &school.id, &["user"]).await;
+    let invited = invite_with(&school.owner, &school.id, "eva@straßenbau.example", |it| {
+        it.first_name.clear();
+        it.last_name.clear();
+    });
+    invited.await.unwrap();
+    for (query, found) in [
+        ("Max@Müller.example", "max"),
+        ("max@mül", "max"),
+        ("max@xn--mller-kva.example", "max"),
+        ("eva@straßenbau.example", "eva"),
+        ("eva@stra", "eva"),
+        ("straßenbau", "eva"),
+    ] {
+        assert_eq!(school.list(query, "").await, [found], "{query}");
+    }
 }
