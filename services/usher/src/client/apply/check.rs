@@ -192,7 +192,8 @@ fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
         Kind::Directory => {
             add("issuer", "", entry.text("issuer"));
             for domain in entry.texts("domains") {
-                add("domains", "", Some(&domain.to_lowercase()));
+                let domain = MailDomain::parse(domain).ok();
+                add("domains", "", domain.as_ref().map(MailDomain::as_str));
             }
         }
         Kind::GroupMapping => {
@@ -202,7 +203,8 @@ fn unique_values(file: &File, entry: &Entry) -> Vec<(&'static str, String)> {
         }
         Kind::Invitation | Kind::Person => {
             add("", "", Some(entry.key()));
-            let email = entry.text("email").map(str::to_lowercase);
+            let email =
+                entry.text("email").and_then(|it| EmailAddress::parse(it).ok()).map(String::from);
             add("email", entry.text("organisation_id").unwrap_or_default(), email.as_deref());
         }
         _ => {}

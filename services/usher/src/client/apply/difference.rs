@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use api::organisation::v1::{GetLogoRequest, Invitation};
+use kernel::EmailAddress;
 use prost_reflect::{DynamicMessage, ReflectMessage as _, Value};
 
 use super::{
@@ -110,8 +111,9 @@ pub(super) fn is_edited(entry: &Entry, invitation: &DynamicMessage) -> bool {
         BTreeSet::from_iter(entry.texts("roles").into_iter().map(str::to_ascii_lowercase));
     // The service has moved the keys that only the application has. If none remained, it chose the default role.
     named.retain(|key| at_organisation.contains(key) || !in_application.contains(key));
-    entry.text("email").is_some_and(|it| !it.eq_ignore_ascii_case(&invitation.email))
-        || !named.is_empty() && named != at_organisation
+    entry.text("email").is_some_and(|it| {
+        EmailAddress::parse(it).ok() != EmailAddress::parse(&invitation.email).ok()
+    }) || !named.is_empty() && named != at_organisation
 }
 
 /// Compares two values. The keys of roles ignore case, and lists of roles and scopes their order.
