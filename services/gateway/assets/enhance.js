@@ -33,7 +33,7 @@
 
   // Only https and localhost have a clipboard.
   if (navigator.clipboard) {
-    for (const element of document.querySelectorAll("main :is(input[type=text][readonly], [data-copy])")) {
+    for (const element of document.querySelectorAll("main :is(input[type=text][readonly]:not([inputmode=email]), [data-copy])")) {
       addButton(element, words.copy, async (button) => {
         await navigator.clipboard.writeText(element.value ?? element.innerText);
         button.textContent = words.copied;

@@ -66,3 +66,14 @@ async fn a_name_is_saved_beside_an_earlier_identity_service() {
     assert_eq!(request.user.unwrap().display_name, "Ada King");
     assert_eq!(request.update_mask.unwrap().paths, ["display_name", "locale"]);
 }
+
+#[tokio::test]
+async fn an_international_address_is_shown_and_typed_as_written() {
+    let double = Double::start().await;
+    double.change_user(|user| user.email = "max@xn--mller-kva.example".to_owned());
+    let page = browse_signed_in(&double.gateway, "/account").await;
+    page.says(">max@müller.example<");
+    page.says("value=\"max@müller.example\" inputmode=\"email\"");
+    page.does_not_say("xn--");
+    page.does_not_say("type=\"email\"");
+}

@@ -10,7 +10,7 @@ use axum::{
 };
 use futures::future::join;
 
-use crate::{Pages, http::problem::Problem, navbar, request_context};
+use crate::{Pages, http::problem::Problem, navbar, readable_domains, request_context};
 
 /// A page that is not rendered yet, because it waits for the navbar.
 #[derive(Clone)]
@@ -38,6 +38,7 @@ pub(crate) async fn render_pages(
         match template.dyn_render_with_values(&("navbar", &navbar as &dyn std::any::Any)) {
             Ok(html) => {
                 response.headers_mut().remove(CONTENT_LENGTH);
+                let html = readable_domains::in_html(html);
                 response.map(|_| Body::from(kernel::isolate_in_html(html)))
             }
             Err(error) => {

@@ -33,6 +33,7 @@ pub mod openid;
 pub mod parts;
 pub mod personal_data;
 mod platform_branding;
+pub mod readable_domains;
 pub mod request_context;
 pub mod second_factor;
 pub mod session;

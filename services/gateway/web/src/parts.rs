@@ -7,7 +7,7 @@ use std::fmt::Display;
 
 use askama::Template;
 
-use crate::form_errors::FormErrors;
+use crate::{form_errors::FormErrors, readable_domains};
 
 /// A page's head, from the end of its title.
 #[derive(Template)]
@@ -68,6 +68,19 @@ struct Input<'a> {
     autocomplete: &'a str,
     is_required: bool,
     has_focus: bool,
+}
+
+/// The type and the value of an `input` for an email address.
+///
+/// With `type="email"`, Chromium would send `straßenbau` as `strassenbau`, and refuse `zoë@`.
+#[derive(Template)]
+#[template(path = "parts/address.html")]
+struct Address {
+    value: String,
+}
+
+pub fn address(value: &dyn Display) -> impl Template + use<> {
+    Address { value: readable_domains::in_text(&value.to_string()) }
 }
 
 #[derive(Template)]

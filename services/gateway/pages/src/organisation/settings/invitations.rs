@@ -17,9 +17,9 @@ use gateway_web::{
     Form, FormErrors, SignedIn, Submitted,
     http::{clients::Gateway, problem::Problem},
     language::translate_count,
-    page, translate, translate_with,
+    page, readable_domains, translate, translate_with,
 };
-use kernel::Permission;
+use kernel::{MailDomain, Permission};
 use prost_types::FieldMask;
 use service::Auth;
 
@@ -69,7 +69,7 @@ impl Rules {
         };
         let typed = tabs.organisation.invitation_policy.clone().unwrap_or_default();
         Ok(Self {
-            domains: typed.allowed_domains.join("\n"),
+            domains: readable_domains::in_text(&typed.allowed_domains.join("\n")),
             typed,
             tabs,
             inherited,
@@ -339,6 +339,7 @@ fn read_rules(form: &Form) -> InvitationPolicy {
     let domains = form.text("allowed_domains").split([',', ';']).flat_map(str::split_whitespace);
     // People copy domains from addresses.
     let domains = domains.map(|it| it.trim_start_matches('@').to_lowercase());
+    let domains = domains.map(|it| MailDomain::parse(&it).map_or(it, |normal| normal.to_string()));
     let domains: BTreeSet<_> = domains.collect();
     let existing = match form.text("existing_account") {
         "associate" => ExistingAccountPolicy::Associate,
