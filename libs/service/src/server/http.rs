@@ -16,8 +16,8 @@ use tower::ServiceExt as _;
 const MAX_CONNECTIONS: usize = 4_096;
 /// Time for a client to send the headers of an HTTP request, or to answer a keep-alive ping.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
-/// Size of the headers of an HTTP request.
-const MAX_HEADER_BYTES: usize = 16 * 1024;
+/// Size of the headers of an HTTP request. A browser also sends the cookies of sister sites.
+const MAX_HEADER_BYTES: usize = 64 * 1024;
 /// Concurrent requests on one HTTP/2 connection to an HTTP port.
 const MAX_STREAMS: u32 = 100;
 
@@ -33,7 +33,7 @@ pub(crate) async fn serve(router: Router, listener: TcpListener, stop: Cancellat
         .http2()
         .timer(TokioTimer::new())
         .max_concurrent_streams(MAX_STREAMS)
-        .max_header_list_size(16 * 1024)
+        .max_header_list_size(MAX_HEADER_BYTES as u32)
         .keep_alive_interval(Duration::from_secs(30))
         .keep_alive_timeout(HEADER_TIMEOUT);
     let permits = Arc::new(Semaphore::new(MAX_CONNECTIONS));
@@ -124,11 +124,13 @@ mod tests {
 
     #[tokio::test]
     async fn headers_that_are_too_large_are_refused() {
-        let (mut stream, _stop, _serving) = start().await;
-        let header = format!("GET / HTTP/1.1\r\nX: {}\r\n\r\n", "x".repeat(20_000));
-        let _ = stream.write_all(header.as_bytes()).await;
-        let mut first = [0; 12];
-        stream.read_exact(&mut first).await.unwrap();
-        assert_eq!(&first, b"HTTP/1.1 431");
+        for (size, status) in [(40_000, b"HTTP/1.1 200"), (140_000, b"HTTP/1.1 431")] {
+            let (mut stream, _stop, _serving) = start().await;
+            let header = format!("GET / HTTP/1.1\r\nCookie: {}\r\n\r\n", "x".repeat(size));
+            let _ = stream.write_all(header.as_bytes()).await;
+            let mut first = [0; 12];
+            stream.read_exact(&mut first).await.unwrap();
+            assert_eq!(&first, status);
+        }
     }
 }
