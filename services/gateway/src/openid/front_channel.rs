@@ -35,7 +35,7 @@ impl FromRequest<Gateway> for FrontChannelRequest {
         let session = Session::from_request_parts(&mut parts, at).await;
         let Session(person) = session.map_err(Problem::into_response)?;
         let is_form = parts.method == Method::POST;
-        let is_own_form = is_form && !is_foreign(&parts.headers);
+        let is_own_form = is_form && !is_foreign(&parts.headers, &at.public_url);
         let path = parts.uri.path().to_owned();
         let parameters = Parameters::from_request(Request::from_parts(parts, body), at).await;
         let mut parameters = parameters.map_err(|error| explain(error.description, ""))?;

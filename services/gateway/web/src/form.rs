@@ -100,12 +100,12 @@ pub fn request_id_for(form: &str, item: &str) -> String {
     Uuid::from_slice(&hash[..16]).map(|id| id.to_string()).unwrap_or_default()
 }
 
-impl<S: Send + Sync> FromRequest<S> for Form {
+impl FromRequest<Gateway> for Form {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        require_own_site(request.headers())?;
-        let rejection = match Pairs::from_request(request, state).await {
+    async fn from_request(request: Request, at: &Gateway) -> Result<Self, Problem> {
+        require_own_site(request.headers(), &at.public_url)?;
+        let rejection = match Pairs::from_request(request, at).await {
             Ok(Pairs(pairs)) => return Ok(Self::new(pairs)),
             Err(rejection) => rejection.into_response(),
         };

@@ -76,7 +76,7 @@ impl FromRequest<Gateway> for Upload {
 
 /// Returns the signed-in person who has sent a form from a page of this site.
 async fn find_sender(parts: &mut Parts, at: &Gateway) -> Result<Auth, Response> {
-    require_own_site(&parts.headers).map_err(Problem::into_response)?;
+    require_own_site(&parts.headers, &at.public_url).map_err(Problem::into_response)?;
     let session = Session::from_request_parts(parts, at).await;
     let Session(person) = session.map_err(Problem::into_response)?;
     person.ok_or_else(|| redirect_to_sign_in(parts.uri.path()))
