@@ -338,8 +338,10 @@ fn render(page: &impl Template) -> Response {
 }
 
 fn find_cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-    let cookies = headers.get_all(COOKIE).iter().filter_map(|it| it.to_str().ok());
-    let mut pairs = cookies.flat_map(|it| it.split("; ")).filter_map(|it| it.split_once('='));
+    let cookies = headers.get_all(COOKIE).iter();
+    // The cookies of sister sites may contain any bytes.
+    let cookies = cookies.flat_map(|it| it.as_bytes().split(|byte| *byte == b';'));
+    let mut pairs = cookies.filter_map(|it| str::from_utf8(it.trim_ascii()).ok()?.split_once('='));
     pairs.find(|(found, _)| *found == name).map(|(_, value)| value)
 }
 

@@ -17,7 +17,7 @@ use crate::{Settings, Shared, page::Refusal};
 
 /// Returns the value of a cookie.
 fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-    let cookies = headers.get(header::COOKIE)?.to_str().ok()?;
+    let cookies = str::from_utf8(headers.get(header::COOKIE)?.as_bytes()).ok()?;
     cookies.split("; ").find_map(|cookie| cookie.strip_prefix(name)?.strip_prefix('='))
 }
 

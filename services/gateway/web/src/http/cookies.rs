@@ -64,13 +64,15 @@ pub fn set(gateway: &Gateway, answer: &mut Response, name: &str, value: &str, ag
 }
 
 /// Returns the value of a cookie, if it has only characters that our cookies can have.
+///
+/// The header also has the cookies of sister sites, which may contain any bytes, or have the same name.
 pub fn read<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-    let cookies = headers.get_all(COOKIE).iter().filter_map(|value| value.to_str().ok());
-    let mut pairs = cookies.flat_map(|value| value.split(';'));
-    let token = pairs.find_map(|pair| pair.trim().strip_prefix(name)?.strip_prefix('='))?;
-    // A value that cannot be a token is ignored.
-    let is_token = token.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(&b));
-    (is_token && !token.is_empty()).then_some(token)
+    let lines = headers.get_all(COOKIE).iter();
+    let pairs = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b';'));
+    let pairs = pairs.filter_map(|pair| str::from_utf8(pair.trim_ascii()).ok());
+    let mut values = pairs.filter_map(|pair| pair.strip_prefix(name)?.strip_prefix('='));
+    let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte);
+    values.find(|value| !value.is_empty() && value.bytes().all(is_allowed))
 }
 
 pub fn attributes(gateway: &Gateway) -> &'static str {
@@ -91,6 +93,24 @@ pub fn add(answer: &mut Response, cookie: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn other_cookies_have_no_effect() {
+        for other in [
+            "town=Zürich".as_bytes(),
+            b"town=Z\xfcrich",
+            b"nameless",
+            b"quote=\"open",
+            b"list=a, usher_session=theirs",
+            b"usher_session=",
+            b"usher_session={}",
+            "\u{a0}usher_session=theirs".as_bytes(),
+        ] {
+            let line = [other, b"usher_session=ours".as_slice(), other].join(&b';');
+            let headers = HeaderMap::from_iter([(COOKIE, HeaderValue::from_bytes(&line).unwrap())]);
+            assert_eq!(read(&headers, "usher_session"), Some("ours"), "{headers:?}");
+        }
+    }
 
     #[test]
     fn only_the_session_cookie_gives_a_token() {

@@ -77,11 +77,11 @@ fn client_ip(peer: IpAddr, headers: &HeaderMap, trusted: &[IpNet]) -> IpAddr {
     let is_trusted = |address: &IpAddr| trusted.iter().any(|proxies| proxies.contains(address));
     let mut client = peer.to_canonical();
     let lists = headers.get_all("x-forwarded-for").iter().rev();
-    let mut named = lists.flat_map(|list| list.to_str().unwrap_or_default().rsplit(','));
+    let mut named = lists.flat_map(|list| list.as_bytes().rsplit(|byte| *byte == b','));
     while is_trusted(&client)
         && let Some(named) = named.next()
     {
-        let named = named.trim();
+        let named = str::from_utf8(named).unwrap_or_default().trim();
         let with_port = || named.parse::<SocketAddr>().map(|address| address.ip());
         let Ok(address) = named.parse::<IpAddr>().or_else(|_| with_port()) else { break };
         client = address.to_canonical();
@@ -93,7 +93,10 @@ fn client_ip(peer: IpAddr, headers: &HeaderMap, trusted: &[IpNet]) -> IpAddr {
 ///
 /// Many browsers also name others, so the order matters.
 fn device_name(headers: &HeaderMap) -> String {
-    let agent = headers.get(USER_AGENT).and_then(|agent| agent.to_str().ok()).unwrap_or_default();
+    let agent = headers
+        .get(USER_AGENT)
+        .map(|it| String::from_utf8_lossy(it.as_bytes()))
+        .unwrap_or_default();
     let find = |names: &[(&str, &'static str)]| {
         names.iter().find(|(part, _)| agent.contains(part)).map(|(_, name)| *name)
     };
@@ -120,6 +123,16 @@ fn device_name(headers: &HeaderMap) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_header_that_is_not_ascii_is_read() {
+        let mut headers = HeaderMap::new();
+        headers.insert(USER_AGENT, "Firefox/140 Bücherei".parse().unwrap());
+        headers.insert("x-forwarded-for", "büro, 192.0.2.7".parse().unwrap());
+        assert_eq!(device_name(&headers), "Firefox");
+        let proxy = IpAddr::from([10, 0, 0, 1]);
+        assert_eq!(client_ip(proxy, &headers, &[proxy.into()]).to_string(), "192.0.2.7");
+    }
 
     #[test]
     fn a_browser_is_named_with_its_system() {
