@@ -8,7 +8,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use gateway_web::{
-    Form, FormErrors,
+    Form, FormErrors, cookie_check,
     form_rejection::show_again,
     http::{
         clients::Gateway,
@@ -46,9 +46,13 @@ async fn show(
     State(gateway): State<Gateway>,
     _: Session,
     weak: Option<Extension<WeakSession>>,
+    headers: HeaderMap,
     mut query: Query,
 ) -> Response {
     let next = query.text("next");
+    if !query.text(cookie_check::PARAMETER).is_empty() {
+        return cookie_check::finish(&headers, local_path(&next));
+    }
     form_for(&gateway, weak, local_path(&next)).await
 }
 

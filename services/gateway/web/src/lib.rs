@@ -14,6 +14,7 @@ extern crate self as gateway_web;
 
 pub mod avatar;
 pub mod chart;
+pub mod cookie_check;
 mod credentials;
 pub mod csv;
 mod error_page;
@@ -83,6 +84,8 @@ impl Pages {
         let rendered = async move |request| {
             bounds::catch_panic(pin!(layout::render_pages(self, request, answer))).await
         };
-        language::follow_reader(request, rendered).await
+        let checks_cookies = cookie_check::is_due(request.headers());
+        let response = language::follow_reader(request, rendered).await;
+        if checks_cookies { cookie_check::begin(response) } else { response }
     }
 }

@@ -58,6 +58,12 @@ pub(crate) fn joined_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_joined" } else { "usher_joined" }
 }
 
+/// Returns true if a text begins with the cookie of a session, of a device or of a challenge.
+pub(crate) fn is_for_sign_in(cookie: &str) -> bool {
+    let cookie = cookie.trim_start().trim_start_matches("__Host-");
+    ["usher_session=", "usher_device=", "usher_challenge="].iter().any(|it| cookie.starts_with(it))
+}
+
 /// Sets a cookie with a lifetime. Zero deletes it.
 pub fn set(gateway: &Gateway, answer: &mut Response, name: &str, value: &str, age: Duration) {
     add(answer, &format!("{name}={value}; Max-Age={}{}", age.num_seconds(), attributes(gateway)));
