@@ -13,3 +13,19 @@ async fn a_browser_that_blocks_cookies_is_told_so() {
     browse(&double.gateway, check).await.says("Your browser blocks cookies");
     assert_eq!(browse_signed_in(&double.gateway, check).await.header("location"), "/account");
 }
+
+#[tokio::test]
+async fn a_link_opens_with_punctuation_after_it() {
+    let double = Double::start().await;
+    for link in ["/invitations/t-", "/new-password/t_", "/unsubscribe/t", "/account", "/"] {
+        for end in [".", "/", ").", ",", "!", "%3E", "%22", "%20", "%E3%80%82"] {
+            let answer = browse(&double.gateway, &format!("{link}{end}")).await;
+            assert_eq!(answer.header("location"), link, "{end}");
+        }
+    }
+    let answer = browse(&double.gateway, "/sign-in/?language=de.").await;
+    browse(&double.gateway, answer.header("location")).await.says("<html lang=\"de\"");
+    for path in ["//other.example/", "/%2Fother.example/", "/api/me/"] {
+        assert_eq!(browse(&double.gateway, path).await.status, StatusCode::NOT_FOUND, "{path}");
+    }
+}

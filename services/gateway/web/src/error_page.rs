@@ -65,7 +65,7 @@ const FOR_PROGRAMS: [&str; 8] = [
     "/oauth2/userinfo",
 ];
 
-fn is_for_people(path: &str) -> bool {
+pub(crate) fn is_for_people(path: &str) -> bool {
     path.starts_with("/api/docs")
         || !FOR_PROGRAMS.iter().any(|programs| {
             path.strip_prefix(programs).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

@@ -58,7 +58,8 @@ impl Language {
 
     /// Finds the language of a tag, whatever its region: `de-AT` is German.
     fn of_tag(tag: &str) -> Option<Self> {
-        let primary = tag.split('-').next().unwrap_or_default().trim();
+        // At the end of a link, the punctuation of a sentence may follow.
+        let primary = tag.trim().split(|c: char| !c.is_ascii_alphabetic()).next()?;
         Self::ALL.into_iter().find(|language| primary.eq_ignore_ascii_case(language.tag()))
     }
 

@@ -41,6 +41,7 @@ pub mod session;
 pub mod sign_in_form;
 pub mod theme;
 pub mod time;
+mod trailing_punctuation;
 
 pub use {
     error_page::unknown_path,
@@ -55,7 +56,10 @@ pub use {
 
 use std::{pin::pin, sync::Arc};
 
-use axum::{extract::Request, response::Response};
+use axum::{
+    extract::Request,
+    response::{IntoResponse as _, Redirect, Response},
+};
 use kernel::Clock;
 use service::Peers;
 
@@ -79,6 +83,9 @@ impl Pages {
         request: Request,
         next: impl AsyncFnOnce(Request) -> Response,
     ) -> Response {
+        if let Some(page) = trailing_punctuation::intended_page(&request) {
+            return Redirect::to(&page).into_response();
+        }
         let answer = async move |request| error_page::show_problems_as_pages(request, next).await;
         // A page is rendered after its handler has returned, and may panic then.
         let rendered = async move |request| {
