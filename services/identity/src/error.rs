@@ -58,6 +58,8 @@ pub(crate) enum Error {
     /// The token of the challenge that comes first.
     SecondFactorRequired(String),
     ChallengeInvalid,
+    /// The `return_state` with which the person can begin again.
+    SsoSignInOver(String),
     StepWrong,
     PasskeyInvalid,
     PasskeysUnsupported,
@@ -153,6 +155,7 @@ impl From<Error> for Status {
             Error::PasswordChangeRequired => plain(FailedPrecondition, ErrorReason::PasswordChangeRequired, "you must choose a new password; an email with a link is on its way"),
             Error::SecondFactorRequired(token) => with(FailedPrecondition, ErrorReason::SecondFactorRequired, "a second factor is needed; answer the challenge, or sign in with a browser", "challenge", token),
             Error::ChallengeInvalid => plain(FailedPrecondition, ErrorReason::ChallengeInvalid, "this MFA challenge has ended; begin again"),
+            Error::SsoSignInOver(state) => with(FailedPrecondition, ErrorReason::ChallengeInvalid, "this SSO sign-in has expired, or began in another browser; begin again", "return_state", state),
             Error::StepWrong => plain(FailedPrecondition, ErrorReason::ChallengeStepWrong, "the challenge is at another step"),
             Error::PasskeyInvalid => plain(InvalidArgument, ErrorReason::PasskeyInvalid, "this passkey does not work here"),
             Error::PasskeysUnsupported => plain(FailedPrecondition, ErrorReason::PasskeysUnsupported, "passkeys need a host name in USHER_PUBLIC_URL"),

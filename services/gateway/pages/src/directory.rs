@@ -201,9 +201,7 @@ async fn come_back(
     {
         Ok(answer) => answer.into_inner(),
         Err(problem) if problem.reason() != Reason::ChallengeInvalid => return Err(problem),
-        // The person has reloaded the page.
-        Err(_) if earlier.0.is_some() => return Ok(Redirect::to("/").into_response()),
-        Err(_) => return Ok(notice(StatusCode::GONE, "directory-over", Some("/sign-in"))),
+        Err(problem) => return Ok(begin_again(&problem, &visitor, &earlier)),
     };
     let return_to = read(&answer.return_state);
     if let Some(trial) = answer.trial {
@@ -254,6 +252,19 @@ async fn come_back(
         None => Redirect::to(&return_to.next).into_response(),
     };
     Ok(session.keep(&gateway, earlier, response).await)
+}
+
+/// Answers a return whose sign-in is over. The next attempt leads to the same application.
+fn begin_again(problem: &Problem, visitor: &Visitor, earlier: &Session) -> Response {
+    let next = problem.metadata.get("return_state").map(|it| read(it).next);
+    let again = next.as_deref().map(sign_in_path);
+    if earlier.0.is_some() {
+        // The person has reloaded the page, or signed in at another tab.
+        return Redirect::to(again.as_deref().unwrap_or("/")).into_response();
+    }
+    let message =
+        if visitor.directory_token.is_empty() { "directory-no-cookie" } else { "directory-over" };
+    notice(StatusCode::GONE, message, Some(again.as_deref().unwrap_or("/sign-in")))
 }
 
 /// Encodes the next page and the kept form as one text. A kept form that is too large is left out.

@@ -1,6 +1,10 @@
 //! Tests of what browsers and email programs do to cookies and links.
 
-use super::{double::Double, invite::browse_signed_in, *};
+use super::{
+    double::Double,
+    invite::{browse_signed_in, refusal},
+    *,
+};
 
 #[tokio::test]
 async fn a_browser_that_blocks_cookies_is_told_so() {
@@ -28,4 +32,15 @@ async fn a_link_opens_with_punctuation_after_it() {
     for path in ["//other.example/", "/%2Fother.example/", "/api/me/"] {
         assert_eq!(browse(&double.gateway, path).await.status, StatusCode::NOT_FOUND, "{path}");
     }
+}
+
+#[tokio::test]
+async fn a_return_from_sso_without_its_cookie_keeps_the_application() {
+    let double = Double::start().await;
+    let state = [("return_state", "next=/oauth2/authorize%3Fclient_id%3Dwiki")];
+    let over = refusal(tonic::Code::FailedPrecondition, "CHALLENGE_INVALID", &state);
+    double.refuse("finish_directory_sign_in", over);
+    let page = browse(&double.gateway, "/directories/d1/return?state=s&code=c").await;
+    page.says("href=\"/sign-in?next=/oauth2/authorize%3Fclient_id%3Dwiki\"");
+    page.says("blocks cookies");
 }

@@ -194,13 +194,20 @@ pub(crate) async fn email_changes(
     waiting.filter(is_open.or(Column::Replacement.ne(""))).all(connection).await
 }
 
+/// Time for which an expired SSO sign-in still leads back to its application.
+const EXPIRED_SSO_RETENTION: Duration = Duration::days(1);
+
 /// Deletes tickets a week after they have expired.
 ///
-/// Those for a second factor or a directory go at once, because anybody can begin one.
+/// Those for a second factor or a directory go sooner, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
+    let is_old_sso = Column::Purpose
+        .eq(Purpose::Directory)
+        .and(Column::ExpiresAt.lt(now - EXPIRED_SSO_RETENTION));
     let is_old = Column::ExpiresAt
         .lt(now - EXPIRED_LINK_RETENTION)
-        .or(Column::Purpose.is_in([Purpose::SecondFactor, Purpose::Directory]));
+        .or(Column::Purpose.eq(Purpose::SecondFactor))
+        .or(is_old_sso);
     let over = Entity::find().filter(Column::ExpiresAt.lt(now)).filter(is_old);
     db::prune(database, over).await
 }

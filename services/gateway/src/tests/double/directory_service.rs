@@ -27,6 +27,8 @@ answering!(DirectoryService as services {
         services.0.lock().unwrap().conflicts.clone();
     resolve_directory_conflict(ResolveDirectoryConflictRequest) -> ResolveDirectoryConflictResponse =
         ResolveDirectoryConflictResponse {};
+    finish_directory_sign_in(FinishDirectorySignInRequest) -> FinishDirectorySignInResponse =
+        FinishDirectorySignInResponse::default();
     check_directory(CheckDirectoryRequest) -> CheckDirectoryResponse =
         CheckDirectoryResponse::default();
 });

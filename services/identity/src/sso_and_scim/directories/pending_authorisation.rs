@@ -11,6 +11,9 @@ use crate::{
     foundation::keys::encryption,
 };
 
+/// Internal: size of a `return_state` that fits into the headers of an error.
+const MAX_STATE_IN_ERROR_BYTES: usize = 8_000;
+
 /// A sign-in while the browser is at the identity provider. It is stored as a ticket, encrypted because of its link.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct PendingAuthorisation {
@@ -67,21 +70,28 @@ impl PendingAuthorisation {
     ) -> Result<Self, Error> {
         let id = identity.directories.state_key.open(state).ok_or(Error::ChallengeInvalid)?.id;
         let row = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
-        let is_open = |row: &ticket::Model| {
-            row.address == hash(browser_token)
-                && row.state_at(identity.clock.now()) == ChallengeState::Pending
-        };
-        let row = row.filter(is_open).ok_or(Error::ChallengeInvalid)?;
-        if ticket::Entity::delete_by_id(id).exec(identity.database.write()).await?.rows_affected
-            == 0
-        {
-            return Err(Error::ChallengeInvalid);
-        }
+        let row = row.ok_or(Error::ChallengeInvalid)?;
         let json = URL_SAFE_NO_PAD
-            .decode(row.state)
+            .decode(&row.state)
             .ok()
             .and_then(|it| encryption::decrypt(&identity.directories.secret_key, id, &it));
-        json.and_then(|it| serde_json::from_slice(&it).ok()).ok_or(Error::ChallengeInvalid)
+        let pending: Self =
+            json.and_then(|it| serde_json::from_slice(&it).ok()).ok_or(Error::ChallengeInvalid)?;
+        if row.address != hash(browser_token)
+            || row.state_at(identity.clock.now()) != ChallengeState::Pending
+        {
+            return Err(pending.into_refusal());
+        }
+        let deleted = ticket::Entity::delete_by_id(id).exec(identity.database.write()).await?;
+        if deleted.rows_affected == 0 { Err(pending.into_refusal()) } else { Ok(pending) }
+    }
+
+    /// Tells any browser the way back to an application. Other ways may hold an invitation's link or a typed form.
+    fn into_refusal(self) -> Error {
+        let is_told = self.application.is_some()
+            && self.link_token.is_empty()
+            && self.return_state.len() <= MAX_STATE_IN_ERROR_BYTES;
+        if is_told { Error::SsoSignInOver(self.return_state) } else { Error::ChallengeInvalid }
     }
 
     pub(super) fn state(&self, identity: &Identity) -> String {

@@ -28,6 +28,7 @@ testkit::on_both_databases!(
     joining_ends_the_sessions_and_removes_the_password,
     the_platform_owner_keeps_their_password,
     t27_an_answer_works_once_in_its_browser_and_for_its_directory,
+    a_late_answer_tells_only_the_way_to_an_application,
     t36_of_two_simultaneous_subjects_one_gets_the_account,
     a_session_and_its_program_end_after_twelve_hours,
     a_person_without_a_password_erases_only_after_a_new_sign_in,
@@ -286,6 +287,28 @@ async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(test_infr
     assert!(stored.iter().all(|it| !it.state.contains("link_token")) && !stored.is_empty());
     fixture.pass(Duration::minutes(15));
     assert_eq!(reason(fixture.come_back(late).await), "CHALLENGE_INVALID");
+}
+
+async fn a_late_answer_tells_only_the_way_to_an_application(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    issuer.answer_with(staff(), Signature::Genuine);
+    for (application_id, is_told) in [(fixture.new_id().to_string(), true), (String::new(), false)]
+    {
+        let request = BeginDirectorySignInRequest {
+            person: Some(begin_directory_sign_in_request::Person::Email(STAFF.0.to_owned())),
+            application_id,
+            return_state: "the-way-back".to_owned(),
+            ..Default::default()
+        };
+        let begun = fixture.person().directories().begin_directory_sign_in(request).await;
+        let (code, state) = issuer.visit(&begun.unwrap().into_inner().url);
+        fixture.pass(Duration::hours(2));
+        ticket::prune(&fixture.database, fixture.test_infra.infra.clock.now()).await.unwrap();
+        let request = FinishDirectorySignInRequest { code, state, ..Default::default() };
+        let refusal = fixture.come_back(request).await.unwrap_err();
+        assert_eq!(String::from_utf8_lossy(refusal.details()).contains("the-way-back"), is_told);
+    }
 }
 
 async fn t36_of_two_simultaneous_subjects_one_gets_the_account(test_infra: TestInfra) {
