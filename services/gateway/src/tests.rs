@@ -6,6 +6,7 @@ mod audit_log;
 mod bounds;
 mod browsers;
 mod changes;
+mod connect;
 mod device;
 mod directories;
 mod double;

@@ -1,3 +1,4 @@
+mod connect;
 mod create;
 mod creator_access;
 mod member;
@@ -5,6 +6,7 @@ mod people;
 mod role;
 mod roles;
 mod settings;
+mod snippets;
 mod start_url;
 mod tabs;
 mod webhooks;
@@ -47,6 +49,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route(&below("/members/{user_id}"), get_post(member::show, member::change))
         .route(&below("/roles"), get_post(roles::list, roles::create))
         .route(&below("/roles/{role_id}"), get_post(role::show, role::change))
+        .route(&below("/connect"), get(connect::show))
         .route(&below("/settings"), get_post(settings::show, settings::change))
         .route(&below("/webhooks"), get_post(webhooks::list, webhooks::resend))
 }

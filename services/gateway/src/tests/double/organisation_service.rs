@@ -72,6 +72,7 @@ fn application() -> Option<Application> {
         id: "a1".to_owned(),
         organisation_id: "o1".to_owned(),
         display_name: "Payroll".to_owned(),
+        redirect_urls: vec!["https://payroll.example/callback".to_owned()],
         default_role: "teacher".to_owned(),
         open: true,
         scopes: ["profile", "email"].map(str::to_owned).to_vec(),

@@ -17,7 +17,9 @@ use kernel::Permission;
 use super::{
     ApplicationForm, audience,
     creator_access::{self, CreatorAccess},
-    has_rare_error, lines, list_possible_apis, start_url,
+    has_rare_error, lines, list_possible_apis,
+    snippets::snippets,
+    start_url,
 };
 use crate::{form_messages, tabs::Tabs};
 

@@ -67,13 +67,14 @@ impl ApplicationTabs {
     }
 
     /// Returns the tabs of the application: the name of each, and its path.
-    pub fn parts(&self) -> [(&'static str, String); 4] {
+    pub fn parts(&self) -> [(&'static str, String); 5] {
         let at = &self.tabs.organisation.id;
         let id = &self.application.id;
         let path = |end: &str| format!("/organisations/{at}/applications/{id}{end}");
         [
             ("application-people", path("")),
             ("application-roles", path("/roles")),
+            ("application-connection", path("/connect")),
             ("application-webhooks", path("/webhooks")),
             ("application-settings", path("/settings")),
         ]
