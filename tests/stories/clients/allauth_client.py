@@ -1,6 +1,6 @@
-"""A Django site that signs people in with django-allauth's defaults, and shows their profile as JSON.
+"""A Django site that signs people in with Usher's snippet for django-allauth, and shows their profile as JSON.
 
-Its settings are environment variables: `PORT`, `ISSUER`, `CLIENT_ID` and `CLIENT_SECRET`.
+Its settings are environment variables: `PORT`, `SNIPPET` and `CLIENT_SECRET`.
 """
 
 import html
@@ -19,15 +19,8 @@ from django.urls import include, path
 # Django logs every request.
 logging.disable(logging.WARNING)
 PORT = int(os.environ["PORT"])
-USHER = {
-    "provider_id": "usher",
-    "name": "Usher",
-    "client_id": os.environ["CLIENT_ID"],
-    "secret": os.environ["CLIENT_SECRET"],
-    "settings": {"server_url": os.environ["ISSUER"]},
-}
 
-settings.configure(
+site = dict(
     DEBUG=True,
     SECRET_KEY=secrets.token_urlsafe(),
     ROOT_URLCONF=__name__,
@@ -40,7 +33,6 @@ settings.configure(
         "allauth",
         "allauth.account",
         "allauth.socialaccount",
-        "allauth.socialaccount.providers.openid_connect",
     ],
     MIDDLEWARE=[
         "django.contrib.sessions.middleware.SessionMiddleware",
@@ -50,8 +42,9 @@ settings.configure(
     ],
     TEMPLATES=[{"BACKEND": "django.template.backends.django.DjangoTemplates", "APP_DIRS": True}],
     AUTHENTICATION_BACKENDS=["allauth.account.auth_backends.AuthenticationBackend"],
-    SOCIALACCOUNT_PROVIDERS={"openid_connect": {"APPS": [USHER]}},
 )
+exec(os.environ["SNIPPET"], site)
+settings.configure(**{name: value for name, value in site.items() if name.isupper()})
 application = get_wsgi_application()
 
 

@@ -1,25 +1,17 @@
-// An Express site that signs people in with the defaults of Auth.js, and shows their profile.
+// An Express site that signs people in with Usher's snippet for Auth.js, and shows their profile.
 //
-// Its settings are environment variables: `PORT`, `ISSUER`, `CLIENT_ID`, `CLIENT_SECRET`, and `NODE_MODULES` with the
+// Its settings are environment variables: `PORT`, `SNIPPET`, `CLIENT_SECRET`, and `NODE_MODULES` with the
 // folder of the libraries.
 
 import { randomUUID } from 'node:crypto';
 
-const { PORT, ISSUER, CLIENT_ID, CLIENT_SECRET, NODE_MODULES } = process.env;
+const { PORT, SNIPPET, NODE_MODULES } = process.env;
 const { ExpressAuth, getSession } = await import(`${NODE_MODULES}/@auth/express/index.js`);
 const { default: express } = await import(`${NODE_MODULES}/express/index.js`);
+const { usher } = await import(`data:text/javascript,${encodeURIComponent(SNIPPET)}`);
 
-const usher = {
-  id: 'usher',
-  name: 'Usher',
-  type: 'oidc',
-  issuer: ISSUER,
-  clientId: CLIENT_ID,
-  clientSecret: CLIENT_SECRET,
-  // The sign-in page would load a logo from the internet.
-  style: { logo: 'data:,' },
-};
-const config = { providers: [usher], secret: randomUUID() };
+// The sign-in page would load a logo from the internet.
+const config = { providers: [{ ...usher, style: { logo: 'data:,' } }], secret: randomUUID() };
 
 const app = express();
 app.use('/auth', ExpressAuth(config));

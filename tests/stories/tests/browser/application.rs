@@ -22,10 +22,12 @@ pub enum Library<'a> {
     Idpyoidc,
     /// Authlib, for Python.
     Authlib,
-    /// django-allauth, for Python.
-    Allauth,
-    /// Auth.js, for Node.js.
-    AuthJs,
+    /// django-allauth, for Python, with its snippet from Usher's page.
+    Allauth { snippet: &'a str },
+    /// Auth.js, for Node.js, with its snippet from Usher's page.
+    AuthJs { snippet: &'a str },
+    /// openid-client, with the snippet for any other library.
+    Other { snippet: &'a str },
     /// oidc-client-ts, for browsers. The page calls the API at this URL.
     OidcClientTs { api_url: &'a str },
     /// jose, for Node.js. The application is an API, and has no page.
@@ -43,8 +45,13 @@ impl Library<'_> {
                 ("python3", "idpyoidc_client.py", "PYTHONPATH", "USHER_TEST_IDPYOIDC")
             }
             Self::Authlib => ("python3", "authlib_client.py", "PYTHONPATH", "USHER_TEST_AUTHLIB"),
-            Self::Allauth => ("python3", "allauth_client.py", "PYTHONPATH", "USHER_TEST_ALLAUTH"),
-            Self::AuthJs => ("node", "authjs.mjs", "NODE_MODULES", "USHER_TEST_AUTHJS"),
+            Self::Allauth { .. } => {
+                ("python3", "allauth_client.py", "PYTHONPATH", "USHER_TEST_ALLAUTH")
+            }
+            Self::AuthJs { .. } => ("node", "authjs.mjs", "NODE_MODULES", "USHER_TEST_AUTHJS"),
+            Self::Other { .. } => {
+                ("node", "other-library.mjs", "OPENID_CLIENT", "USHER_TEST_OPENID_CLIENT")
+            }
             Self::OidcClientTs { .. } => {
                 ("node", "oidc-client-ts.mjs", "OIDC_CLIENT_TS", "USHER_TEST_OIDC_CLIENT_TS")
             }
@@ -55,6 +62,10 @@ impl Library<'_> {
         command.env(path_name, variable(path_source));
         if let Self::OidcClientTs { api_url } = self {
             command.env("API_URL", api_url);
+        }
+        if let Self::Allauth { snippet } | Self::AuthJs { snippet } | Self::Other { snippet } = self
+        {
+            command.env("SNIPPET", snippet);
         }
         command
     }

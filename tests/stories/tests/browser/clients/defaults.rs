@@ -1,6 +1,6 @@
-//! With the defaults of Usher's form and of a sign-in library, an application knows who was invited.
+//! With the defaults of Usher's form and the snippet on its next page, an application knows who was invited.
 
-use serde_json::json;
+use serde_json::{Value, json};
 use stories::{OWNER, PASSWORD};
 
 use super::Company;
@@ -17,7 +17,9 @@ async fn allauth_shows_the_invitee() {
     let company = Company::start().await;
     let sign_in = "accounts/oidc/usher/login/";
     let callback = "accounts/oidc/usher/login/callback/";
-    let studio = add_with_form(&company, Library::Allauth, sign_in, callback).await;
+    let page = SecretsPage::after_form(&company, sign_in, callback).await;
+    let snippet = page.snippet("allauth").await;
+    let studio = page.run(&company, Library::Allauth { snippet: &snippet }).await;
 
     let maria = invite_and_enrol(&company, &studio).await;
     maria.press("Continue").await;
@@ -37,8 +39,9 @@ async fn allauth_shows_the_invitee() {
 #[ignore = "long, needs Chromium, Auth.js: cargo xtask test --all"]
 async fn authjs_shows_the_invitee() {
     let company = Company::start().await;
-    let studio =
-        add_with_form(&company, Library::AuthJs, "auth/signin", "auth/callback/usher").await;
+    let page = SecretsPage::after_form(&company, "auth/signin", "auth/callback/usher").await;
+    let snippet = page.snippet("authjs").await;
+    let studio = page.run(&company, Library::AuthJs { snippet: &snippet }).await;
 
     let maria = invite_and_enrol(&company, &studio).await;
     maria.press("Sign in with Usher").await;
@@ -46,33 +49,72 @@ async fn authjs_shows_the_invitee() {
     maria.sees("Signed in as Maria van der Berg <maria@example.com>").await;
 }
 
-/// Adds an application that has the role `teacher` and names `institution`, and starts it.
-async fn add_with_form(
-    company: &Company,
-    library: Library<'_>,
-    sign_in_path: &str,
-    callback_path: &str,
-) -> Application {
-    let owner = &company.owner;
-    let url = Application::free_url();
-    let browser = Browser::start("en").await;
-    browser.open(&owner.url(&format!("/organisations/{}/applications/new", company.id))).await;
-    browser.sign_in(OWNER).await;
-    browser.fill("display_name", "Studio").await;
-    browser.fill("redirect_urls", &format!("{url}{callback_path}")).await;
-    browser.fill("initiate_login_url", &format!("{url}{sign_in_path}")).await;
-    browser.press("Webhooks, logout and tokens").await;
-    browser.fill("attribute_keys", "institution").await;
-    browser.press("Add an application").await;
-    let shown = async |id: &str| {
-        let value = browser.value(&format!("document.getElementById('{id}').value")).await;
-        value.as_str().expect(id).to_owned()
-    };
-    let id = shown("client_id").await;
-    let secret = shown("client_secret").await;
-    let roles = format!("/api/applications/{id}/roles");
-    owner.post(&roles, &json!({ "key": "teacher" })).await.expect(201);
-    Application::run(library, &owner.url(""), url, id, &secret).await
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long, needs Chromium, openid-client: cargo xtask test --all"]
+async fn another_library_gets_the_previewed_claims() {
+    let company = Company::start().await;
+    let page = SecretsPage::after_form(&company, "sign-in", "callback").await;
+    let snippet = page.snippet("other").await;
+    let studio = page.run(&company, Library::Other { snippet: &snippet }).await;
+    let browser = &page.browser;
+    browser.press("I have copied it").await;
+    browser.sees("Nobody has signed in yet.").await;
+    assert_eq!(page.snippet("other").await, snippet);
+    let preview = read(browser, "claims", "textContent").await;
+    let preview: Value = serde_json::from_str(&preview).expect("JSON");
+    assert_eq!(preview["roles"], json!(["user"]));
+    browser.press("django-allauth").await;
+    browser.check("application-connect").await;
+
+    browser.press("Open Studio").await;
+    assert_eq!(claims(browser).await["userinfo"], preview);
+
+    let path = format!("/organisations/{}/applications/{}/connect", company.id, studio.id);
+    browser.open(&company.owner.url(&path)).await;
+    browser.sees("The first sign-in has arrived").await;
+}
+
+/// The page that the owner sees after adding an application.
+struct SecretsPage {
+    browser: Browser,
+    /// The application's own URL.
+    url: String,
+}
+
+impl SecretsPage {
+    /// Adds an application that names `institution`.
+    async fn after_form(company: &Company, sign_in_path: &str, callback_path: &str) -> Self {
+        let owner = &company.owner;
+        let url = Application::free_url();
+        let browser = Browser::start("en").await;
+        browser.open(&owner.url(&format!("/organisations/{}/applications/new", company.id))).await;
+        browser.sign_in(OWNER).await;
+        browser.fill("display_name", "Studio").await;
+        browser.fill("redirect_urls", &format!("{url}{callback_path}")).await;
+        browser.fill("initiate_login_url", &format!("{url}{sign_in_path}")).await;
+        browser.press("Webhooks, logout and tokens").await;
+        browser.fill("attribute_keys", "institution").await;
+        browser.press("Add an application").await;
+        Self { browser, url }
+    }
+
+    async fn snippet(&self, library: &str) -> String {
+        read(&self.browser, &format!("snippet-{library}"), "textContent").await
+    }
+
+    /// Gives the application the role `teacher`, and starts it. Only its snippet tells it the issuer.
+    async fn run(&self, company: &Company, library: Library<'_>) -> Application {
+        let id = read(&self.browser, "client_id", "value").await;
+        let secret = read(&self.browser, "client_secret", "value").await;
+        let roles = format!("/api/applications/{id}/roles");
+        company.owner.post(&roles, &json!({ "key": "teacher" })).await.expect(201);
+        Application::run(library, "", self.url.clone(), id, &secret).await
+    }
+}
+
+async fn read(browser: &Browser, id: &str, property: &str) -> String {
+    let value = browser.value(&format!("document.getElementById('{id}').{property}")).await;
+    value.as_str().expect(id).to_owned()
 }
 
 /// Returns Maria's browser at the application's sign-in page. She has typed only a password.
