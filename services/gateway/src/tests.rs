@@ -4,6 +4,7 @@ mod account;
 mod attributes;
 mod audit_log;
 mod bounds;
+mod branding;
 mod browsers;
 mod changes;
 mod connect;

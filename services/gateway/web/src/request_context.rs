@@ -9,7 +9,7 @@ use api::{
     identity::v1::User,
     organisation::v1::{Appearance, GetAppearanceResponse},
 };
-use kernel::{Time, TimeZone};
+use kernel::{Colour, Time, TimeZone};
 
 use crate::platform_branding::PlatformBranding;
 
@@ -27,6 +27,15 @@ struct RequestContext {
     platform: Option<Arc<PlatformBranding>>,
     /// The help text, for links that do not work and for MFA pages.
     help: RefCell<String>,
+    draft: BrandingDraft,
+}
+
+/// Branding that is not saved yet. Each part replaces the saved one in a [`preview`].
+#[derive(Clone, Default)]
+pub struct BrandingDraft {
+    pub colour: Option<Colour>,
+    pub logo_url: Option<String>,
+    pub platform_name: Option<String>,
 }
 
 /// Runs a request that began at `now` with a context of its own.
@@ -39,6 +48,22 @@ pub(crate) fn scope<F: Future>(
         RequestContext { now, platform: Some(platform), ..RequestContext::default() },
         request,
     )
+}
+
+/// Renders another page with the branding of this one, as somebody sees it who is not signed in.
+pub fn preview<T>(draft: BrandingDraft, render: impl FnOnce() -> T) -> T {
+    let visitor = RequestContext {
+        now: now(),
+        appearance: RefCell::new(appearance()),
+        platform: CONTEXT.try_with(|context| context.platform.clone()).ok().flatten(),
+        draft,
+        ..RequestContext::default()
+    };
+    CONTEXT.sync_scope(visitor, render)
+}
+
+pub(crate) fn draft() -> BrandingDraft {
+    CONTEXT.try_with(|context| context.draft.clone()).unwrap_or_default()
 }
 
 /// Stores the signed-in user. Handlers call [`crate::session::set_user`], which also sets the language.

@@ -25,20 +25,22 @@ pub fn routes() -> Router<Gateway> {
 
 /// Returns the name of the platform.
 pub fn platform_name() -> String {
-    let name = request_context::platform().platform_name;
+    let draft = request_context::draft().platform_name;
+    let name = draft.unwrap_or_else(|| request_context::platform().platform_name);
     if name.is_empty() { "Usher".to_owned() } else { name }
 }
 
 /// Returns the path of the style sheet with the colour of the page's organisation.
 pub(crate) fn colour_path() -> Option<String> {
-    Some(format!("/assets/colours/{}.css", request_context::appearance().colour.strip_prefix('#')?))
+    let draft = request_context::draft().colour.map(|it| it.to_string());
+    let colour = draft.unwrap_or_else(|| request_context::appearance().colour);
+    Some(format!("/assets/colours/{}.css", colour.strip_prefix('#')?))
 }
 
 /// Returns the path of the logo of the page's organisation.
 pub(crate) fn logo_path() -> Option<String> {
-    parse_id(&request_context::appearance().logo_id)
-        .ok()
-        .map(|id| format!("/assets/logos/{id}.png"))
+    let saved = parse_id(&request_context::appearance().logo_id).ok();
+    request_context::draft().logo_url.or(saved.map(|id| format!("/assets/logos/{id}.png")))
 }
 
 const CSS: &str = "text/css; charset=utf-8";

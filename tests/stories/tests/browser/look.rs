@@ -19,15 +19,25 @@ async fn the_look_reaches_all_pages_and_mails_below() {
     browser.open(&url(&format!("/sign-in?next=/organisations/{trust}/settings/look"))).await;
     browser.sign_in(OWNER).await;
     let logo = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/browser/logo.png");
-    for (colour, answer) in
-        [("#ffcc00", "This colour is too light"), ("#0b5d4b", "Your changes are saved.")]
-    {
-        browser.attach("logo", &logo).await;
-        browser.value(&format!("document.getElementById('colour').value = '{colour}'")).await;
-        browser.choose("time_zone", "Asia/Tokyo").await;
-        browser.press("Save").await;
-        browser.sees(answer).await;
-    }
+    browser.attach("logo", &logo).await;
+    browser.value("document.getElementById('colour').value = '#ffcc00'").await;
+    browser.choose("time_zone", "Asia/Tokyo").await;
+    browser.press("Save").await;
+    browser.sees("Save with #896d00").await;
+    browser.check("settings-look-refused").await;
+
+    browser.value("document.getElementById('colour').value = '#0b5d4b'").await;
+    browser.press("Preview").await;
+    let sign_in = "document.getElementById('sign-in-preview').contentDocument";
+    assert_eq!(browser.value(&format!("{sign_in}.querySelector('.logo').naturalWidth")).await, 96);
+    let button = format!("getComputedStyle({sign_in}.querySelector('button')).backgroundColor");
+    let button = browser.value(&button).await;
+    // The second colour is the shade for dark pages.
+    assert!(button == "rgb(11, 93, 75)" || button == "rgb(159, 191, 183)", "{button}");
+    let email = browser.value("document.getElementById('email-preview').srcdoc").await.to_string();
+    assert!(email.contains("base64,iVBOR") && email.contains("color:#0b5d4b"), "{email}");
+    browser.press("Save").await;
+    browser.sees("Your changes are saved.").await;
     browser.check("settings-look").await;
 
     let is_branded = async |browser: &Browser| {

@@ -144,6 +144,7 @@ answering!(OrganisationService as services {
         services.0.lock().unwrap().overview.clone();
     get_appearance(GetAppearanceRequest) -> GetAppearanceResponse =
         services.0.lock().unwrap().appearance.clone();
+    update_logo(UpdateLogoRequest) -> UpdateLogoResponse = UpdateLogoResponse::default();
     update_organisation(UpdateOrganisationRequest) -> UpdateOrganisationResponse =
         UpdateOrganisationResponse { organisation: organisation() };
     archive_organisation(ArchiveOrganisationRequest) -> ArchiveOrganisationResponse =
