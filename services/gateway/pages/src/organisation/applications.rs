@@ -229,16 +229,16 @@ impl ApplicationForm {
             let field = if is_callback { "callback_hosts" } else { "backchannel_logout_url" };
             errors.add(field, translate_with("application-private-host", "host", host));
         }
+        let is_redirect_wrong =
+            problem.errors.iter().any(|it| it.field.starts_with("redirect_urls"));
         for wrong in &problem.errors {
             let (field, index) = wrong.field.split_once('[').unwrap_or((&wrong.field, ""));
             let typed = match field {
                 "redirect_urls" => &self.redirect_urls,
                 "callback_hosts" => &self.callback_hosts,
                 "logout_urls" => &self.logout_urls,
-                // An empty field was filled from a redirect URL, which has its own error.
-                "initiate_login_url" if !self.initiate_login_url.is_empty() => {
-                    &self.initiate_login_url
-                }
+                // It may be derived from the wrong redirect URL.
+                "initiate_login_url" if !is_redirect_wrong => &self.initiate_login_url,
                 "backchannel_logout_url" => &self.backchannel_logout_url,
                 "access_url" => {
                     errors.add("access_url", translate("application-access-url-wrong"));

@@ -63,6 +63,25 @@ async fn the_only_application_is_preselected() {
     assert!(!owner.open(&form).await.body.contains(&selected));
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_start_follows_a_changed_redirect_url() {
+    let scene = Scene::set().await;
+    let start = "https://wiki.example/";
+    let wiki = scene.register(json!({ "initiate_login_url": start })).await;
+    let mut owner = Browser::of(&scene);
+    owner.sign_in_with_password(OWNER).await;
+    let path = format!("/organisations/{}/applications/{}/settings", scene.trust, wiki.id);
+    let form = [
+        ("display_name", "Wiki"),
+        ("default_role", "user"),
+        ("redirect_urls", "https://live.example/callback"),
+        ("initiate_login_url", start),
+    ];
+    owner.submit(&path, &form).await;
+    let page = owner.open(&path).await.body;
+    assert_eq!(value_of(&page, "initiate_login_url"), "https://live.example/");
+}
+
 /// Adds an application for the trust's schools, which has the role `teacher` and names `institution`.
 async fn add_with_form(scene: &Scene) -> Application {
     let mut owner = Browser::of(scene);

@@ -5,8 +5,8 @@ use std::{collections::BTreeSet, slice::from_ref};
 use api::{
     Reason,
     organisation::v1::{
-        Application, ApplicationRegistration, ListRolesRequest, RemoveApplicationRequest, Role,
-        RotateCallbackSecretRequest, RotateClientSecretRequest,
+        Application, ApplicationRegistration, GetApplicationRequest, ListRolesRequest,
+        RemoveApplicationRequest, Role, RotateCallbackSecretRequest, RotateClientSecretRequest,
     },
 };
 use askama::Template;
@@ -300,7 +300,10 @@ pub(super) async fn change(
                 format!("/organisations/{organisation}/applications?saved=1")
             }
             _ => {
-                let updated = service.update_application(update(id.clone(), &typed, &form)).await;
+                let request = GetApplicationRequest { id: id.clone() };
+                let stored = service.get_application(request).await?.into_inner().application;
+                let stored = stored.ok_or_else(Problem::internal)?;
+                let updated = service.update_application(update(&stored, &typed, &form)).await;
                 updated.map_err(|status| Problem::from(status).renaming("application.", ""))?;
                 format!("/organisations/{organisation}/applications/{id}/settings?saved=1")
             }

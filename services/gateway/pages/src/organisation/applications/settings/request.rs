@@ -2,10 +2,14 @@ use api::organisation::v1::{Application, ApplicationRegistration, UpdateApplicat
 use gateway_web::Form;
 use prost_types::FieldMask;
 
-use crate::organisation::applications::{ApplicationForm, lines};
+use crate::organisation::applications::{ApplicationForm, lines, start_url};
 
 /// Returns the request that saves all settings of the form, if nobody else has changed them since.
-pub(super) fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplicationRequest {
+pub(super) fn update(
+    stored: &Application,
+    typed: &ApplicationForm,
+    form: &Form,
+) -> UpdateApplicationRequest {
     let mut fields = vec![
         "display_name",
         "redirect_urls",
@@ -42,7 +46,7 @@ pub(super) fn update(id: String, typed: &ApplicationForm, form: &Form) -> Update
     let paths = fields.into_iter().map(str::to_owned).collect();
     UpdateApplicationRequest {
         application: Some(Application {
-            id,
+            id: stored.id.clone(),
             display_name: typed.display_name.clone(),
             redirect_urls: lines(&typed.redirect_urls),
             callback_hosts: lines(&typed.callback_hosts),
@@ -52,7 +56,7 @@ pub(super) fn update(id: String, typed: &ApplicationForm, form: &Form) -> Update
             organisation_needed: typed.organisation_needed,
             for_organisations_below: typed.for_organisations_below,
             logout_urls: lines(&typed.logout_urls),
-            initiate_login_url: typed.initiate_login_url.clone(),
+            initiate_login_url: start_url::after_change(typed, stored),
             backchannel_logout_url: typed.backchannel_logout_url.clone(),
             access_url: typed.access_url().to_owned(),
             id_token_claims: typed.id_token_claims,
