@@ -26,10 +26,13 @@
 
   // Shows the URL that a new application gets if the field for its start stays empty.
   const start = document.querySelector("form[action$='/applications/new'] #initiate_login_url");
-  start?.form.addEventListener("input", () => {
+  const showStart = () => {
     const origin = /^\s*(https?:\/\/[^\s/?#]+)/im.exec(start.form.redirect_urls.value)?.[1];
-    start.placeholder = origin ? `${origin}/` : "";
-  });
+    const isNative = start.form.public.checked && /^http:/i.test(origin) && !/:\d+$/.test(origin);
+    start.placeholder = origin && !isNative ? `${origin}/` : "";
+  };
+  start?.form.addEventListener("input", showStart);
+  if (start) showStart();
 
   // Only https and localhost have a clipboard.
   if (navigator.clipboard) {

@@ -30,6 +30,7 @@ async fn the_checklist_leads_a_colleague_into_the_application() {
     let url = Application::free_url();
     grace.fill("display_name", "Wiki").await;
     grace.fill("redirect_urls", &format!("{url}callback")).await;
+    assert_eq!(grace.value("initiate_login_url.placeholder").await, json!(url));
     grace.check("first-run-application").await;
     grace.press("Add an application").await;
     grace.sees("You have access").await;
