@@ -79,6 +79,7 @@ async fn every_other_page_is_free_of_barriers() {
             ("application-people", &*format!("{organisation}/applications/{wages}")),
             ("application-search", &*format!("{organisation}/applications/{wages}?query=ada")),
             ("application-roles", &*format!("{organisation}/applications/{wages}/roles")),
+            ("application-connect", &*format!("{organisation}/applications/{wages}/connect")),
             ("application-settings", &*format!("{organisation}/applications/{wages}/settings")),
             ("history", &*format!("{organisation}/history")),
             ("history-of-nothing", &*format!("{organisation}/history?kind=senders")),
