@@ -2,81 +2,63 @@
 
 use std::str::FromStr;
 
-use encoding_rs::{MACINTOSH, WINDOWS_1250, WINDOWS_1252};
+use encoding_rs::{
+    BIG5, EUC_KR, GBK, MACINTOSH, SHIFT_JIS, UTF_8, WINDOWS_874, WINDOWS_1250, WINDOWS_1251,
+    WINDOWS_1252, WINDOWS_1253, WINDOWS_1254, WINDOWS_1255, WINDOWS_1256, WINDOWS_1257,
+};
 
-/// An encoding with one byte for each letter.
+/// The names of all encodings of the WHATWG Encoding Standard.
+const NAMES: &str = "Windows-874 Windows-1250 Windows-1251 Windows-1252 Windows-1253 Windows-1254 \
+    Windows-1255 Windows-1256 Windows-1257 Windows-1258 Big5 EUC-JP EUC-KR GB18030 GBK IBM866 \
+    ISO-2022-JP ISO-8859-2 ISO-8859-3 ISO-8859-4 ISO-8859-5 ISO-8859-6 ISO-8859-7 ISO-8859-8 \
+    ISO-8859-8-I ISO-8859-10 ISO-8859-13 ISO-8859-14 ISO-8859-15 ISO-8859-16 KOI8-R KOI8-U MacRoman \
+    Shift_JIS UTF-8 UTF-16BE UTF-16LE x-mac-cyrillic x-user-defined";
+
+/// An encoding of the WHATWG Encoding Standard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Encoding {
-    /// Windows in western Europe and America.
-    Windows1252,
-    /// Windows in central Europe.
-    Windows1250,
-    /// Excel on a Mac.
-    MacRoman,
-}
-
-/// The number of words that count in each row.
-const SAMPLE_WORDS: usize = 10;
-/// The number of bytes that count in each word.
-const WORD_BYTES: usize = 100;
-
-/// The special letters of languages. The letters of one word usually come from one language.
-const ALPHABETS: [&str; 12] = [
-    "äöüßé",
-    "àâæçéèêëîïôœùûü",
-    "áéíñóúü",
-    "àáâãçéêíóôõú",
-    "àèéìíòóùú",
-    "åäæöøé",
-    "áæðéíóöúýþ",
-    "ąćęłńóśźż",
-    "áäčďéěíĺľňóôřšťúůýž",
-    "áéíóöőúüű",
-    "čćđšž",
-    "ăâîşţçöü",
-];
+pub struct Encoding(pub &'static encoding_rs::Encoding);
 
 impl Encoding {
-    /// All encodings, the most common first.
-    pub const ALL: [Self; 3] = [Self::Windows1252, Self::Windows1250, Self::MacRoman];
+    pub(crate) const UTF_8: Self = Self(UTF_8);
+    /// Windows in western Europe and America. It has a character for every byte.
+    pub(crate) const WINDOWS_1252: Self = Self(WINDOWS_1252);
+    /// The encodings of western and central Europe, the most common first.
+    pub(crate) const WESTERN: [Self; 3] = [Self::WINDOWS_1252, Self(WINDOWS_1250), Self(MACINTOSH)];
+    /// The encodings of Windows elsewhere.
+    pub(crate) const REGIONAL: [Self; 11] = [
+        Self(WINDOWS_1254),
+        Self(WINDOWS_1257),
+        Self(WINDOWS_1251),
+        Self(WINDOWS_1253),
+        Self(GBK),
+        Self(SHIFT_JIS),
+        Self(BIG5),
+        Self(EUC_KR),
+        Self(WINDOWS_1255),
+        Self(WINDOWS_1256),
+        Self(WINDOWS_874),
+    ];
+
+    /// Returns the names from which people choose.
+    pub fn names() -> impl Iterator<Item = &'static str> {
+        NAMES.split(' ')
+    }
 
     /// Returns the usual name.
     pub fn name(self) -> &'static str {
-        match self {
-            Self::Windows1252 => "Windows-1252",
-            Self::Windows1250 => "Windows-1250",
-            Self::MacRoman => "MacRoman",
-        }
+        Self::names().find(|name| name.parse() == Ok(self)).unwrap_or(self.0.name())
     }
 
-    /// Returns the encodings in which the words of a row look most like names.
-    pub(crate) fn likeliest(bytes: &[u8]) -> Vec<Self> {
-        let words = bytes.split(|byte| byte.is_ascii() && !byte.is_ascii_alphabetic());
-        let words = words.filter(|word| word.len() > 1 && !word.is_ascii()).take(SAMPLE_WORDS);
-        let words: Vec<_> = words.map(|word| &word[..word.len().min(WORD_BYTES)]).collect();
-        let total = |it: &Self| words.iter().map(|word| oddness(&it.decode(word))).sum::<usize>();
-        let totals = Self::ALL.each_ref().map(total);
-        let best =
-            Self::ALL.into_iter().zip(totals).filter(|(_, it)| Some(it) == totals.iter().min());
-        best.map(|(encoding, _)| encoding).collect()
-    }
-
-    /// Decodes a text.
+    /// Decodes a text. Damaged letters become U+FFFD.
     pub fn decode(self, bytes: &[u8]) -> String {
-        self.table().decode_without_bom_handling(bytes).0.into_owned()
+        self.0.decode_without_bom_handling(bytes).0.into_owned()
     }
 
-    /// Returns a text of this encoding as another encoding reads its bytes.
-    pub(crate) fn respell(self, text: &str, other: Self) -> String {
-        other.decode(&self.table().encode(text).0)
-    }
-
-    fn table(self) -> &'static encoding_rs::Encoding {
-        match self {
-            Self::Windows1252 => WINDOWS_1252,
-            Self::Windows1250 => WINDOWS_1250,
-            Self::MacRoman => MACINTOSH,
-        }
+    /// Returns a text of this encoding as another encoding reads its bytes. `None` if either cannot.
+    pub(crate) fn respell(self, text: &str, other: Self) -> Option<String> {
+        let (bytes, _, is_damaged) = self.0.encode(text);
+        let text = other.0.decode_without_bom_handling_and_without_replacement(&bytes)?;
+        (!is_damaged).then(|| text.into_owned())
     }
 }
 
@@ -84,43 +66,18 @@ impl FromStr for Encoding {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let table = encoding_rs::Encoding::for_label(text.as_bytes());
-        let is_it = |it: &Self| it.name().eq_ignore_ascii_case(text) || table == Some(it.table());
-        let found = Self::ALL.into_iter().find(is_it);
-        found.ok_or_else(|| "expected Windows-1252, Windows-1250 or MacRoman".to_owned())
-    }
-}
-
-/// Counts the signs that a word is no name. Strong signs count more.
-fn oddness(word: &str) -> usize {
-    let lower_case = word.to_lowercase();
-    let letters =
-        || lower_case.chars().filter(|c| !c.is_ascii() && c.is_alphabetic() && !"ªº".contains(*c));
-    let has_language = ALPHABETS.iter().any(|it| letters().all(|c| it.contains(c)));
-    let padded: Vec<_> = format!(" {word} ").chars().collect();
-    let signs = padded.windows(3).map(|it| oddness_between(it[0], it[1], it[2]));
-    signs.sum::<usize>() + if has_language { 0 } else { 3 }
-}
-
-fn oddness_between(before: char, c: char, after: char) -> usize {
-    let is_consonant = |c: char| c.is_ascii_alphabetic() && !"aeiouyAEIOUY".contains(c);
-    let is_inside = before.is_alphabetic() && after.is_lowercase();
-    match c {
-        _ if c.is_ascii() || c.is_whitespace() => 0,
-        '’' | '´' => usize::from(is_inside && before.is_lowercase() && after != 's'),
-        '…' if after.is_lowercase() => 3,
-        '‘' | '„' if before.is_alphabetic() => 2,
-        '–' | '—' | '‘' | '“' | '”' | '„' | '«' | '»' | '…' | '°' | '€' => {
-            3 * usize::from(is_inside)
-        }
-        _ if !c.is_alphabetic() => 4,
-        _ if c.is_uppercase() && (before.is_lowercase() || is_inside) => 3,
-        'š' | 'ž' | 'ź' | 'ż' if is_consonant(before) && is_consonant(after) => 2,
-        'ñ' if is_consonant(after) || after == ' ' => 2,
-        'œ' if !"ui".contains(after) => 2,
-        'æ' if before == 'i' && after == ' ' => 2,
-        'Õ' | 'Ő' if before == 'O' || before == 'D' && after == 'A' => 2,
-        'ì' if is_inside => 1,
-        _ => 0,
+        let text = text.to_ascii_lowercase();
+        // The standard lacks these usual names.
+        let label = match text.as_str() {
+            "macroman" => "macintosh",
+            "cp874" => "windows-874",
+            "cp932" => "shift_jis",
+            "cp936" => "gbk",
+            "cp949" => "euc-kr",
+            "cp950" => "big5",
+            label => label,
+        };
+        let found = encoding_rs::Encoding::for_label_no_replacement(label.as_bytes());
+        found.map(Self).ok_or_else(|| format!("expected one of {}", NAMES.replace(' ', ", ")))
     }
 }

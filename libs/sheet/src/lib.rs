@@ -8,6 +8,7 @@ mod cancellation;
 mod cells;
 mod columns;
 mod dates;
+mod detection;
 mod directory;
 mod encoding;
 mod error;
@@ -19,6 +20,7 @@ mod letters;
 mod meaning;
 mod names;
 mod notes;
+mod oddness;
 mod profile;
 mod qualifiers;
 mod quoted;
@@ -40,6 +42,7 @@ pub use attributes::attribute_key;
 pub use cancellation::{CancelOnDrop, Cancellation};
 pub use cells::with_angle_brackets;
 pub use columns::column_names;
+pub use detection::Detection;
 pub use directory::{ChosenApplication, Directory};
 pub use encoding::Encoding;
 pub use error::{Duplicate, InvalidRow, RowError, SheetError};
@@ -126,16 +129,16 @@ impl Sheet {
         Ok(Header::of(&table, &self.columns)?.headings(&table))
     }
 
-    /// Returns up to three names as each encoding spells them. A file in Unicode has no spellings.
+    /// Returns up to three names as they are read, and then as other likely encodings spell them.
     ///
-    /// Other cells stand in if all names are in ASCII.
+    /// Other cells stand in if all names are in ASCII. A file in Unicode has no spellings.
     ///
     /// # Errors
     ///
     /// The file cannot be read, or a chosen column does not exist.
     pub fn spellings(&self) -> Result<Vec<(Encoding, Vec<String>)>, SheetError> {
         let text = Text::of(self)?;
-        let Some(current) = text.encoding else { return Ok(Vec::new()) };
+        let Some(current) = text.detection.map(|it| it.encoding) else { return Ok(Vec::new()) };
         let table = Table::find(&text, &self.columns)?;
         let header = Header::of(&table, &self.columns)?;
         let mut names = Vec::new();
@@ -149,9 +152,20 @@ impl Sheet {
         }
         self.cancellation.check()?;
         let names = if names.is_empty() { others } else { names };
-        let spell =
-            |other| names.iter().map(|it| cells::excerpt(&current.respell(it, other))).collect();
-        Ok(Encoding::ALL.map(|other| (other, spell(other))).into())
+        let names = Vec::from_iter(names.iter().map(|it| &it[..it.floor_char_boundary(1_000)]));
+        let limit: usize = names.iter().map(|it| oddness::of_row(it)).sum();
+        let mut spellings =
+            vec![(current, Vec::from_iter(names.iter().map(|it| cells::excerpt(it))))];
+        for other in Encoding::WESTERN.into_iter().chain(Encoding::REGIONAL) {
+            let spelt = names.iter().map(|it| Some(cells::excerpt(&current.respell(it, other)?)));
+            let Some(spelt) = spelt.collect::<Option<Vec<_>>>() else { continue };
+            let is_likely = Encoding::WESTERN.contains(&other)
+                || spelt.iter().map(|it| oddness::of_row(it)).sum::<usize>() <= limit;
+            if is_likely && spellings.iter().all(|(_, earlier)| *earlier != spelt) {
+                spellings.push((other, spelt));
+            }
+        }
+        Ok(spellings)
     }
 
     /// True if a column names organisations. Then the directory must list them.

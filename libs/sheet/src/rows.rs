@@ -10,7 +10,7 @@ use chrono::NaiveDate;
 use kernel::{EmailAddress, TimeZone, fold, full_name};
 
 use crate::{
-    Duplicate, Encoding, InvalidRow, NoticeKind, RowError, Sheet, Summary,
+    Duplicate, InvalidRow, NoticeKind, RowError, Sheet, Summary,
     attributes::{self, ATTRIBUTES, AttributeColumns},
     cells::{excerpt, one_line},
     columns::Column,
@@ -35,7 +35,6 @@ pub struct Rows {
     attributes: AttributeColumns,
     used: Vec<&'static str>,
     ignored: Vec<String>,
-    encoding: Option<Encoding>,
     is_workbook: bool,
     organisation: String,
     index: DirectoryIndex,
@@ -106,7 +105,12 @@ impl Rows {
         let mut sheets = text.sheets.into_iter();
         let of_sheet = sheets.next().map(|name| notice(NoticeKind::Sheet, name, sheets));
         let notices = of_sheet.iter().chain(&header.notices).chain(&table.titles.notices);
-        let notices = notices.cloned().collect();
+        let of_encoding = text.detection.map(|it| {
+            let kind =
+                if it.is_uncertain { NoticeKind::UncertainEncoding } else { NoticeKind::Encoding };
+            notice(kind, it.encoding.name().to_owned(), [])
+        });
+        let notices = of_encoding.into_iter().chain(notices.cloned()).collect();
         let ignored = header.headings(&table).into_iter().filter(|it| it.column.is_none());
         let ignored = ignored.filter(|it| !header.spare_phones.contains(&(it.number - 1)));
         let ignored = ignored.filter(|it| header.attributes.values().all(|at| at + 1 != it.number));
@@ -124,7 +128,6 @@ impl Rows {
             names: table.names,
             columns,
             attributes: header.attributes,
-            encoding: text.encoding,
             is_workbook: text.is_workbook,
             organisation: sheet.organisation.clone(),
             index: DirectoryIndex::of(sheet),
@@ -152,11 +155,6 @@ impl Rows {
     /// Returns the headers of the columns that are ignored.
     pub fn ignored_columns(&self) -> &[String] {
         &self.ignored
-    }
-
-    /// Returns the encoding of a file that is not in Unicode.
-    pub fn encoding(&self) -> Option<Encoding> {
-        self.encoding
     }
 
     /// Returns the summary of the rows that were read so far.

@@ -4,6 +4,7 @@ mod attribute_columns;
 mod comments;
 mod contents;
 mod cost;
+mod encodings;
 mod layouts;
 mod traps;
 mod values;
@@ -105,7 +106,7 @@ fn every_column_is_read() {
 fn a_file_in_windows_1252_is_read_and_named_as_such() {
     let sheet = sheet(b"email;name\r\nada@example.com;M\xfcller \x96 \x80 \x9f\r\n");
     let mut rows = sheet.open().unwrap();
-    assert_eq!(rows.encoding(), Some(Encoding::Windows1252));
+    assert_eq!(notices(&sheet), ["UncertainEncoding|Windows-1252|"]);
     let row = rows.next().unwrap().unwrap();
     assert_eq!((row.line, &*row.invitation.display_name), (2, "Müller – € Ÿ"));
 }

@@ -9,7 +9,9 @@ use std::{
 
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
-use crate::{Cancellation, Encoding, Sheet, SheetError, letters::Letters, table::Table, workbook};
+use crate::{
+    Cancellation, Detection, Encoding, Sheet, SheetError, letters, table::Table, workbook,
+};
 
 /// Size of an import file that the command line reads. It holds millions of people.
 const MAX_BYTES: usize = 256 * 1_024 * 1_024;
@@ -54,7 +56,7 @@ pub(crate) struct Text {
     /// The lines that a workbook hides, sorted.
     pub hidden_lines: Vec<u64>,
     /// None for Unicode.
-    pub encoding: Option<Encoding>,
+    pub detection: Option<Detection>,
     pub cancellation: Cancellation,
 }
 
@@ -65,7 +67,7 @@ impl Text {
             is_workbook: false,
             sheets: Vec::new(),
             hidden_lines: Vec::new(),
-            encoding: None,
+            detection: None,
             cancellation: cancellation.clone(),
         }
     }
@@ -74,7 +76,7 @@ impl Text {
     pub fn of(sheet: &Sheet) -> Result<Self, SheetError> {
         let bytes = sheet.content.read()?;
         let text = |csv: String| Self::plain(csv, &sheet.cancellation);
-        let unicode = match *bytes {
+        let detection = match *bytes {
             [b'P', b'K', 3, 4, ..] => {
                 let read = workbook::read(&bytes, &sheet.worksheet, &sheet.cancellation);
                 // A cancelled read looks like a damaged archive.
@@ -85,19 +87,23 @@ impl Text {
             // The older `.xls`, or a workbook with a password.
             [0xd0, 0xcf, 0x11, 0xe0, ..] => return Err(SheetError::Workbook),
             _ if !sheet.worksheet.is_empty() => return Err(SheetError::SheetMissing(Vec::new())),
-            _ if let Some(unicode) = unicode_encoding(&bytes) => unicode,
-            _ if str::from_utf8(&bytes).is_ok() => UTF_8,
+            _ if let Some(unicode) = unicode_encoding(&bytes) => {
+                return Ok(text(unicode.decode_with_bom_removal(&bytes).0.into_owned()));
+            }
+            _ if let Some(encoding) = sheet.encoding.filter(|it| !it.0.is_ascii_compatible()) => {
+                Some(Detection { encoding, is_uncertain: false })
+            }
+            _ if bytes.is_ascii() => None,
+            _ if str::from_utf8(&bytes).is_ok() => {
+                Detection::of_rows(bytes.split(|it| *it == b'\n'), sheet.encoding)
+            }
             _ => {
-                let table = Table::find(&text(Encoding::Windows1252.decode(&bytes)), &[])?;
-                let letters = Letters::of(table);
-                if !letters.are_utf_8() {
-                    let encoding = sheet.encoding.unwrap_or_else(|| letters.encoding());
-                    return Ok(Self { encoding: Some(encoding), ..text(encoding.decode(&bytes)) });
-                }
-                UTF_8
+                let table = Table::find(&text(Encoding::WINDOWS_1252.decode(&bytes)), &[])?;
+                Detection::of_groups(&letters::by_kind_of_column(&table), sheet.encoding)
             }
         };
-        Ok(text(unicode.decode_with_bom_removal(&bytes).0.into_owned()))
+        let encoding = detection.map_or(Encoding::UTF_8, |it| it.encoding);
+        Ok(Self { detection, ..text(encoding.decode(&bytes)) })
     }
 }
 

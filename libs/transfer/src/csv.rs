@@ -30,9 +30,10 @@ pub(crate) fn read(input: &Input, mut mapping: Mapping, emit: Emit) -> Result<Ve
         });
         emit(Row::of_person(place(&input.path, line.number), person))?;
     }
-    if let (Some(encoding), None) = (table.encoding, input.encoding) {
-        warnings
-            .push(format!("the file is read as {}: --encoding chooses another", encoding.name()));
+    if let (Some(guess), None) = (table.detection, input.encoding) {
+        let name = guess.encoding.name();
+        let doubt = if guess.is_uncertain { ", but is too short for a reliable guess" } else { "" };
+        warnings.push(format!("the file is read as {name}{doubt}: --encoding chooses another"));
     }
     Ok(warnings)
 }

@@ -44,7 +44,7 @@ pub(crate) struct Lines<'a> {
 impl<'a> Lines<'a> {
     /// Opens a file behind its byte order mark.
     pub fn open(path: &'a Path) -> Result<Self, ReadError> {
-        Self::new(path, Source::open(path))
+        Self::new(path, Source::open(path, None))
     }
 
     /// Opens a file for [`Self::rewind`] and [`Self::read_again`].
@@ -52,7 +52,8 @@ impl<'a> Lines<'a> {
         Self::new(path, Source::open_seekable(path))
     }
 
-    fn new(path: &'a Path, source: io::Result<BufReader<Source>>) -> Result<Self, ReadError> {
+    /// Reads an opened file behind its byte order mark.
+    pub fn new(path: &'a Path, source: io::Result<BufReader<Source>>) -> Result<Self, ReadError> {
         let failed = |error: io::Error| ReadError::in_file(path, error);
         let mut reader = source.map_err(failed)?;
         let start = reader.fill_buf().map_err(failed)?;

@@ -220,11 +220,11 @@ fn the_messages_tell_the_encoding_if_the_names_do_not() {
 #[test]
 fn a_person_sees_each_spelling_and_can_choose() {
     let sheet = Sheet {
-        encoding: Some(Encoding::Windows1252),
+        encoding: Some(Encoding(WINDOWS_1252)),
         ..sheet(b"email;name\na@example.com;\xa3ukasz")
     };
     assert_eq!(row(&sheet).unwrap().invitation.display_name, "£ukasz");
-    assert_eq!(sheet.spellings().unwrap()[1], (Encoding::Windows1250, vec!["Łukasz".to_owned()]));
+    assert_eq!(sheet.spellings().unwrap()[1], (Encoding(WINDOWS_1250), vec!["Łukasz".to_owned()]));
 }
 
 #[test]

@@ -4,11 +4,12 @@
 
 use std::collections::VecDeque;
 
-use sheet::Encoding;
+use sheet::{Detection, Encoding};
 
 use crate::{
     Input, ReadError,
     lines::{CODE_FENCE, Line, Lines, MAX_ROW_BYTES, TOO_LONG, text},
+    source::Source,
 };
 
 /// Internal: cells with line breaks in a row that has a stray quote. Each makes later lines be read once more.
@@ -22,21 +23,21 @@ pub(super) struct Table<'a> {
     /// True if the header has a space after a separator. Otherwise, a quote after spaces is part of the text.
     pub is_padded: bool,
     /// `None` means UTF-8.
-    pub encoding: Option<Encoding>,
+    pub detection: Option<Detection>,
     chosen_encoding: Option<Encoding>,
     is_encoding_known: bool,
 }
 
 impl<'a> Table<'a> {
     pub fn open(input: &'a Input) -> Result<Self, ReadError> {
-        let lines = Lines::open(&input.path)?;
+        let lines = Lines::new(&input.path, Source::open(&input.path, input.encoding))?;
         Ok(Self {
             is_encoding_known: lines.reader.get_ref().is_unicode,
             lines,
             unread: VecDeque::new(),
             separator: b',',
             is_padded: false,
-            encoding: None,
+            detection: None,
             chosen_encoding: input.encoding,
         })
     }
@@ -52,14 +53,15 @@ impl<'a> Table<'a> {
     }
 
     fn line(&mut self) -> Result<Option<Line>, ReadError> {
-        let line =
-            self.unread.pop_front().map_or_else(|| self.lines.read(), |line| Ok(Some(line)))?;
-        if let Some(line) =
-            line.as_ref().filter(|it| !self.is_encoding_known && !it.bytes.is_ascii())
-        {
-            self.detect_encoding(line)?;
+        if let Some(line) = self.unread.pop_front() {
+            return Ok(Some(line));
         }
-        Ok(line)
+        let Some(mut line) = self.lines.read()? else { return Ok(None) };
+        if !self.is_encoding_known && !line.bytes.is_ascii() {
+            self.detect_encoding(&line)?;
+        }
+        convert(&mut line, self.detection);
+        Ok(Some(line))
     }
 
     /// Looks at 1 MiB from the first line that is not in ASCII.
@@ -72,16 +74,22 @@ impl<'a> Table<'a> {
             self.unread.push_back(line);
         }
         let rows = [first].into_iter().chain(&self.unread).map(|it| it.bytes.as_slice());
-        self.encoding = Encoding::of_rows(rows).map(|it| self.chosen_encoding.unwrap_or(it));
+        self.detection = Detection::of_rows(rows, self.chosen_encoding);
         self.is_encoding_known = true;
+        for line in &mut self.unread {
+            convert(line, self.detection);
+        }
         Ok(())
     }
 
     fn decode(&self, cell: &[u8]) -> Result<String, String> {
-        Ok(match self.encoding {
-            Some(encoding) => encoding.decode(cell).trim().to_owned(),
-            None => text(cell)?.trim().to_owned(),
-        })
+        let cell = text(cell)?.trim();
+        match self.detection {
+            Some(it) if cell.contains(char::REPLACEMENT_CHARACTER) => {
+                Err(format!("the row is not valid {}", it.encoding.name()))
+            }
+            _ => Ok(cell.to_owned()),
+        }
     }
 
     /// Reads the row that begins with this line (RFC 4180).
@@ -150,6 +158,14 @@ impl<'a> Table<'a> {
             self.unread.push_front(line);
         }
         Ok(Err(reason))
+    }
+}
+
+/// Converts a line to UTF-8 before it is split: in GBK or Shift_JIS, the byte of `|` can be half of a letter.
+fn convert(line: &mut Line, detection: Option<Detection>) {
+    // An overlong line is cut, and must stay too long.
+    if let Some(detection) = detection.filter(|_| line.bytes.len() <= MAX_ROW_BYTES) {
+        line.bytes = detection.encoding.decode(&line.bytes).into_bytes();
     }
 }
 

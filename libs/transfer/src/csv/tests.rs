@@ -261,3 +261,22 @@ fn an_active_ban_is_no_active_account() {
     let rows = rows_with("id,email,status\n1,a@x,active\n2,b@x,banned", "active=status").unwrap();
     assert!(!person(&rows[0]).suspended && person(&rows[1]).suspended);
 }
+
+#[test]
+fn a_table_is_read_in_the_guessed_or_chosen_encoding() {
+    // In Shift_JIS, ポ ends with the byte of the separator.
+    let text = "id|email|name\n1|a@x|山田 太郎\n2|b@x|佐藤 花子\n3|c@x|ポール 鈴木\n";
+    let folder = Folder::new();
+    let input = folder.input(Format::Csv, "users");
+    for (encoding, is_chosen) in [
+        (encoding_rs::ISO_2022_JP, true),
+        (encoding_rs::EUC_JP, true),
+        (encoding_rs::SHIFT_JIS, false),
+    ] {
+        folder.write("users", encoding.encode(text).0);
+        let encoding = is_chosen.then_some(sheet::Encoding(encoding));
+        let rows = read_all(&Input { encoding, ..input.clone() }).unwrap();
+        assert_eq!(person(&rows[2]).display_name, "ポール 鈴木");
+    }
+    assert!(warnings(&input).contains("read as Shift_JIS, but is too short"));
+}

@@ -41,7 +41,7 @@ pub struct ImportOptions {
     /// roles, and `ignore=HEADER` a column. Repeatable.
     #[arg(long, value_name = "NAME=HEADER", value_parser = sheet::parse_column_choice)]
     column: Vec<(String, String)>,
-    /// Encoding of a non-Unicode CSV file: Windows-1252, Windows-1250 or MacRoman. Detected by default.
+    /// Encoding of a non-Unicode CSV file, such as Windows-1254, GBK or MacRoman. Detected by default.
     #[arg(long, value_name = "NAME")]
     encoding: Option<sheet::Encoding>,
     /// Read bcrypt hashes as Meteor's, which are made from the password's SHA-256.

@@ -68,6 +68,28 @@ async fn three_names_show_which_encoding_is_right() {
 }
 
 #[tokio::test]
+async fn any_encoding_can_be_chosen_and_its_headers_are_read() {
+    let double = Double::start().await;
+    let file = b"email,\x88\xac\xef\na@example.com,\x8e\xab\xa5\xa3\n";
+    let page = submit_file(&double, file, &[]).await;
+    page.says("too short for a reliable guess");
+    page.says("<option value=\"IBM866\"");
+    let answer = |shown| {
+        [
+            ("step", "answer"),
+            ("address", "1"),
+            ("shown_encoding", shown),
+            ("other_encoding", "IBM866"),
+        ]
+    };
+    let page = submit_file(&double, file, &answer("MacRoman")).await;
+    page.says("Олег");
+    page.says("value=\"first_name\" selected");
+    submit_file(&double, file, &answer("IBM866")).await;
+    assert_eq!(double.last_request::<CreateInvitationImportRequest>().encoding, "IBM866");
+}
+
+#[tokio::test]
 async fn the_page_asks_about_foreign_roles_or_on_request() {
     let double = Double::start().await;
     let page = submit_file(&double, b"E-Mail;[Rolle]\na@example.com;Standard Benutzer", &[]).await;

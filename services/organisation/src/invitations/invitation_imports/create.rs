@@ -61,7 +61,7 @@ pub(crate) async fn create(
         fields.reject("columns", Malformed("at most 40 columns"));
     }
     let encoding = fields.read_optional("encoding", &encoding, |name| {
-        name.parse::<Encoding>().map_err(|_| Malformed("Windows-1252, Windows-1250 or MacRoman"))
+        name.parse::<Encoding>().map_err(|_| Malformed("an encoding such as Windows-1252 or GBK"))
     });
     let phone_country = fields.read_optional("phone_country", &phone_country, Country::parse);
     let (defaults, now) = (defaults.unwrap_or_default(), service.clock.now());

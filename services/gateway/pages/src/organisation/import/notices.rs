@@ -13,6 +13,8 @@ pub(super) fn notice_in_words(notice: &Notice) -> Option<String> {
         NoticeKind::AddressColumn => "import-notice-address",
         NoticeKind::ParentColumn => "import-notice-parent",
         NoticeKind::PreferredColumn => "import-notice-preferred",
+        NoticeKind::Encoding => "import-notice-encoding",
+        NoticeKind::UncertainEncoding => "import-notice-encoding-uncertain",
         NoticeKind::HiddenRows => "import-notice-hidden",
         NoticeKind::InactiveRows => "import-notice-inactive",
         NoticeKind::PhonesLeftOut => "import-notice-phones",

@@ -3,7 +3,7 @@
 use api::organisation::v1::Role;
 use gateway_web::http::problem::Problem;
 use kernel::fold;
-use sheet::{Content, Encoding, Heading, NoticeKind, Sheet};
+use sheet::{Content, Encoding, Heading, Notice, NoticeKind, Sheet};
 use tokio::sync::Semaphore;
 
 /// Unrecognised columns that the import page offers for mapping.
@@ -17,8 +17,10 @@ pub(super) struct Preview {
     pub addresses: Vec<Heading>,
     /// The columns that could have something else.
     pub others: Vec<Heading>,
-    /// The same names in each encoding that spells them differently. The guessed encoding is the first.
+    /// The same names in each likely encoding that spells them differently. The one in use is the first.
     pub spellings: Vec<(Encoding, Vec<String>)>,
+    /// The notice that names the encoding. None for Unicode.
+    pub encoding: Option<Notice>,
     /// The sheet of a workbook that is read, and then its other sheets with addresses.
     pub sheets: Vec<String>,
     /// True if the reader understands the columns without a choice.
@@ -27,9 +29,13 @@ pub(super) struct Preview {
 
 impl Preview {
     /// Looks at a file. `None` if no answer could help: the organisation service then names the problem.
-    pub async fn read(content: &[u8], worksheet: &str) -> Result<Option<Self>, Problem> {
+    pub async fn read(
+        content: &[u8],
+        worksheet: &str,
+        encoding: Option<Encoding>,
+    ) -> Result<Option<Self>, Problem> {
         let worksheet = worksheet.to_owned();
-        inspect(content, |sheet| Self::of(Sheet { worksheet, ..sheet })).await
+        inspect(content, move |sheet| Self::of(Sheet { worksheet, encoding, ..sheet })).await
     }
 
     fn of(mut sheet: Sheet) -> Option<Self> {
@@ -53,7 +59,7 @@ impl Preview {
             addresses.extend(others.extract_if(.., |it| it.has_addresses));
         }
         let address = format!("#{}", addresses.first()?.number);
-        let mut all = sheet.spellings().ok()?;
+        let spellings = sheet.spellings().ok()?;
         let rows = sheet.open();
         let has_clear_headers = rows.is_ok();
         let rows = rows.or_else(|_| {
@@ -69,15 +75,9 @@ impl Preview {
             .flat_map(|it| [&it.name].into_iter().chain(&it.alternatives))
             .cloned()
             .collect();
-        let guess = rows.encoding();
-        all.sort_by_key(|(encoding, _)| Some(*encoding) != guess);
-        let mut spellings: Vec<(Encoding, Vec<String>)> = Vec::new();
-        for (encoding, names) in all {
-            if spellings.iter().all(|(_, earlier)| *earlier != names) {
-                spellings.push((encoding, names));
-            }
-        }
-        Some(Self { addresses, others, spellings, sheets, has_clear_headers })
+        let kinds = [NoticeKind::Encoding, NoticeKind::UncertainEncoding];
+        let encoding = rows.summary().notices.iter().find(|it| kinds.contains(&it.kind())).cloned();
+        Some(Self { addresses, others, spellings, encoding, sheets, has_clear_headers })
     }
 
     /// Returns all columns that the page offers.

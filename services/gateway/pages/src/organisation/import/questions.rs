@@ -12,6 +12,7 @@ use sheet::Heading;
 
 use super::{
     list::Imports,
+    notices::notice_in_words,
     preview::{Preview, has_foreign_roles},
 };
 
@@ -58,6 +59,11 @@ impl Questions {
         BASE64_STANDARD.encode(&self.content)
     }
 
+    /// Says in which encoding the file is read. None for Unicode.
+    fn encoding_in_words(&self) -> Option<String> {
+        self.preview.encoding.as_ref().and_then(notice_in_words)
+    }
+
     /// Returns the first values of a column, with a warning if they look like the roles of another system.
     fn hint(&self, heading: &Heading) -> String {
         let values = heading.examples.join(" · ");
@@ -89,8 +95,6 @@ pub(super) struct Answers {
     meanings: BTreeMap<usize, &'static str>,
     /// The typed key of each column that becomes an attribute, by its number.
     attribute_keys: BTreeMap<usize, String>,
-    /// Empty if the file needs none.
-    pub encoding: String,
 }
 
 impl Answers {
@@ -100,8 +104,7 @@ impl Answers {
         if preview.lacks_headers() {
             meanings.extend(guess_by_values(&preview.others));
         }
-        let encoding = preview.spellings.first().map(|(encoding, _)| encoding.name().to_owned());
-        Self { meanings, attribute_keys: BTreeMap::new(), encoding: encoding.unwrap_or_default() }
+        Self { meanings, attribute_keys: BTreeMap::new() }
     }
 
     /// Reads the answers of the submitted page.
@@ -117,11 +120,7 @@ impl Answers {
             let key = form.text(&format!("attribute-{}", heading.number)).trim();
             (!key.is_empty()).then(|| (heading.number, key.to_owned()))
         });
-        Self {
-            meanings,
-            attribute_keys: keys.collect(),
-            encoding: form.text("encoding").to_owned(),
-        }
+        Self { meanings, attribute_keys: keys.collect() }
     }
 
     /// Adds an error if no column has the addresses, and for each column that repeats a meaning or has a bad key.

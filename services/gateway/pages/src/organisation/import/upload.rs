@@ -10,6 +10,7 @@ use gateway_web::{
     http::{clients::Gateway, problem::Problem},
     page, translate,
 };
+use sheet::Encoding;
 
 use super::{
     list::Imports,
@@ -55,26 +56,32 @@ pub(super) async fn store_or_ask(
     if content.is_empty() {
         return Ok(refuse(list, translate("import-file-choose")));
     }
+    let encoding = ["other_encoding", "encoding"]
+        .into_iter()
+        .find_map(|it| form.text(it).parse::<Encoding>().ok());
     let mut request = CreateInvitationImportRequest {
         organisation_id: id.clone(),
         file_name,
         defaults: Some(list.chosen.clone()),
+        encoding: encoding.map(Encoding::name).unwrap_or_default().to_owned(),
         sheet: form.text("sheet").to_owned(),
         phone_country: list.phone_country.clone(),
         skip_hidden: true,
         strict_roles: true,
         ..Default::default()
     };
-    if let Some(preview) = Preview::read(&content, &request.sheet).await? {
-        // The answers about one sheet do not fit another.
-        let is_answered =
-            form.text("step") == "answer" && request.sheet == form.text("shown_sheet");
+    if let Some(preview) = Preview::read(&content, &request.sheet, encoding).await? {
+        // The answers about one sheet do not fit another, nor headers that were unreadable.
+        let has_other_headers = form.texts("shown_encoding").any(|it| it != request.encoding)
+            && preview.columns().any(|it| !it.text.is_ascii());
+        let is_answered = form.text("step") == "answer"
+            && request.sheet == form.text("shown_sheet")
+            && !has_other_headers;
         let answers =
             if is_answered { Answers::read(&preview, &form) } else { Answers::guess(&preview) };
         if is_answered {
             answers.check(&mut list.errors);
             request.columns = answers.columns(&preview);
-            request.encoding.clone_from(&answers.encoding);
         }
         if !list.errors.is_empty() || !is_answered && has_questions(&preview, &form, &list) {
             let file_name = request.file_name;

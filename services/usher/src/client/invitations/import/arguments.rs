@@ -43,7 +43,7 @@ pub struct ImportArguments {
     /// ignores the roles. Repeatable.
     #[arg(long, value_name = "NAME=HEADER", value_parser = sheet::parse_column_choice)]
     column: Vec<(String, String)>,
-    /// Encoding of a non-Unicode file: Windows-1252, Windows-1250 or MacRoman. Detected by default.
+    /// Encoding of a non-Unicode file, such as Windows-1254, GBK or MacRoman. Detected by default.
     #[arg(long, value_name = "NAME")]
     encoding: Option<Encoding>,
     /// Sheet of a workbook. By default, the first visible one with an email address.

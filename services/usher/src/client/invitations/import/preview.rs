@@ -48,14 +48,6 @@ pub(super) fn describe(sheet: &Sheet, rows: &Rows) -> anyhow::Result<String> {
     if !ignored.is_empty() {
         lines.push(format!("ignored: {ignored} (use --column NAME=HEADER to read one of them)"));
     }
-    if let Some(encoding) = rows.encoding() {
-        let spellings = sheet.spellings()?.into_iter().filter(|(it, _)| *it == encoding);
-        let names = spellings.flat_map(|(_, names)| names).collect::<Vec<_>>().join(", ");
-        let name = encoding.name();
-        lines.push(format!(
-            "the file was read as {name} (use --encoding if characters look wrong): {names}"
-        ));
-    }
     let Summary { roles, without_role, skipped, skipped_count, unknown_languages, notices } =
         rows.summary();
     lines.extend(notices.iter().map(|it| describe_notice(it, sheet)));
@@ -112,6 +104,10 @@ fn describe_notice(notice: &Notice, sheet: &Sheet) -> String {
         NoticeKind::PreferredColumn | NoticeKind::Unspecified => {
             format!("column preferred: {name}{}", others("--column"))
         }
+        NoticeKind::Encoding => describe_encoding(name, sheet),
+        NoticeKind::UncertainEncoding => {
+            format!("warning: too short for a reliable guess, {}", describe_encoding(name, sheet))
+        }
         NoticeKind::HiddenRows => hidden("hidden lines"),
         NoticeKind::InactiveRows => {
             hidden(&format!("lines that {name:?} marks as disabled or former"))
@@ -126,6 +122,13 @@ fn describe_notice(notice: &Notice, sheet: &Sheet) -> String {
             format!("warning: lines whose phone number is unreadable and left out{advice}: {lines}")
         }
     }
+}
+
+/// Names the encoding, with some names as it spells them.
+fn describe_encoding(name: &str, sheet: &Sheet) -> String {
+    let spelling = sheet.spellings().unwrap_or_default().into_iter().next();
+    let names = spelling.map(|(_, names)| names.join(", ")).unwrap_or_default();
+    format!("the file was read as {name} (use --encoding if characters look wrong): {names}")
 }
 
 /// Writes the dates of a row in the time zone of its organisation. None if it has none.
@@ -173,6 +176,7 @@ mod tests {
         let mut rows = open(&sheet).unwrap();
         assert_eq!(rows.by_ref().count(), 2);
         let expected = "columns read: email, display_name, locale, role\n\
+                        warning: too short for a reliable guess, \
                         the file was read as MacRoman (use --encoding if characters look wrong): Müller\n\
                         line 1 is skipped: Choir\n\
                         unknown languages, ignored: Elvish\n\
