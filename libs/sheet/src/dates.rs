@@ -63,7 +63,13 @@ fn moment(text: &str, of_day: impl Fn(NaiveDate) -> Time) -> Result<Timestamp, S
     }
     let formats = ["%H:%M:%S%.f", "%H:%M", "%H:%M Uhr", "%I:%M:%S %p", "%I:%M %p"];
     let time = formats.iter().find_map(|it| NaiveTime::parse_from_str(time, it).ok());
-    Ok(api::timestamp(day.and_time(time.ok_or_else(expected)?).and_utc()))
+    let time = time.ok_or_else(expected)?;
+    // Databases and spreadsheets write a day as its midnight.
+    Ok(api::timestamp(if time == NaiveTime::MIN {
+        of_day(day)
+    } else {
+        day.and_time(time).and_utc()
+    }))
 }
 
 /// Splits a text into the date and the time, which may be empty.

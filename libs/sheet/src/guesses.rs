@@ -1,7 +1,7 @@
 //! Corrects the meaning of a header by the other headers, and by the contents of its column.
 
 use crate::{
-    SheetError,
+    SheetError, dates,
     meaning::{Meaning, is_bare_name, is_in, normalised, words},
     profile::Profile,
     table::Table,
@@ -17,6 +17,10 @@ const OWN_EXPORTS: [(&str, &str); 4] = [
     // An error message.
     ("line email outcome invitationid reason message", "personal_message"),
 ];
+/// Headers of the last day, as in Usher's own list of members.
+const UNTIL: &str = "until bis memberuntil mitgliedbis";
+/// Headers of the first day there, which is mostly in the past.
+pub(crate) const MEMBER_SINCE: &str = "membersince mitgliedseit";
 /// Headers of either a title, or the particles before a last name.
 const PREFIXES: &str = "prefix nameprefix namenszusatz zusatz tv";
 /// Headers that count only if a file has no other name, the best first. They are of LDAP, French and Microsoft Forms.
@@ -36,6 +40,11 @@ pub(crate) fn correct(
     let beginning = names[..names.len().min(6)].join(" ");
     let misleading = OWN_EXPORTS.iter().find(|(it, _)| *it == beginning).map(|(_, column)| *column);
     let is_catalan = names.iter().any(|it| it.contains("cognom"));
+    let has_header = |list: &str| names.iter().any(|it| is_in(list, it));
+    // In Usher's own list of invitations, `Until` is the end of the link.
+    let has_until = has_header(UNTIL) && !has_header("delivery zustellung");
+    let lists_members = has_until && has_header(MEMBER_SINCE);
+    let is_day = |text: &String| !dates::days(dates::split_time(text).0).is_empty();
     let open = || (0..names.len()).filter(|it| !is_chosen[*it]);
     for index in open() {
         let profile = &profiles[index];
@@ -49,6 +58,13 @@ pub(crate) fn correct(
         } else if is_in("contactnumber contactno", &names[index]) && profile.has_phones {
             // It can also be an identifier, so every other phone column is preferred.
             *meaning = Some(Meaning { column: "phone", is_exact: false });
+        } else if has_until
+            && is_in(UNTIL, &names[index])
+            && (lists_members || profile.examples.iter().any(is_day))
+        {
+            *meaning = Some(Meaning { column: "membership_expires_at", is_exact: false });
+        } else if lists_members && is_in(MEMBER_SINCE, &names[index]) {
+            *meaning = Some(Meaning { column: "membership_valid_from", is_exact: false });
         } else if is_catalan && names[index] == "nom" {
             *meaning = Some(Meaning { column: "first_name", is_exact: true });
         }

@@ -193,8 +193,10 @@ impl Header {
             ["passiv", "passive", "passif"].iter().any(|it| name.eq_ignore_ascii_case(it))
         };
         let has_passive_members = table.names.cells.iter().any(|it| is_passive(it));
+        let last_day = self.index("membership_expires_at");
         (0..self.columns.len())
-            .filter(|it| self.columns[*it].is_none() && !self.profiles[*it].is_empty())
+            .filter(|it| self.columns[*it].is_none() || Some(*it) == last_day)
+            .filter(|it| !self.profiles[*it].is_empty())
             .filter_map(|it| {
                 Some((it, Marker::of(table.names.cell(it), &self.profiles[it].examples)?))
             })
@@ -203,6 +205,9 @@ impl Header {
                 Marker::End => spares_somebody(*index),
                 Marker::Active | Marker::Unticked => !(has_passive_members && is_activity(*index)),
                 _ => true,
+            })
+            .map(|(index, marker)| {
+                (index, if Some(index) == last_day { Marker::LastDay } else { marker })
             })
             .collect()
     }

@@ -80,6 +80,8 @@ pub(crate) enum Marker {
     Exit,
     /// `End date`: with a day that has come, unless that would mark everybody, as the end of a survey does.
     End,
+    /// A column that is read as the end of the membership: with a day that is over.
+    LastDay,
     AccountControl,
 }
 
@@ -115,6 +117,7 @@ impl Marker {
             Self::Status => EXPIRED.has(&value),
             Self::Exit => YES.has(&value) || has_come(cell, today),
             Self::End => has_come(cell, today),
+            Self::LastDay => today.pred_opt().is_some_and(|yesterday| has_come(cell, yesterday)),
             Self::AccountControl => value.parse::<u32>().is_ok_and(|it| it & ACCOUNT_DISABLED != 0),
         }
     }

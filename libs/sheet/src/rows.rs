@@ -6,18 +6,19 @@ use std::{
 };
 
 use api::organisation::v1::Invitation;
-use chrono::NaiveDate;
-use kernel::{EmailAddress, TimeZone, fold, full_name};
+use kernel::{EmailAddress, Time, TimeZone, fold, full_name};
 
 use crate::{
     Duplicate, InvalidRow, NoticeKind, RowError, Sheet, Summary,
     attributes::{self, ATTRIBUTES, AttributeColumns},
     cells::{excerpt, one_line},
     columns::Column,
+    dates,
     directory::DirectoryIndex,
+    guesses::MEMBER_SINCE,
     header::Header,
     inactive::Marker,
-    meaning::{is_in, words},
+    meaning::{is_in, normalised, words},
     names::NameParts,
     notes::is_note,
     records::{Record, Records},
@@ -45,7 +46,7 @@ pub struct Rows {
     /// The lines that a workbook hides, sorted.
     hidden_lines: Vec<u64>,
     markers: Vec<(usize, Marker)>,
-    today: NaiveDate,
+    now: Time,
     skips_hidden: bool,
     has_strict_roles: bool,
     summary: Summary,
@@ -134,7 +135,7 @@ impl Rows {
             people: HashMap::new(),
             keeps_repeated_people: false,
             hidden_lines: text.hidden_lines,
-            today,
+            now: sheet.now,
             skips_hidden: sheet.skips_hidden,
             has_strict_roles: sheet.has_strict_roles,
             summary: Summary { notices, ..table.titles },
@@ -247,6 +248,11 @@ impl Rows {
                 "" if column.name == "email" => Err("the email address is missing".to_owned()),
                 "" => Ok(()),
                 _ if column.name == "phone" && self.is_fax(record, index) => Ok(()),
+                _ if column.name == "membership_valid_from"
+                    && self.begins_at_once(&text, row.time_zone) =>
+                {
+                    Ok(())
+                }
                 _ if text.contains(char::REPLACEMENT_CHARACTER) && column.name != "phone" => {
                     Err(format!("{:?} has a damaged letter. Type it again", excerpt(&text)))
                 }
@@ -265,6 +271,16 @@ impl Rows {
         errors
     }
 
+    /// True if a first day is today. Below `Member since`, only a later day postpones the membership.
+    fn begins_at_once(&self, text: &str, zone: TimeZone) -> bool {
+        let today = zone.day(&self.now);
+        if is_in(MEMBER_SINCE, &normalised(self.heading("membership_valid_from"))) {
+            let earliest = dates::days(dates::split_time(text).0).into_iter().min();
+            return earliest.is_none_or(|it| it <= today);
+        }
+        dates::start(text, zone) == Ok(api::timestamp(zone.start_of(today)))
+    }
+
     /// True if the cell before a number labels it as a fax, as in Google Contacts.
     fn is_fax(&self, record: &Record, index: usize) -> bool {
         let Some(label) = index.checked_sub(1) else { return false };
@@ -280,8 +296,9 @@ impl Rows {
             self.summary.note_line(NoticeKind::HiddenRows, String::new(), line);
             exclusion = Some(Exclusion::Hidden);
         }
+        let today = self.index.time_zone(&self.organisation).day(&self.now);
         let mut markers = self.markers.iter();
-        if let Some((index, _)) = markers.find(|(at, it)| it.marks(record.cell(*at), self.today)) {
+        if let Some((index, _)) = markers.find(|(at, it)| it.marks(record.cell(*at), today)) {
             let name = excerpt(self.names.cell(*index));
             if self.summary.notices.iter().all(|it| it.name != name) {
                 self.ignored.retain(|it| *it != name);

@@ -187,6 +187,7 @@ fn a_column_marks_disabled_and_former_people() {
         ("Datum uit dienst", "", "31-01-2020"),
         ("End date", "", "31 Jan 2020"),
         ("End date", "2030-01-31", "2020-01-31"),
+        ("Until", "2030-01-31", "2020-01-31"),
         ("Lid tot", "", "31-12-2020"),
         ("AccountExpirationDate", "", "31.12.2020 00:00:00"),
         ("Aktiv", "x", ""),

@@ -178,7 +178,17 @@ fn a_day_is_in_the_zone_of_the_organisation_and_a_time_is_in_utc() {
         (
             "Europe/Berlin",
             "2027-03-01 00:00,1. Okt 2027 9:30 Uhr",
-            "2027-03-01T00:00:00Z 2027-10-01T09:30:00Z",
+            "2027-02-28T23:00:00Z 2027-10-01T09:30:00Z",
+        ),
+        (
+            "Europe/London",
+            "2027-07-01T00:00:00Z,2027-07-31 00:00:00",
+            "2027-07-01T00:00:00Z 2027-07-31T22:59:59Z",
+        ),
+        (
+            "Europe/London",
+            "2027-07-01T00:00:00.000,7/31/2027 12:00:00 AM",
+            "2027-06-30T23:00:00Z 2027-07-31T22:59:59Z",
         ),
     ] {
         let time_zone = kernel::TimeZone::parse(zone).unwrap();
@@ -187,6 +197,26 @@ fn a_day_is_in_the_zone_of_the_organisation_and_a_time_is_in_utc() {
         let person = row(&Sheet { directory, ..file }).expect(cells).invitation;
         let ends = [person.membership_valid_from, person.membership_expires_at];
         assert_eq!(ends.map(|it| it.unwrap().to_string()).join(" "), expected);
+    }
+}
+
+#[test]
+fn the_days_of_our_own_list_of_members_are_read() {
+    let now = "2027-03-01T12:00:00Z".parse().unwrap();
+    for (text, expected) in [
+        ("Email,Member since,Until\na@,2020-01-31,2027-07-31", " 2027-07-31T23:59:59Z"),
+        ("E-Mail-Adresse,Mitglied seit,Bis\na@,2027-04-01,", "2027-04-01T00:00:00Z "),
+        ("Email,Until\na@,2027-03-01\nb@,", " 2027-03-01T23:59:59Z"),
+        ("Email,membership_valid_from\na@,2027-03-01", " "),
+        // The end of a link, and of a shift.
+        ("Email,Delivery,Until\na@,Sent,2027-07-31", " "),
+        ("Email,Von,Bis\na@,9:00,17:00", " "),
+    ] {
+        let row = row(&Sheet { now, skips_hidden: true, ..short(text) }).expect(text);
+        let ends = [row.invitation.membership_valid_from, row.invitation.membership_expires_at];
+        let ends = ends.map(|it| it.map(|at| at.to_string()).unwrap_or_default());
+        assert_eq!(ends.join(" "), expected, "{text}");
+        assert_eq!(row.exclusion, None, "{text}");
     }
 }
 
