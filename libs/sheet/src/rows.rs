@@ -16,6 +16,7 @@ use crate::{
     dates,
     directory::DirectoryIndex,
     guesses::MEMBER_SINCE,
+    guests::mailbox,
     header::Header,
     inactive::Marker,
     meaning::{is_in, normalised, words},
@@ -256,6 +257,9 @@ impl Rows {
                 _ if text.contains(char::REPLACEMENT_CHARACTER) && column.name != "phone" => {
                     Err(format!("{:?} has a damaged letter. Type it again", excerpt(&text)))
                 }
+                _ if column.name == "email" => (column.read)(row, &text, &self.index)
+                    .and_then(|()| mailbox(&row.invitation.email, &record.cells))
+                    .map(|it| row.invitation.email = it),
                 _ => (column.read)(row, &text, &self.index),
             };
             errors.extend(outcome.err().map(|what| RowError {

@@ -49,8 +49,8 @@ impl Cells<'_> {
         let hash = self.value("password_hash");
         let mut person = Person {
             subject: self.text("subject").to_owned(),
-            email: self.text("email").to_owned(),
-            email_verified: self.is_verified()?,
+            email: sheet::mailbox(self.text("email"), &self.cells)?,
+            email_verified: self.is_verified()? && !sheet::is_guest_name(self.text("email")),
             display_name: match self.text("display_name") {
                 "" => full_name(self.text("first_name"), self.text("last_name")),
                 name => name.to_owned(),

@@ -148,10 +148,12 @@ pub(crate) struct Converted {
 
 impl Converted {
     /// Refuses a person without an address, whom our format would take for one who was imported before.
+    /// A guest's sign-in name of Microsoft 365 is no address either.
     pub fn new(person: Person, losses: Vec<String>) -> Result<Self, String> {
         if person.email.trim().is_empty() {
             return Err("the user has no email address".to_owned());
         }
+        sheet::mailbox(&person.email, &[])?;
         Ok(Self { person, losses })
     }
 }

@@ -2929,6 +2929,7 @@ import-row-existing = Schon eingeladen oder Mitglied
 import-row-differing = Hat bereits eine andere Einladung. Ändern oder widerrufen Sie diese.
 import-wrong-repeated = Diese Adresse steht schon in einer früheren Zeile. Falls dies eine andere Person ist, braucht sie eine eigene Adresse.
 import-wrong-email = Das ist keine E-Mail-Adresse.
+import-wrong-guest = Das ist der Anmeldename eines Gasts in Microsoft 365, er empfängt keine E-Mails. Tragen Sie die eigene Adresse der Person ein.
 import-wrong-no-role = Die Rolle fehlt. Schreiben Sie sie in die Datei, oder wählen Sie beim Hochladen eine aus.
 import-wrong-role = Die Rolle „{ $role }“ gibt es nicht.
 import-wrong-attributes = Die Attribute sind zu viele, zu lang oder enthalten ein beschädigtes oder unsichtbares Zeichen.

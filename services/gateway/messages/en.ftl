@@ -2929,6 +2929,7 @@ import-row-existing = Has been invited before, or is a member
 import-row-differing = Already has a different invitation. Change that one, or revoke it.
 import-wrong-repeated = This address is in an earlier row, too. If this is another person, they need an address of their own.
 import-wrong-email = This is not an email address.
+import-wrong-guest = This is a guest’s sign-in name in Microsoft 365, and gets no email. Write the person’s own address.
 import-wrong-no-role = The role is missing. Write it in the file, or choose one when you upload the file.
 import-wrong-role = There is no role “{ $role }”.
 import-wrong-attributes = The attributes are too many, too long, or have a damaged or hidden character.

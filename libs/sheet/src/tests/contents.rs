@@ -218,3 +218,13 @@ fn a_former_membership_does_not_block_the_current_one() {
     let sheet = Sheet { skips_hidden: true, ..short("email,active\na@,no\na@,yes") };
     assert_eq!(outcomes(&sheet), ["a@x.org"; 2]);
 }
+
+#[test]
+fn a_guest_of_microsoft_365_is_invited_at_their_own_address() {
+    let text = "Display name,Proxy addresses,User principal name\n\
+        Gus,SMTP:g_us@far.example+smtp:g@far.example,g_us_far.example#EXT#@mill.onmicrosoft.com\n\
+        Eve,SMTP:steve@far.example,eve_far.example#ext#@mill.onmicrosoft.com";
+    let outcomes = outcomes(&sheet(text));
+    assert_eq!(outcomes[0], "g_us@far.example");
+    assert!(outcomes[1].contains("has no mailbox"), "{outcomes:?}");
+}

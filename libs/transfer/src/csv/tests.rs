@@ -280,3 +280,13 @@ fn a_table_is_read_in_the_guessed_or_chosen_encoding() {
     }
     assert!(warnings(&input).contains("read as Shift_JIS, but is too short"));
 }
+
+#[test]
+fn a_guest_of_microsoft_365_needs_their_own_address() {
+    let rows = rows(
+        "id,email,email_verified,other\n1,a_x.org#EXT#@m.org,t,a@x.org\n2,b_x.org#EXT#@m.org,t,",
+    );
+    assert_eq!(person(&rows[0]).email, "a@x.org");
+    assert!(!person(&rows[0]).email_verified);
+    assert!(outcomes(&rows)[1].contains("has no mailbox"));
+}

@@ -89,6 +89,9 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         (Reason::Invalid, "application_roles") => translate("import-wrong-application-role"),
         (Reason::Invalid, "application_id") => translate("import-wrong-application"),
         (Reason::Invalid, "email") if row.email.is_empty() => translate("import-wrong-no-email"),
+        (Reason::Invalid, "email") if sheet::is_guest_name(&row.email) => {
+            translate("import-wrong-guest")
+        }
         (Reason::Invalid, "email") => translate("import-wrong-email"),
         (Reason::Invalid, "roles") if row.roles.is_empty() => translate("import-wrong-no-role"),
         (Reason::Invalid, "role" | "roles") | (Reason::RoleNotFound, _) => {
