@@ -43,7 +43,7 @@ pub use http::{is_loopback, parse_retry_after};
 pub use link::{SealKey, Sealed};
 pub use locale::{Locale, in_language};
 pub use mask::Mask;
-pub use name::{DisplayName, full_name, is_blank, is_cjk_name, misleads, visible};
+pub use name::{DisplayName, full_name, is_blank, is_cjk_name, misleads, one_line, visible};
 pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
 pub use permission::Permission;

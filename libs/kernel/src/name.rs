@@ -65,6 +65,13 @@ pub fn visible(text: &str) -> String {
     text.chars().filter(|c| !is_invisible(*c)).collect()
 }
 
+/// Replaces tabs and line breaks with a space, and drops invisible characters. Imports read their texts in this way.
+pub fn one_line(text: &str) -> String {
+    let text = visible(text);
+    let lines = text.split(|c: char| c.is_whitespace() && misleads(c)).map(str::trim);
+    lines.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
 fn is_invisible(c: char) -> bool {
     let is_direction =
         matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');

@@ -22,7 +22,7 @@ pub fn attribute_key(name: &str) -> Option<String> {
 pub(crate) fn read(columns: &AttributeColumns, record: &Record) -> Result<Attributes, RowError> {
     let mut attributes = Attributes::default();
     for (key, index) in columns {
-        let text = cells::one_line(record.cell(*index));
+        let text = kernel::one_line(record.cell(*index));
         if text.is_empty() || cells::is_failed_formula(&text) {
             continue;
         }

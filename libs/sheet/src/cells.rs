@@ -1,6 +1,6 @@
 //! Reads the values in cells. Each error says what to write.
 
-use kernel::{DisplayName, EmailAddress, fold, misleads, parse_id, visible};
+use kernel::{DisplayName, EmailAddress, fold, misleads, one_line, parse_id};
 use prost_types::Duration;
 
 use crate::dates;
@@ -9,13 +9,6 @@ use crate::dates;
 pub(crate) const MAX_CELL_CHARS: usize = 2_000;
 /// Normalisation turns the full-width and the small sign into `@`.
 pub(crate) const AT_SIGNS: [char; 3] = ['@', '＠', '﹫'];
-
-/// Replaces tabs and line breaks with a space, and drops invisible characters.
-pub(crate) fn one_line(text: &str) -> String {
-    let text = visible(text);
-    let lines = text.split(|c: char| c.is_whitespace() && misleads(c)).map(str::trim);
-    lines.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
-}
 
 /// Returns the beginning of a text, which is safe to show.
 pub(crate) fn excerpt(text: &str) -> String {

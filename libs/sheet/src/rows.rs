@@ -6,12 +6,12 @@ use std::{
 };
 
 use api::organisation::v1::Invitation;
-use kernel::{EmailAddress, Time, TimeZone, fold, full_name};
+use kernel::{EmailAddress, Time, TimeZone, fold, full_name, one_line};
 
 use crate::{
     Duplicate, InvalidRow, NoticeKind, RowError, Sheet, Summary,
     attributes::{self, ATTRIBUTES, AttributeColumns},
-    cells::{excerpt, one_line},
+    cells::excerpt,
     columns::Column,
     dates,
     directory::DirectoryIndex,

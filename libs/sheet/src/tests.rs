@@ -252,7 +252,7 @@ proptest! {
         for person in &people {
             let lines = text.replace("\r\n", "\n").replace('\r', "\n").matches('\n').count();
             // Spaces around a text do not count.
-            written.push((lines + 1, person.each_ref().map(|text| cells::one_line(text))));
+            written.push((lines + 1, person.each_ref().map(|text| kernel::one_line(text))));
             text += &write(person, separator, line_end);
         }
         let file = match is_utf_16 {

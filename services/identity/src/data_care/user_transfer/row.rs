@@ -3,7 +3,8 @@
 use std::{fmt::Display, ops::RangeInclusive};
 
 use kernel::{
-    DisplayName, EmailAddress, Fields, Locale, PersonName, Time, TimeZone, parse_stored_phone,
+    DisplayName, EmailAddress, Fields, Locale, PersonName, Time, TimeZone, one_line,
+    parse_stored_phone,
 };
 use transfer::Person;
 
@@ -45,7 +46,7 @@ impl Row {
         let email = Fields::only("email", EmailAddress::parse(&person.email));
         let email = email.map_err(|fields| fields.to_string())?;
         let mut losses = Vec::new();
-        let name = |text| DisplayName::parse(text).map(String::from);
+        let name = |text: &str| DisplayName::parse(&one_line(text)).map(String::from);
         let person_name = read_name(&mut losses, person, &email);
         let locale =
             optional(&mut losses, "locale", &person.locale.replace('_', "-"), Locale::parse);
@@ -101,12 +102,14 @@ impl Row {
 /// Parses the name. Without a display name, the parts are joined, or else the address stands in.
 fn read_name(losses: &mut Vec<String>, person: &Person, email: &EmailAddress) -> PersonName {
     let mut read = |field: &str, text: &str| {
-        optional(losses, field, text, DisplayName::parse).map(String::from).unwrap_or_default()
+        optional(losses, field, &one_line(text), DisplayName::parse)
+            .map(String::from)
+            .unwrap_or_default()
     };
     let name = PersonName {
         display_name: read("display_name", &person.display_name),
-        given_name: read("given_name", person.given_name.trim()),
-        family_name: read("family_name", person.family_name.trim()),
+        given_name: read("given_name", &person.given_name),
+        family_name: read("family_name", &person.family_name),
     };
     name.clone().or_joined().unwrap_or_else(|_| {
         let local_part = email.as_str().split('@').next().unwrap_or_default();
@@ -125,4 +128,23 @@ fn optional<'a, T, E: Display>(
         return None;
     }
     parse(text).map_err(|error| losses.push(format!("{field} is left out: {error}"))).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tab_or_line_break_in_a_name_becomes_a_space() {
+        let person = Person {
+            display_name: "Ida\tBerg".into(),
+            given_name: "Ida\r\nMarie".into(),
+            ..Person::default()
+        };
+        let mut losses = Vec::new();
+        let name =
+            read_name(&mut losses, &person, &EmailAddress::parse("ida@example.com").unwrap());
+        assert_eq!([name.display_name, name.given_name], ["Ida Berg", "Ida Marie"]);
+        assert!(losses.is_empty());
+    }
 }

@@ -96,7 +96,8 @@ fn read(
     let mut fields = Fields::default();
     let key = fields.read_optional("key", &line.key, parse_key);
     let id = fields.read_optional("id", &line.id, parse_id);
-    let name = fields.read("display_name", DisplayName::parse(&line.display_name));
+    let name =
+        fields.read("display_name", DisplayName::parse(&kernel::one_line(&line.display_name)));
     let external_id = fields.read("external_id", external_id::parse(&line.external_id));
     let (Some(key), Some(id), Some(name), Some(external_id)) = (key, id, name, external_id) else {
         return Err(fields.to_string());

@@ -91,7 +91,8 @@ fn read(
     };
     let mut fields = Fields::default();
     let key = fields.read("key", RoleKey::parse(&line.key));
-    let name = fields.read("display_name", DisplayName::parse_optional(&line.display_name));
+    let name = fields
+        .read("display_name", DisplayName::parse_optional(&kernel::one_line(&line.display_name)));
     let is_application_role = line.organisation.is_empty();
     let mut defined = role::Model { id, is_application_role, version: 1, ..Default::default() };
     let from = proto::Role {
