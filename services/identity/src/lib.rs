@@ -122,7 +122,7 @@ pub use authentication::{
         health::{MfaHealth, check_mfa},
         reset_at_once::reset_factors_at_once,
     },
-    passwords::imported::{as_meteor, try_password},
+    passwords::imported::{as_meteor, from_better_auth, try_password},
 };
 pub use clients::service_accounts::issuers::check_workload_issuers;
 pub use data_care::{

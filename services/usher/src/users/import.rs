@@ -47,6 +47,9 @@ pub struct ImportOptions {
     /// Read bcrypt hashes as Meteor's, which are made from the password's SHA-256.
     #[arg(long)]
     meteor: bool,
+    /// Read hashes of the form `SALT:KEY` as better-auth's scrypt.
+    #[arg(long)]
+    better_auth: bool,
     /// In a dry run, ask for this person's password, and verify it against the file's hash.
     #[arg(long, value_name = "ADDRESS", requires = "dry_run", value_parser = EmailAddress::parse)]
     try_password: Option<EmailAddress>,
@@ -135,6 +138,7 @@ struct Import {
     report: Report,
     trial: Option<PasswordTrial>,
     has_meteor_hashes: bool,
+    has_better_auth_hashes: bool,
     entries: Vec<Entry>,
     places: Vec<String>,
     subjects: HashSet<String>,
@@ -158,6 +162,7 @@ impl Import {
             report: Report::new(options.all_messages),
             trial: options.try_password.clone().map(PasswordTrial::ask).transpose()?,
             has_meteor_hashes: options.meteor,
+            has_better_auth_hashes: options.better_auth,
             entries: Vec::new(),
             places: Vec::new(),
             subjects: HashSet::new(),
@@ -172,6 +177,11 @@ impl Import {
                 Ok(Record::Person(mut person)) => {
                     if self.has_meteor_hashes {
                         person.password_hash.0 = identity::as_meteor(&person.password_hash.0);
+                    }
+                    if self.has_better_auth_hashes
+                        && let Some(hash) = identity::from_better_auth(&person.password_hash.0)
+                    {
+                        person.password_hash.0 = hash;
                     }
                     self.add(place, Entry { person: *person, losses, ..Entry::default() }).await?;
                     continue;

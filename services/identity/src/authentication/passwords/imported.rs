@@ -21,6 +21,8 @@ mod spellings;
 #[cfg(test)]
 mod tests;
 
+pub use spellings::from_better_auth;
+
 /// Marks an imported hash in `users.password_hash`.
 const PREFIX: &str = "imported:";
 

@@ -1,4 +1,4 @@
-//! Rewrites the hashes of Spring Security, Werkzeug, passlib and LDAP in a form that [`super::formats`] reads.
+//! Rewrites the hashes of Spring Security, Werkzeug, passlib, LDAP and better-auth in a form that [`super::formats`] reads.
 //!
 //! The rewritten form is stored and exported, since Usher 0.3.0 reads it too.
 
@@ -31,7 +31,22 @@ pub(super) fn normalise(text: &str) -> Parsed<String> {
     }
 }
 
+/// Rewrites `SALT:KEY` as better-auth's scrypt, which uses the hex digits of the salt as text.
+///
+/// Other systems write PBKDF2 or scrypt with other parameters in the same way, so the operator must ask for it.
+pub fn from_better_auth(text: &str) -> Option<String> {
+    let (salt, key) = text.split_once(':')?;
+    let key = decode_hex(key).ok().filter(|it| it.len() == 64)?;
+    let is_salt = decode_hex(salt).is_ok_and(|it| it.len() == 16);
+    is_salt.then(|| phc("scrypt$ln=14,r=16,p=1", salt.as_bytes(), &key))
+}
+
 fn without_label(text: &str) -> Parsed<String> {
+    if from_better_auth(text).is_some() {
+        return Err(
+            "the hash does not name its function: if it is better-auth's, add --better-auth",
+        );
+    }
     match text.split('$').collect::<Vec<_>>()[..] {
         // passlib's Base64 has a dot in place of the plus.
         ["", name, rounds, salt, key] if name.starts_with("pbkdf2") && number(rounds).is_ok() => {

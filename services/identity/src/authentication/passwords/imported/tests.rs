@@ -117,6 +117,16 @@ async fn each_spelling_signs_in_and_survives_an_export() {
 }
 
 #[test]
+fn a_hash_of_better_auth_needs_its_option() {
+    let hash = "abababababababababababababababab:c3afe3d61927ea30fb204df23bd78485eb383b314d06d0e\
+        209e9a7eaec2adf35f42416735b82341af0de3ffc4a1269131b25aa7834b5b9dc671d88e121435fa4";
+    assert!(admit(hash).unwrap_err().contains("--better-auth"));
+    let rewritten = from_better_auth(hash).unwrap();
+    assert_eq!(try_password(&rewritten, &SecretString::from("green kettle 42")), Ok(true));
+    assert_eq!(from_better_auth(&rewritten), None);
+}
+
+#[test]
 fn a_hash_of_meteor_matches_only_if_it_is_marked() {
     let hash = "$2b$05$EUUGe3bQH45EZszqXx8qmebfLf1/PyldbHppLv8EHhIV43MjY6Puq";
     let password = SecretString::from("green kettle 42");
