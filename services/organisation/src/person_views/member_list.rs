@@ -179,6 +179,7 @@ pub(crate) async fn list(
     });
     let mut memberships: Vec<_> = shown.collect();
     if is_everywhere || recursive {
+        view::add_time_zones(database, &mut memberships).await?;
         let names = organisation::names(database, &places).await?;
         for (membership, place) in memberships.iter_mut().zip(places) {
             membership.organisation_display_name = names.get(&place).cloned().unwrap_or_default();

@@ -41,6 +41,7 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         invitation_diagnosis: 0,
         membership_diagnosis: 0,
         membership_diagnosis_time: None,
+        time_zone: String::new(),
         etag: String::new(),
         // Anybody can be invited. A former subject would reveal that a stranger was in the other system.
         subject: String::new(),

@@ -130,6 +130,13 @@ pub(crate) async fn list(
         for (access, id) in answer.access.iter_mut().zip(ids) {
             access.organisation_display_name = names.get(&id).cloned().unwrap_or_default();
         }
+        let zones = answer
+            .access
+            .iter_mut()
+            .filter(|it| it.membership_diagnosis_time.is_some())
+            .map(|it| (&it.organisation_id, &mut it.time_zone))
+            .collect();
+        organisation::fill_time_zones(database, zones).await?;
     }
     Ok(answer)
 }

@@ -22,7 +22,7 @@ use crate::{
     entity::{ancestor, sign_in_policy},
 };
 
-pub(crate) use inherited_branding::{appearance, help_text, help_text_for_person};
+pub(crate) use inherited_branding::{appearance, fill_time_zones, help_text, help_text_for_person};
 pub(crate) use locks::{
     lock_all_trees, lock_organisation, lock_roles, lock_roles_of_roots, lock_trees,
     lock_trees_shared,

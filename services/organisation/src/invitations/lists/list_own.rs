@@ -106,6 +106,15 @@ pub(crate) async fn list_own(
         let may_resend = other.is_some() && can_be_resent(service, row).await?;
         invitations.push(OwnInvitation { may_resend, ..build_own(shown, &names) });
     }
+    let zones = invitations
+        .iter_mut()
+        .filter_map(|own| {
+            let offer = own.invitation.as_ref()?;
+            let has_days = offer.membership_valid_from.or(offer.membership_expires_at).is_some();
+            has_days.then_some((&offer.organisation_id, &mut own.time_zone))
+        })
+        .collect();
+    organisation::fill_time_zones(database, zones).await?;
     Ok(ListOwnInvitationsResponse {
         invitations,
         next_page_token: page.next_page_token,
@@ -158,6 +167,7 @@ pub(crate) fn build_own(
         root_id,
         application_display_name: application.unwrap_or_default(),
         may_resend: false,
+        time_zone: String::new(),
     }
 }
 

@@ -71,6 +71,7 @@ pub(crate) async fn list_own(
         false => Vec::new(),
     };
     let mut memberships = view::build_protos(database, page.rows, service.clock.now()).await?;
+    view::add_time_zones(database, &mut memberships).await?;
     for (membership, applications) in memberships.iter_mut().zip(applications) {
         membership.applications = applications;
     }

@@ -144,6 +144,7 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         invitation_id: _,
         is_service_account: _,
         organisation_display_name: _,
+        time_zone: _,
         suspended_at: _,
         role_display_names: _,
         applications: _,

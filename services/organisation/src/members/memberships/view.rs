@@ -7,7 +7,7 @@ use sea_orm::{QueryOrder as _, entity::prelude::*};
 use crate::entity::{
     application, application_access, applies_below,
     membership::{self, Model},
-    membership_role, person, role,
+    membership_role, organisation, person, role,
 };
 
 /// Finds a membership and converts it to its protobuf form, with its state at a given time.
@@ -19,6 +19,19 @@ pub(crate) async fn find_proto(
 ) -> Result<Option<proto::Membership>, DbErr> {
     let row = membership::Entity::find_by_id((subject, organisation)).one(connection).await?;
     Ok(build_protos(connection, row.into_iter().collect(), now).await?.pop())
+}
+
+/// Adds the organisation's time zone to each membership that has a start or an end.
+pub(crate) async fn add_time_zones(
+    connection: &db::Connection,
+    memberships: &mut [proto::Membership],
+) -> Result<(), DbErr> {
+    let fields = memberships
+        .iter_mut()
+        .filter(|it| it.valid_from.or(it.expires_at).is_some())
+        .map(|it| (&it.organisation_id, &mut it.time_zone))
+        .collect();
+    organisation::fill_time_zones(connection, fields).await
 }
 
 /// Converts memberships to their protobuf form, with their states at a given time. The order stays the same.
@@ -59,6 +72,7 @@ pub(crate) async fn build_protos(
             invitation_id: String::new(),
             is_service_account: row.is_service_account,
             organisation_display_name: String::new(),
+            time_zone: String::new(),
             suspended_at: None,
             applications: Vec::new(),
             role_origins: Vec::new(),

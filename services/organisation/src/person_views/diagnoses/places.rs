@@ -281,6 +281,12 @@ impl Places<'_> {
             it.organisation_display_name.clone_from(&place.display_name);
             it.reason() != Reason::Unspecified
         });
+        let fields = diagnoses
+            .iter_mut()
+            .filter(|it| it.time.is_some())
+            .map(|it| (&it.organisation_id, &mut it.time_zone))
+            .collect();
+        organisation::fill_time_zones(self.database, fields).await?;
         Ok(diagnoses)
     }
 }

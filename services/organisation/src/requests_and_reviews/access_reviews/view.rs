@@ -65,7 +65,10 @@ pub(super) async fn build_protos(
             ..Default::default()
         }
     };
-    Ok(rows.iter().map(show).collect())
+    let mut reviews = Vec::from_iter(rows.iter().map(show));
+    let fields = reviews.iter_mut().map(|it| (&it.organisation_id, &mut it.time_zone)).collect();
+    organisation::fill_time_zones(connection, fields).await?;
+    Ok(reviews)
 }
 
 /// Returns a person's name or, without one, their address.

@@ -1,7 +1,9 @@
 //! An organisation inherits each part of its branding, and its help text, from the nearest one that has it.
 
+use std::collections::HashMap;
+
 use api::organisation::v1 as proto;
-use kernel::{Time, Uuid};
+use kernel::{Time, TimeZone, Uuid, parse_id};
 use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::{Column, Entity, Model, PLATFORM};
@@ -18,6 +20,33 @@ pub(crate) fn appearance(chain: &[Model]) -> proto::Appearance {
         time_zone: nearest(|it| &it.time_zone),
         logo_id: logo.map(|id| id.to_string()).unwrap_or_default(),
     }
+}
+
+/// Writes the time zone of each organisation into the field beside its identifier. It takes one query, or none.
+pub(crate) async fn fill_time_zones(
+    connection: &db::Connection,
+    fields: Vec<(&String, &mut String)>,
+) -> Result<(), DbErr> {
+    let ids = Vec::from_iter(fields.iter().filter_map(|(id, _)| parse_id(id).ok()));
+    if ids.is_empty() {
+        return Ok(());
+    }
+    let to_ancestor =
+        Entity::belongs_to(ancestor::Entity).from(Column::Id).to(ancestor::Column::AncestorId);
+    let nearest_last = Entity::find()
+        .select_only()
+        .column(ancestor::Column::OrganisationId)
+        .column(Column::TimeZone)
+        .join(JoinType::InnerJoin, to_ancestor.into())
+        .filter(ancestor::Column::OrganisationId.is_in(ids))
+        .filter(Column::TimeZone.ne(""))
+        .order_by_desc(ancestor::Column::Distance);
+    let rows = nearest_last.into_tuple::<(Uuid, String)>().all(connection).await?;
+    let zones: HashMap<_, _> = rows.into_iter().map(|(id, zone)| (id.to_string(), zone)).collect();
+    for (id, field) in fields {
+        *field = zones.get(id).cloned().unwrap_or_else(|| TimeZone::default().name().to_owned());
+    }
+    Ok(())
 }
 
 /// Returns the nearest text for links that do not work: that of an organisation, of one above it, or of the platform.
@@ -80,7 +109,33 @@ mod tests {
     use super::*;
     use crate::{invitations::tests::policy, testing::TestService};
 
-    testkit::on_both_databases!(only_a_sole_tenant_writes_on_the_code_page);
+    testkit::on_both_databases!(
+        only_a_sole_tenant_writes_on_the_code_page,
+        a_membership_with_an_end_has_the_nearest_zone
+    );
+
+    async fn a_membership_with_an_end_has_the_nearest_zone(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let ada = fixture.member("ada@example.com", &school, &["user"]).await;
+        let zone = async || {
+            let request = proto::ListSubjectMembershipsRequest::default();
+            let listed = ada.memberships().list_subject_memberships(request).await.unwrap();
+            listed.into_inner().memberships.remove(0).time_zone
+        };
+        assert_eq!(zone().await, "");
+        let tomorrow = fixture.now() + kernel::Duration::days(1);
+        let ending = membership::Entity::update_many()
+            .col_expr(membership::Column::ExpiresAt, Expr::value(tomorrow))
+            .filter(membership::Column::SubjectId.eq(ada.id));
+        ending.exec(fixture.service.database.write()).await.unwrap();
+        assert_eq!(zone().await, "UTC");
+        for (place, name) in [(&root, "Europe/London"), (&school, "Asia/Tokyo")] {
+            policy(&fixture, place, |row| row.time_zone = name.to_owned()).await;
+            assert_eq!(zone().await, name);
+        }
+    }
 
     async fn only_a_sole_tenant_writes_on_the_code_page(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
