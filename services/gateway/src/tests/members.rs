@@ -201,6 +201,41 @@ fn refuse(double: &Double, rpc: &'static str, reason: &str) {
 }
 
 #[tokio::test]
+async fn a_last_day_in_london_is_the_same_day_in_berlin() {
+    let double = Double::start().await;
+    let appearance =
+        Some(Appearance { time_zone: "Europe/London".to_owned(), ..Default::default() });
+    double.platform_is(GetAppearanceResponse { appearance, ..Default::default() });
+    double.change_user(|user| user.time_zone = "Europe/Berlin".to_owned());
+    let expires_at = "2040-07-31T22:59:59Z".parse().ok();
+    let state = MembershipState::Active.into();
+    double.member_is(Membership {
+        organisation_id: "o1".to_owned(),
+        user_id: "u2".to_owned(),
+        state,
+        expires_at,
+        ..Default::default()
+    });
+    let page = browse_signed_in(&double.gateway, ADA).await;
+    page.says("value=\"2040-07-31\"");
+    page.says("31 July 2040");
+    page.does_not_say("1 August 2040");
+
+    let save = async |seen: &str| {
+        let form = format!(
+            "action=until&until=2040-07-31&shown_time_zone=Europe/London&seen_until={seen}"
+        );
+        submit_signed_in(&double.gateway, ADA, &form).await.status
+    };
+    assert_eq!(save("").await, StatusCode::SEE_OTHER);
+    let saved = double.last_request::<UpdateMembershipRequest>().membership.unwrap();
+    assert_eq!(saved.expires_at, expires_at);
+    // An untouched form makes no call.
+    refuse(&double, "update_membership", "LAST_OWNER");
+    assert_eq!(save("2040-07-31T09:00:00Z").await, StatusCode::SEE_OTHER);
+}
+
+#[tokio::test]
 async fn a_membership_lasts_until_the_end_of_its_last_day() {
     let double = Double::start().await;
     double.roles_are(&["user"]);

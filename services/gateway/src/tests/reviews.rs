@@ -124,6 +124,11 @@ async fn an_old_page_neither_stops_nor_extends_a_review() {
     let page = submit_signed_in(&double.gateway, &path, "etag=6&action=stop").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("If it has repeated, open the new one");
+    let untouched = "action=extend&due=2030-01-01&shown_due=2030-01-01";
+    assert_eq!(
+        submit_signed_in(&double.gateway, &path, untouched).await.status,
+        StatusCode::SEE_OTHER
+    );
 }
 
 #[tokio::test]

@@ -17,6 +17,7 @@ pub mod chart;
 pub mod cookie_check;
 mod credentials;
 pub mod csv;
+pub mod days;
 mod error_page;
 pub mod escape;
 pub mod form;

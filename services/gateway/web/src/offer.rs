@@ -4,8 +4,9 @@ use api::organisation::v1::{Invitation, OwnInvitation};
 use kernel::Time;
 
 use crate::{
+    days,
     http::timestamp::moment,
-    language::{self, application_role_list, role_list},
+    language::{application_role_list, role_list},
     markup_with, translate, translate_with,
 };
 
@@ -30,13 +31,14 @@ impl Offer {
     pub fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
         let organisation = invitation.organisation_display_name;
         let mut application = invitation.application_display_name;
+        let zone = invitation.time_zone;
         let root = invitation.root_id;
         let mut invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
         if invitation.gives_no_access {
             application.clear();
             invitation.application_id.clear();
         }
-        let terms = terms(&invitation, now);
+        let terms = terms(&invitation, &zone, now);
         Some(Self {
             access: access(&invitation, &application),
             id: invitation.id,
@@ -77,11 +79,13 @@ pub fn access(invitation: &Invitation, application: &str) -> String {
 }
 
 /// Says what applies to the offered membership besides its roles: an approval, its beginning and its end.
-pub fn terms(invitation: &Invitation, now: Time) -> Vec<String> {
+///
+/// An empty `zone` means the time zone of the page's organisation.
+pub fn terms(invitation: &Invitation, zone: &str, now: Time) -> Vec<String> {
     let approval = invitation.approval_required.then(|| translate("term-approval"));
-    let from = moment(invitation.membership_valid_from).filter(|from| *from > now);
-    let from = from.map(|from| translate_with("term-from", "date", &language::date(&from)));
-    let until = moment(invitation.membership_expires_at);
-    let until = until.map(|until| translate_with("term-until", "date", &language::date(&until)));
+    let say = |message: &str, at| translate_with(message, "date", &days::date(&Some(at), zone));
+    let from = invitation.membership_valid_from.filter(|from| moment(Some(*from)) > Some(now));
+    let from = from.map(|from| say("term-from", from));
+    let until = invitation.membership_expires_at.map(|until| say("term-until", until));
     [approval, from, until].into_iter().flatten().collect()
 }

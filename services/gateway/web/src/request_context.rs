@@ -136,9 +136,13 @@ pub fn now() -> Time {
 
 /// Returns the time zone of the person's account, or else that of the organisation.
 pub fn time_zone() -> TimeZone {
-    let find = |context: &RequestContext| {
-        let own = context.user.borrow().as_ref().and_then(|it| TimeZone::parse(&it.time_zone).ok());
-        own.or_else(|| TimeZone::parse(&appearance().time_zone).ok())
+    let own = |context: &RequestContext| {
+        context.user.borrow().as_ref().and_then(|it| TimeZone::parse(&it.time_zone).ok())
     };
-    CONTEXT.try_with(find).ok().flatten().unwrap_or_default()
+    CONTEXT.try_with(own).ok().flatten().unwrap_or_else(organisation_time_zone)
+}
+
+/// Returns the time zone of the page's organisation, or else that of the platform.
+pub fn organisation_time_zone() -> TimeZone {
+    TimeZone::parse(&appearance().time_zone).unwrap_or_default()
 }

@@ -1,7 +1,7 @@
-//! Times as people say them, and days as they type them, in the reader's time zone.
+//! Times as people say them, and days as they type them, in the reader's time zone unless another is given.
 
 use chrono::NaiveDate;
-use kernel::{Duration, Time};
+use kernel::{Duration, Time, TimeZone};
 use prost_types::Timestamp;
 
 use crate::{
@@ -12,16 +12,26 @@ use crate::{
 
 /// Returns a message with the variable `when`, such as "joined 3 days ago", as markup. Its title is the exact time.
 pub fn said(message: &str, at: &Option<Timestamp>) -> String {
+    said_in(message, at, request_context::time_zone())
+}
+
+/// Returns a message as [`said`] does, by the calendar of a time zone.
+pub fn said_in(message: &str, at: &Option<Timestamp>, zone: TimeZone) -> String {
     moment(*at)
         .map(|at| {
-            element(&at, &translate_with(message, "when", &when(&at, &request_context::now())))
+            element(
+                &at,
+                &translate_with(message, "when", &when(&at, &request_context::now(), zone)),
+            )
         })
         .unwrap_or_default()
 }
 
 /// Returns a time such as "3 days ago", as markup. Its title is the exact time.
 pub fn near(at: &Option<Timestamp>) -> String {
-    moment(*at).map(|at| element(&at, &when(&at, &request_context::now()))).unwrap_or_default()
+    moment(*at)
+        .map(|at| element(&at, &when(&at, &request_context::now(), request_context::time_zone())))
+        .unwrap_or_default()
 }
 
 /// Returns the date of a time that people plan by, as markup. Its title is the exact time.
@@ -53,8 +63,7 @@ fn element(at: &Time, words: &str) -> String {
 }
 
 /// Says when something happens: by hours within a day, by the calendar within a month, and otherwise by its date.
-fn when(at: &Time, now: &Time) -> String {
-    let zone = request_context::time_zone();
+fn when(at: &Time, now: &Time, zone: TimeZone) -> String {
     let days = zone.day(at) - zone.day(now);
     let distance = (*at - *now).abs();
     let direction = if at > now { "time-in" } else { "time-ago" };
@@ -62,7 +71,7 @@ fn when(at: &Time, now: &Time) -> String {
         _ if distance < Duration::minutes(1) => translate("time-now"),
         _ if distance < Duration::days(1) => span(direction, distance),
         -30..=30 => span(direction, days.abs().max(Duration::days(1))),
-        _ => translate_with("time-on", "date", &language::date(at)),
+        _ => translate_with("time-on", "date", &kernel::write_date(at, zone, language::tag())),
     }
 }
 
@@ -76,29 +85,19 @@ fn span(message: &str, length: Duration) -> String {
     }
 }
 
-/// Writes the day of a time as a field for dates has it: `2026-05-28`. Empty without a time.
-pub fn field(at: Option<Timestamp>) -> String {
-    moment(at).map(|at| request_context::time_zone().day(&at).to_string()).unwrap_or_default()
-}
-
 /// Returns the day that is some days before today, as a field for dates has it.
 pub fn field_before(days: i64) -> String {
     (request_context::time_zone().day(&request_context::now()) - Duration::days(days)).to_string()
 }
 
 /// Returns the first moment of the day in a field for dates.
-pub fn start_of(field: &str) -> Option<Timestamp> {
-    Some(api::timestamp(request_context::time_zone().start_of(parse_day(field)?)))
-}
-
-/// Returns true if a field for dates has today. A membership with this first day begins at once.
-pub fn is_today(field: &str) -> bool {
-    field == field_before(0)
+pub fn start_of(field: &str, zone: TimeZone) -> Option<Timestamp> {
+    Some(api::timestamp(zone.start_of(parse_day(field)?)))
 }
 
 /// Returns the last second of the day in a field for dates.
-pub fn end_of(field: &str) -> Option<Timestamp> {
-    let next = request_context::time_zone().start_of(parse_day(field)?.succ_opt()?);
+pub fn end_of(field: &str, zone: TimeZone) -> Option<Timestamp> {
+    let next = zone.start_of(parse_day(field)?.succ_opt()?);
     Some(api::timestamp(next - Duration::seconds(1)))
 }
 
@@ -126,7 +125,7 @@ mod tests {
             (48 * 60 - 1, "in 2 days"),
             (-40 * 24 * 60, "on 1 May 2026"),
         ] {
-            assert_eq!(when(&(now + Duration::minutes(minutes)), &now), words);
+            assert_eq!(when(&(now + Duration::minutes(minutes)), &now, TimeZone::default()), words);
         }
         assert_eq!(span("time-for", Duration::seconds(3_590)), "for one hour");
     }

@@ -7,8 +7,9 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
+    days,
     http::{clients::Gateway, security_headers::allow_redirects, timestamp::moment},
-    just_joined, language, markup_with,
+    just_joined, markup_with,
     offer::{Offer, access, terms},
     page,
     session::{NewSession, Session, end_session, set_user},
@@ -60,8 +61,8 @@ impl Welcome {
 
     /// Says when the membership expires. Empty if it never does.
     fn end(&self) -> String {
-        let until = moment(self.membership.expires_at);
-        let said = until.map(|until| translate_with("term-until", "date", &language::date(&until)));
+        let until = self.membership.expires_at;
+        let said = until.map(|_| translate_with("term-until", "date", &days::date(&until, "")));
         said.unwrap_or_default()
     }
 }
@@ -151,7 +152,7 @@ pub(super) async fn join(
         ..answer.invitation.unwrap_or_default()
     };
     let Some(membership) = membership(gateway, invitee, &accepted).await else {
-        let dates = terms(&accepted, gateway.clock.now());
+        let dates = terms(&accepted, "", gateway.clock.now());
         let no_approvers = no_approvers(gateway, invitee, accepted.access_request_id).await;
         let email = accepted.email;
         let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
@@ -166,7 +167,8 @@ pub(super) async fn join(
             (StatusCode::SEE_OTHER, [(LOCATION, location)]).into_response()
         }
         (_, begins) => {
-            let begins = begins.map(|from| (language::date(&from), api::stamp(&from)));
+            let begins =
+                begins.map(|from| (days::date(&membership.valid_from, ""), api::stamp(&from)));
             let invitation = accepted.clone();
             let access = access(&link.invitation, &link.application);
             let has_application = !link.application.is_empty() && !link.invitation.gives_no_access;

@@ -151,7 +151,7 @@ impl Link {
         Ok(Self {
             token,
             name: TypedName::new(&invitation.display_name, &answer.given_name, &answer.family_name),
-            terms: terms(&invitation, gateway.clock.now()),
+            terms: terms(&invitation, "", gateway.clock.now()),
             invitation,
             organisation: answer.organisation_display_name,
             inviter: answer.inviter_display_name,

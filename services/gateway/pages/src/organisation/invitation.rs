@@ -13,14 +13,13 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use gateway_web::{
-    FormErrors, SignedIn, Submitted,
+    FormErrors, SignedIn, Submitted, days,
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
-        timestamp::moment,
     },
-    language::{self, find_message},
+    language::find_message,
     page, translate,
 };
 use kernel::Permission;
@@ -119,8 +118,8 @@ impl OneInvitation {
     fn dates(&self) -> Vec<(String, String)> {
         let Invitation { membership_valid_from: begin, membership_expires_at: end, .. } =
             &self.invitation;
-        let begin = moment(*begin).map(|at| (translate("invitation-begins"), language::date(&at)));
-        let end = moment(*end).map(|at| (translate("invitation-ends"), language::date(&at)));
+        let begin = begin.map(|_| (translate("invitation-begins"), days::date(begin, "")));
+        let end = end.map(|_| (translate("invitation-ends"), days::date(end, "")));
         begin.into_iter().chain(end).collect()
     }
 

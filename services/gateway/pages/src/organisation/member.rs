@@ -24,7 +24,7 @@ use axum::{
     response::Response,
 };
 use gateway_web::{
-    FormErrors, SignedIn,
+    FormErrors, SignedIn, days,
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
@@ -34,7 +34,7 @@ use gateway_web::{
     notice::notice,
     page,
     request_context::user,
-    time, translate,
+    translate,
 };
 use kernel::Permission;
 use service::Auth;
@@ -158,7 +158,7 @@ impl Member {
             applications,
             snapshot: MemberSnapshot::of(&member),
             attributes: AttributesField::of(&member.attributes),
-            until: time::field(member.expires_at),
+            until: days::field(member.expires_at),
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),

@@ -15,9 +15,9 @@ use axum::{
     response::Response,
 };
 use gateway_web::{
-    FormErrors, SignedIn,
-    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
-    language, page,
+    FormErrors, SignedIn, days,
+    http::{clients::Gateway, input::Query, problem::Problem},
+    page,
     request_context::user,
     time, translate, translate_with,
 };
@@ -199,8 +199,8 @@ fn mfa_in_words(member: &Membership) -> String {
 
 /// Names the last day of a membership that is going to end.
 fn last_day(member: &Membership) -> Option<String> {
-    let end = moment(member.expires_at).filter(|_| member.state() != MembershipState::Expired)?;
-    Some(translate_with("members-until", "date", &language::date(&end)))
+    let end = member.expires_at.filter(|_| member.state() != MembershipState::Expired)?;
+    Some(translate_with("members-until", "date", &days::date(&Some(end), &member.time_zone)))
 }
 
 /// Says in which state a membership is. Empty for an active one.
@@ -217,16 +217,18 @@ pub(crate) fn state_in_words(member: &Membership) -> String {
 /// Returns the date on which a membership began, or begins.
 pub(super) fn begun_on(member: &Membership) -> String {
     let begun = member.valid_from.or(member.created_at);
-    moment(begun).map(|at| language::date(&at)).unwrap_or_default()
+    days::date(&begun, &member.time_zone)
 }
 
 /// Says when a person was invited, has joined or was removed, as markup.
 pub(crate) fn since(member: &Membership) -> String {
+    let zone = days::zone(&member.time_zone);
     match member.state() {
         MembershipState::Invited => time::said("when-invited", &member.created_at),
-        MembershipState::NotYetValid => time::said("when-begins", &member.valid_from),
-        MembershipState::Expired => time::said("when-removed", &member.expires_at),
-        _ => time::said("when-joined", &member.valid_from.or(member.created_at)),
+        MembershipState::NotYetValid => time::said_in("when-begins", &member.valid_from, zone),
+        MembershipState::Expired => time::said_in("when-removed", &member.expires_at, zone),
+        _ if member.valid_from.is_some() => time::said_in("when-joined", &member.valid_from, zone),
+        _ => time::said("when-joined", &member.created_at),
     }
 }
 

@@ -1,9 +1,8 @@
 //! The things that need attention at an organisation, for its overview and for the start page.
 
 use api::organisation::v1::{AccessReview, GetOrganisationOverviewResponse as Counts};
-use gateway_web::{markup_with, translate};
+use gateway_web::{days, markup_with, translate};
 use kernel::Permission::{self, InvitationsReissue, InvitationsUpdate};
-use prost_types::Timestamp;
 
 use super::{below::figure, reviews};
 use crate::tabs::Tabs;
@@ -17,19 +16,18 @@ pub(super) struct Task {
     pub title: String,
     /// The parts of the line below the title.
     pub details: Vec<String>,
-    pub due_at: Option<Timestamp>,
     pub path: String,
     pub action: String,
 }
 
 impl Task {
     pub fn review(tabs: &Tabs, review: &AccessReview) -> Self {
+        let due = days::date(&review.due_at, &review.time_zone);
         Self {
             icon: "ok",
             tone: "wait",
             title: title("review-waiting", review.pending_count),
-            details: vec![reviews::title(review)],
-            due_at: review.due_at,
+            details: vec![reviews::title(review), format!("{}: {due}", translate("review-due"))],
             path: format!("/organisations/{}/reviews/{}", tabs.organisation.id, review.id),
             action: translate("review.own"),
         }

@@ -4,6 +4,7 @@ use api::organisation::v1::{
     Diagnosis, DiagnosisActor as Actor, DiagnosisReason as Reason, ExplainAccessRequest,
 };
 use gateway_web::{
+    days,
     http::{clients::Gateway, timestamp::moment},
     language::{self, find_message},
     markup_with,
@@ -204,7 +205,10 @@ impl Profile {
         let subject = email.map_or_else(|| translate("mail"), email_subject);
         let why = find_message(&format!("mail-reason-{}", found.delivery_reason));
         let why = why.unwrap_or_else(|| translate("diagnosis-email-delayed.why"));
-        let date = language::date(&at);
+        let date = match found.time_zone.as_str() {
+            "" => language::date(&at),
+            zone => days::date(&found.time, zone),
+        };
         let applications = self.lacked_applications();
         let values = [
             ("organisation", &*found.organisation_display_name),

@@ -6,10 +6,7 @@ use api::organisation::v1::{
 use service::Auth;
 
 use super::{authorisation::PATH, parameters::Parameters};
-use crate::{
-    http::{clients::Gateway, timestamp::moment},
-    language, markup_with,
-};
+use crate::{days, http::clients::Gateway, markup_with};
 
 /// The number of reasons on the page.
 const SHOWN: usize = 5;
@@ -70,7 +67,7 @@ fn sentence(found: &Diagnosis) -> Option<String> {
         // The page offers pending invitations and the form. A person with a session has passed the account's checks.
         _ => return None,
     };
-    let date = moment(found.time).map(|at| language::date(&at)).unwrap_or_default();
+    let date = days::date(&found.time, &found.time_zone);
     let values = [("organisation", &*found.organisation_display_name), ("date", &*date)];
     Some(markup_with(message, 1, &values))
 }

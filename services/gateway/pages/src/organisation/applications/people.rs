@@ -12,9 +12,9 @@ use axum::{
     response::Response,
 };
 use gateway_web::{
-    FormErrors, SignedIn,
-    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
-    language, markup_with, page, translate,
+    FormErrors, SignedIn, days,
+    http::{clients::Gateway, input::Query, problem::Problem},
+    markup_with, page, translate,
 };
 use kernel::Permission;
 use service::Auth;
@@ -123,7 +123,7 @@ fn is_kept_out(one: &ApplicationAccess) -> bool {
 fn diagnosis_in_words(one: &ApplicationAccess) -> String {
     let found = Diagnosis { reason: one.membership_diagnosis, ..Default::default() };
     let (_, message) = message_of(&found);
-    let date = language::date(&moment(one.membership_diagnosis_time).unwrap_or_default());
+    let date = days::date(&one.membership_diagnosis_time, &one.time_zone);
     markup_with(message, 1, &[("organisation", &*one.organisation_display_name), ("date", &*date)])
 }
 

@@ -2,6 +2,7 @@ use api::organisation::v1::{AuditFilter, AuditPerson, FindAuditPeopleRequest};
 use gateway_web::{
     FormErrors,
     http::{clients::Gateway, input::Query, problem::Problem},
+    request_context::time_zone,
     time, translate,
 };
 use kernel::{Permission, parse_id};
@@ -102,7 +103,7 @@ impl Choice {
         let until = date(&self.until, "until", errors);
         // The last day is included.
         let until = until
-            .and(time::end_of(&self.until))
+            .and(time::end_of(&self.until, time_zone()))
             .map(|end| Timestamp { seconds: end.seconds + 1, ..end });
         if let (Some(from), Some(until)) = (&from, &until)
             && from.seconds >= until.seconds
@@ -169,7 +170,7 @@ fn date(text: &str, field: &str, errors: &mut FormErrors) -> Option<Timestamp> {
     if text.is_empty() {
         return None;
     }
-    let day = time::start_of(text);
+    let day = time::start_of(text, time_zone());
     if day.is_none() {
         errors.add(field, translate("history-wrong-date"));
     }

@@ -6,9 +6,9 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    Form, FormErrors, FormRejection, SignedIn, Submitted,
+    Form, FormErrors, FormRejection, SignedIn, Submitted, days,
     http::{clients::Gateway, problem::Problem},
-    language, page, time, translate,
+    language, page, translate,
 };
 use prost_types::{FieldMask, Timestamp};
 use service::Auth;
@@ -59,9 +59,9 @@ impl Texts {
             application_field::value_of(&invitation.application_id, &invitation.application_roles),
             invitation.locale.clone(),
             invitation.personal_message.clone(),
-            time::field(invitation.membership_valid_from),
-            time::field(invitation.membership_expires_at),
-            time::field(invitation.expires_at),
+            days::field(invitation.membership_valid_from),
+            days::field(invitation.membership_expires_at),
+            days::field(invitation.expires_at),
         ])
     }
 
@@ -96,10 +96,10 @@ impl Texts {
             }
             at
         };
-        let membership_valid_from = date("begins", time::start_of, "invitation-wrong-begin")
-            .filter(|_| !time::is_today(self.get("begins")));
-        let membership_expires_at = date("ends", time::end_of, "invitation-wrong-end");
-        let expires_at = date("valid_until", time::end_of, "invitation-wrong-life");
+        let membership_valid_from = date("begins", days::start_of, "invitation-wrong-begin")
+            .filter(|_| !days::is_today(self.get("begins")));
+        let membership_expires_at = date("ends", days::end_of, "invitation-wrong-end");
+        let expires_at = date("valid_until", days::end_of, "invitation-wrong-life");
         Invitation {
             roles: self.get("role").split_whitespace().map(str::to_owned).collect(),
             first_name: self.get("first_name").to_owned(),

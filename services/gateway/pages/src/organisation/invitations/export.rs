@@ -6,6 +6,7 @@ use axum::{
 use gateway_web::{
     SignedIn,
     http::{clients::Gateway, input::Query, problem::Problem},
+    request_context::organisation_time_zone,
 };
 
 use super::{ListFilter, access_in_words, mail_in_words, state_in_words};
@@ -49,6 +50,7 @@ pub(in crate::organisation) async fn export(
         "organisation",
     ];
     let name = tabs.organisation.display_name;
+    let zone_here = organisation_time_zone();
     let cells = move |it: Invitation, zone| {
         [
             it.display_name.clone(),
@@ -58,7 +60,7 @@ pub(in crate::organisation) async fn export(
             state_in_words(&it),
             mail_in_words(&it),
             day(it.created_at, zone),
-            day(it.expires_at, zone),
+            day(it.expires_at, zone_here),
             if it.organisation_display_name.is_empty() {
                 name.clone()
             } else {

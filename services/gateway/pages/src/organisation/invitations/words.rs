@@ -3,11 +3,7 @@
 use api::organisation::v1::{
     DiagnosisReason as Reason, Invitation, InvitationDeliveryState, InvitationState,
 };
-use gateway_web::{
-    http::timestamp::moment,
-    language::{self, find_message},
-    markup_with, time, translate,
-};
+use gateway_web::{days, language::find_message, markup_with, time, translate};
 
 /// Says in which state an invitation is.
 pub(in crate::organisation) fn state_in_words(invitation: &Invitation) -> String {
@@ -70,13 +66,15 @@ pub(crate) fn with_reason(state: String, reason: &str) -> String {
 
 /// Returns the date until which the link of an invitation works.
 pub(in crate::organisation) fn valid_until(invitation: &Invitation) -> String {
-    moment(invitation.expires_at).map(|at| language::date(&at)).unwrap_or_default()
+    days::date(&invitation.expires_at, "")
 }
 
 /// Says when the link of an invitation expires, or when a settled invitation was last changed. Returns markup.
 pub(crate) fn until_in_words(invitation: &Invitation) -> String {
     match invitation.state() {
-        InvitationState::Pending => time::said("when-expires", &invitation.expires_at),
+        InvitationState::Pending => {
+            time::said_in("when-expires", &invitation.expires_at, days::zone(""))
+        }
         InvitationState::Expired => time::said("when-expired", &invitation.expires_at),
         _ => time::said("when", &invitation.updated_at),
     }

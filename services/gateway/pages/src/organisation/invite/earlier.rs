@@ -1,7 +1,7 @@
 use api::organisation::v1::GetInvitationRequest;
 use gateway_web::{
+    days,
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    time,
 };
 use service::Auth;
 
@@ -44,8 +44,8 @@ pub(super) async fn read_earlier(
         application_roles: earlier.application_roles,
         language: earlier.locale,
         message: earlier.personal_message,
-        begins: time::field(earlier.membership_valid_from.filter(|_| begins_later)),
-        ends: time::field(earlier.membership_expires_at),
+        begins: days::field(earlier.membership_valid_from.filter(|_| begins_later)),
+        ends: days::field(earlier.membership_expires_at),
         request_id: String::new(),
     })
 }

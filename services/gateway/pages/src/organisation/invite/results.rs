@@ -6,11 +6,11 @@ use api::{
 };
 use futures::{StreamExt as _, stream};
 use gateway_web::{
-    FormErrors,
+    FormErrors, days,
     form::request_id_for,
     form_rejection::sentences,
     http::{clients::Gateway, problem::Problem},
-    time, translate, translate_with,
+    translate, translate_with,
 };
 use kernel::{Permission, parse_id};
 use service::Auth;
@@ -183,9 +183,9 @@ async fn create(
             application_roles: typed.application_roles.clone(),
             locale: typed.language.clone(),
             personal_message: typed.message.clone(),
-            membership_valid_from: time::start_of(&typed.begins)
-                .filter(|_| !time::is_today(&typed.begins)),
-            membership_expires_at: time::end_of(&typed.ends),
+            membership_valid_from: days::start_of(&typed.begins)
+                .filter(|_| !days::is_today(&typed.begins)),
+            membership_expires_at: days::end_of(&typed.ends),
             ..Default::default()
         }),
         request_id: request_id_for(&typed.request_id, &recipient.email),

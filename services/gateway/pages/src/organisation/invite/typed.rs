@@ -1,4 +1,4 @@
-use gateway_web::{Form, FormErrors, time, translate, translate_count};
+use gateway_web::{Form, FormErrors, days, translate, translate_count};
 
 use super::{
     application_field,
@@ -97,10 +97,10 @@ impl TypedInvitation {
         {
             errors.add("phone", translate("phone-wrong"));
         }
-        if !self.begins.is_empty() && time::start_of(&self.begins).is_none() {
+        if !self.begins.is_empty() && days::start_of(&self.begins).is_none() {
             errors.add("begins", translate("invitation-wrong-begin"));
         }
-        if !self.ends.is_empty() && time::end_of(&self.ends).is_none() {
+        if !self.ends.is_empty() && days::end_of(&self.ends).is_none() {
             errors.add("ends", translate("invitation-wrong-end"));
         }
         if self.role.is_empty() {

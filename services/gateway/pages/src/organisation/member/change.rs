@@ -13,11 +13,11 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use gateway_web::{
-    Form, FormErrors, FormRejection, Submitted,
+    Form, FormErrors, FormRejection, Submitted, days,
     http::{clients::Gateway, problem::Problem},
     page,
     request_context::user,
-    time, translate, translate_with,
+    translate, translate_with,
 };
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use prost_types::FieldMask;
@@ -168,6 +168,8 @@ async fn apply(
             let request = AllowMailsRequest { delivery_id: form.text("allow").to_owned() };
             gateway.suppressions(person.clone()).allow_mails(request).await?;
         }
+        // An untouched day must not move an end that has another time.
+        "until" if MemberSnapshot::read(form).ends_on(form.text("until")) => {}
         "suspend" => {
             let request = SuspendMembershipRequest { organisation_id, user_id, request_id };
             memberships.suspend_membership(request).await?;
@@ -200,7 +202,7 @@ fn read_change(form: &Form) -> Result<(&'static str, Membership), Problem> {
     match form.text("action") {
         "until" => {
             // The membership lasts until the end of this day.
-            let end = time::end_of(form.text("until"));
+            let end = days::end_of(form.text("until"));
             let end = end.ok_or_else(|| Problem::malformed("The last day is not a date."))?;
             Ok(("expires_at", Membership { expires_at: Some(end), ..changed }))
         }

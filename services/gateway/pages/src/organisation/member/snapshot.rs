@@ -1,8 +1,8 @@
 use api::organisation::v1::{Membership, MembershipState};
 use gateway_web::{
-    Form,
+    Form, days,
     http::timestamp::{moment, parse_stamp},
-    language, translate, translate_with,
+    translate, translate_with,
 };
 
 /// A member as the page has shown it. The forms send it back, so that the page can say what somebody else has
@@ -36,6 +36,11 @@ impl MemberSnapshot {
         }
     }
 
+    /// Returns true if the membership ends at any time of the day in a field for dates.
+    pub fn ends_on(&self, day: &str) -> bool {
+        parse_stamp(&self.until).is_ok_and(|end| days::field(Some(end)) == day)
+    }
+
     /// Says what has changed since, as a list of phrases. Empty if nothing visible has changed.
     ///
     /// `name` returns the name of the role with a key.
@@ -52,7 +57,7 @@ impl MemberSnapshot {
             gone(self, now).into_iter().map(|it| translate_with("change-role-taken", "role", &it));
         let mut changes: Vec<_> = given.chain(taken).collect();
         if self.until != now.until {
-            let end = moment(parse_stamp(&now.until).ok()).map(|at| language::date(&at));
+            let end = parse_stamp(&now.until).ok().map(|at| days::date(&Some(at), ""));
             changes.push(match end {
                 Some(end) => translate_with("change-until", "date", &end),
                 None => translate("change-no-end"),

@@ -6,9 +6,10 @@ use axum::{
 use gateway_web::{
     SignedIn,
     http::{clients::Gateway, input::Query, problem::Problem},
+    request_context::organisation_time_zone,
     translate,
 };
-use kernel::{Attributes, fold};
+use kernel::{Attributes, TimeZone, fold};
 
 use super::{access_in_words, read, request, sign_in::two_step, state_in_words};
 use crate::{
@@ -59,7 +60,10 @@ pub(in crate::organisation) async fn export(
         "last-name",
     ];
     let here = tabs.organisation.display_name;
-    let cells = move |mut member: Membership, zone| {
+    let zone_here = organisation_time_zone();
+    let cells = move |mut member: Membership, _| {
+        // An import reads the days in the organisation's time zone too.
+        let zone = TimeZone::parse(&member.time_zone).unwrap_or(zone_here);
         let state = Some(state_in_words(&member)).filter(|it| !it.is_empty());
         let mfa = member.has_mfa.map(|_| two_step(&member));
         let organisation = Some(member.organisation_display_name).filter(|it| !it.is_empty());

@@ -12,7 +12,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
-    FormErrors, SignedIn, Submitted,
+    FormErrors, SignedIn, Submitted, days,
     http::{clients::Gateway, input::Query, problem::Problem},
     page, time,
 };
@@ -89,7 +89,7 @@ pub(super) async fn start(
         organisation_id: id.clone(),
         recursive: !form.text("below").is_empty(),
         application_id: form.text("application").to_owned(),
-        due_at: time::end_of(form.text("due")),
+        due_at: days::end_of(form.text("due")),
         repeat_months: form.text("repeat").parse().unwrap_or_default(),
         request_id: form.text("request_id").to_owned(),
     };
@@ -119,6 +119,10 @@ struct Progress {
 }
 
 impl Progress {
+    fn stored_due(&self) -> String {
+        days::field(self.review.due_at)
+    }
+
     async fn read(
         gateway: &Gateway,
         person: &Auth,
@@ -136,7 +140,7 @@ impl Progress {
         )?;
         Ok(Self {
             tabs,
-            due: time::field(review.due_at),
+            due: days::field(review.due_at),
             review,
             listed: listed.into_inner(),
             is_reminded: !parameters.text("reminded").is_empty(),
@@ -181,9 +185,13 @@ pub(super) async fn change(
                 service.close_access_review(CloseAccessReviewRequest { id, request_id }).await?;
                 return Ok("evidence");
             }
+            // An untouched day must not move a deadline that has another time.
+            "extend" if form.texts("shown_due").any(|it| it == form.text("due")) => {
+                return Ok("progress");
+            }
             "stop" => update.repeat_months = Some(0),
             // The service refuses the default, which is in the past.
-            _ => update.due_at = Some(time::end_of(form.text("due")).unwrap_or_default()),
+            _ => update.due_at = Some(days::end_of(form.text("due")).unwrap_or_default()),
         }
         let etag = form.text("etag").to_owned();
         let update = UpdateAccessReviewRequest { id, etag, request_id, ..update };
