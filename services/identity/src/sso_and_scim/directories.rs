@@ -43,6 +43,7 @@ use std::sync::Arc;
 use api::identity::v1::{Directory, DirectoryChanged};
 use db::{DbErr, Transaction};
 use kernel::{Fields, SealKey, Uuid, parse_id};
+use openidconnect::core::CoreProviderMetadata;
 use sea_orm::{ActiveModelTrait as _, EntityTrait, IntoActiveModel as _};
 use service::{Caller, Event, HttpClient, Infra};
 
@@ -55,7 +56,7 @@ const MAX_DIRECTORIES: u64 = 10_000;
 pub(crate) struct Connections {
     http: HttpClient,
     /// The endpoints and keys of each issuer, for a minute.
-    metadata: moka::future::Cache<String, Arc<provider::metadata::Metadata>>,
+    metadata: moka::future::Cache<String, Arc<CoreProviderMetadata>>,
     /// Encrypts client secrets, LDAP passwords and pending authorisations.
     secret_key: SealKey,
     /// Seals the `state` of sign-ins.

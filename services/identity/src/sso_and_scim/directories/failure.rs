@@ -1,3 +1,5 @@
+use std::{error::Error as StdError, iter};
+
 use api::identity::v1::DirectoryFailure;
 use kernel::Uuid;
 
@@ -44,6 +46,16 @@ impl Failure {
             conflict.account_id
         );
         Self { conflict: Some(conflict), ..Self::new(DirectoryFailure::AddressReused, reason) }
+    }
+
+    /// Creates the failure of a step, with the error and all its causes.
+    pub(super) fn of(
+        cause: DirectoryFailure,
+        step: &str,
+        error: &(dyn StdError + 'static),
+    ) -> Self {
+        let causes = iter::successors(Some(error), |it| (*it).source()).map(ToString::to_string);
+        Self::new(cause, format!("{step}: {}", Vec::from_iter(causes).join(": ")))
     }
 
     /// Counts the failure. Writes the reason into the log, and into the directory's row for its page and the doctor.

@@ -1,37 +1,37 @@
 //! OpenID Connect as a client: the code flow with PKCE.
 //!
-//! Usher reads only the members of an answer that it needs. The types of `openidconnect` refuse a whole answer for one
-//! odd member, so that library only verifies signatures.
+//! The types of `openidconnect` refuse a whole answer for one odd member. So the library gets only the members that
+//! Usher needs. It cannot return a JWT unparsed, so Usher itself calls the token endpoint and userinfo.
 
 mod http;
 pub(super) mod json;
-pub(super) mod metadata;
-mod signature;
+mod metadata;
+mod signed_token;
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use api::identity::v1::DirectoryFailure::{AnswerInvalid, Unavailable};
-use base64::{
-    Engine as _,
-    engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD},
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use openidconnect::{
+    ClientId, CsrfToken, Nonce, PkceCodeChallenge, PkceCodeVerifier, RedirectUrl, Scope,
+    core::{
+        CoreAuthPrompt, CoreAuthenticationFlow, CoreClient, CoreClientAuthMethod,
+        CoreProviderMetadata,
+    },
+    http::Request,
 };
-use kernel::sha256;
-use openidconnect::http::Request;
 use secrecy::{ExposeSecret as _, SecretString};
-use serde_json::{Value, json};
+use serde_json::Value;
 use url::form_urlencoded;
 
-use self::metadata::Metadata;
+use self::{http::Http, signed_token::SignedToken};
 use super::{
     claims::{Claims, add_user_info},
     failure::Failure,
     pending_authorisation::PendingAuthorisation,
     redirect_url, secrets,
 };
-use crate::{
-    Identity, authentication::sign_in::sso_linking::MAX_CLOCK_SKEW, domain::issuer::IssuerKind,
-    entity::directory,
-};
+use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
 
 /// The answer of the token endpoint, or the code with which it has refused.
 type Exchanged = Result<Value, String>;
@@ -40,7 +40,7 @@ type Exchanged = Result<Value, String>;
 pub(super) struct Provider<'a> {
     identity: &'a Identity,
     row: &'a directory::Model,
-    metadata: Arc<Metadata>,
+    metadata: Arc<CoreProviderMetadata>,
 }
 
 impl<'a> Provider<'a> {
@@ -71,25 +71,31 @@ impl<'a> Provider<'a> {
     ) -> Result<String, Failure> {
         // Without the secret, the person would sign in there in vain.
         self.client_secret()?;
-        let challenge = sha256(pending.verifier(self.identity).as_bytes());
-        let optional = [
-            ("login_hint", (!hint.is_empty()).then(|| hint.to_owned())),
-            ("prompt", pending.prompt_login.then(|| "login".to_owned())),
-            ("max_age", pending.max_age.map(|seconds| seconds.to_string())),
-            ("claims", claims_request(self.row, pending)),
-        ];
-        let mut url = self.metadata.authorisation_url.clone();
-        url.query_pairs_mut()
-            .append_pair("response_type", "code")
-            .append_pair("client_id", &self.row.client_id)
-            .append_pair("state", &pending.state(self.identity))
-            .append_pair("code_challenge", &URL_SAFE_NO_PAD.encode(challenge))
-            .append_pair("code_challenge_method", "S256")
-            .append_pair("redirect_uri", &redirect_url(self.identity, self.row.id))
-            .append_pair("scope", "openid email profile")
-            .append_pair("nonce", &pending.nonce(self.identity))
-            .extend_pairs(optional.into_iter().filter_map(|(name, value)| Some((name, value?))));
-        Ok(url.into())
+        let state = CsrfToken::new(pending.state(self.identity));
+        let nonce = Nonce::new(pending.nonce(self.identity));
+        let verifier = PkceCodeVerifier::new(pending.verifier(self.identity));
+        let redirect = RedirectUrl::new(redirect_url(self.identity, self.row.id))
+            .map_err(|error| Failure::of(Unavailable, "public_url", &error))?;
+        let client_id = ClientId::new(self.row.client_id.clone());
+        let client = CoreClient::from_provider_metadata((*self.metadata).clone(), client_id, None)
+            .set_redirect_uri(redirect);
+        let mut request = client
+            .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
+            .add_scopes(["email", "profile"].map(|it| Scope::new(it.to_owned())))
+            .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier));
+        if !hint.is_empty() {
+            request = request.add_extra_param("login_hint", hint);
+        }
+        if pending.prompt_login {
+            request = request.add_prompt(CoreAuthPrompt::Login);
+        }
+        if let Some(seconds) = pending.max_age {
+            request = request.set_max_age(Duration::from_secs(seconds.into()));
+        }
+        if let Some(claims) = claims_request(self.row, pending) {
+            request = request.add_extra_param("claims", claims);
+        }
+        Ok(request.url().0.into())
     }
 
     /// Exchanges the code for an ID token, verifies that, and returns the person.
@@ -128,14 +134,16 @@ impl<'a> Provider<'a> {
                 "the token endpoint sent no ID token (id_token)",
             ));
         }
-        let mut verified = self.metadata.keys.verify(token);
+        let mut signed = self.verify_signature(token);
         // The provider may have a new key.
-        if verified.is_err() {
-            verified = Self::rediscover(self.identity, self.row).await?.metadata.keys.verify(token);
+        if signed.is_err() {
+            signed = Self::rediscover(self.identity, self.row).await?.verify_signature(token);
         }
-        let invalid = |why: String| Failure::new(AnswerInvalid, format!("the ID token: {why}"));
-        let mut claims = verified.map_err(invalid)?;
-        self.check_id_token(&claims, pending).map_err(invalid)?;
+        let nonce = Nonce::new(pending.nonce(self.identity));
+        let now = self.identity.clock.now();
+        let mut claims = signed
+            .and_then(|it| it.claims(self.metadata.issuer(), &self.row.client_id, &nonce, now))
+            .map_err(|why| Failure::new(AnswerInvalid, format!("the ID token: {why}")))?;
         let is_complete =
             !json::text(&claims["email"]).is_empty() && !claims["email_verified"].is_null();
         if is_complete || kind == IssuerKind::Entra {
@@ -162,8 +170,10 @@ impl<'a> Provider<'a> {
     /// Discovery does not tell for which authentication method the client is registered. So after a refusal of the
     /// client, the other method is tried, and remembered if it works.
     async fn exchange(&self, code: String, verifier: String) -> Result<Exchanged, Failure> {
-        let takes_body = self.metadata.takes_body;
-        if !takes_body || !self.metadata.takes_basic {
+        let methods = self.metadata.token_endpoint_auth_methods_supported();
+        let takes = |method| methods.is_some_and(|it| it.contains(&method));
+        let takes_body = takes(CoreClientAuthMethod::ClientSecretPost);
+        if !takes_body || !takes(CoreClientAuthMethod::ClientSecretBasic) {
             return self.exchange_with(!takes_body, &code, &verifier).await;
         }
         let remembered = &self.identity.directories.uses_basic_auth;
@@ -190,7 +200,10 @@ impl<'a> Provider<'a> {
     ) -> Result<Exchanged, Failure> {
         let secret = self.client_secret()?;
         let redirect = redirect_url(self.identity, self.row.id);
-        let mut request = Request::post(self.metadata.token_url.as_str())
+        let Some(url) = self.metadata.token_endpoint() else {
+            return Err(Failure::new(Unavailable, "discovery: token_endpoint is missing"));
+        };
+        let mut request = Request::post(url.url().as_str())
             .header("content-type", "application/x-www-form-urlencoded");
         let mut form = vec![
             ("grant_type", "authorization_code"),
@@ -210,8 +223,10 @@ impl<'a> Provider<'a> {
             form.extend(client);
         }
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(form).finish();
-        let response =
-            http::send(self.identity, self.row, "the token endpoint", request, body).await?;
+        let response = Http::of(self.identity, self.row)
+            .ask(request, body)
+            .await
+            .map_err(|error| Failure::of(Unavailable, "the token endpoint", &error))?;
         let status = response.status();
         let answer = json::object(response.body()).unwrap_or_default();
         let first_of = |names: [&str; 2]| {
@@ -231,66 +246,39 @@ impl<'a> Provider<'a> {
         }
     }
 
-    /// Checks issuer, audience, subject, expiry and nonce (OpenID Connect Core, 3.1.3.7).
-    fn check_id_token(&self, claims: &Value, pending: &PendingAuthorisation) -> Result<(), String> {
-        self.check_parties(claims)?;
-        // Zitadel adds its project to the audience.
-        let client_id = self.row.client_id.as_str();
-        let has_others = json::list(&claims["aud"]).iter().any(|it| it != client_id);
-        if has_others && claims["azp"] != client_id {
-            return Err("aud has other audiences, and azp is not Usher's client".to_owned());
-        }
-        if !claims["sub"].is_string() {
-            return Err("the claim sub is missing, or no string".to_owned());
-        }
-        let end = json::time(&claims["exp"]).ok_or("the claim exp is missing, or no time")?;
-        let now = self.identity.clock.now();
-        if end <= now - MAX_CLOCK_SKEW {
-            return Err(format!("Expired: exp is {end}, and Usher's clock says {now}"));
-        }
-        match claims["nonce"].as_str() {
-            Some(nonce) if nonce == pending.nonce(self.identity) => Ok(()),
-            Some(_) => Err("nonce mismatch".to_owned()),
-            None => Err("missing nonce".to_owned()),
-        }
-    }
-
-    /// Checks that signed claims are from this provider, and for Usher.
-    fn check_parties(&self, claims: &Value) -> Result<(), String> {
-        let directory::Model { issuer, client_id, .. } = self.row;
-        if claims["iss"] != *issuer {
-            return Err(format!("Invalid issuer: iss is {}, not {issuer:?}", claims["iss"]));
-        }
-        let audience = &claims["aud"];
-        if !json::has(audience, client_id) || !json::list(audience).iter().all(Value::is_string) {
-            return Err(format!("Invalid audiences: aud is {audience}, not {client_id:?}"));
-        }
-        Ok(())
+    fn verify_signature(&self, token: &str) -> Result<SignedToken, String> {
+        let algorithms = self.metadata.id_token_signing_alg_values_supported();
+        SignedToken::verify(token, self.metadata.jwks(), algorithms)
     }
 
     /// Returns the claims of userinfo, which must name this subject. `null` if there is no such endpoint.
     async fn user_info(&self, tokens: &Value, subject: &Value) -> Result<Value, Failure> {
-        let Some(url) = &self.metadata.user_info_url else { return Ok(Value::Null) };
+        let Some(url) = self.metadata.userinfo_endpoint() else { return Ok(Value::Null) };
         let invalid = |why: String| Failure::new(AnswerInvalid, format!("userinfo: {why}"));
         let token = json::text(&tokens["access_token"]);
         if token.is_empty() {
             return Err(invalid("the token endpoint sent no access_token".to_owned()));
         }
-        let request = Request::get(url.as_str()).header("authorization", format!("Bearer {token}"));
-        let response =
-            http::send(self.identity, self.row, "userinfo", request, String::new()).await;
+        let request =
+            Request::get(url.url().as_str()).header("authorization", format!("Bearer {token}"));
+        let response = Http::of(self.identity, self.row).ask(request, String::new()).await;
         // The health check cannot call userinfo, and learns of its outage only from invalid answers.
-        let response = response.map_err(|failure| Failure { cause: AnswerInvalid, ..failure })?;
+        let response = response.map_err(|error| invalid(error.to_string()))?;
         if !response.status().is_success() {
             return Err(invalid(format!("the provider answered {}", response.status())));
         }
         let info = match json::object(response.body()) {
             Some(info) => info,
             None => {
-                let signed = String::from_utf8_lossy(response.body());
-                let info = self.metadata.keys.verify(&signed).map_err(invalid)?;
-                self.check_parties(&info).map_err(invalid)?;
-                info
+                let token = String::from_utf8_lossy(response.body());
+                let now = self.identity.clock.now();
+                let any_nonce = |_: Option<&Nonce>| Ok::<(), String>(());
+                // Userinfo can have another algorithm than ID tokens.
+                SignedToken::verify(&token, self.metadata.jwks(), &[])
+                    .map_err(invalid)?
+                    .valid_at(now)
+                    .claims(self.metadata.issuer(), &self.row.client_id, any_nonce, now)
+                    .map_err(invalid)?
             }
         };
         if info["sub"] != *subject {
@@ -312,9 +300,10 @@ pub(super) fn claims_request(
 ) -> Option<String> {
     let needs = [("amr", row.trusts_mfa), ("auth_time", pending.max_age.is_some())];
     let needed = needs.into_iter().filter(|(_, is_needed)| *is_needed);
-    let claims = Value::from_iter(needed.map(|(name, _)| (name, json!({"essential": true}))));
-    (IssuerKind::of(&row.issuer) == Ok(IssuerKind::Google) && claims != json!({}))
-        .then(|| json!({"id_token": claims}).to_string())
+    let claims =
+        Value::from_iter(needed.map(|(name, _)| (name, serde_json::json!({"essential": true}))));
+    (IssuerKind::of(&row.issuer) == Ok(IssuerKind::Google) && claims != serde_json::json!({}))
+        .then(|| serde_json::json!({"id_token": claims}).to_string())
 }
 
 /// Returns the error of a token endpoint that has refused more than the code.

@@ -2,34 +2,45 @@
 
 use std::time::Duration;
 
-use api::identity::v1::DirectoryFailure::Unavailable;
-use openidconnect::http::{Response, request::Builder};
+use openidconnect::{HttpRequest, HttpResponse, http::request::Builder};
+use service::{HttpClient, HttpError};
 
-use crate::{Identity, entity::directory, sso_and_scim::directories::failure::Failure};
+use crate::{Identity, entity::directory};
 
 /// Timeout of one request to an SSO identity provider.
 const PROVIDER_TIMEOUT: Duration = Duration::from_secs(4);
 
-/// Sends a request. `step` names it in a failure.
-pub(super) async fn send(
-    identity: &Identity,
-    row: &directory::Model,
-    step: &str,
-    request: Builder,
-    body: String,
-) -> Result<Response<Vec<u8>>, Failure> {
-    let unavailable = |why: String| Failure::new(Unavailable, format!("{step}: {why}"));
-    let request = request.header("accept", "application/json").body(body.into_bytes());
-    let request = request.map_err(|error| unavailable(error.to_string()))?;
-    let fetch = identity.directories.http.fetch(request, &row.authorities);
-    let response = tokio::time::timeout(PROVIDER_TIMEOUT, fetch)
-        .await
-        .map_err(|_| unavailable(format!("no answer within {} s", PROVIDER_TIMEOUT.as_secs())))?
-        .map_err(|error| unavailable(error.to_string()))?;
-    // The body of an outage could be read as a refusal of the client, or as a malformed token.
-    let status = response.status();
-    if status.is_server_error() || status.as_u16() == 429 {
-        return Err(unavailable(format!("the provider answered {status}")));
+/// Our HTTP client, with the certificate authorities of a directory.
+pub(super) struct Http<'a> {
+    client: &'a HttpClient,
+    authorities: &'a str,
+}
+
+impl<'a> Http<'a> {
+    pub(super) fn of(identity: &'a Identity, row: &'a directory::Model) -> Self {
+        Self { client: &identity.directories.http, authorities: &row.authorities }
     }
-    Ok(response)
+
+    /// Completes a request for JSON, and sends it.
+    pub(super) async fn ask(
+        &self,
+        request: Builder,
+        body: String,
+    ) -> Result<HttpResponse, HttpError> {
+        let request = request.header("accept", "application/json").body(body.into_bytes());
+        self.send(request.map_err(|error| HttpError::Unreachable(error.to_string()))?).await
+    }
+
+    pub(super) async fn send(&self, request: HttpRequest) -> Result<HttpResponse, HttpError> {
+        let fetch = self.client.fetch(request, self.authorities);
+        let response = tokio::time::timeout(PROVIDER_TIMEOUT, fetch).await.map_err(|_| {
+            HttpError::Unreachable(format!("no answer within {} s", PROVIDER_TIMEOUT.as_secs()))
+        })??;
+        // The body of an outage could be read as a refusal of the client, or as a malformed token.
+        let status = response.status();
+        if status.is_server_error() || status.as_u16() == 429 {
+            return Err(HttpError::Unreachable(format!("the provider answered {status}")));
+        }
+        Ok(response)
+    }
 }

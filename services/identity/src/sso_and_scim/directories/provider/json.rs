@@ -1,21 +1,48 @@
 //! Reads a provider's JSON, so that one odd member does not spoil the others.
 
-use std::{borrow::Cow, collections::BTreeMap};
+use std::{borrow::Cow, fmt};
 
 use kernel::Time;
-use serde_json::{Value, value::RawValue};
+use serde::{
+    Deserializer as _,
+    de::{MapAccess, Visitor},
+};
+use serde_json::{Deserializer, Map, Value, value::RawValue};
 
-/// Parses an object. Members that cannot be read are left out, such as a name in Latin-1 or with half an emoji.
+/// Parses an object.
+///
+/// A member that cannot be read, such as a name in Latin-1, becomes `{}`. So does one that comes twice with different
+/// values. No check accepts that value, or takes the member for missing.
 pub(crate) fn object(bytes: &[u8]) -> Option<Value> {
     let text = String::from_utf8_lossy(bytes);
-    let is_utf8 = matches!(text, Cow::Borrowed(_));
-    let members: BTreeMap<String, &RawValue> =
-        serde_json::from_str(text.trim_start_matches('\u{feff}')).ok()?;
-    let readable = members
-        .into_iter()
-        .filter(|(_, raw)| is_utf8 || !raw.get().contains(char::REPLACEMENT_CHARACTER))
-        .filter_map(|(name, raw)| Some((name, serde_json::from_str::<Value>(raw.get()).ok()?)));
-    Some(Value::Object(readable.collect()))
+    let visitor = ObjectVisitor { is_utf8: matches!(text, Cow::Borrowed(_)) };
+    let mut parser = Deserializer::from_str(text.trim_start_matches('\u{feff}'));
+    let object = parser.deserialize_map(visitor).ok()?;
+    parser.end().is_ok().then_some(object)
+}
+
+struct ObjectVisitor {
+    is_utf8: bool,
+}
+
+impl<'de> Visitor<'de> for ObjectVisitor {
+    type Value = Value;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Value, A::Error> {
+        let mut object = Map::new();
+        while let Some((name, raw)) = members.next_entry::<String, &RawValue>()? {
+            let value = serde_json::from_str::<Value>(raw.get())
+                .ok()
+                .filter(|_| self.is_utf8 || !raw.get().contains(char::REPLACEMENT_CHARACTER))
+                .filter(|value| object.get(&name).is_none_or(|earlier| earlier == value));
+            object.insert(name, value.unwrap_or_else(|| Value::Object(Map::new())));
+        }
+        Ok(Value::Object(object))
+    }
 }
 
 /// Reads a list. A single value counts as a list of one, and an empty text as none.
@@ -41,6 +68,19 @@ pub(crate) fn text(value: &Value) -> &str {
     }
 }
 
+/// Reads a value that is only compared with others, such as a `kid` that is a number. Empty if there is none.
+pub(super) fn label(value: &Value) -> String {
+    match list(value) {
+        [] | [Value::String(_)] => text(value).to_owned(),
+        _ => value.to_string(),
+    }
+}
+
+/// Rewrites base64 that has padding, or the standard alphabet.
+pub(super) fn to_base64url(text: &str) -> String {
+    text.trim_end_matches('=').replace('+', "-").replace('/', "_")
+}
+
 /// Reads seconds since 1970, as a number or a text, or a time of RFC 3339.
 pub(crate) fn time(value: &Value) -> Option<Time> {
     let seconds = value.as_f64().or_else(|| text(value).parse().ok());
@@ -57,6 +97,12 @@ mod tests {
     use super::*;
 
     const PIECES: &[&[u8]] = &[b"a", b"\\ud83d", b"\\ude00", b"\xfc", b"\xc3", b"\\\"", b"}"];
+
+    #[test]
+    fn a_member_with_two_values_has_neither() {
+        let read = object(br#"{"sub":"ada","sub":"eve","sub":"eve","iss":"a","iss":"a"}"#);
+        assert_eq!(read, Some(serde_json::json!({"sub": {}, "iss": "a"})));
+    }
 
     proptest! {
         #![proptest_config(ProptestConfig {

@@ -98,12 +98,14 @@ async fn a_refusal_names_its_claim() {
     let fixture = TestService::set(TestInfra::sqlite().await).await;
     let (issuer, _) = fixture.with_directory(false).await;
     for (wrong, cause) in [
-        (json!({"iss": [issuer.url]}), "iss is"),
-        (json!({"aud": null}), "aud is"),
+        (json!({"iss": [issuer.url]}), "claim iss"),
+        (json!({"aud": null}), "claim aud"),
+        (json!({"aud": [Issuer::CLIENT_ID, 7], "azp": Issuer::CLIENT_ID}), "claim aud"),
+        (json!({"nonce": 7}), "nonce"),
         (json!({"sub": 7}), "claim sub"),
         (json!({"sub": ["ada"]}), "claim sub"),
         (json!({"exp": "inf"}), "claim exp"),
-        (json!({"exp": "1000"}), "exp is"),
+        (json!({"exp": "1000"}), "claim exp"),
         (json!({"email": [STAFF.0, "eve@staff.example"]}), "claim email"),
         (json!({"email_verified": 1}), "email_verified"),
         (json!({"email_verified": [true]}), "email_verified"),
@@ -115,7 +117,7 @@ async fn a_refusal_names_its_claim() {
         (json!({"id_token": "a.b.c.d.e"}), "encrypted"),
         (json!({"id_token": null}), "id_token"),
         // An invalid token makes Usher read the discovery document again.
-        (json!({"id_token": "a", "issuer": "another"}), "discovery: issuer"),
+        (json!({"id_token": "a", "issuer": "another"}), "unexpected issuer"),
     ] {
         issuer.set_members(members);
         assert!(fixture.sign_in_at(&issuer, staff()).await.tokens.is_none(), "{cause}");
