@@ -37,7 +37,9 @@ use super::{
     oauth::TokenCache,
     url::{Security, SmtpUrl},
 };
-use command::{CommandError, about_the_sender, ask, can_continue, has_ended};
+use command::{
+    CommandError, about_the_sender, ask, can_continue, has_ended, names_only_the_sender,
+};
 
 /// Time to connect to one IP address of the mail server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -143,7 +145,11 @@ impl Smtp {
             let mut session = self.begin(envelope, &raw).await.map_err(about_the_sender)?;
             match start_data(&mut session, envelope).await {
                 Ok(()) => Ok(session),
-                Err(failure) => Err(self.abort_email(session, failure).await),
+                Err(failure) => {
+                    let error = self.abort_email(session, failure).await;
+                    let is_of_sender = names_only_the_sender(&error, envelope);
+                    Err(if is_of_sender { about_the_sender(error) } else { error })
+                }
             }
         };
         // Until the email itself is sent, closing the connection leaves nothing at the server.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lettre::transport::smtp;
+use lettre::{Address, address::Envelope, transport::smtp};
 use tokio::time::timeout;
 
 use crate::{Blame, MailError, MailReply};
@@ -57,6 +57,14 @@ pub(super) fn about_the_sender(error: MailError) -> MailError {
         }
         error => error,
     }
+}
+
+/// Returns true if an error quotes the sender's address, but not the recipient's. Many servers answer MAIL with 250,
+/// and refuse the sender only at RCPT.
+pub(super) fn names_only_the_sender(error: &MailError, envelope: &Envelope) -> bool {
+    let words = error.to_string().to_lowercase();
+    let is_named = |address: &Address| words.contains(&address.to_string().to_lowercase());
+    envelope.from().is_some_and(is_named) && !envelope.to().iter().any(is_named)
 }
 
 fn code(error: &smtp::Error) -> Option<u16> {

@@ -275,6 +275,7 @@ async fn an_email_is_only_delayed_if_the_server_refuses_the_connection() {
         &[GREETED, ("EHLO", "502 what?")],
         &[GREETED, KNOWN, ("MAIL", "530 5.7.0 must issue STARTTLS")],
         &[GREETED, KNOWN, ("MAIL", "550 5.1.1 <usher@platform.example>... User unknown")],
+        &[GREETED, KNOWN, ("MAIL", OK), ("RCPT", "550 5.1.1 <usher@platform.example> unknown")],
     ] {
         let delayed = server(lines).await.send(&mail("ada@example.com")).await;
         assert!(matches!(delayed, Err(MailError::Delayed(_))), "{lines:?}: {delayed:?}");
