@@ -130,7 +130,9 @@ pub(super) async fn suppress_unknown_address(
 
 /// Returns the outcome of a report, which depends on the current state of the delivery.
 fn outcome_for(row: &Model, verdict: &Verdict) -> BounceOutcome {
-    match (verdict, row.state) {
+    // The report shows that an unreadable answer has accepted the email.
+    let state = if row.reason == Reason::Unreadable.as_str() { State::Sent } else { row.state };
+    match (verdict, state) {
         (Verdict::Noted, _) => BounceOutcome::Noted,
         (Verdict::Bounced { .. }, State::Sending | State::Sent) => BounceOutcome::Bounced,
         (Verdict::Bounced { .. }, State::Bounced) => BounceOutcome::Repeated,

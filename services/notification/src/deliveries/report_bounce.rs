@@ -55,6 +55,7 @@ mod tests {
         a_bounce_of_an_invitees_account_email_stays_hidden_from_inviters,
         a_mail_with_a_replaced_message_id_is_known_by_its_return_address,
         only_a_fault_of_the_address_suppresses_it,
+        a_mail_can_bounce_after_an_unreadable_answer,
         a_report_of_a_delay_or_an_arrival_changes_nothing,
         forged_and_unknown_reports_change_nothing,
         an_administrator_cannot_forge_a_report_from_what_they_see,
@@ -158,6 +159,20 @@ mod tests {
             assert_eq!(now(&fixture, &delivery).await, (DeliveryState::Bounced, why.to_owned()));
         }
         assert_eq!(suppressions(&fixture).await.len(), 1);
+    }
+
+    async fn a_mail_can_bounce_after_an_unreadable_answer(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        for has_failed in [false, true] {
+            let mail = fixture.new_mail();
+            let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, "unreadable").await;
+            if has_failed {
+                fixture.attempt(&mail, AttemptOutcome::Delayed, "unreadable").await;
+            }
+            let raw = dsn(&delivery.message_id, "ada@example.com", "failed", "5.2.2");
+            assert_eq!(report(&fixture, raw).await, BounceOutcome::Bounced);
+            assert_eq!(fixture.claim(&mail).await.claim_id, "");
+        }
     }
 
     async fn a_report_of_a_delay_or_an_arrival_changes_nothing(test_infra: TestInfra) {
