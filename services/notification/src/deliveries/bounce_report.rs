@@ -239,6 +239,8 @@ mod tests {
     fn a_warning_and_a_persons_reply_are_not_bounces() {
         let warning = OPENSMTPD.replace("An error", "Warning: an error");
         assert_eq!(verdict(&warning), Some(Verdict::Noted));
+        let warning = OPENSMTPD.replace("CAUSE", "Host not found. The server will keep\ntrying.");
+        assert_eq!(verdict(&warning), Some(Verdict::Noted));
         assert_eq!(verdict(&OPENSMTPD.replace("An error has occurred", "All went well")), None);
         assert_eq!(verdict(&QMAIL.replace("MAILER-DAEMON@mx", "ada@example.com")), None);
         assert_eq!(verdict(&OPENSMTPD.replace("Message-ID", "Subject")), None);

@@ -6,8 +6,18 @@ use kernel::EmailAddress;
 
 /// Internal: text that is read from a bounce without a delivery status.
 const MAX_BOUNCE_TEXT_BYTES: usize = 16_384;
-/// Phrases with which a mail server says that it keeps trying.
+/// Phrases with which an introduction says that the mail server keeps trying. The cause of a failure can have them too.
 const DELAYED: [&str; 4] = ["delayed", "not yet been delivered", "warning", "temporary"];
+/// Phrases that say so wherever they stand.
+const STILL_TRYING: [&str; 7] = [
+    "warning only",
+    "warning message only",
+    "not need to resend",
+    "will be retried",
+    "will retry",
+    "will keep trying",
+    "will continue",
+];
 /// Phrases with which a mail server says that it has given up.
 const FAILED: [&str; 6] = [
     "permanent",
@@ -57,7 +67,8 @@ pub(crate) fn parse(text: &str, failed: Option<EmailAddress>) -> Option<BounceTe
     };
     let introduction = words[..index].join(" ").to_lowercase();
     let says = |phrases: &[&str]| phrases.iter().any(|it| introduction.contains(it));
-    if failed.is_none() && says(&DELAYED) {
+    let whole = words.join(" ").to_lowercase();
+    if failed.is_none() && (says(&DELAYED) || STILL_TRYING.iter().any(|it| whole.contains(it))) {
         return Some(BounceText { recipient, cause: None });
     }
     let cause = Some(words[index + 1..].join(" "));
