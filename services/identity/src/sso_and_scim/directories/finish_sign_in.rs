@@ -146,9 +146,10 @@ async fn read_answer(
         ));
     }
     let claims = Provider::discover(identity, row).await?.identify(pending, code).await?;
-    // The person can remove `max_age` from the URL.
-    let earliest =
-        pending.max_age.map(|age| pending.began_at - i64::from(age) - MAX_CLOCK_SKEW.num_seconds());
+    // The person can remove `max_age` from the URL. `Authorise` would answer an older sign-in with the sign-in page.
+    let earliest = pending
+        .max_age
+        .map(|age| pending.began_at - i64::from(age).max(MAX_CLOCK_SKEW.num_seconds()));
     match (earliest, claims.authenticated_at) {
         (Some(_), None) => Err(Failure::new(
             NotRecent,

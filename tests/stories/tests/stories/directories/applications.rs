@@ -70,6 +70,7 @@ async fn an_old_sign_in_leads_back_with_login_required() {
     let wiki = staff.scene.register(json!({})).await;
     let yesterday = staff.now() - 86_400;
     for (query, auth_time, way_back) in [
+        ("max_age=600", json!(staff.now() - 610), "?error=login_required"),
         ("max_age=600", json!(null), "?error=login_required"),
         ("prompt=login&response_mode=fragment", json!(yesterday), "#error=login_required"),
         ("max_age=0&response_mode=form_post", json!(yesterday * 1_000), "value=\"login_required"),
