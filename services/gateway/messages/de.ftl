@@ -466,14 +466,14 @@ message-hint = Höchstens 1000 Zeichen. Die Person liest sie in der E-Mail.
 invite = Einladen
 invited-heading = { $email } ist eingeladen
 invited-about =
-    Eine E-Mail mit einem Link ist unterwegs. Der Link funktioniert bis { $date }. Wenn die Person annimmt, wird sie Mitglied mit { $count ->
-        [one] der Rolle
-       *[other] den Rollen
+    Eine E-Mail mit einem Link ist unterwegs. Der Link funktioniert bis { $date }. Die Einladung gilt für { $count ->
+        [one] die Rolle
+       *[other] die Rollen
     } <strong>{ $roles }</strong>.
 invited-about-many =
-    Jede Person bekommt eine E-Mail mit einem Link. Die Links funktionieren bis { $date }. Wer annimmt, wird Mitglied mit { $count ->
-        [one] der Rolle
-       *[other] den Rollen
+    Jede Person bekommt eine E-Mail mit einem Link. Die Links funktionieren bis { $date }. Die Einladungen gelten für { $count ->
+        [one] die Rolle
+       *[other] die Rollen
     } <strong>{ $roles }</strong>.
 invited-notice =
     { $count ->
@@ -1397,7 +1397,7 @@ history-invitations-revoke = { $who } hat die Einladung an { $whom } widerrufen.
 history-invitations-correct-email = { $who } hat eine E-Mail-Adresse korrigiert und { $whom } eingeladen.
 history-invitations-decline = { $whom } hat die Einladung abgelehnt.
 history-invitations-take-over = { $who } hat die Einladung an { $whom } übernommen.
-history-invitations-accept = { $whom } hat eine Einladung angenommen und ist jetzt { $roles }.
+history-invitations-accept = { $whom } hat eine Einladung als { $roles } angenommen.
 history-invitations-remind = { $who } hat { $whom } an die Einladung erinnert.
 history-invitations-expire = { $who } hat die Einladung an { $whom } als abgelaufen markiert.
 history-access-reviews-create = { $who } hat eine Zugangsprüfung für { $thing } gestartet.
@@ -2021,7 +2021,7 @@ application-access-url = Webhook-URL für Zugangsänderungen (optional)
 application-access-url-hint = Usher ruft sie auf, wenn eine Person Zugang oder eine Rolle erhält oder verliert. Ihr Server muss bei den Webhook-Hosts stehen.
 application-access-url-wrong = Geben Sie eine https-Adresse ein, deren Server samt Port bei den Webhook-Hosts steht, oder lassen Sie das Feld leer.
 application-assign = Eine Einladung gibt Zugang
-application-assign-hint = Wer eine Einladung für diese Anwendung annimmt, kann sie sofort benutzen.
+application-assign-hint = Wer eine Einladung für diese Anwendung annimmt, kann sie nutzen, sobald die Mitgliedschaft beginnt.
 creator-access = Mir Zugang gewähren
 creator-access-hint = Sie erhalten die Standardrolle und können die Anwendung gleich ausprobieren.
 creator-access-approval = Zugang muss hier genehmigt werden, deshalb stellen Sie damit einen Antrag. Eine andere Person muss ihn genehmigen.

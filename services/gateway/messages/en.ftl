@@ -466,12 +466,12 @@ message-hint = At most 1000 characters. The person reads it in the email.
 invite = Invite
 invited-heading = { $email } is invited
 invited-about =
-    An email with a link is on its way. The link works until { $date }. After accepting, the person is a member with { $count ->
+    An email with a link is on its way. The link works until { $date }. The invitation is for { $count ->
         [one] the role
        *[other] the roles
     } <strong>{ $roles }</strong>.
 invited-about-many =
-    Each of them gets an email with a link. The links work until { $date }. After accepting, they are members with { $count ->
+    Each of them gets an email with a link. The links work until { $date }. The invitations are for { $count ->
         [one] the role
        *[other] the roles
     } <strong>{ $roles }</strong>.
@@ -1397,7 +1397,7 @@ history-invitations-revoke = { $who } revoked the invitation of { $whom }.
 history-invitations-correct-email = { $who } corrected an email address, and invited { $whom }.
 history-invitations-decline = { $whom } declined the invitation.
 history-invitations-take-over = { $who } took over the invitation of { $whom }.
-history-invitations-accept = { $whom } accepted an invitation and is now { $roles }.
+history-invitations-accept = { $whom } accepted an invitation as { $roles }.
 history-invitations-remind = { $who } reminded { $whom } of the invitation.
 history-invitations-expire = { $who } marked the invitation of { $whom } as expired.
 history-access-reviews-create = { $who } started an access review of { $thing }.
@@ -2021,7 +2021,7 @@ application-access-url = Access webhook URL (optional)
 application-access-url-hint = Usher calls it when a person gets or loses access or a role. Its host must be among the webhook hosts.
 application-access-url-wrong = Enter an https address whose host, with its port, is among the webhook hosts, or leave this empty.
 application-assign = An invitation gives access
-application-assign-hint = People who accept an invitation for this application can use it at once.
+application-assign-hint = People who accept an invitation for this application can use it as soon as their membership begins.
 creator-access = Give me access
 creator-access-hint = You get its default role, so that you can try it at once.
 creator-access-approval = Access needs approval here, so this sends a request. Somebody else must approve it.

@@ -134,6 +134,7 @@ mod tests {
     testkit::on_both_databases!(
         a_mail_shows_every_variable_in_both_parts,
         a_mail_reads_well_without_the_optional_variables,
+        an_invitation_promises_no_entry_or_new_account,
         a_quotation_keeps_its_lines_and_is_marked_in_both_parts,
         each_of_the_four_outcomes_has_its_own_subject,
         #[long_on_sqlite]
@@ -355,6 +356,20 @@ mod tests {
         let begins = "You are invited to ABC Holdings\n\nHello,\n\nYou are invited to join ABC Holdings.\n\
              Your role: Teacher, Approver\n\nTo accept, open this link.";
         assert!(mail.text.starts_with(begins), "{}", mail.text);
+    }
+
+    /// The same text goes to people who use SSO, need approval or start later.
+    async fn an_invitation_promises_no_entry_or_new_account(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        for template in [Template::InvitationNewUser, Template::InvitationReminder] {
+            for (locale, wait, account) in [
+                ("en", "approval or a start date", "account"),
+                ("de", "Genehmigung oder ein Startdatum", "Konto"),
+            ] {
+                let text = render(&fixture, request(template, locale)).await.text;
+                assert!(text.contains(wait) && !text.contains(account), "{text}");
+            }
+        }
     }
 
     async fn a_quotation_keeps_its_lines_and_is_marked_in_both_parts(test_infra: TestInfra) {

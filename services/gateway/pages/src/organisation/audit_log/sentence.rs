@@ -120,7 +120,7 @@ mod tests {
             ("users.suspend user reason=full_sync field=status", "A full sync found this"),
             ("users.dispose membership", "because the account was deleted"),
             ("service_accounts.delete membership", "because the account was deleted"),
-            ("invitations.accept membership roles=user", "an invitation and is now Member"),
+            ("invitations.accept membership roles=user", "an invitation as Member"),
             ("members.update membership changed=expires_at", "begins or ends"),
             ("members.update membership changed=roles", "updated the membership"),
             ("members.restore application_access", "Ada got access"),
