@@ -46,6 +46,8 @@ pub enum Feature {
     ManyDirectories,
     /// They neither show nor count an organisation's request, and drop its email.
     MemberFactorResets,
+    /// They refuse an email with the variable `moved`.
+    MoveEmails,
     /// They do not copy the given and family names that existing accounts get from their SCIM records.
     NameParts,
     /// They leave the claim out of some tokens.
@@ -113,6 +115,7 @@ impl Feature {
             | Self::InheritedRoles
             | Self::ManageScope
             | Self::MemberFactorResets
+            | Self::MoveEmails
             | Self::NameParts
             | Self::RefreshRetries
             | Self::ReservedRoles

@@ -38,7 +38,9 @@ pub(super) async fn member_added(
     message: &Message,
     only_to: Option<&str>,
 ) -> Result<(), HandlerError> {
-    let request = decode(message)?;
+    let MembershipMailDue { organisation_id, user_id, added_by_id, invitation_id, moved, .. } =
+        decode(message)?;
+    let request = GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id };
     let mut client = MembershipServiceClient::new(mailer.peers.organisation(auth.clone()));
     let answer = client.get_membership_mail(request).await;
     let mail = answer.map_err(|status| call_error(CALL, &status))?.into_inner();
@@ -66,6 +68,7 @@ pub(super) async fn member_added(
             ("begins_at", begins_at.unwrap_or_default()),
             ("expires_at", rfc3339(member.expires_at).unwrap_or_default()),
         ]);
+        variables.extend(moved.then(|| ("moved", "yes".to_owned())));
         "member-added"
     } else {
         variables.extend([
@@ -92,15 +95,13 @@ pub(super) async fn member_added(
     deliver(mailer, auth, turn, request).await
 }
 
-fn decode(message: &Message) -> Result<GetMembershipMailRequest, HandlerError> {
+fn decode(message: &Message) -> Result<MembershipMailDue, HandlerError> {
     let event = MembershipMailDue::decode(message.payload.as_slice())
         .map_err(|_| HandlerError::unreadable())?;
-    let MembershipMailDue { organisation_id, user_id, added_by_id, invitation_id, root_id: _ } =
-        event;
-    for id in [&organisation_id, &user_id, &added_by_id] {
+    for id in [&event.organisation_id, &event.user_id, &event.added_by_id] {
         parse_id(id).map_err(|_| HandlerError::unreadable())?;
     }
-    Ok(GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id })
+    Ok(event)
 }
 
 #[cfg(test)]
@@ -147,6 +148,15 @@ mod tests {
         every.insert("begins_at".to_owned(), "2026-06-03T12:00:00Z".to_owned());
         assert_eq!(given(1), every);
         assert_eq!((&*filled[0].template, &*filled[0].locale), ("member-added", "de-AT"));
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn a_move_is_named() {
+        let fixture = TestService::set(World::default()).await;
+        let added = fixture.added();
+        let payload = MembershipMailDue { moved: true, ..decode(&added).unwrap() }.encode_to_vec();
+        fixture.consume(Message { payload, ..added }).await.unwrap();
+        assert_eq!(fixture.world().filled[0].variables["moved"], "yes");
     }
 
     #[tokio::test(flavor = "multi_thread")]

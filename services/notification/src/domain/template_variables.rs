@@ -118,6 +118,7 @@ const ADDED: &[Variable] = &[
     required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("added_by", Kind::Line),
+    optional("moved", Kind::Flag),
     optional("begins_at", Kind::Timestamp),
     optional("expires_at", Kind::Timestamp),
 ];

@@ -182,6 +182,7 @@ const SAMPLES: &[(&str, &str)] = &[
     ("proposed_by", "Grace Hopper"),
     ("invited_by", "Katherine Johnson"),
     ("undecidable", "yes"),
+    ("moved", "yes"),
     ("begins_at", "2026-06-02T12:00:00Z"),
     ("expires_at", "2026-06-03T12:00:00Z"),
     ("due_at", "2026-06-04T12:00:00Z"),

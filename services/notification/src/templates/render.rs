@@ -308,6 +308,8 @@ mod tests {
                     ("undecidable", _) => "Noch kann niemand",
                     ("confirms_address", "en") => "is not confirmed yet",
                     ("confirms_address", _) => "noch nicht bestätigt",
+                    ("moved", "en") => "You have been moved",
+                    ("moved", _) => "hierher versetzt",
                     ("added", "en") => "was added",
                     ("added", _) => "hinzugefügt",
                     // The email names one change, the first one.

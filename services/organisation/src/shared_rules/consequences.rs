@@ -83,8 +83,8 @@ use crate::{
 pub(crate) enum Cause<'a> {
     /// The creator of a root, or the platform owner, becomes its first member.
     Founding,
-    /// A caller adds a member, who may get this email about it.
-    Addition(Option<MembershipMailDue>, Offered),
+    /// A caller adds a member, or moves one here, who may get this email about it.
+    Addition { mail: Option<MembershipMailDue>, offered: Offered, is_move: bool },
     /// A caller restores or resumes a member, or grants them access.
     Grant(Offered),
     /// A caller updates these fields of a membership, which then has this validity.
@@ -174,7 +174,7 @@ async fn derive(
         Cause::Redefinition => {}
         // Only the origin of roles changes, which no event or claim has.
         Cause::TakeOver => {}
-        Cause::Addition(_, offered)
+        Cause::Addition { offered, .. }
         | Cause::Grant(offered)
         | Cause::Update(_, _, offered)
         | Cause::Invitation(_, offered)
@@ -183,7 +183,7 @@ async fn derive(
             let has_joined = matches!(difference.0[..], [(_, Effect::Created { .. }), ..]);
             offered.settle(change, has_joined).await?;
             for member in members {
-                if let Cause::Addition(Some(mail), _) = cause {
+                if let Cause::Addition { mail: Some(mail), .. } = cause {
                     let event = Event::required(api::events::MEMBERSHIP_MAIL, member.0, mail);
                     change.publish([event]).await?;
                 }

@@ -91,6 +91,7 @@ async fn remind_member(
         added_by_id: call.subject.to_string(),
         invitation_id: accepted.id.to_string(),
         root_id: organisation::root(&change, accepted.organisation_id).await?.to_string(),
+        moved: false,
     };
     change
         .publish([Event::required(api::events::MEMBERSHIP_MAIL, accepted.invitee_id, &mail)])

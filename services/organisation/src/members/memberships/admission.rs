@@ -1,6 +1,7 @@
 //! The two steps that add a member without an invitation.
 
 use api::organisation::v1::MembershipMailDue;
+use db::migration::{Feature, is_blocked};
 use kernel::{Duration, PersonName, Time, Uuid};
 
 use super::{
@@ -81,6 +82,7 @@ impl Admission {
         call: &Call,
         offer: Holding,
         offered: Offered,
+        is_move: bool,
     ) -> Result<(), Error> {
         let Self { key: (subject, organisation), is_service_account, account, read_at } = self;
         let rights = change.service.rights(call, change, organisation).await?;
@@ -126,9 +128,10 @@ impl Admission {
                 added_by_id: call.subject.to_string(),
                 invitation_id: String::new(),
                 root_id: organisation::root(change, organisation).await?.to_string(),
+                moved: is_move && !is_blocked(change, Feature::MoveEmails).await?,
             });
         }
-        consequences::apply(change, difference, Cause::Addition(mail, offered)).await?;
+        consequences::apply(change, difference, Cause::Addition { mail, offered, is_move }).await?;
         Ok(())
     }
 }

@@ -74,7 +74,7 @@ pub(crate) async fn create(
     let among = role::assignable_at(organisation);
     let roles = role::find_stored(&change, among, &roles.to_string()).await?;
     let roles = roles.ok_or(Error::RoleNotFound)?;
-    admission.write(&change, call, Holding { roles, ..offer }, offered).await?;
+    admission.write(&change, call, Holding { roles, ..offer }, offered, false).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }

@@ -69,7 +69,7 @@ pub(crate) async fn move_to(
     let offer = departure::lock_holding(&change, &held).await?;
     // The addition comes first, because the old membership stands for the person's consent.
     change.act_for(&addition);
-    admission.write(&change, call, offer, offered).await?;
+    admission.write(&change, call, offer, offered, true).await?;
     change.act_for(call);
     let rights = service.rights(call, &change, from).await?;
     departure::end(call, &change, &rights, subject, from, true).await?;

@@ -48,7 +48,7 @@ pub(super) async fn write(
 fn is_decision(cause: &Cause<'_>, caller: Option<Uuid>) -> bool {
     match cause {
         Cause::Founding
-        | Cause::Addition(..)
+        | Cause::Addition { .. }
         | Cause::Groups
         | Cause::Import(..)
         | Cause::Withdrawal(..)

@@ -107,7 +107,7 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
     let access = |id| {
         Record::of("application_access", subject, organisation).detail(AuditDetail::Application(id))
     };
-    let ending = |roles: &Roles, reason| {
+    let with_reason = |roles: &Roles, reason| {
         [AuditDetail::Roles(roles.to_string()), AuditDetail::Reason(reason)]
     };
     let update = |mask, before: &Roles, roles: &Roles| {
@@ -118,19 +118,20 @@ fn record((subject, organisation): MemberKey, effect: &Effect, cause: &Cause<'_>
         ]
     };
     let record = match (effect, cause) {
+        (Effect::Created { roles, .. }, Cause::Addition { is_move: true, .. })
+        | (Effect::Ended, &Cause::MemberMove(roles)) => {
+            member.details(with_reason(roles, AuditReason::MemberMoved))
+        }
         (Effect::Created { roles, .. }, _)
         | (Effect::Updated { roles, .. }, Cause::Invitation(..) | Cause::Approval(..))
         | (Effect::Ended, &Cause::Removal(roles) | &Cause::GroupsLeft(roles)) => {
             member.detail(AuditDetail::Roles(roles.to_string()))
         }
-        (Effect::Ended, Cause::MemberMove(roles)) => {
-            member.details(ending(roles, AuditReason::MemberMoved))
-        }
         (Effect::Ended, Cause::Erasure(roles)) => {
-            member.details(ending(roles, AuditReason::AccountDeleted))
+            member.details(with_reason(roles, AuditReason::AccountDeleted))
         }
         (Effect::Ended, Cause::BindingLeft(roles)) => {
-            member.details(ending(roles, AuditReason::OrganisationMoved))
+            member.details(with_reason(roles, AuditReason::OrganisationMoved))
         }
         (Effect::Updated { before, roles }, Cause::Update(mask, validity, _)) => {
             let valid_from = AuditDetail::ValidFrom(validity.valid_from);

@@ -88,6 +88,8 @@ fn special(action: AuditAction, record: &AuditRecord) -> Option<&'static str> {
     let has_reason = !detail(record, DetailKind::Reason).is_empty();
     let is_own = record.target_id == record.actor_id;
     Some(match (record.target_kind.as_str(), action, AuditReason::find(&record.details)) {
+        ("membership", MembersCreate, Some(MemberMoved)) => "history-moved-in",
+        ("membership", MembersRemove, Some(MemberMoved)) => "history-moved-out",
         ("membership", MembersCreate, _) if is_own => "history-joined",
         ("membership", MembersUpdate, _) => return membership_update(record),
         ("membership", MembersRemove, Some(AccountDeleted)) if is_own => "history-erased",

@@ -123,6 +123,8 @@ mod tests {
             ("invitations.accept membership roles=user", "an invitation as Member"),
             ("members.update membership changed=expires_at", "begins or ends"),
             ("members.update membership changed=roles", "updated the membership"),
+            ("members.create membership roles=user reason=member_moved", "moved Ada from"),
+            ("members.remove membership roles=user reason=member_moved", "moved Ada to"),
             ("members.restore application_access", "Ada got access"),
             ("invitations.accept application_access", "Ada got access"),
             ("access_requests.approve application_access", "Ada got access"),

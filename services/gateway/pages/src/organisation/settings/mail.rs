@@ -90,8 +90,10 @@ impl Mail {
 
     /// Returns what people can insert: each variable as a field, or as it stands in a source.
     fn insertions(&self) -> Vec<String> {
-        let shown =
-            self.variables.iter().filter(|it| !["outcome", "undecidable"].contains(&&*it.name));
+        let shown = self
+            .variables
+            .iter()
+            .filter(|it| !["moved", "outcome", "undecidable"].contains(&&*it.name));
         shown
             .map(|it| {
                 if self.has_fields {

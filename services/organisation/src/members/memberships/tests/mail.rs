@@ -39,6 +39,7 @@ async fn an_added_person_gets_a_mail_and_a_service_account_does_not(test_infra: 
         organisation_id: root,
         user_id: eve.id.to_string(),
         added_by_id: owner.id.to_string(),
+        moved: false,
     };
     assert_eq!(due(&fixture).await, [expected]);
 }
