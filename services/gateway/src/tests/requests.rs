@@ -373,3 +373,16 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     submit_signed_in(&double.gateway, &role, "action=delete&replacement=user").await;
     assert_eq!(double.last_request::<DeleteRoleRequest>().replacement, "user");
 }
+
+#[tokio::test]
+async fn a_request_has_one_deadline() {
+    let double = Double::start().await;
+    double.change_request(|request| {
+        request.set_state(AccessRequestState::Pending);
+        request.due_at = "2040-07-06T12:00:00Z".parse().ok();
+        request.expires_at = "2040-07-31T12:00:00Z".parse().ok();
+    });
+    let page = browse_signed_in(&double.gateway, "/access-requests/q1").await;
+    page.says("31 July 2040");
+    page.does_not_say("6 July 2040");
+}

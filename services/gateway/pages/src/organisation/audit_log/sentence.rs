@@ -144,8 +144,8 @@ mod tests {
             ("applications.withdraw_access invitation reason=access_withdrawn", "was removed"),
             ("applications.withdraw_access access_request reason=access_withdrawn", "was removed"),
             ("roles.delete access_request reason=role_deleted", "no longer available"),
-            ("access_requests.remind_and_expire access_request overdue", "in time"),
-            ("access_requests.keep_time access_request overdue", "in time"),
+            ("access_requests.remind_and_expire access_request overdue", "became overdue"),
+            ("access_requests.keep_time access_request overdue", "became overdue"),
             ("members.remove access_request state=withdrawn", "a membership ended"),
             ("roles.delete access_request state=withdrawn", "no longer available"),
         ] {
