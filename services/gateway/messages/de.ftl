@@ -1919,6 +1919,7 @@ requests-own-about = Wenn Sie eine weitere Rolle oder eine Anwendung brauchen, b
 reject-reason = Begründung. { $person } wird sie lesen.
 reject-button = Jetzt ablehnen
 request-undecidable = Zurzeit kann niemand darüber entscheiden. Ein Inhaber der Organisation kann eine weitere Person benennen, die genehmigt.
+    .staff = Zurzeit kann niemand darüber entscheiden. Die Betreiber dieser Plattform können jemanden dafür benennen.
 request-own-joining = Ihre Mitgliedschaft
 request-application-back = Zurück zu { $application }
 request-undo-late = Das lässt sich nicht mehr rückgängig machen. Die Person kann erneut einen Antrag stellen.

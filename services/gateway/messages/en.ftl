@@ -1919,6 +1919,7 @@ requests-own-about = If you need another role or an application, ask for access.
 reject-reason = Reason. { $person } will read it.
 reject-button = Reject now
 request-undecidable = Nobody can decide on it at the moment. An owner of the organisation can name another person who approves.
+    .staff = Nobody can decide on it at the moment. The people who run this platform can name somebody who approves.
 request-own-joining = Your membership
 request-application-back = Back to { $application }
 request-undo-late = This can no longer be undone. The person can ask again.

@@ -5,7 +5,7 @@ use api::{
     organisation::v1::{
         AccessRequest, AccessRequestState, ApproveAccessRequestRequest, GetAccessRequestRequest,
         GetAppearanceRequest, ListRolesRequest, RejectAccessRequestRequest,
-        ReopenAccessRequestRequest, WithdrawAccessRequestRequest,
+        ReopenAccessRequestRequest, Role, WithdrawAccessRequestRequest,
     },
 };
 use askama::Template;
@@ -48,6 +48,8 @@ struct Page {
     request: AccessRequest,
     /// The name of each requested role, and a sentence about it.
     roles: Vec<(String, String)>,
+    /// True if the person can see that no requested role is reserved for the platform's staff.
+    is_unreserved: bool,
     is_own: bool,
     /// True if the person proposed the role for somebody else.
     is_proposer: bool,
@@ -87,11 +89,15 @@ impl Page {
                 .allows(person.clone(), &request.organisation_id, Permission::RequestsDecide)
                 .await
                 .unwrap_or_default();
+        let readable = read_roles(gateway, person, &request).await;
         Ok(Self {
             is_own,
             decides_on_others,
             is_proposer: user_id == request.proposed_by_id,
-            roles: about_roles(gateway, person, &request).await,
+            roles: about_roles(&request, &readable),
+            is_unreserved: request.reserved_role.is_none()
+                && !readable.is_empty()
+                && readable.iter().all(|role| !role.is_reserved),
             request,
             decision_buttons: DecisionButtons::read(gateway, person, String::new(), String::new())
                 .await,
@@ -118,7 +124,11 @@ impl Page {
     fn without_approvers(&self) -> String {
         match &self.request {
             request if !self.is_pending() || request.obstacle.is_empty() => String::new(),
-            request if request.undecidable => translate("request-undecidable"),
+            request if request.undecidable && self.is_unreserved => {
+                translate("request-undecidable")
+            }
+            // The platform's support can decide on any request.
+            request if request.undecidable => translate("request-undecidable.staff"),
             request if request.no_approvers => translate("request-no-approvers"),
             _ => String::new(),
         }
@@ -169,13 +179,8 @@ impl Page {
     }
 }
 
-/// Returns the name of each requested role, and a sentence about it. The sentence is empty for a role that the
-/// person cannot read.
-async fn about_roles(
-    gateway: &Gateway,
-    person: &Auth,
-    request: &AccessRequest,
-) -> Vec<(String, String)> {
+/// Returns the requested roles, if the person can read them.
+async fn read_roles(gateway: &Gateway, person: &Auth, request: &AccessRequest) -> Vec<Role> {
     let application_id = request.application_id.clone();
     let organisation_id = match application_id.is_empty() {
         true => request.organisation_id.clone(),
@@ -183,7 +188,13 @@ async fn about_roles(
     };
     let of_place = ListRolesRequest { organisation_id, application_id, ..Default::default() };
     let listed = list_roles(gateway, person, of_place).await.unwrap_or_default();
-    let about = |key: &String| match listed.iter().find(|role| role.key == *key) {
+    listed.into_iter().filter(|role| request.roles.contains(&role.key)).collect()
+}
+
+/// Returns the name of each requested role, and a sentence about it. The sentence is empty for a role that the
+/// person cannot read.
+fn about_roles(request: &AccessRequest, readable: &[Role]) -> Vec<(String, String)> {
+    let about = |key: &String| match readable.iter().find(|role| role.key == *key) {
         None => String::new(),
         Some(role) if role.application_id.is_empty() => role_in_words(role),
         Some(_) => translate("access-ask-about-application"),

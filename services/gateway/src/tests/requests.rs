@@ -386,3 +386,22 @@ async fn a_request_has_one_deadline() {
     page.says("31 July 2040");
     page.does_not_say("6 July 2040");
 }
+
+#[tokio::test]
+async fn a_stalled_request_names_who_can_help() {
+    let double = Double::start().await;
+    double.roles_are(&["teacher", "reserved"]);
+    for (role, helper) in [
+        ("teacher", "An owner of the organisation can"),
+        ("reserved", "The people who run this platform can"),
+        ("unreadable", "The people who run this platform can"),
+    ] {
+        double.change_request(|request| {
+            request.set_state(AccessRequestState::Pending);
+            request.obstacle = "OWN_REQUEST".to_owned();
+            request.undecidable = true;
+            request.roles = vec![role.to_owned()];
+        });
+        browse_signed_in(&double.gateway, "/access-requests/q1").await.says(helper);
+    }
+}
