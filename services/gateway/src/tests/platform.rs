@@ -122,7 +122,7 @@ async fn a_manager_finds_a_person_and_signs_them_out() {
     let path = "/platform/users/u1";
     browse_signed_in(&double.gateway, path).await.says("ABC Holdings</a>");
     let answer = submit_signed_in(&double.gateway, path, "action=sign-out").await;
-    assert_eq!(answer.header("location"), format!("{path}?saved=1"));
+    assert_eq!(answer.header("location"), format!("{path}?saved=signed-out"));
     assert_eq!(double.last_request::<RevokeUserSessionsRequest>().user_id, "u1");
 
     let page = submit_signed_in(&double.gateway, path, "action=password").await;
@@ -296,4 +296,20 @@ async fn an_address_is_blocked_and_allowed_again() {
     let page = submit_signed_in(&double.gateway, new, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("value=\"eve@example.com\"");
+}
+
+#[tokio::test]
+async fn a_confirmation_says_what_was_done() {
+    let double = Double::start().await;
+    for (path, form, done) in [
+        ("/platform/users/u1", "action=sign-out", "has been signed out"),
+        ("/platform/users/u1", "action=erase", "The account has been deleted."),
+        ("/platform/deliveries/d1", "action=send", "is being sent again"),
+        ("/organisations/o1/applications/a1/settings", "action=remove", "has been removed"),
+    ] {
+        let answer = submit_signed_in(&double.gateway, path, form).await;
+        let page = browse_signed_in(&double.gateway, answer.header("location")).await;
+        page.says(done);
+        page.does_not_say("Your changes are saved.");
+    }
 }

@@ -40,8 +40,8 @@ pub(crate) struct Navbar {
     is_staff: bool,
     /// The person's own links, which follow those of the place.
     links: Vec<Link>,
-    /// True if a form has led to this page with `?saved=1`. The page then begins with a confirmation.
-    pub is_saved: bool,
+    /// The message with which the page begins, if a form has led to it.
+    pub confirmation: Option<&'static str>,
 }
 
 impl Navbar {
@@ -221,9 +221,22 @@ impl Calls {
             menu,
             is_staff,
             links,
-            is_saved: uri.query().is_some_and(|it| it.split('&').any(|it| it == "saved=1")),
+            confirmation: uri.query().and_then(|it| it.split('&').find_map(confirmation)),
         }
     }
+}
+
+/// Returns the message that says what a form has done, if this part of a query names one.
+fn confirmation(parameter: &str) -> Option<&'static str> {
+    Some(match parameter.strip_prefix("saved=")? {
+        "1" => "account-saved",
+        "account-deleted" => "account-saved.account-deleted",
+        "application-removed" => "account-saved.application-removed",
+        "directory-deleted" => "account-saved.directory-deleted",
+        "email-resent" => "account-saved.email-resent",
+        "signed-out" => "account-saved.signed-out",
+        _ => return None,
+    })
 }
 
 /// Keeps the answer to whether a user is staff, and returns the newest one. So a slow check takes no link away.

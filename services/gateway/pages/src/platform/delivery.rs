@@ -111,7 +111,9 @@ pub(super) async fn resend(
         deliveries.resend_delivery(request).await
     };
     let Err(rejection) = form.submit(send).await else {
-        return Ok(Redirect::to(&format!("/platform/deliveries/{id}?saved=1")).into_response());
+        return Ok(
+            Redirect::to(&format!("/platform/deliveries/{id}?saved=email-resent")).into_response()
+        );
     };
     let errors = rejection.explain(&form_messages::beside(
         "actions",

@@ -184,7 +184,7 @@ pub(super) async fn change(
             }
             "delete" => {
                 directories.delete_directory(DeleteDirectoryRequest { id: id.clone() }).await?;
-                "/platform/directories".to_owned()
+                "/platform/directories?saved=directory-deleted".to_owned()
             }
             _ => format!(
                 "/platform/directories/{}?saved=1",

@@ -115,7 +115,7 @@ pub(super) async fn change(
     let mut picker = Picker::read(&form);
     let change = async {
         let id = id.clone();
-        let mut next = format!("/platform/service-accounts/{id}");
+        let mut next = format!("/platform/service-accounts/{id}?saved=1");
         match form.text("action") {
             "rotate" => {
                 let overlap = overlap::chosen(form.text("overlap"));
@@ -126,7 +126,7 @@ pub(super) async fn change(
             }
             "delete" => {
                 accounts.delete_service_account(DeleteServiceAccountRequest { id }).await?;
-                next = "/platform/service-accounts".to_owned();
+                next = "/platform/service-accounts?saved=account-deleted".to_owned();
             }
             action @ ("enable" | "disable") => {
                 let request = UpdateServiceAccountRequest {
@@ -161,7 +161,7 @@ pub(super) async fn change(
             // No button sends anything else.
             _ => {}
         }
-        Ok::<_, FormRejection>(Redirect::to(&format!("{next}?saved=1")).into_response())
+        Ok::<_, FormRejection>(Redirect::to(&next).into_response())
     };
     let errors = match form.submit(change).await {
         Ok(response) => return Ok(response),

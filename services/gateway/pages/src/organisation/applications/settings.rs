@@ -297,7 +297,7 @@ pub(super) async fn change(
                 service
                     .remove_application(RemoveApplicationRequest { id: id.clone(), request_id })
                     .await?;
-                format!("/organisations/{organisation}/applications?saved=1")
+                format!("/organisations/{organisation}/applications?saved=application-removed")
             }
             _ => {
                 let request = GetApplicationRequest { id: id.clone() };

@@ -71,7 +71,8 @@ pub(in crate::platform) async fn change(
 fn next_page(id: &str, action: &str) -> String {
     match CONFIRMATIONS.iter().find(|(it, _)| *it == action) {
         Some((done, _)) => format!("/platform/users/{id}?done={done}"),
-        None if action == "erase" => "/platform/users?saved=1".to_owned(),
+        None if action == "erase" => "/platform/users?saved=account-deleted".to_owned(),
+        None if action == "sign-out" => format!("/platform/users/{id}?saved=signed-out"),
         None => format!("/platform/users/{id}?saved=1"),
     }
 }
