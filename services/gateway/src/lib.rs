@@ -48,7 +48,6 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         is_https: infra.settings.public_url.starts_with("https:"),
         has_passkeys: url::Url::parse(&infra.settings.public_url)
             .is_ok_and(|url| url.domain().is_some()),
-        help_contact: infra.settings.help_contact.as_deref().map(Into::into),
         trusted_proxies: infra.settings.trusted_proxies.as_slice().into(),
         known_staff: Default::default(),
         user_info_calls: Default::default(),

@@ -21,7 +21,8 @@ use crate::{openid, scim};
 
 /// Adds the middleware. Every response is measured and has the common headers, and a browser gets an error as a page.
 pub(crate) fn surround(routes: Router, settings: &Settings, clock: Clock, peers: Peers) -> Router {
-    let state = Arc::new((Pages::new(clock, peers), Bounds::new(settings)));
+    let pages = Pages::new(clock, peers, settings.help_contact.as_deref());
+    let state = Arc::new((pages, Bounds::new(settings)));
     routes.layer((
         from_fn_with_state(HttpMiddleware::new(), HttpMiddleware::observe),
         from_fn_with_state(state, pass),

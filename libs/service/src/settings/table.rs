@@ -183,7 +183,7 @@ settings! {
         "Shared networks, such as a school's, with relaxed rate limits. Wrong passwords from there count only for each account, and users there can request 1,000 emails an hour instead of 30";
     help_contact: Option<String> = |it| it.optional(|text| kernel::DisplayName::parse(text).map(String::from));
         plain("one line, such as help@example.com", "", &[Gateway]),
-        "Support contact that the sign-in pages show to users who are suspended or asked for an MFA code";
+        "Support contact that pages show to users who cannot sign in, join or use an application, or are asked for an MFA code";
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
         plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
         "Listen address of /livez, /readyz and /metrics (plain HTTP). The keycloak service uses port 9469";

@@ -25,7 +25,7 @@ use gateway_web::{
     },
     openid::{application_of, follow_appearance},
     page,
-    request_context::{set_appearance, user},
+    request_context::{set_appearance, set_help, user},
     session::{SignedIn, local_path},
     translate, translate_with,
 };
@@ -80,7 +80,9 @@ impl Page {
         if let Some(Ok(answer)) =
             deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.get_appearance(appearance)).await
         {
-            set_appearance(answer.into_inner().appearance);
+            let answer = answer.into_inner();
+            set_appearance(answer.appearance);
+            set_help(answer.help_text);
         }
         let user_id = user().unwrap_or_default().id;
         let is_own = user_id == request.requester_id;

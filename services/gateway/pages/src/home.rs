@@ -13,6 +13,7 @@ use gateway_web::{
         security_headers::allow_redirects,
     },
     offer::Offer,
+    openid::follow_help,
     page,
     session::{Session, WeakSession},
 };
@@ -104,6 +105,10 @@ async fn home(
         Attention::read(&gateway, &person),
     )?;
     requests.truncate(5);
+    let awaited = approvals.first().map(|it| &it.organisation_id);
+    if let Some(organisation) = inactive.first().map(|it| &it.organisation_id).or(awaited) {
+        follow_help(&gateway, organisation).await;
+    }
     let own = own.into_inner();
     let decision_buttons =
         DecisionButtons::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;

@@ -92,7 +92,7 @@ pub(crate) async fn lead(
     return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let challenge = read(gateway, token).await?;
-    let page = ask(gateway, Question::new(gateway, challenge, return_to.clone())).await?;
+    let page = ask(gateway, Question::new(challenge, return_to.clone())).await?;
     // After a redirect, the person can reload the page. But a redirect cannot carry a form or an error.
     Ok(match return_to.kept.is_empty() && page.status().is_success() {
         true => second_factor::redirect(gateway, token, &return_to.next),
@@ -141,7 +141,7 @@ async fn show(
     match read(&gateway, &visitor.challenge_token).await {
         Ok(challenge) => {
             let method = query.text("method");
-            Ok(Question { method, ..Question::new(&gateway, challenge, return_to) }.show())
+            Ok(Question { method, ..Question::new(challenge, return_to) }.show())
         }
         Err(problem) => over(problem, &return_to),
     }

@@ -207,15 +207,15 @@ async fn refused(
     }
     // The page keeps the branding of the application.
     application_of(gateway, typed.text("next")).await;
-    problem.metadata.insert("contact".to_owned(), help_contact(gateway));
+    problem.metadata.insert("contact".to_owned(), help_contact());
     show_again(problem, form_messages::SIGN_IN, |errors| {
         form_again(gateway, errors.status(), typed, errors)
     })
 }
 
 /// Returns whom a person asks for help if they cannot sign in.
-pub(crate) fn help_contact(gateway: &Gateway) -> String {
-    gateway.help_contact.as_deref().map_or_else(|| translate("sign-in-operators"), str::to_owned)
+pub(crate) fn help_contact() -> String {
+    gateway_web::request_context::help_contact().unwrap_or_else(|| translate("sign-in-operators"))
 }
 
 fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: FormErrors) -> Response {

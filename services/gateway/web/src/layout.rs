@@ -23,7 +23,7 @@ pub fn page(status: StatusCode, template: impl Template + Send + Sync + 'static)
 
 /// A middleware that gives each request its context, and renders its page with the navbar.
 pub(crate) async fn render_pages(
-    Pages { clock, platform }: &Pages,
+    Pages { clock, platform, help_contact }: &Pages,
     request: Request,
     next: impl AsyncFnOnce(Request) -> Response,
 ) -> Response {
@@ -47,5 +47,11 @@ pub(crate) async fn render_pages(
             }
         }
     };
-    request_context::scope(clock.now(), platform.clone(), navbar::scope(answer)).await
+    request_context::scope(
+        clock.now(),
+        platform.clone(),
+        help_contact.clone(),
+        navbar::scope(answer),
+    )
+    .await
 }

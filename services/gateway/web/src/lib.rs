@@ -71,11 +71,16 @@ use crate::http::bounds;
 pub struct Pages {
     clock: Clock,
     platform: Arc<PlatformBranding>,
+    help_contact: Option<Arc<str>>,
 }
 
 impl Pages {
-    pub fn new(clock: Clock, peers: Peers) -> Self {
-        Self { clock, platform: PlatformBranding::new(peers) }
+    pub fn new(clock: Clock, peers: Peers, help_contact: Option<&str>) -> Self {
+        Self {
+            clock,
+            platform: PlatformBranding::new(peers),
+            help_contact: help_contact.map(Arc::from),
+        }
     }
 
     /// Lets a route know the language and the person of a request, and shows errors to a browser as pages.

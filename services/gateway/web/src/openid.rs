@@ -9,5 +9,7 @@ mod refusal;
 pub mod reply;
 pub mod user_info;
 
-pub use application::{Application, application_of, follow_appearance, invitations_for};
+pub use application::{
+    Application, application_of, follow_appearance, follow_help, invitations_for,
+};
 pub use refusal::Refusal;

@@ -25,8 +25,9 @@ struct RequestContext {
     now: Time,
     appearance: RefCell<Appearance>,
     platform: Option<Arc<PlatformBranding>>,
-    /// The help text, for links that do not work and for MFA pages.
+    /// The help text, for people who cannot go on.
     help: RefCell<String>,
+    help_contact: Option<Arc<str>>,
     draft: BrandingDraft,
 }
 
@@ -42,10 +43,11 @@ pub struct BrandingDraft {
 pub(crate) fn scope<F: Future>(
     now: Time,
     platform: Arc<PlatformBranding>,
+    help_contact: Option<Arc<str>>,
     request: F,
 ) -> impl Future<Output = F::Output> {
     CONTEXT.scope(
-        RequestContext { now, platform: Some(platform), ..RequestContext::default() },
+        RequestContext { now, platform: Some(platform), help_contact, ..RequestContext::default() },
         request,
     )
 }
@@ -95,13 +97,18 @@ pub fn set_appearance(appearance: Option<Appearance>) {
     let _ = CONTEXT.try_with(|context| context.appearance.replace(appearance.unwrap_or_default()));
 }
 
-/// Sets the text that the page of a link shows if the link does not work.
+/// Sets the text that a page shows to a person who cannot go on.
 pub fn set_help(text: String) {
     let _ = CONTEXT.try_with(|context| context.help.replace(text));
 }
 
 pub fn help() -> String {
     CONTEXT.try_with(|context| context.help.borrow().clone()).unwrap_or_default()
+}
+
+/// Returns the setting `help_contact`.
+pub fn help_contact() -> Option<String> {
+    CONTEXT.try_with(|context| context.help_contact.as_deref().map(str::to_owned)).ok().flatten()
 }
 
 /// Returns the branding of the page. What its organisation lacks comes from the platform.

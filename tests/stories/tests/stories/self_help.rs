@@ -308,3 +308,18 @@ async fn her_administrator_counts_unless_she_has_another_tenant() {
     owner.set_state(&elsewhere, "revoked").await.expect(200);
     assert!(agree().await.expect(200)["due_at"].is_string());
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_suspended_member_reads_whom_to_ask() {
+    let (platform, owner, school) = school(&[("help_contact", "help@example.com")]).await;
+    let ada = platform.member(&owner, &school, ADA, "user").await;
+    let id = text(&ada.get("/api/me").await.expect(200)["id"]).to_owned();
+    let path = format!("/api/organisations/{school}");
+    owner.patch(&path, &json!({ "help_text": "Call the office" })).await.expect(200);
+    let suspension = json!({ "status": "suspended" });
+    owner.patch(&format!("{path}/members/{id}"), &suspension).await.expect(200);
+    let browser = platform.anonymous();
+    let cookie = browser.sign_in_at_the_page(ADA, PASSWORD).await;
+    let page = browser.open_with_cookie("/", &cookie).await;
+    assert!(page.contains("Call the office") && page.contains("help@example.com"), "{page}");
+}

@@ -17,7 +17,7 @@ use gateway_web::{
     Form, FormErrors, FormRejection, Submitted,
     http::{clients::Gateway, problem::Problem, routing::get_post},
     markup,
-    notice::notice,
+    notice::{notice, notice_with_help},
     page,
     request_context::user,
     second_factor::challenge_behind,
@@ -173,7 +173,7 @@ fn dispute_page(token: &str, link: &Challenge, dispute: &EmailDispute) -> Respon
         link.state() == ChallengeState::Pending && link.email != dispute.former_email;
     if !is_waiting || !has_objection {
         let message = if is_waiting { "address-waiting" } else { "address-undecided" };
-        return notice(StatusCode::OK, message, None);
+        return notice_with_help(StatusCode::OK, message);
     }
     let content = LinkButton {
         action: format!("/undo-address/{token}"),

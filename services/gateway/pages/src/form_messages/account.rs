@@ -9,7 +9,7 @@ pub(crate) const SIGN_IN: &[Row] = &[
     (Reason(CredentialsInvalid), "password", "sign-in-wrong"),
     (Reason(InvalidArgument), "password", "sign-in-wrong"),
     (Reason(PasswordChangeRequired), "password", "sign-in-new-password"),
-    (Reason(EmailDisputed), "password", "sign-in-disputed"),
+    (Reason(EmailDisputed), "password", "sign-in-disputed-help"),
     (Reason(TooManyAttempts), "password", "too-many-attempts"),
     (Reason(Busy), "password", "sign-in-busy"),
     (Reason(PasskeyInvalid), "email", "passkey-unknown"),

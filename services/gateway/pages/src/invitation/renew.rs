@@ -3,7 +3,7 @@ use axum::{extract::State, http::StatusCode, response::Response};
 use gateway_web::{
     Form,
     http::{clients::Gateway, problem::Problem},
-    notice::notice,
+    notice::{notice, notice_with_help},
 };
 use service::Auth;
 
@@ -29,7 +29,7 @@ pub(super) async fn renew(
             Ok(notice(problem.status, "renew-later", None))
         }
         Err(problem) if problem.reason() == Reason::AddressSuppressed => {
-            Ok(notice(problem.status, "renew-suppressed", None))
+            Ok(notice_with_help(problem.status, "renew-suppressed"))
         }
         Err(problem)
             if matches!(

@@ -51,7 +51,7 @@ pub(crate) async fn sign_in_with_passkey(
     if challenge.step() != FactorStep::Done {
         return super::lead(gateway, &challenge.token, ReturnTo::of(form)).await;
     }
-    let question = Question::new(gateway, challenge, ReturnTo::of(form));
+    let question = Question::new(challenge, ReturnTo::of(form));
     finish(gateway, visitor, earlier, form, question).await
 }
 
@@ -63,7 +63,7 @@ async fn take_step(
     return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let token = &visitor.challenge_token;
-    let mut question = Question::new(gateway, read(gateway, token).await?, return_to);
+    let mut question = Question::new(read(gateway, token).await?, return_to);
     form.text("method").clone_into(&mut question.method);
     question.remember = !form.text("remember").is_empty();
     form.text("display_name").trim().clone_into(&mut question.display_name);

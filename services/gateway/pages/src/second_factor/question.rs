@@ -5,10 +5,7 @@ use askama::Template;
 use axum::response::Response;
 use gateway_web::{
     FormErrors,
-    http::{
-        clients::Gateway,
-        security_headers::{allow_calls, allow_redirects, allow_script},
-    },
+    http::security_headers::{allow_calls, allow_redirects, allow_script},
     page, request_context,
     second_factor::{PATH, allow_passkeys},
     session::path_with_next,
@@ -44,7 +41,7 @@ pub(super) struct Question {
 }
 
 impl Question {
-    pub(super) fn new(gateway: &Gateway, challenge: FactorChallenge, return_to: ReturnTo) -> Self {
+    pub(super) fn new(challenge: FactorChallenge, return_to: ReturnTo) -> Self {
         Self {
             challenge,
             return_to,
@@ -52,7 +49,7 @@ impl Question {
             method: String::new(),
             display_name: String::new(),
             is_sent_again: false,
-            help_contact: help_contact(gateway),
+            help_contact: help_contact(),
             errors: FormErrors::default(),
         }
     }

@@ -62,8 +62,6 @@ pub struct Gateway {
     pub has_passkeys: bool,
     /// The proxies whose `X-Forwarded-For` header is trusted.
     pub trusted_proxies: Arc<[IpNet]>,
-    /// The contact for people whose account is suspended.
-    pub help_contact: Option<Arc<str>>,
     /// The management addresses that the status page scrapes.
     pub status_targets: Arc<[StatusTarget]>,
     /// The users who were staff at their last check. It decides only a link in the navbar.

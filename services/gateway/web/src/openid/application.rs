@@ -10,7 +10,7 @@ use super::{
 use crate::{
     http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
     offer::Offer,
-    request_context::{set_appearance, set_help},
+    request_context::{help, set_appearance, set_help},
 };
 
 /// The application that has sent a person to sign in.
@@ -67,7 +67,7 @@ pub async fn invitations_for(gateway: &Gateway, person: &Auth, next: &str) -> Ve
 
 /// Gives the page the branding and the help text of an application. Returns the page at which people enter it.
 ///
-/// Without an application, the page gets the help text of the platform.
+/// Without an application, the page gets the help text of the platform. A help text that it has already stays.
 pub async fn follow_appearance(gateway: &Gateway, application: &str) -> Option<String> {
     let request =
         GetAppearanceRequest { application_id: application.to_owned(), ..Default::default() };
@@ -77,6 +77,19 @@ pub async fn follow_appearance(gateway: &Gateway, application: &str) -> Option<S
         .ok()?
         .into_inner();
     set_appearance(answer.appearance);
-    set_help(answer.help_text);
+    if help().is_empty() {
+        set_help(answer.help_text);
+    }
     Some(answer.application_url).filter(|url| !url.is_empty())
+}
+
+/// Gives the page the help text of the organisation at which the person cannot go on.
+pub async fn follow_help(gateway: &Gateway, organisation: &str) {
+    let request =
+        GetAppearanceRequest { organisation_id: organisation.to_owned(), ..Default::default() };
+    let mut organisations = gateway.organisations(Auth::Anonymous);
+    let answer = deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.get_appearance(request));
+    if let Some(Ok(answer)) = answer.await {
+        set_help(answer.into_inner().help_text);
+    }
 }

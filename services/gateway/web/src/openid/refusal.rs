@@ -37,6 +37,9 @@ impl Refusal {
         grantable_at.retain(|it| named.is_empty() || it.id == named);
         let mut found = answer.diagnoses;
         found.retain(|it| it.is_blocking);
+        if let Some(first) = found.iter().find(|it| !it.organisation_id.is_empty()) {
+            super::follow_help(gateway, &first.organisation_id).await;
+        }
         let withdrawn =
             [Reason::MembershipSuspended, Reason::MembershipEnded, Reason::OrganisationArchived];
         Self {

@@ -210,6 +210,8 @@ async fn of_member(case: &Case, reason: Reason) {
             assert!(case.admin_sees(page, "The membership in School is suspended").await);
             case.tom_reads("Your membership in School is suspended").await;
             case.tom_reads("You cannot use Wiki at the moment").await;
+            case.change_school(json!({ "help_text": "Call the office" })).await;
+            case.tom_reads("Call the office").await;
             let sibling =
                 case.scene.owner.create_organisation("Oakwood", Some(&case.scene.trust)).await;
             let invitation = case.admin.invite(&sibling, TOM, "user").await;
