@@ -58,7 +58,7 @@ async fn the_overview_leads_to_inactive_members_and_those_without_mfa() {
     let page = browse_signed_in(&double.gateway, PATH).await;
     for (choice, words, number) in [
         ("inactive", "Not signed in for 90 days", 7),
-        ("without-mfa", "Without two-step verification", 31),
+        ("without-mfa", "Without authenticator app or passkey", 31),
     ] {
         page.says(&format!("/o1/members?sign_in={choice}&amp;below=1\">{words}</a>"));
         page.says(&format!("<p class=\"number\">{number}</p>"));
