@@ -31,7 +31,7 @@ pub(crate) struct Model {
     pub return_to: String,
     /// The service account that wants to verify the address, or the administrator who asks for an MFA reset.
     pub requester_id: Option<Uuid>,
-    /// The application for which it does that, and its organisation.
+    /// The application for which it does that, and its organisation. For SSO, the one to which a late return leads.
     pub application_id: Option<Uuid>,
     pub application_name: String,
     pub organisation_name: String,
@@ -201,9 +201,9 @@ const EXPIRED_SSO_RETENTION: Duration = Duration::days(1);
 ///
 /// Those for a second factor or a directory go sooner, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
-    let is_old_sso = Column::Purpose
-        .eq(Purpose::Directory)
-        .and(Column::ExpiresAt.lt(now - EXPIRED_SSO_RETENTION));
+    let leads_nowhere =
+        Column::ApplicationId.is_null().or(Column::ExpiresAt.lt(now - EXPIRED_SSO_RETENTION));
+    let is_old_sso = Column::Purpose.eq(Purpose::Directory).and(leads_nowhere);
     let is_old = Column::ExpiresAt
         .lt(now - EXPIRED_LINK_RETENTION)
         .or(Column::Purpose.eq(Purpose::SecondFactor))

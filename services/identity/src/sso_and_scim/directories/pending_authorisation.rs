@@ -54,7 +54,8 @@ impl PendingAuthorisation {
             hash(browser_token),
             identity.clock.now(),
         );
-        let insert = ticket::Entity::insert(ticket::Model { state, ..row }.into_active_model());
+        let row = ticket::Model { state, application_id: self.application_to_return_to(), ..row };
+        let insert = ticket::Entity::insert(row.into_active_model());
         insert.exec_without_returning(identity.database.write()).await?;
         Ok(())
     }
@@ -86,12 +87,18 @@ impl PendingAuthorisation {
         if deleted.rows_affected == 0 { Err(pending.into_refusal()) } else { Ok(pending) }
     }
 
-    /// Tells any browser the way back to an application. Other ways may hold an invitation's link or a typed form.
+    /// Returns the application, if any browser may learn the `return_state`. That of another sign-in may hold an
+    /// invitation's link or a typed form.
+    fn application_to_return_to(&self) -> Option<Uuid> {
+        let fits = self.return_state.len() <= MAX_STATE_IN_ERROR_BYTES;
+        self.application.filter(|_| fits && self.link_token.is_empty())
+    }
+
     fn into_refusal(self) -> Error {
-        let is_told = self.application.is_some()
-            && self.link_token.is_empty()
-            && self.return_state.len() <= MAX_STATE_IN_ERROR_BYTES;
-        if is_told { Error::SsoSignInOver(self.return_state) } else { Error::ChallengeInvalid }
+        match self.application_to_return_to() {
+            Some(_) => Error::SsoSignInOver(self.return_state),
+            None => Error::ChallengeInvalid,
+        }
     }
 
     pub(super) fn state(&self, identity: &Identity) -> String {

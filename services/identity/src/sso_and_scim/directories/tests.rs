@@ -303,11 +303,16 @@ async fn a_late_answer_tells_only_the_way_to_an_application(test_infra: TestInfr
         };
         let begun = fixture.person().directories().begin_directory_sign_in(request).await;
         let (code, state) = issuer.visit(&begun.unwrap().into_inner().url);
-        fixture.pass(Duration::hours(2));
-        ticket::prune(&fixture.database, fixture.test_infra.infra.clock.now()).await.unwrap();
         let request = FinishDirectorySignInRequest { code, state, ..Default::default() };
-        let refusal = fixture.come_back(request).await.unwrap_err();
-        assert_eq!(String::from_utf8_lossy(refusal.details()).contains("the-way-back"), is_told);
+        for (hours, is_kept) in [(0, true), (2, is_told), (23, false)] {
+            fixture.pass(Duration::hours(hours));
+            ticket::prune(&fixture.database, fixture.test_infra.infra.clock.now()).await.unwrap();
+            let tickets = ticket::Entity::find().all(fixture.database.read()).await.unwrap();
+            assert_eq!(tickets.iter().any(|it| it.purpose == ticket::Purpose::Directory), is_kept);
+            let refusal = fixture.come_back(request.clone()).await.unwrap_err();
+            let has_way = String::from_utf8_lossy(refusal.details()).contains("the-way-back");
+            assert_eq!(has_way, is_told && is_kept, "after {hours} hours");
+        }
     }
 }
 
