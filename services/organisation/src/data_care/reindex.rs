@@ -149,7 +149,9 @@ async fn lock_folded<E: EntityTrait>(
         _ => "CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20'",
     };
     let folded = E::find().filter(Expr::cust(is_folded)).order_by_asc(id).limit(100);
-    let Some((tx, rows)) = db::lock_batch(database, folded).await? else { return Ok(None) };
-    let must_wait = is_blocked(&tx, Feature::SortKeys).await?;
-    Ok((!must_wait).then_some((tx, rows)))
+    let is_done = folded.clone().one(database.read()).await?.is_none();
+    if is_done || is_blocked(database.read(), Feature::SortKeys).await? {
+        return Ok(None);
+    }
+    db::lock_batch(database, folded).await
 }
