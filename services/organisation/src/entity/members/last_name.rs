@@ -59,3 +59,14 @@ pub(crate) fn in_folded_key(key: &[u8], name: &str) -> String {
 pub(crate) fn is_stale() -> Expr {
     Expr::cust("(length(last_name_key) = 0) <> (length(search_name) = 0)")
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folded_last_name_gets_its_letters_back() {
+        let key = fold("Їжак\0Ірина Їжак");
+        assert_eq!(in_folded_key(key.as_bytes(), "Ірина Їжак"), "Їжак");
+    }
+}

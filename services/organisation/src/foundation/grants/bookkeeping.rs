@@ -1,7 +1,7 @@
 //! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
 //! Also the times at which its application roles were granted.
 
-use kernel::{PersonName, Time, Uuid, sort_key};
+use kernel::{PersonName, Time, Uuid, fold, sort_key};
 use sea_orm::{ExprTrait as _, QuerySelect as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
 use super::{Difference, Effect, MemberKey};
@@ -40,16 +40,19 @@ pub(crate) async fn copy_name(
     now: Time,
 ) -> Result<(), DbErr> {
     let search_name = sort_key(&name.display_name).into_bytes();
+    // The keys of an earlier release stay until `rebuild_sort_keys` replaces both.
+    let is_folded = Column::SearchName.eq(fold(&name.display_name).into_bytes());
+    let is_same = is_folded.or(Column::SearchName.eq(search_name.clone()));
     let key: Expr = match &*name.family_name {
-        "" => {
-            Expr::case(Column::SearchName.eq(search_name.clone()), Expr::col(Column::LastNameKey))
-                .finally(Expr::value(Vec::<u8>::new()))
-                .into()
-        }
+        "" => Expr::case(is_same.clone(), Expr::col(Column::LastNameKey))
+            .finally(Expr::value(Vec::<u8>::new()))
+            .into(),
         family => Expr::value(last_name::key(family, &search_name)),
     };
+    let name_key =
+        Expr::case(is_same, Expr::col(Column::SearchName)).finally(Expr::value(search_name));
     let copy = Entity::update_many()
-        .col_expr(Column::SearchName, Expr::value(search_name))
+        .col_expr(Column::SearchName, name_key.into())
         .col_expr(Column::LastNameKey, key)
         .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::SubjectId.eq(subject));

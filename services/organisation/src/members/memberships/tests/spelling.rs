@@ -5,7 +5,8 @@ use testkit::TestInfra;
 use super::listing::pages;
 use crate::{
     data_care::reindex::reindex,
-    entity::{invitation, organisation},
+    entity::{invitation, membership, organisation},
+    foundation::grants::bookkeeping,
     invitations::tests::{accept, invite_with},
     shared_rules::people,
     testing::{Account, TestService, whole_name},
@@ -158,12 +159,13 @@ async fn names_that_an_earlier_release_writes_are_indexed_again(test_infra: Test
 
 async fn sort_keys_are_rebuilt_after_the_upgrade(test_infra: TestInfra) {
     let mut school = School::set(test_infra).await;
+    let bjorn = school.fixture.person("bjo@example.com").id;
     school.fixture.halt().await;
     let database = school.fixture.service.database.clone();
     let is_postgres = database.read().get_database_backend() == DbBackend::Postgres;
     let binary = if is_postgres { "bytea" } else { "blob" };
     for table in ["organisations", "memberships", "invitations"] {
-        let folded = format!("UPDATE {table} SET search_name = CAST('ø' AS {binary})");
+        let folded = format!("UPDATE {table} SET search_name = CAST('bjørn muller' AS {binary})");
         database.write().execute_unprepared(&folded).await.unwrap();
     }
     if is_postgres {
@@ -172,14 +174,21 @@ async fn sort_keys_are_rebuilt_after_the_upgrade(test_infra: TestInfra) {
         released.execute_unprepared(rename).await.unwrap();
         while reindex(database.clone()).await.unwrap() {}
         let rows = invitation::Entity::find().all(database.read()).await.unwrap();
-        assert!(rows.iter().all(|it| it.search_name == "ø".as_bytes()));
+        assert!(rows.iter().all(|it| it.search_name == "bjørn muller".as_bytes()));
         released.commit().await.unwrap();
     }
     // As after pruning, only the members' keys know their last names.
-    school
-        .write_and_reindex("UPDATE invitations SET last_name = '' WHERE state = 'accepted'")
-        .await;
+    let pruned = "UPDATE invitations SET last_name = '' WHERE state = 'accepted'";
+    database.write().execute_unprepared(pruned).await.unwrap();
+    let same_name = whole_name("Bjørn Müller");
+    bookkeeping::copy_name(database.write(), bjorn, &same_name, school.fixture.now())
+        .await
+        .unwrap();
+    school.write_and_reindex(pruned).await;
     school.assert_indexed().await;
+    let rows =
+        membership::Entity::find().all(school.fixture.service.database.read()).await.unwrap();
+    assert!(rows.iter().any(|it| it.last_name_key == b"muller\0bjorn muller"));
     let rows =
         organisation::Entity::find().all(school.fixture.service.database.read()).await.unwrap();
     assert!(rows.iter().any(|it| it.search_name == b"grosse schule"));
