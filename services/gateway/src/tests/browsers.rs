@@ -21,7 +21,13 @@ async fn a_browser_that_blocks_cookies_is_told_so() {
 #[tokio::test]
 async fn a_link_opens_with_punctuation_after_it() {
     let double = Double::start().await;
-    for link in ["/invitations/t-", "/new-password/t_", "/unsubscribe/t", "/account", "/"] {
+    for link in [
+        "/invitations/t-",
+        "/new-password/t_",
+        "/organisations/o/settings/roles/r",
+        "/account",
+        "/",
+    ] {
         for end in [".", "/", ").", ",", "!", "%3E", "%22", "%20", "%E3%80%82"] {
             let answer = browse(&double.gateway, &format!("{link}{end}")).await;
             assert_eq!(answer.header("location"), link, "{end}");

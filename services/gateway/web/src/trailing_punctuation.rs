@@ -9,12 +9,11 @@ use crate::{error_page::is_for_people, session::local_path};
 pub(crate) fn intended_page(request: &Request) -> Option<String> {
     let path = request.uri().path();
     let is_link = request.method() == Method::GET || request.method() == Method::HEAD;
-    // The key of a role may end with punctuation.
-    if !is_link || !is_for_people(path) || path.starts_with("/scim/") || path.contains("/roles/") {
+    if !is_link || !is_for_people(path) || path.starts_with("/scim/") {
         return None;
     }
     let decoded = percent_decode_str(path).decode_utf8().ok()?;
-    // A token may end with `-` or `_`.
+    // A token or the key of a role may end with `-` or `_`.
     let page = decoded.trim_end_matches(|c: char| !c.is_alphanumeric() && !"-_".contains(c));
     let page = if page.is_empty() { "/" } else { page };
     if page == path || !path.starts_with(page) || local_path(page) != page {
