@@ -161,7 +161,7 @@ fn entries_that_do_not_fit_together_are_refused() {
             "owner of the platform",
         ),
         (
-            "[directories.a]\ndomains = ['a.example']\n[directories.b]\ndomains = ['A.example']",
+            "[directories.a]\ndomains = ['xn--4ca.de']\n[directories.b]\ndomains = ['Ä.de']",
             "the same",
         ),
         ("[service_accounts.robot]\norganisation = 'platform'", "not the platform"),
