@@ -190,6 +190,7 @@ service::rpcs! {
         preview_organisation_move => organisations::preview_move::preview_move, OrganisationsPreviewMove;
         move_organisation => organisations::move_to::move_to, OrganisationsMove;
         update_logo => organisations::update_logo::update_logo, OrganisationsUpdate, [Provisioning];
+        preview_logo => organisations::preview_logo::preview_logo, OrganisationsUpdate;
         #[public] get_logo => organisations::get_logo::get_logo;
         #[public] get_appearance => organisations::get_appearance::get_appearance;
     }

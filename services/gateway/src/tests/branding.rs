@@ -8,7 +8,8 @@ use tonic::Status;
 
 use super::{double::Double, *};
 
-const CHOSEN_LOGO: (&str, &str) = ("logo\"; filename=\"logo.png", "logo");
+const CHOSEN_LOGO: (&str, &str) = ("logo\"; filename=\"logo.jpg", "jpeg");
+/// The file as the organisation service has converted it.
 const KEPT_LOGO: (&str, &str) = ("file_base64", "bG9nbw==");
 
 async fn upload(double: &Double, fields: &[(&str, &str)]) -> Answer {
@@ -62,4 +63,18 @@ async fn a_refusal_offers_a_colour_and_keeps_the_logo() {
 
     upload(&double, &[KEPT_LOGO, ("colour", "#3d46b4"), ("remove", "logo")]).await;
     assert!(double.last_request::<UpdateLogoRequest>().png.is_empty());
+}
+
+#[tokio::test]
+async fn a_preview_refuses_a_wrong_logo() {
+    let double = Double::start().await;
+    let form = [CHOSEN_LOGO, ("colour", "#0b5d4b"), ("preview", "1")];
+    double.refuse("preview_logo", Status::invalid_argument("too large"));
+    let page = upload(&double, &form).await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("Choose a PNG file");
+    page.does_not_say("file_base64");
+
+    double.refuse("preview_logo", Status::unimplemented("an earlier release"));
+    upload(&double, &form).await.says("name=\"file_base64\" value=\"anBlZw==\"");
 }

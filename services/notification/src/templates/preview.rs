@@ -58,7 +58,6 @@ pub(crate) async fn preview_template(
         notification.engine.render(&source, &key.language, &variables)?
     };
     let logo = if logo.is_empty() { branding.logo } else { Some(logo) };
-    // Browsers tell a JPEG file by its content.
     let logo = logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
     Ok(PreviewTemplateResponse {
         subject,

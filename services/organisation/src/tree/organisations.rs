@@ -16,6 +16,7 @@ pub(crate) mod move_plan;
 mod move_service_accounts;
 pub(crate) mod move_to;
 pub(crate) mod platform_attributes;
+pub(crate) mod preview_logo;
 pub(crate) mod preview_move;
 mod reservation;
 pub(crate) mod restore;

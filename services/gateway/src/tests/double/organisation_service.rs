@@ -144,6 +144,8 @@ answering!(OrganisationService as services {
         services.0.lock().unwrap().overview.clone();
     get_appearance(GetAppearanceRequest) -> GetAppearanceResponse =
         services.0.lock().unwrap().appearance.clone();
+    preview_logo(PreviewLogoRequest) -> PreviewLogoResponse =
+        PreviewLogoResponse { png: b"logo".to_vec() };
     update_logo(UpdateLogoRequest) -> UpdateLogoResponse = UpdateLogoResponse::default();
     update_organisation(UpdateOrganisationRequest) -> UpdateOrganisationResponse =
         UpdateOrganisationResponse { organisation: organisation() };

@@ -3,7 +3,7 @@ use std::time::Duration;
 use api::{
     notification::v1::PreviewTemplateRequest,
     organisation::v1::{
-        Appearance, GetAppearanceRequest, Organisation, UpdateLogoRequest,
+        Appearance, GetAppearanceRequest, Organisation, PreviewLogoRequest, UpdateLogoRequest,
         UpdateOrganisationRequest,
     },
 };
@@ -25,6 +25,7 @@ use gateway_web::{
 use kernel::{Colour, DisplayName, Permission, TimeZone};
 use prost_types::FieldMask;
 use service::{Auth, deadline};
+use tonic::Code;
 
 use super::saved;
 use crate::{form_messages, tabs::Tabs};
@@ -88,6 +89,20 @@ impl Branding {
         })
     }
 
+    /// Keeps a chosen file as it would be stored, or says that it cannot be a logo.
+    async fn keep_logo(&mut self, gateway: &Gateway, person: &Auth, file: Vec<u8>) {
+        let request =
+            PreviewLogoRequest { id: self.tabs.organisation.id.clone(), png: file.clone() };
+        match gateway.organisations(person.clone()).preview_logo(request).await {
+            Ok(answer) => self.logo = answer.into_inner().png,
+            Err(status) if status.code() == Code::InvalidArgument => {
+                self.errors.add("logo", translate("look-logo-wrong"));
+            }
+            // Releases up to 0.4.0 lack this call. Saving checks the file in any case.
+            Err(_) => self.logo = file,
+        }
+    }
+
     async fn show(mut self, gateway: &Gateway, person: Auth) -> Response {
         if self.tabs.may(Permission::TemplatesRead) {
             let request = PreviewTemplateRequest {
@@ -122,7 +137,6 @@ impl Branding {
 
     /// Returns the HTML of the sign-in page, with the branding of the form.
     fn sign_in_page(&self) -> String {
-        // Browsers tell a JPEG file by its content.
         let logo_url = format!("data:image/png;base64,{}", self.logo_base64());
         let draft = BrandingDraft {
             colour: self.draft_colour(),
@@ -172,13 +186,12 @@ pub(super) async fn change(
         return Ok(saved(&id, "look"));
     };
     let errors = rejection.explain(form_messages::BRANDING)?;
-    let logo = logo.filter(|_| errors.of("logo").is_none()).unwrap_or_default();
-    let mut content = Branding {
-        logo,
-        is_unsaved: true,
-        errors,
-        ..Branding::read(&gateway, &person, &id).await?
-    };
+    let logo = logo.filter(|file| !file.is_empty() && errors.of("logo").is_none());
+    let mut content =
+        Branding { is_unsaved: true, errors, ..Branding::read(&gateway, &person, &id).await? };
+    if let Some(file) = logo {
+        content.keep_logo(&gateway, &person, file).await;
+    }
     // The fields behind a file that is far too large were not read.
     if !form.text("present_colour").is_empty() {
         chosen_colour(&form).clone_into(&mut content.colour);

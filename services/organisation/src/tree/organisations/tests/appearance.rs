@@ -29,6 +29,11 @@ async fn set_logo(by: &Account, id: &str, png: Vec<u8>) -> Result<String, Status
     Ok(changed.unwrap().appearance.unwrap().logo_id)
 }
 
+async fn preview_logo(by: &Account, id: &str, png: Vec<u8>) -> Result<Vec<u8>, Status> {
+    let request = PreviewLogoRequest { id: id.to_owned(), png };
+    Ok(by.organisations().preview_logo(request).await?.into_inner().png)
+}
+
 async fn set(by: &Account, id: &str, colour: &str, time_zone: &str) -> Result<(), Status> {
     let appearance = Appearance {
         colour: colour.to_owned(),
@@ -72,11 +77,15 @@ async fn only_a_small_png_and_a_dark_colour_are_accepted(test_infra: TestInfra) 
     let heavy = [png(1), vec![0; 50_000]].concat();
     for wrong in [b"<svg onload='alert(1)'/>".to_vec(), png(2_001), png(500)[..45].to_vec(), heavy]
     {
+        assert_eq!(violations(preview_logo(&owner, &root, wrong.clone()).await), ["png"]);
         assert_eq!(violations(set_logo(&owner, &root, wrong).await), ["png"]);
     }
+    let jpeg = include_bytes!("logo.jpg").to_vec();
+    assert!(preview_logo(&owner, &root, jpeg).await.unwrap().starts_with(b"\x89PNG"));
     let fields = ["organisation.appearance.colour", "organisation.appearance.time_zone"];
     assert_eq!(violations(set(&owner, &root, "#ffcc00", "Berlin").await), fields);
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    assert_eq!(reason(preview_logo(&ada, &root, png(1)).await), "PERMISSION_MISSING");
     assert_eq!(reason(set_logo(&ada, &root, png(1)).await), "PERMISSION_MISSING");
 }
 
