@@ -2,7 +2,7 @@
 
 use api::organisation::v1 as proto;
 use kernel::Time;
-use sea_orm::{ColumnTrait as _, DbErr, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _};
 
 use super::Member;
 use crate::{
@@ -47,7 +47,11 @@ async fn lock_if_owner_is_needed(
         return Ok(false);
     }
     let node = organisation::lock_organisation(tx, member.organisation_id).await?;
-    Ok(node.is_some_and(|node| node.depth <= 1))
+    Ok(node.as_ref().is_some_and(needs_owner))
+}
+
+fn needs_owner(node: &organisation::Model) -> bool {
+    node.depth <= 1
 }
 
 /// Refuses to remove the last permanent owner of a root.
@@ -57,12 +61,36 @@ pub(crate) async fn require_other_owner(
     now: Time,
 ) -> Result<(), Error> {
     let row = member.row();
-    if lock_if_owner_is_needed(tx, row, &member.holding().roles, now).await? {
-        let owners = membership::permanent_owners(tx, row.organisation_id, now);
-        let others = owners.filter(Column::SubjectId.ne(row.subject_id));
-        others.one(&**tx).await?.ok_or(Error::LastOwner)?;
+    if lock_if_owner_is_needed(tx, row, &member.holding().roles, now).await?
+        && !has_other_owner(tx, row, now).await?
+    {
+        return Err(Error::LastOwner);
     }
     Ok(())
+}
+
+/// Returns true if [`require_other_owner`] would refuse now. It takes no lock.
+pub(crate) async fn is_last_owner(
+    connection: &db::Connection,
+    member: &Member,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let row = member.row();
+    if !row.is_permanent_owner(&member.holding().roles, now) {
+        return Ok(false);
+    }
+    let node = organisation::Entity::find_by_id(row.organisation_id).one(connection).await?;
+    Ok(node.as_ref().is_some_and(needs_owner) && !has_other_owner(connection, row, now).await?)
+}
+
+async fn has_other_owner(
+    connection: &db::Connection,
+    row: &Model,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let owners = membership::permanent_owners(connection, row.organisation_id, now);
+    let others = owners.filter(Column::SubjectId.ne(row.subject_id));
+    Ok(others.one(connection).await?.is_some())
 }
 
 impl Model {

@@ -8,10 +8,13 @@ use super::{parse_own_or_other_key, view, who_may_change::Rules};
 use crate::{
     Organisations,
     directory_groups::groups::origins,
-    domain::permission::Permission,
+    domain::{permission::Permission, role::BuiltIn},
     entity::{organisation, role},
     error::Error,
-    foundation::{call::Call, grants::Member},
+    foundation::{
+        call::Call,
+        grants::{Member, last_owner::is_last_owner},
+    },
 };
 
 /// Returns one membership, and on request the changes that the caller may make.
@@ -71,5 +74,13 @@ async fn allowed_changes(
     let member = &member.ok_or(Error::MembershipNotFound)?;
     let rules = Rules { call, rights: &rights, member, now: service.clock.now() };
     let assignable: Vec<_> = assignable.iter().map(role::Model::role).collect();
-    Ok(rules.allowed_changes(&assignable, policy.approval_required()))
+    let mut allowed = rules.allowed_changes(&assignable, policy.approval_required());
+    if is_last_owner(database, member, rules.now).await? {
+        allowed.is_last_owner = true;
+        allowed.may_set_end = false;
+        allowed.may_suspend = false;
+        allowed.may_remove = false;
+        allowed.roles_to_take.retain(|key| key != BuiltIn::Owner.key());
+    }
+    Ok(allowed)
 }

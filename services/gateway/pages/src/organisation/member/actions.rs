@@ -76,10 +76,10 @@ impl Member {
     }
 
     pub(super) fn may_remove_from_all(&self) -> bool {
-        !self.departure.others.is_empty() && !self.is_oneself
+        !self.departure.others.is_empty() && !self.is_oneself && !self.allowed.is_last_owner
     }
 
     pub(super) fn may_leave(&self) -> bool {
-        self.is_oneself && self.member.role_origins.is_empty()
+        self.is_oneself && self.member.role_origins.is_empty() && !self.allowed.is_last_owner
     }
 }

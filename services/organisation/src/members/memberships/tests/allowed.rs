@@ -13,6 +13,7 @@ use crate::{
 testkit::on_both_databases!(
     the_allowed_roles_are_those_that_can_be_given_and_taken,
     a_role_that_needs_an_approval_can_be_proposed,
+    the_last_owner_is_not_offered_to_leave,
     nobody_may_prolong_or_resume_for_longer_than_their_own_rights,
 );
 
@@ -98,4 +99,19 @@ async fn nobody_may_prolong_or_resume_for_longer_than_their_own_rights(test_infr
     assert!(!changes.may_remove_end && !changes.may_resume, "{changes:?}");
     assert_eq!(changes.roles_to_give, [""; 0]);
     assert!(allowed(&owner, &root, &ada).await.may_remove_end);
+}
+
+async fn the_last_owner_is_not_offered_to_leave(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let operator = fixture.platform_owner().await;
+    set_roles(&operator, &root, &owner, &["owner", "user"]).await.unwrap();
+    assert!(allowed(&owner, &root, &owner).await.may_remove);
+
+    remove(&operator, &root, &operator).await.unwrap();
+    for by in [&owner, &operator] {
+        let changes = allowed(by, &root, &owner).await;
+        assert!(!changes.may_remove && !changes.may_suspend && !changes.may_set_end, "{changes:?}");
+        assert_eq!(changes.roles_to_take, ["user"]);
+    }
 }
