@@ -160,6 +160,7 @@ service::rpcs! {
         resume_membership => memberships::resume::resume, MembersResume, [Applications, Managing];
         remove_membership => memberships::remove::remove, MembersRemove, [Applications, Managing];
         move_membership => memberships::move_to::move_to, MembersRemove;
+        preview_membership_move => memberships::preview_move::preview_move, MembersGet;
         propose_member_name => memberships::propose_name::propose_name, MembersProposeName;
         request_member_phone_update => memberships::request_phone::request_phone, MembersRequestPhone;
         request_member_factor_reset => memberships::request_factor_reset::request_factor_reset, MembersRequestFactorReset;

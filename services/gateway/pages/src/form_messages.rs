@@ -172,6 +172,8 @@ pub(crate) const MEMBER_MOVE: &[Row] = &[
     (Reason(AlreadyMember), "to", "member-move-already"),
     (Reason(ApprovalRequired), "to", "member-move-approval"),
     (Reason(InvitationRequired), "to", "member-move-invite"),
+    (Reason(DomainNotAllowed), "to", "member-move-address"),
+    (Reason(PasswordAccountsRefused), "to", "member-move-address"),
     (Reason(RoleNotFound), "to", "member-move-above-ceiling"),
     (Reason(GrantCeilingExceeded), "to", "member-move-above-ceiling"),
     (Reason(PermissionMissing), "to", "member-move-above-ceiling"),

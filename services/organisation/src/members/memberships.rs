@@ -19,6 +19,7 @@ pub(crate) mod history;
 pub(crate) mod list_own;
 pub(crate) mod list_removed;
 pub(crate) mod move_to;
+pub(crate) mod preview_move;
 pub(crate) mod propose_name;
 pub(crate) mod remove;
 pub(crate) mod remove_all;

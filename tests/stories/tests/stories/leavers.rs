@@ -178,6 +178,16 @@ async fn privileged_invitations_are_taken_over_only_if_ticked() {
 async fn a_member_moves_in_one_step_on_the_page_and_over_rest() {
     let scene = Scene::set().await;
     let path = format!("{}/move", scene.page_of_mary());
+    let require_approval = async |id: &str, is_required: bool| {
+        let policy = json!({ "invitation_policy": { "approval_required": is_required } });
+        scene.owner.patch(&format!("/api/organisations/{id}"), &policy).await.expect(200);
+    };
+    require_approval(&scene.trust, true).await;
+    assert!(!scene.open(&scene.page_of_mary()).await.contains(&path));
+    let page = scene.open(&path).await;
+    says(&page, &["Not possible at the moment", "Nursery"]);
+    assert!(!page.contains("Move now"), "{page}");
+    require_approval(&scene.trust, false).await;
     says(&scene.open(&scene.page_of_mary()).await, &[&path]);
     let page = scene.press(&scene.open(&path).await, "Move now", ("to", "")).await;
     says(&page, &["Choose the new organisation.", &format!("value=\"{}\"", scene.nursery)]);

@@ -48,6 +48,7 @@ use super::{
         sign_in::{last_sign_in, two_step, without_strong_factor},
         state_in_words,
     },
+    move_member::has_destination,
     orphans::Orphans,
     sources::{Source, sources},
 };
@@ -75,6 +76,8 @@ struct Member {
     /// The roles that can be granted here, each with what the signed-in person may do with it.
     roles: Vec<(Role, Offer)>,
     allowed: AllowedMembershipChanges,
+    /// True if the signed-in person can move the member to some organisation.
+    may_move: bool,
     departure: Departure,
     /// The invitations that the member has sent, and may no longer offer.
     orphans: Orphans,
@@ -130,6 +133,9 @@ impl Member {
             Departure::read(gateway, person, &tabs, &profile),
             Orphans::read(gateway, person, &tabs, vec![user_id.clone()]),
         );
+        let may_move = allowed.may_remove
+            && !is_oneself
+            && has_destination(gateway, person, &tabs, &member).await?;
         let mut applications = Vec::new();
         let needed =
             if is_oneself { Permission::ApplicationsManage } else { Permission::ApplicationsGrant };
@@ -152,6 +158,7 @@ impl Member {
             is_oneself,
             is_staff,
             allowed,
+            may_move,
             departure: departure?,
             orphans,
             sources,
@@ -172,13 +179,6 @@ impl Member {
 
     fn diagnoses(&self) -> Vec<Banner> {
         self.profile.banners(&self.tabs, AccountActions::default())
-    }
-
-    /// Returns true if the reader may remove the member, and the tree has another organisation.
-    fn may_move(&self) -> bool {
-        let organisation = &self.tabs.organisation;
-        let has_others = !organisation.root || organisation.has_sub_organisations;
-        self.allowed.may_remove && !self.is_oneself && !self.tabs.is_platform && has_others
     }
 
     /// Says what has just been changed. The values come from the URL, so they only choose among sentences and

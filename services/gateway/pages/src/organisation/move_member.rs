@@ -1,8 +1,12 @@
 //! The form that moves a member to another organisation.
 
-use api::organisation::v1::{
-    GetMembershipRequest, GetOrganisationRequest, ListOrganisationsRequest, Membership,
-    MoveMembershipRequest, Organisation,
+use api::{
+    Reason,
+    organisation::v1::{
+        GetMembershipRequest, GetOrganisationRequest, ListOrganisationsRequest,
+        ListOrganisationsResponse, Membership, MoveMembershipRequest, Organisation,
+        PreviewMembershipMoveRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -10,17 +14,19 @@ use axum::{
     response::Response,
 };
 use gateway_web::{
-    FormErrors, SignedIn, Submitted,
+    FormErrors, FormRejection, SignedIn, Submitted,
     form::request_id_for,
+    form_rejection::{Cause, Row},
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    page, translate_with,
+    page, translate, translate_with,
 };
 use kernel::Permission;
 use service::Auth;
+use tonic::{Code, Status};
 
 use super::members;
 use crate::{
@@ -30,6 +36,9 @@ use crate::{
     tabs::{Tabs, name_or_address},
 };
 
+/// The organisations that [`has_destination`] asks about at once. Usually, the first ones have a destination.
+const BATCH_SIZE: usize = 5;
+
 #[derive(Template)]
 #[template(path = "organisation/member/move.html")]
 struct MoveForm {
@@ -37,12 +46,14 @@ struct MoveForm {
     member: Membership,
     query: String,
     organisations: Vec<Organisation>,
+    /// The names of the organisations that would refuse the member, each with the reason.
+    refusals: Vec<(String, String)>,
     has_more: bool,
     request_id: String,
     errors: FormErrors,
 }
 
-/// `GET /organisations/{id}/members/{user_id}/move?query=`: lists the organisations where the reader may add members.
+/// `GET /organisations/{id}/members/{user_id}/move?query=`: lists the organisations that the member can move to.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 without the permission `members.remove`; 404 if the person
 /// may not see the member.
@@ -75,9 +86,7 @@ pub(super) async fn move_member(
     let moved = match form.submit(memberships.move_membership(request)).await {
         Ok(answer) => answer.into_inner().membership.unwrap_or_default(),
         Err(rejection) => {
-            let rows =
-                form_messages::beside("to", &[form_messages::MEMBER_MOVE, form_messages::MEMBER]);
-            let errors = rejection.explain(&rows)?;
+            let errors = rejection.explain(&rows())?;
             return render(&gateway, &person, ids, form.text("query").to_owned(), errors).await;
         }
     };
@@ -91,43 +100,123 @@ pub(super) async fn move_member(
     members::show(&gateway, &person, &ids.0, members::read(&ids.0, Query::default())?, done).await
 }
 
+/// Returns true if the reader can move a member somewhere, or if a search may find such an organisation.
+///
+/// Ask only about a member whom the reader may remove, because the audit log records a refused call.
+pub(super) async fn has_destination(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    member: &Membership,
+) -> Result<bool, Status> {
+    if tabs.is_platform {
+        return Ok(false);
+    }
+    let listed = list_candidates(gateway, person, tabs, "").await?;
+    for batch in listed.organisations.chunks(BATCH_SIZE) {
+        match find_obstacles(gateway, person, member, batch).await {
+            Ok(obstacles) if obstacles.iter().any(String::is_empty) => return Ok(true),
+            Ok(_) => {}
+            // The move would fail in the same way.
+            Err(_) => return Ok(false),
+        }
+    }
+    Ok(!listed.next_page_token.is_empty())
+}
+
 async fn render(
     gateway: &Gateway,
     person: &Auth,
     (id, user_id): (String, String),
     query: String,
-    errors: FormErrors,
+    mut errors: FormErrors,
 ) -> Result<Response, Problem> {
     let tabs = Tabs::read(gateway, person, &id, "members").await?;
     tabs.require(Permission::MembersRemove)?;
     let request =
-        GetMembershipRequest { organisation_id: id.clone(), user_id, show_allowed_changes: false };
+        GetMembershipRequest { organisation_id: id, user_id, show_allowed_changes: false };
     let found = gateway.memberships(person.clone()).get_membership(request).await?;
     let member = found.into_inner().membership.unwrap_or_default();
-    let mut request = ListOrganisationsRequest {
+    let listed = list_candidates(gateway, person, &tabs, &query).await?;
+    let obstacles = match find_obstacles(gateway, person, &member, &listed.organisations).await {
+        Ok(obstacles) => obstacles,
+        Err(status) => {
+            errors = FormRejection::from(status).explain(&rows())?;
+            Vec::new()
+        }
+    };
+    let mut organisations = Vec::new();
+    let mut refusals = Vec::new();
+    for (organisation, obstacle) in listed.organisations.into_iter().zip(obstacles) {
+        if obstacle.is_empty() {
+            organisations.push(organisation);
+        } else {
+            refusals.push((organisation.display_name, obstacle_in_words(&obstacle)));
+        }
+    }
+    let has_more = !listed.next_page_token.is_empty();
+    let request_id = gateway.clock.new_id().to_string();
+    let content =
+        MoveForm { tabs, member, query, organisations, refusals, has_more, request_id, errors };
+    Ok(page(content.errors.status(), content))
+}
+
+/// Lists the other organisations at which the reader may add members.
+async fn list_candidates(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    query: &str,
+) -> Result<ListOrganisationsResponse, Status> {
+    let here = &tabs.organisation;
+    let top = highest_with(gateway, person, Permission::MembersCreate, here).await?;
+    // A reader with several tenants sees the others only by searching.
+    let is_below_top = query.is_empty() && (top.id != here.id || here.root);
+    let request = ListOrganisationsRequest {
+        parent_id: if is_below_top { top.id.clone() } else { String::new() },
         recursive: true,
-        query: query.clone(),
+        query: query.to_owned(),
         order_by: "display_name".to_owned(),
         permission: Permission::MembersCreate.as_str().to_owned(),
         ..Default::default()
     };
-    let mut organisations = Vec::new();
-    // A reader with several tenants sees the others only by searching.
-    let top = highest_with(gateway, person, Permission::MembersCreate, &tabs.organisation).await?;
-    if query.is_empty() && (top.id != id || tabs.organisation.root) {
-        request.parent_id.clone_from(&top.id);
-        organisations.push(Organisation {
-            id: top.id,
-            display_name: top.display_name,
-            ..Default::default()
-        });
-    }
-    let listed =
+    let mut listed =
         gateway.organisations(person.clone()).list_organisations(request).await?.into_inner();
-    organisations.extend(listed.organisations);
-    organisations.retain(|it| it.id != id);
-    let has_more = !listed.next_page_token.is_empty();
-    let request_id = gateway.clock.new_id().to_string();
-    let content = MoveForm { tabs, member, query, organisations, has_more, request_id, errors };
-    Ok(page(content.errors.status(), content))
+    if is_below_top {
+        let top = Organisation { id: top.id, display_name: top.display_name, ..Default::default() };
+        listed.organisations.insert(0, top);
+    }
+    listed.organisations.retain(|it| it.id != here.id);
+    Ok(listed)
+}
+
+/// Returns for each organisation the reason why the member cannot move there, or an empty text.
+async fn find_obstacles(
+    gateway: &Gateway,
+    person: &Auth,
+    member: &Membership,
+    organisations: &[Organisation],
+) -> Result<Vec<String>, Status> {
+    let request = PreviewMembershipMoveRequest {
+        organisation_id: member.organisation_id.clone(),
+        user_id: member.user_id.clone(),
+        new_organisation_ids: organisations.iter().map(|it| it.id.clone()).collect(),
+    };
+    match gateway.memberships(person.clone()).preview_membership_move(request).await {
+        // A release up to 0.4.0 has no preview.
+        Err(status) if status.code() == Code::Unimplemented => {
+            Ok(vec![String::new(); organisations.len()])
+        }
+        answer => Ok(answer?.into_inner().obstacles),
+    }
+}
+
+fn obstacle_in_words(obstacle: &str) -> String {
+    let cause = Cause::Reason(Reason::named(obstacle));
+    let row = form_messages::MEMBER_MOVE.iter().find(|(it, ..)| *it == cause);
+    translate(row.map_or("move-refused", |(.., message)| *message))
+}
+
+fn rows() -> Vec<Row> {
+    form_messages::beside("to", &[form_messages::MEMBER_MOVE, form_messages::MEMBER])
 }

@@ -222,6 +222,7 @@ answering!(MembershipService as services {
         ResumeMembershipResponse { membership: membership() };
     remove_membership(RemoveMembershipRequest) -> RemoveMembershipResponse =
         RemoveMembershipResponse::default();
+    preview_membership_move(PreviewMembershipMoveRequest) -> PreviewMembershipMoveResponse = Default::default();
     list_removed_memberships(ListRemovedMembershipsRequest) -> ListRemovedMembershipsResponse =
         ListRemovedMembershipsResponse { memberships: Vec::from_iter(membership()), next_page_token: next() };
     restore_membership(RestoreMembershipRequest) -> RestoreMembershipResponse =

@@ -53,12 +53,7 @@ impl Admission {
         offer: &Holding,
     ) -> Result<Self, Error> {
         let (subject, organisation) = key;
-        let grantor = call.grantor(rights, subject);
-        grantor.require(offer)?;
-        grantor.require_to_offer_attributes(&offer.attributes)?;
-        if subject == call.subject {
-            return Err(Denied::AboveCeiling(offer.roles.to_string()).into());
-        }
+        require_grantable(call, rights, subject, offer)?;
         require_no_membership(service, call, subject, organisation).await?;
         let read_at = service.clock.now();
         let account = account_of(service, subject, is_service_account).await;
@@ -86,16 +81,9 @@ impl Admission {
     ) -> Result<(), Error> {
         let Self { key: (subject, organisation), is_service_account, account, read_at } = self;
         let rights = change.service.rights(call, change, organisation).await?;
-        rights.require(Permission::MembersCreate)?;
-        require_bound_above(change, &account, organisation).await?;
-        let mut lacks_consent = false;
-        if !is_service_account {
-            let addition =
-                Addition { call, rights: &rights, subject, organisation, now: change.now };
-            let terms = addition.require_no_invitation(change, Some(&account)).await?;
-            offers::require_address(change, &terms.policy, &account.email).await?;
-            lacks_consent = terms.lacks_consent;
-        }
+        let addition = Addition { call, rights: &rights, subject, organisation, now: change.now };
+        let lacks_consent =
+            require_admissible(change, &addition, &account, is_service_account).await?;
         let new = change.new_member(subject, organisation);
         let new = NewMember { is_service_account, lacks_consent, ..new };
         let grantor = call.grantor(&rights, subject);
@@ -134,6 +122,39 @@ impl Admission {
         consequences::apply(change, difference, Cause::Addition { mail, offered, is_move }).await?;
         Ok(())
     }
+}
+
+/// Requires that the caller may give a new member all of an offer. Nobody can add themselves.
+pub(super) fn require_grantable(
+    call: &Call,
+    rights: &Rights,
+    subject: Uuid,
+    offer: &Holding,
+) -> Result<(), Error> {
+    let grantor = call.grantor(rights, subject);
+    grantor.require(offer)?;
+    grantor.require_to_offer_attributes(&offer.attributes)?;
+    if subject == call.subject {
+        return Err(Denied::AboveCeiling(offer.roles.to_string()).into());
+    }
+    Ok(())
+}
+
+/// Requires that the organisation takes this account from the caller. Returns [`NewMember::lacks_consent`].
+pub(super) async fn require_admissible(
+    connection: &db::Connection,
+    addition: &Addition<'_>,
+    account: &Account,
+    is_service_account: bool,
+) -> Result<bool, Error> {
+    addition.rights.require(Permission::MembersCreate)?;
+    require_bound_above(connection, account, addition.organisation).await?;
+    if is_service_account {
+        return Ok(false);
+    }
+    let terms = addition.require_no_invitation(connection, Some(account)).await?;
+    offers::require_address(connection, &terms.policy, &account.email).await?;
+    Ok(terms.lacks_consent)
 }
 
 /// Refuses a subject who is a member already, before an email to them is counted. A repeated request gets its

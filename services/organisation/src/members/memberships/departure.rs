@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use kernel::{Attributes, Time, parse_id};
+use kernel::{Attributes, Fields, Malformed, Time, parse_id};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, entity::prelude::*};
 
 use super::who_may_change::Rules;
@@ -15,8 +15,8 @@ use crate::{
         validity::Validity,
     },
     entity::{
-        application, application_access::Column as Access, group_queue, membership::State, removal,
-        role,
+        application, application_access::Column as Access, group_queue, membership::State,
+        organisation::PLATFORM, removal, role,
     },
     error::Error,
     foundation::{
@@ -128,30 +128,52 @@ pub(super) fn describe(call: &Call, member: &Member, now: Time) -> removal::Mode
     }
 }
 
-/// Returns all that the member had, and locks its applications against removal.
-///
-/// Applications that the organisation cannot use are left out, and so are deleted roles.
+/// Refuses the platform as either end of a move. There, the same roles give rights over all tenants.
+pub(super) fn require_tenants(from: Uuid, to: Uuid) -> Result<(), Error> {
+    for (field, id) in [("organisation_id", from), ("new_organisation_id", to)] {
+        if id == PLATFORM {
+            let expected = Malformed("an organisation other than the platform");
+            return Err(Fields::rejected(field, expected).into());
+        }
+    }
+    Ok(())
+}
+
+/// Returns the result of [`find_holding`], and locks its applications against removal.
 pub(super) async fn lock_holding(
     change: &Change<'_>,
     found: &removal::Model,
 ) -> Result<Holding, Error> {
+    let mut holding = find_holding(change, found).await?;
+    for id in Vec::from_iter(holding.access.keys().copied()) {
+        if !application::lock_against_removal(change, id).await? {
+            holding.access.remove(&id);
+        }
+    }
+    Ok(holding)
+}
+
+/// Returns all that the member had.
+///
+/// Applications that the organisation cannot use are left out, and so are deleted roles.
+pub(super) async fn find_holding(
+    connection: &db::Connection,
+    found: &removal::Model,
+) -> Result<Holding, Error> {
     let organisation = found.organisation_id;
-    let roles = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
+    let roles =
+        role::find_stored(connection, role::assignable_at(organisation), &found.roles).await?;
     let validity = Validity { valid_from: found.valid_from, expires_at: found.expires_at };
     let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, validity);
     holding.is_suspended = found.state == State::Suspended;
     holding.attributes = Attributes::from_stored(&found.attributes);
     let ids = found.application_roles.split_whitespace().filter_map(|id| parse_id(id).ok());
     let mut by_application = BTreeMap::<Uuid, Vec<Role>>::new();
-    for row in
-        role::Entity::find().filter(role::Column::Id.is_in(ids)).all(change.connection()).await?
-    {
+    for row in role::Entity::find().filter(role::Column::Id.is_in(ids)).all(connection).await? {
         by_application.entry(row.owner_id).or_default().push(row.role());
     }
     for (id, roles) in by_application {
-        if let Some(usable) = application::find_usable(change, id, organisation).await?
-            && application::lock_against_removal(change, id).await?
-        {
+        if let Some(usable) = application::find_usable(connection, id, organisation).await? {
             holding = holding.with_access(&usable, roles.into_iter().collect());
         }
     }

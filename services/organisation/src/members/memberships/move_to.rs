@@ -1,11 +1,10 @@
 use api::organisation::v1::{MoveMembershipRequest, MoveMembershipResponse};
-use kernel::{AuditAction, Fields, Malformed, parse_id};
+use kernel::{AuditAction, Fields, parse_id};
 
 use super::{admission::Admission, departure, view, who_may_change::Rules};
 use crate::{
     Organisations,
     domain::permission::Permission,
-    entity::organisation::PLATFORM,
     error::Error,
     foundation::{
         call::Call,
@@ -36,13 +35,7 @@ pub(crate) async fn move_to(
     rights.require(Permission::MembersRemove)?;
     let there = service.rights(call, database, to).await?;
     there.require(Permission::MembersCreate)?;
-    // At the platform, the same roles give rights over all tenants.
-    for (field, id) in [("organisation_id", from), ("new_organisation_id", to)] {
-        if id == PLATFORM {
-            let expected = Malformed("an organisation other than the platform");
-            return Err(Fields::rejected(field, expected).into());
-        }
-    }
+    departure::require_tenants(from, to)?;
     let Some(member) = Member::read(database, subject, from).await? else {
         service.replay_if_repeated(call).await?;
         return Err(Error::MembershipNotFound);

@@ -38,7 +38,7 @@ impl Member {
             (self.may_help(), link("name-propose", format!("{path}/name"))),
             (self.may_help(), dialog("phone-request", "phone-request-dialog")),
             (self.may_help(), dialog("reset-request", "reset-request-dialog")),
-            (self.may_move(), link("member-move", format!("{path}/move"))),
+            (self.may_move, link("member-move", format!("{path}/move"))),
             (self.may_suspend(), destructive(translate("member-suspend"), "member-suspend-dialog")),
             (self.may_remove(), destructive(translate("member-remove"), "member-remove-dialog")),
             (self.may_remove_from_all(), destructive(remove_all, "member-remove-all-dialog")),

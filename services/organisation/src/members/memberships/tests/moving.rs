@@ -34,6 +34,19 @@ async fn send(by: &Account, request: MoveMembershipRequest) -> Result<Membership
     Ok(by.memberships().move_membership(request).await?.into_inner().membership.unwrap())
 }
 
+/// Returns the reason with which the preview says that a move would fail.
+async fn preview(by: &Account, member: &Account, from: &str, to: &str) -> String {
+    let request = PreviewMembershipMoveRequest {
+        organisation_id: from.to_owned(),
+        user_id: member.id.to_string(),
+        new_organisation_ids: vec![to.to_owned()],
+    };
+    match by.memberships().preview_membership_move(request).await {
+        Ok(answer) => answer.into_inner().obstacles.remove(0),
+        refused => reason(refused),
+    }
+}
+
 async fn memberships_of(by: &Account, root: &str, member: &Account) -> Vec<Membership> {
     let request = ListMembershipsRequest {
         organisation_id: root.to_owned(),
@@ -68,6 +81,7 @@ async fn a_moved_member_keeps_roles_dates_suspension_and_shared_access(test_infr
     set_end(&owner, &hill, &ada, end).await.unwrap();
     suspend(&owner, &hill, &ada).await.unwrap();
 
+    assert_eq!(preview(&owner, &ada, &hill, &oak).await, "");
     let request_id = fixture.service.clock.new_id().to_string();
     let once = MoveMembershipRequest { request_id, ..request(&ada, &hill, &oak) };
     let moved = send(&owner, once.clone()).await.unwrap();
@@ -123,6 +137,9 @@ async fn t06_a_move_is_checked_as_an_addition_and_a_removal(test_infra: TestInfr
     ] {
         let before = memberships_of(&owner, &root, member).await;
         assert_eq!(reason(send(by, request(member, from, to)).await), expected);
+        // The last owner is refused for every destination, before the preview looks at one.
+        let foreseen = if member.id == owner.id { "LAST_OWNER" } else { expected };
+        assert_eq!(preview(by, member, from, to).await, foreseen);
         assert_eq!(memberships_of(&owner, &root, member).await, before, "{expected}");
     }
     let to_platform = send(&operator, request(&bob, &hill, &Uuid::nil().to_string())).await;
