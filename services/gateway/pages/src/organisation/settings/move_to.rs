@@ -1,3 +1,5 @@
+use std::{collections::HashMap, time::Duration};
+
 use api::{
     Reason,
     organisation::v1::{
@@ -22,7 +24,7 @@ use gateway_web::{
     page, translate, translate_count,
 };
 use kernel::Permission;
-use service::Auth;
+use service::{Auth, deadline};
 use tonic::Status;
 
 use super::{Tabs, saved};
@@ -38,6 +40,9 @@ use crate::{
 /// The value of `to` for an organisation that becomes a root.
 const ROOT: &str = "root";
 
+/// Internal: wait for the previews of the listed parents, before the remaining ones are offered unchecked.
+const PREVIEW_TIMEOUT: Duration = Duration::from_secs(2);
+
 /// The choice of the new parent.
 #[derive(Template)]
 #[template(path = "organisation/settings/move.html")]
@@ -45,6 +50,8 @@ struct Choose {
     tabs: Tabs,
     query: String,
     organisations: Vec<Organisation>,
+    /// The names of the destinations that would be refused, each with the reason.
+    refusals: Vec<(String, String)>,
     next_page_token: String,
     /// True if the person may make the organisation a root.
     may_make_root: bool,
@@ -157,26 +164,70 @@ async fn choose(
         let is_below = other.path.iter().any(|above| above.id == id);
         other.id != id && other.id != tabs.organisation.parent_id && !is_below
     });
-    let mut errors = FormErrors::default();
-    if let Some(problem) = rejection {
-        let request = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
-        let roles = list_roles(gateway, person, request).await?;
-        let rejection = FormRejection::from(problem)
-            .map_value("role", |key| role_names(&roles, &[key.to_owned()]));
-        errors = rejection
-            .explain(form_messages::MOVE)
-            .unwrap_or_else(|_| FormErrors::one("query", translate("move-refused")));
-    }
     let may_make_root = at_platform && !tabs.organisation.root;
-    let choose = Choose {
+    let parents = listed.organisations.iter().map(|it| it.id.clone());
+    let parents = Vec::from_iter(may_make_root.then(String::new).into_iter().chain(parents));
+    let mut problems = find_problems(gateway, person, id, parents).await;
+    let request = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
+    let roles = list_roles(gateway, person, request).await?;
+    let explain = |problem: Problem| {
+        FormRejection::from(problem)
+            .map_value("role", |key| role_names(&roles, &[key.to_owned()]))
+            .explain(form_messages::MOVE)
+            .unwrap_or_else(|_| FormErrors::one("query", translate("move-refused")))
+    };
+    let sentence = |problem: Problem| explain(problem).of("query").unwrap_or_default().to_owned();
+    let mut choose = Choose {
         tabs,
         query,
-        organisations: listed.organisations,
+        organisations: Vec::new(),
+        refusals: Vec::new(),
         next_page_token: listed.next_page_token,
         may_make_root,
-        errors,
+        errors: rejection.map(explain).unwrap_or_default(),
     };
+    for parent in listed.organisations {
+        match problems.remove(&parent.id) {
+            None => choose.organisations.push(parent),
+            // Most organisations are on the lowest tier, and the reader cannot change that.
+            Some(problem)
+                if problem.reason() == Reason::DepthExceeded && choose.query.is_empty() => {}
+            Some(problem) => choose.refusals.push((parent.display_name, sentence(problem))),
+        }
+    }
+    if let Some(problem) = problems.remove("") {
+        choose.may_make_root = false;
+        choose.refusals.push((translate("move-root"), sentence(problem)));
+    }
     Ok(page(choose.errors.status(), choose))
+}
+
+/// Returns the refusals of a move, by the new parent. An empty parent makes the organisation a root.
+async fn find_problems(
+    gateway: &Gateway,
+    person: &Auth,
+    id: &str,
+    parents: Vec<String>,
+) -> HashMap<String, Problem> {
+    let mut organisations = gateway.organisations(person.clone());
+    let mut problems = HashMap::new();
+    let previews = async {
+        for parent in parents {
+            let request = PreviewOrganisationMoveRequest {
+                id: id.to_owned(),
+                new_parent_id: parent.clone(),
+                page_size: 1,
+                ..Default::default()
+            };
+            let problem =
+                organisations.preview_organisation_move(request).await.err().map(Problem::from);
+            if let Some(problem) = problem.filter(|it| it.status.is_client_error()) {
+                problems.insert(parent, problem);
+            }
+        }
+    };
+    deadline::within(PREVIEW_TIMEOUT, previews).await;
+    problems
 }
 
 async fn preview(
