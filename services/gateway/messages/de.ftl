@@ -1000,6 +1000,7 @@ invitations-none = Keine Einladungen gefunden.
     .settled = Angenommene, abgelehnte und widerrufene Einladungen stehen hier.
 invitation-again = Erneut senden
 invitation-revoke = Widerrufen
+invitation-blocked = Die Einladung lässt sich nicht erneut senden, weil diese Adresse für E-Mails gesperrt ist. Korrigieren Sie die Adresse, oder fragen Sie die Betreiber dieser Plattform.
 invitation-settled = Diese Einladung wurde bereits angenommen, abgelehnt oder widerrufen.
 invitation-obstacle = Zurzeit kann niemand diese Einladung annehmen, zum Beispiel weil die einladende Person nicht mehr da ist. Senden Sie sie noch einmal, um im eigenen Namen einzuladen.
 mail-backlog = { $count ->

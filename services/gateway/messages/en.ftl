@@ -1000,6 +1000,7 @@ invitations-none = No invitations found.
     .settled = Accepted, declined and revoked invitations are kept here.
 invitation-again = Resend
 invitation-revoke = Revoke
+invitation-blocked = The invitation cannot be resent, because this address is blocked for emails. Correct the address, or ask the people who run this platform.
 invitation-settled = This invitation has already been accepted, declined or revoked.
 invitation-obstacle = At the moment nobody can accept this invitation, for example because the inviter has left. Resend it to invite in your own name.
 mail-backlog = { $count ->

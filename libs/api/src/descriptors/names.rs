@@ -204,10 +204,12 @@ pub fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
         ("AccessRequest", "may_reopen" | "reserved_role")
         | ("Application", "removal_reserved")
+        | ("ApplicationAccess", "may_reissue")
         | ("Organisation", "archiving_reserved" | "may_delete" | "may_choose_client_id")
         | ("Directory", "client_secret" | "ldap_password")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_revoke" | "may_update")
+        | ("Invitation", "is_reissue_suppressed" | "may_remind")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
         | ("ListApplicationsResponse", "offers")

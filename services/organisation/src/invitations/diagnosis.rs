@@ -7,8 +7,11 @@ use api::{
         ListSuppressionsRequest, SuppressionReason,
         suppression_service_client::SuppressionServiceClient,
     },
-    organisation::v1::{DiagnosisReason as Reason, ErrorReason},
+    organisation::v1::{
+        DiagnosisReason as Reason, ErrorReason, Invitation, InvitationDeliveryState,
+    },
 };
+use futures::future::join_all;
 use kernel::{Time, Uuid};
 use sea_orm::{ColumnTrait as _, DbErr, QueryFilter as _};
 use service::deadline;
@@ -21,6 +24,7 @@ use crate::{
         queued_mail,
     },
     error::Error,
+    foundation::call::Call,
 };
 
 /// Internal: wait for the notification service, before a resend or a diagnosis goes on without it.
@@ -107,4 +111,37 @@ pub(super) async fn require_reachable(service: &Organisations, email: &str) -> R
         Some(Ok(Some(_))) => Err(Error::AddressSuppressed),
         _ => Ok(()),
     }
+}
+
+/// Clears `may_reissue` if [`require_reachable`] would refuse the resend. No transaction may be open.
+///
+/// Programs show no buttons, so they do not pay for the lookup.
+pub(super) async fn mark_suppressed(
+    service: &Organisations,
+    call: &Call,
+    invitation: &mut Invitation,
+) {
+    if call.is_person()
+        && invitation.may_reissue
+        && require_reachable(service, &invitation.email).await.is_err()
+    {
+        invitation.may_reissue = false;
+        invitation.is_reissue_suppressed = true;
+    }
+}
+
+/// Applies [`mark_suppressed`] to those invitations of a list whose last email was lost. Each costs a call.
+pub(crate) async fn mark_suppressed_in_list(
+    service: &Organisations,
+    call: &Call,
+    invitations: &mut [Invitation],
+) {
+    use InvitationDeliveryState::{Bounced, Failed, Suppressed};
+    let mut lookups = Vec::new();
+    for invitation in invitations {
+        if matches!(invitation.delivery_state(), Failed | Bounced | Suppressed) {
+            lookups.push(mark_suppressed(service, call, invitation));
+        }
+    }
+    join_all(lookups).await;
 }

@@ -2,13 +2,15 @@ use api::organisation::v1::{ErrorReason, GetInvitationRequest, GetInvitationResp
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{answers::acceptance, orphans};
+use super::{answers::acceptance, diagnosis, orphans};
 use crate::{
     Organisations,
+    domain::permission::Permission,
     entity::{application, invitation, person},
     error::Error,
     foundation::call::Call,
     invitations,
+    shared_rules::offers::target_application::find_target_application,
 };
 
 /// Returns one invitation. Needs `invitations.read` at its organisation, except for its inviter and its invitee.
@@ -21,14 +23,23 @@ pub(crate) async fn get(
     let id = Fields::only("id", parse_id(&id))?;
     let database = service.database.read();
     let now = service.clock.now();
-    if let Some((found, _)) = invitations::find_visible_to(database, id, call, now).await? {
+    if let Some((found, rights)) = invitations::find_visible_to(database, id, call, now).await? {
         let names = find_names(database, &found).await?;
         let needs_check = orphans::is_expired_and_privileged(service, call, &found, now).await?;
+        let may_remind = call.is_person()
+            && found.state == invitation::State::Accepted
+            && rights.allow(Permission::InvitationsReissue)
+            && find_target_application(database, &found, now).await?.is_some()
+            && diagnosis::require_reachable(service, &found.email).await.is_ok();
         let mut invitation =
             acceptance::build_proto(service, database, found, Some(call), now).await?;
         if let Some(invitation) = invitation.as_mut().filter(|_| needs_check) {
             // A bulk resend must not take it over unseen.
             invitation.obstacle = ErrorReason::InviterLostRight.to_string();
+        }
+        if let Some(invitation) = &mut invitation {
+            invitation.may_remind = may_remind;
+            diagnosis::mark_suppressed(service, call, invitation).await;
         }
         return Ok(GetInvitationResponse { invitation: invitation.map(|it| names.add_to(it)) });
     }

@@ -84,6 +84,8 @@ pub(crate) async fn get(by: &Account, id: &str) -> Invitation {
         assigned_role_display_name: String::new(),
         may_reissue: false,
         may_revoke: false,
+        is_reissue_suppressed: false,
+        may_remind: false,
         may_update: false,
         diagnosis: 0,
         ..read.invitation.unwrap()

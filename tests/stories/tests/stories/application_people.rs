@@ -259,6 +259,7 @@ async fn an_accepted_invitation_is_sent_again_with_the_application() {
     let url = scene.owner.url(&page);
     let refused = scene.owner.submit_with_cookie(&url, &[("action", "remind")], &cookie).await;
     assert!(refused.page.contains("give them access"), "{}", refused.page);
+    assert!(!refused.page.contains("value=\"remind\""), "{}", refused.page);
     assert_eq!(scene.owner.post(&reissue, &json!({})).await.reason(), "INVITATION_ACCEPTED");
     scene
         .owner

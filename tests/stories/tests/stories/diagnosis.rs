@@ -68,6 +68,7 @@ async fn a_resend_to_a_suppressed_address_is_refused_and_keeps_the_link() {
     let answer =
         case.admin.submit_with_cookie(&url, &[("action", "reissue")], &case.admin_cookie).await;
     assert!(answer.page.contains("Nothing was sent"), "{}", answer.page);
+    assert!(!answer.page.contains("value=\"reissue\""), "{}", answer.page);
     case.enrol(2).await;
     case.is_free().await;
 }

@@ -94,13 +94,6 @@ impl OneInvitation {
         has_ended && self.tabs.may(Permission::InvitationsCreate)
     }
 
-    /// Returns true if the member can get an email that leads to the application of their invitation.
-    fn may_remind(&self) -> bool {
-        self.invitation.state() == InvitationState::Accepted
-            && !self.invitation.application_id.is_empty()
-            && self.tabs.may(Permission::InvitationsReissue)
-    }
-
     fn roles(&self) -> String {
         role_list(&self.invitation.role_display_names)
     }
@@ -109,9 +102,8 @@ impl OneInvitation {
     fn bounced_mail(&self) -> Option<&str> {
         let has_bounced = super::has_bounced(&self.invitation.delivery_reason);
         let newest = self.mails.as_ref()?.first().filter(|_| has_bounced && self.is_open());
-        newest
-            .map(Mail::id)
-            .filter(|_| self.tabs.may(Permission::DeliveriesResend) && self.invitation.may_reissue)
+        let may_reissue = self.invitation.may_reissue || self.invitation.is_reissue_suppressed;
+        newest.map(Mail::id).filter(|_| self.tabs.may(Permission::DeliveriesResend) && may_reissue)
     }
 
     /// Returns the first and the last day of the membership, if it has them, each with its label.

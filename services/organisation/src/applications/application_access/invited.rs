@@ -39,6 +39,7 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         invitation_id: offer.id.to_string(),
         organisation_display_name: String::new(),
         invitation_diagnosis: 0,
+        may_reissue: false,
         membership_diagnosis: 0,
         membership_diagnosis_time: None,
         time_zone: String::new(),

@@ -31,7 +31,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
-    invitations::answers::acceptance,
+    invitations::{answers::acceptance, diagnosis::mark_suppressed_in_list},
 };
 
 /// Lists the members of an organisation who have access to an application, by name or as they joined.
@@ -210,11 +210,13 @@ impl People<'_> {
         });
         let offers = Vec::from_iter(offers);
         let mut evaluated = match offers.is_empty() {
-            true => Vec::new().into_iter(),
+            true => Vec::new(),
             false => {
-                acceptance::build_protos(service, connection, offers, None, now).await?.into_iter()
+                acceptance::build_protos(service, connection, offers, Some(self.call), now).await?
             }
         };
+        mark_suppressed_in_list(service, self.call, &mut evaluated).await;
+        let mut evaluated = evaluated.into_iter();
         let access = page.rows.into_iter().filter_map(|(_, row)| match row {
             Row::Member(place, member) => {
                 let (reason, time) = match member.is_account_suspended {
@@ -227,10 +229,14 @@ impl People<'_> {
                     ..held.remove(&place)?
                 })
             }
-            Row::Invited(offer) => Some(ApplicationAccess {
-                invitation_diagnosis: evaluated.next().map_or(0, |it| it.diagnosis),
-                ..invited::to_access(*offer, &assigned, now)
-            }),
+            Row::Invited(offer) => {
+                let invitation = evaluated.next().unwrap_or_default();
+                Some(ApplicationAccess {
+                    invitation_diagnosis: invitation.diagnosis,
+                    may_reissue: invitation.may_reissue,
+                    ..invited::to_access(*offer, &assigned, now)
+                })
+            }
         });
         Ok(ListApplicationAccessResponse {
             access: access.collect(),

@@ -240,6 +240,8 @@ impl Model {
             may_reissue: false,
             may_update: false,
             may_revoke: false,
+            is_reissue_suppressed: false,
+            may_remind: false,
             acceptable: state == proto::InvitationState::Pending,
             obstacle: String::new(),
             diagnosis: proto::DiagnosisReason::Unspecified.into(),

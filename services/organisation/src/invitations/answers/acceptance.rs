@@ -5,7 +5,7 @@ pub(crate) mod inviter_recheck;
 
 use std::collections::{BTreeSet, HashMap};
 
-use api::organisation::v1::{self as proto, ErrorReason};
+use api::organisation::v1::{self as proto, DiagnosisReason, ErrorReason};
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
@@ -331,7 +331,13 @@ impl AcceptanceContext {
         let may_offer = (is_own || rights.allow(Permission::InvitationsReissue))
             && may_offer_attributes
             && resolved.authorise(&grantor, until).is_ok();
-        invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);
+        // A new link would meet the same obstacle.
+        let is_futile = matches!(
+            invitation.diagnosis(),
+            DiagnosisReason::DomainNotAllowed | DiagnosisReason::MembershipSuspended
+        );
+        invitation.may_reissue =
+            !offer.email.is_empty() && !is_futile && (is_onboarding || may_offer);
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no

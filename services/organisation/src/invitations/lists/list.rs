@@ -20,7 +20,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
-    invitations::{answers::acceptance, inviters_own, platform_callback},
+    invitations::{answers::acceptance, diagnosis, inviters_own, platform_callback},
 };
 
 /// Lists the invitations of an organisation, and on request of all organisations below it.
@@ -138,6 +138,7 @@ pub(crate) async fn list(
         }
     }
     invitations.retain(|it| obstacle.is_empty() || it.obstacle == obstacle);
+    diagnosis::mark_suppressed_in_list(service, call, &mut invitations).await;
     let total_size = match found {
         _ if !show_total => 0,
         Some(found) => found,
