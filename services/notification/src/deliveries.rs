@@ -164,6 +164,7 @@ fn to_api(row: Model, sees_all: bool) -> Delivery {
         reason: row.reason,
         generation: row.generation,
         issue: row.issue,
+        resend_obstacle: String::new(),
     }
 }
 

@@ -206,6 +206,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
         | ("Application", "removal_reserved")
         | ("ApplicationAccess", "may_reissue")
         | ("Organisation", "archiving_reserved" | "may_delete" | "may_choose_client_id")
+        | ("Delivery", "resend_obstacle")
         | ("Directory", "client_secret" | "ldap_password")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_revoke" | "may_update")

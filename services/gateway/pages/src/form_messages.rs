@@ -331,7 +331,7 @@ pub(crate) const DELIVERY: &[Row] = &[
     (Reason(DeliverySuperseded), "actions", "delivery-superseded"),
     (Reason(DeliveryNotResendable), "actions", "delivery-changed"),
     (Reason(DeliveryClaimed), "actions", "delivery-changed"),
-    (Reason(DeliveryResentTooOften), "actions", "delivery-too-often"),
+    (Reason(DeliveryResentTooOften), "actions", "delivery-exhausted"),
     (Reason(TooManyMails), "actions", "delivery-too-often"),
     (Reason(PermissionMissing), "actions", "problem-forbidden"),
 ];

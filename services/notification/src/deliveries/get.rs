@@ -1,8 +1,8 @@
 use api::notification::v1::{DeliveryAttempt, GetDeliveryRequest, GetDeliveryResponse};
 use kernel::{Fields, parse_id};
-use service::Caller;
+use service::{Caller, CallerKind};
 
-use super::{may_read, may_see_all, to_api};
+use super::{may_read, may_see_all, resending::find_obstacles, to_api};
 use crate::{
     Notification,
     entity::{attempt, delivery},
@@ -30,7 +30,11 @@ pub(crate) async fn get_delivery(
     if !sees_replies && !is_help_desk(notification, caller).await? {
         return Err(not_found());
     }
-    let mut delivery = to_api(row, sees_replies && may_see_all(notification, caller).await?);
+    let sees_all = sees_replies && may_see_all(notification, caller).await?;
+    let mut delivery = to_api(row.clone(), sees_all);
+    if sees_all && matches!(caller.kind, CallerKind::Person { .. }) {
+        delivery.resend_obstacle = find_obstacles(notification, &[row]).await?.remove(0);
+    }
     let rows = attempt::list_last(notification.database.read(), id).await?;
     let mut attempts: Vec<DeliveryAttempt> = rows.into_iter().map(Into::into).collect();
     if !sees_replies {

@@ -3,9 +3,9 @@ use api::notification::v1::{
 };
 use db::PageRequest;
 use kernel::{EmailAddress, Fields, Malformed, parse_id};
-use service::Caller;
+use service::{Caller, CallerKind};
 
-use super::{may_read, may_see_all, to_api};
+use super::{may_read, may_see_all, resending::find_obstacles, to_api};
 use crate::{
     Notification,
     entity::delivery::{self, DeliveryFilter, State},
@@ -63,15 +63,19 @@ pub(crate) async fn list_deliveries(
     let total_size = if show_total { db::count(database, filter.select()).await? } else { 0 };
     let rows = delivery::list(database, filter, &page).await?;
     let page = page.cut(rows, |row| row.id);
+    let mut obstacles = Vec::new();
+    if sees_all && organisation_id.is_none() && matches!(caller.kind, CallerKind::Person { .. }) {
+        obstacles = find_obstacles(notification, &page.rows).await?;
+    }
     let show = |row| match sees_replies {
         true => to_api(row, sees_all),
         false => Delivery { last_error: String::new(), ..to_api(row, sees_all) },
     };
-    Ok(ListDeliveriesResponse {
-        deliveries: page.rows.into_iter().map(show).collect(),
-        next_page_token: page.next_page_token,
-        total_size,
-    })
+    let mut deliveries = Vec::from_iter(page.rows.into_iter().map(show));
+    for (delivery, obstacle) in deliveries.iter_mut().zip(obstacles) {
+        delivery.resend_obstacle = obstacle;
+    }
+    Ok(ListDeliveriesResponse { deliveries, next_page_token: page.next_page_token, total_size })
 }
 
 /// Parses the state to filter by, if there is one.

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use api::notification::v1::ErrorReason;
 use api::organisation::v1::{
     BatchGetInvitationMailsRequest, GetInvitationMailRequest,
     invitation_service_client::InvitationServiceClient,
@@ -24,6 +25,7 @@ use crate::{
         suppression,
     },
     error::Error,
+    suppressions::blocked_emails,
 };
 
 /// Queues locked deliveries as new emails. The number of statements does not depend on their number.
@@ -86,6 +88,32 @@ pub(super) fn require_resendable(
         return Err(Error::AddressSuppressed);
     }
     Ok(())
+}
+
+/// Returns for each of at most 100 deliveries why a forced resend would fail, or an empty text. No transaction may be
+/// open.
+pub(super) async fn find_obstacles(
+    notification: &Notification,
+    rows: &[Model],
+) -> Result<Vec<String>, Error> {
+    let database = notification.database.read();
+    let emails = Vec::from_iter(rows.iter().map(|row| row.recipient.as_str()));
+    let suppressed =
+        blocked_emails::find_reasons(database, &notification.suppression_key, emails.into_iter())
+            .await?;
+    let superseded = find_superseded(notification, rows).await;
+    let obstacle = |row: &Model| {
+        let reason = match require_resendable(row, suppressed.get(&row.recipient).copied(), true) {
+            // This comes first, because lifting a suppression would not help.
+            _ if superseded.contains(&row.id) => ErrorReason::DeliverySuperseded,
+            Ok(()) => return String::new(),
+            Err(Error::AddressSuppressed) => ErrorReason::AddressSuppressed,
+            Err(Error::DeliveryResentTooOften(_)) => ErrorReason::DeliveryResentTooOften,
+            Err(_) => ErrorReason::DeliveryNotResendable,
+        };
+        reason.to_string()
+    };
+    Ok(rows.iter().map(obstacle).collect())
 }
 
 /// Returns those of at most 100 deliveries whose invitation does not need them any more. No transaction may be open.

@@ -51,6 +51,7 @@ impl Deliveries {
     fn may_resend(&self, delivery: &Delivery) -> bool {
         use DeliveryState::{Bounced, Failed, Suppressed};
         matches!(delivery.state(), Failed | Bounced | Suppressed)
+            && delivery.resend_obstacle.is_empty()
             && self.tabs.may(Permission::DeliveriesResend)
     }
 

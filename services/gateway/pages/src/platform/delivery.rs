@@ -1,6 +1,9 @@
-use api::notification::v1::{
-    AllowMailsRequest, AttemptOutcome, Delivery, DeliveryAttempt, DeliveryState,
-    GetDeliveryRequest, ResendDeliveryRequest,
+use api::{
+    Reason,
+    notification::v1::{
+        AllowMailsRequest, AttemptOutcome, Delivery, DeliveryAttempt, DeliveryState,
+        GetDeliveryRequest, ResendDeliveryRequest,
+    },
 };
 use askama::Template;
 use axum::{
@@ -50,6 +53,19 @@ impl OneDelivery {
     /// Returns true if the email can be resent. An email that was sent goes out a second time.
     fn can_be_sent(&self) -> bool {
         !matches!(self.delivery.state(), DeliveryState::Queued | DeliveryState::Sending)
+    }
+
+    /// Says why a resend would be refused. After a bounce, the button lifts the suppression first.
+    fn obstacle(&self) -> Option<String> {
+        let message = match Reason::named(&self.delivery.resend_obstacle) {
+            Reason::AddressSuppressed if !has_bounced(&self.delivery.reason) => {
+                "delivery-suppressed"
+            }
+            Reason::DeliverySuperseded => "delivery-outdated",
+            Reason::DeliveryResentTooOften => "delivery-exhausted",
+            _ => return None,
+        };
+        Some(translate(message))
     }
 
     fn was_sent(&self) -> bool {
