@@ -15,8 +15,7 @@ pub(crate) async fn remind(
     let change = service.begin(call).await?;
     let mut review = lock_to_manage(call, &change, id).await?;
     require_open(&review)?;
-    let allowed_at = review.reminded_at.map(|at| at + schedule::MIN_REMINDER_INTERVAL);
-    if let Some(allowed_at) = allowed_at.filter(|at| change.now < *at) {
+    if let Some(allowed_at) = schedule::reminders_paused_until(&review, change.now) {
         let retry_after = (allowed_at - change.now).to_std().unwrap_or_default();
         return Err(Error::TooManyReminders { retry_after });
     }

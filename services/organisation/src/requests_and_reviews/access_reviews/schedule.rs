@@ -238,3 +238,8 @@ async fn repeat(change: &Change<'_>, review: &mut Model) -> Result<(), DbErr> {
     }
     Ok(())
 }
+
+/// Returns the time from which the reviewers can be reminded again, unless that is possible now.
+pub(super) fn reminders_paused_until(review: &Model, now: Time) -> Option<Time> {
+    review.reminded_at.map(|at| at + MIN_REMINDER_INTERVAL).filter(|at| now < *at)
+}

@@ -5,7 +5,8 @@ use kernel::Time;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{
-    current_rights::Present, require_to_manage, require_to_read, scan::BATCH_ITEMS, who_may_review,
+    current_rights::Present, require_to_manage, require_to_read, scan::BATCH_ITEMS, schedule,
+    who_may_review,
 };
 use crate::{
     Organisations,
@@ -62,6 +63,7 @@ pub(super) async fn build_protos(
             etag: db::etag(row.version),
             may_manage: require_to_manage(rights).is_ok(),
             may_read_all,
+            is_recently_reminded: schedule::reminders_paused_until(row, now).is_some(),
             ..Default::default()
         }
     };

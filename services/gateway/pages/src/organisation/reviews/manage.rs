@@ -112,6 +112,8 @@ struct Progress {
     tabs: Tabs,
     review: AccessReview,
     listed: ListAccessReviewProgressResponse,
+    /// True if the organisation that has started the review decides some of its items.
+    has_own_items: bool,
     is_reminded: bool,
     due: String,
     request_id: String,
@@ -138,11 +140,13 @@ impl Progress {
             read(gateway, person, id, ""),
             service.list_access_review_progress(request),
         )?;
+        let own = read(gateway, person, id, &review.organisation_id).await?;
         Ok(Self {
             tabs,
             due: days::field(review.due_at),
             review,
             listed: listed.into_inner(),
+            has_own_items: own.counts.is_some_and(|it| it.total > 0),
             is_reminded: !parameters.text("reminded").is_empty(),
             request_id: gateway.clock.new_id().to_string(),
             errors: FormErrors::default(),

@@ -18,6 +18,7 @@ use crate::{
 testkit::on_both_databases!(
     a_row_goes_to_the_nearest_level_that_may_decide_it,
     a_row_does_not_move_down_to_a_new_administrator,
+    the_progress_leads_to_the_list_with_the_undecided,
     the_first_read_after_a_change_has_its_counts,
     a_change_that_was_pruned_from_the_feed_is_counted,
     a_review_far_behind_the_feed_compares_all_rows,
@@ -61,6 +62,22 @@ async fn a_row_goes_to_the_nearest_level_that_may_decide_it(test_infra: TestInfr
     assert_eq!((counts.undecided, counts.gone), (1, 1));
     close(&owner, &id).await.unwrap();
     assert!(pending(&owner, &root).await.is_empty());
+}
+
+async fn the_progress_leads_to_the_list_with_the_undecided(test_infra: TestInfra) {
+    let Scene { fixture, owner, root, school, head, ada } = Scene::set(test_infra).await;
+    let id = create(&head, new(&fixture, &school)).await.unwrap().id;
+    let reviewer = async |by: &Account| {
+        let request = ListAccessReviewProgressRequest { id: id.clone(), ..Default::default() };
+        let listed = by.access_reviews().list_access_review_progress(request).await.unwrap();
+        listed.into_inner().organisations.remove(0).reviewer_organisation_id
+    };
+    assert_eq!(reviewer(&owner).await, school);
+
+    let item = item_of(&head, &id, &ada).await;
+    assert_eq!(decide(&head, &id, &[&item], AccessReviewDecision::Keep).await, "OK");
+    assert_eq!(reviewer(&owner).await, root);
+    assert_eq!(reviewer(&head).await, "");
 }
 
 async fn a_row_does_not_move_down_to_a_new_administrator(test_infra: TestInfra) {
