@@ -201,6 +201,7 @@ confirm-role = Rolle bestätigen
     .confirm = Bestätigen
     .out-of-reach = Die Anwendung kann diese Organisation nicht für Sie verwalten. Gehen Sie zurück, und melden Sie sich dort erneut an.
     .gone = Dieses Mitglied, diese Einladung oder diesen Antrag gibt es in der Organisation nicht. Gehen Sie zurück, und wählen Sie erneut.
+    .impossible = Diese Änderung können Sie für diese Person nicht vornehmen. Gehen Sie zurück, oder fragen Sie jemanden mit der Rolle Inhaber.
     .unknown-role = Diese Rolle gibt es in der Organisation nicht. Gehen Sie zurück, und wählen Sie erneut.
     .changed = Jemand hat diese Angaben gerade geändert. Prüfen Sie sie, und bestätigen Sie erneut.
     .malformed = Der Link braucht genau eine gültige user_id, email, invitation_id oder access_request_id und dazu passend role oder action. Kein Parameter darf doppelt vorkommen.

@@ -201,6 +201,7 @@ confirm-role = Confirm a role
     .confirm = Confirm
     .out-of-reach = The application cannot manage this organisation for you. Go back, and sign in to it again.
     .gone = This organisation has no such member, invitation or request. Go back, and choose again.
+    .impossible = You cannot make this change for this person. Go back, or ask an owner of the organisation.
     .unknown-role = This organisation has no such role. Go back, and choose again.
     .changed = Somebody has just changed these details. Check them, and confirm again.
     .malformed = The link needs exactly one valid user_id, email, invitation_id or access_request_id, and a role or an action that fits it. No parameter may occur twice.

@@ -118,7 +118,7 @@ async fn answer(
             pairs.into_iter().filter(|(_, text)| !text.is_empty()),
         )
     };
-    let (confirmation, mut errors) =
+    let (mut confirmation, mut errors) =
         match Confirmation::read(gateway, &link, &checked, action, target).await {
             Ok(confirmation) => (Some(confirmation), FormErrors::default()),
             Err(rejection) => (None, rejection.explain(CONFIRMED_ROLE)?),
@@ -131,6 +131,13 @@ async fn answer(
                 );
             }
             Err(rejection) => errors = rejection.explain(&confirmation.action.form_messages())?,
+        }
+    }
+    // This comes after the change, so that a double click still gets the answer to the first.
+    if let Some(obstacle) = confirmation.as_ref().and_then(|it| it.recipient.obstacle) {
+        confirmation = None;
+        if errors.is_empty() {
+            errors.add("actions", translate(obstacle));
         }
     }
     follow_appearance(gateway, &checked.application_id).await;
@@ -163,6 +170,7 @@ impl Confirmation {
         let organisation = found.into_inner().organisation.ok_or_else(Problem::internal)?;
         let of_roles =
             ListRolesRequest { organisation_id: organisation.id.clone(), ..Default::default() };
+        let key = link.text("role");
         let (roles, recipient) = tokio::try_join!(
             list_roles(gateway, &auth, of_roles),
             RoleRecipient::read(
@@ -170,7 +178,8 @@ impl Confirmation {
                 auth.clone(),
                 organisation.id.clone(),
                 action,
-                target.clone()
+                target.clone(),
+                key
             ),
         )?;
         let application_id = checked.application_id.clone();
@@ -179,7 +188,6 @@ impl Confirmation {
         if !is_own || recipient.organisation_id != organisation.id {
             return Err(error("confirm-role.gone").into());
         }
-        let key = link.text("role");
         let role = roles.into_iter().find(|role| role.key.eq_ignore_ascii_case(key));
         let action = match &role {
             None if !key.is_empty() => return Err(error("confirm-role.unknown-role").into()),

@@ -1,11 +1,19 @@
 //! The member, invitee or requester who gets the confirmed role.
 
-use api::organisation::v1::{GetAccessRequestRequest, GetInvitationRequest, GetMembershipRequest};
+use api::{
+    Reason,
+    organisation::v1::{
+        AccessRequest, AccessRequestState, GetAccessRequestRequest, GetInvitationRequest,
+        GetMembershipRequest, Invitation, InvitationState,
+    },
+};
 use gateway_web::http::clients::Gateway;
 use service::Auth;
 use tonic::Status;
 
 use super::action::RoleAction;
+
+const IMPOSSIBLE: &str = "confirm-role.impossible";
 
 #[derive(Default)]
 pub(super) struct RoleRecipient {
@@ -23,6 +31,8 @@ pub(super) struct RoleRecipient {
     /// The keys of the roles that a member can get only with an approval.
     pub roles_to_propose: Vec<String>,
     pub etag: String,
+    /// The message that says why the action would be refused.
+    pub obstacle: Option<&'static str>,
 }
 
 impl RoleRecipient {
@@ -32,6 +42,7 @@ impl RoleRecipient {
         organisation_id: String,
         action: RoleAction,
         target: String,
+        role: &str,
     ) -> Result<Self, Status> {
         Ok(match action {
             RoleAction::Grant | RoleAction::Propose | RoleAction::Resume => {
@@ -42,14 +53,25 @@ impl RoleRecipient {
                 };
                 let found = gateway.memberships(auth).get_membership(request).await?.into_inner();
                 let member = found.membership.unwrap_or_default();
+                let allowed = found.allowed_changes.unwrap_or_default();
+                let mut possible = allowed
+                    .roles_to_give
+                    .iter()
+                    .chain(&allowed.roles_to_propose)
+                    .chain(&member.roles);
+                let is_allowed = match action {
+                    RoleAction::Resume => allowed.may_resume,
+                    _ => possible.any(|key| key.eq_ignore_ascii_case(role)),
+                };
                 Self {
+                    obstacle: (!is_allowed).then_some(IMPOSSIBLE),
                     organisation_id: member.organisation_id,
                     email: member.email,
                     name: member.display_name,
                     is_service_account: member.is_service_account,
                     roles: member.roles,
                     role_names: member.role_display_names,
-                    roles_to_propose: found.allowed_changes.unwrap_or_default().roles_to_propose,
+                    roles_to_propose: allowed.roles_to_propose,
                     etag: member.etag,
                     ..Default::default()
                 }
@@ -60,6 +82,7 @@ impl RoleRecipient {
                 let found = gateway.invitations(auth).get_invitation(request).await?;
                 let invitation = found.into_inner().invitation.unwrap_or_default();
                 Self {
+                    obstacle: invitation_obstacle(&invitation, action),
                     organisation_id: invitation.organisation_id,
                     application_id: invitation.application_id,
                     email: invitation.email,
@@ -75,6 +98,7 @@ impl RoleRecipient {
                 let found = gateway.access_requests(auth).get_access_request(request).await?;
                 let request = found.into_inner().access_request.unwrap_or_default();
                 Self {
+                    obstacle: request_obstacle(&request),
                     organisation_id: request.organisation_id,
                     application_id: request.application_id,
                     email: request.requester_email,
@@ -86,5 +110,27 @@ impl RoleRecipient {
                 }
             }
         })
+    }
+}
+
+fn invitation_obstacle(invitation: &Invitation, action: RoleAction) -> Option<&'static str> {
+    match (action, invitation.state()) {
+        (RoleAction::Offer, _) if invitation.may_update => None,
+        (RoleAction::Resend, _) if invitation.may_reissue || invitation.may_remind => None,
+        (RoleAction::Resend, _) if invitation.is_reissue_suppressed => Some("invitation-blocked"),
+        (_, InvitationState::Pending) | (RoleAction::Resend, InvitationState::Expired) => {
+            Some(IMPOSSIBLE)
+        }
+        _ => Some("invitation-settled"),
+    }
+}
+
+fn request_obstacle(request: &AccessRequest) -> Option<&'static str> {
+    match Reason::named(&request.obstacle) {
+        _ if request.state() != AccessRequestState::Pending => Some("request-settled"),
+        _ if request.obstacle.is_empty() => None,
+        Reason::OwnRequest => Some("request-obstacle-involved"),
+        Reason::GrantCeilingExceeded => Some("request-above-ceiling"),
+        _ => Some(IMPOSSIBLE),
     }
 }

@@ -24,6 +24,13 @@ async fn submit(scene: &Scene, link: &str, etag: &str) -> Reply {
     send(request.header("accept", "text/html").header("cookie", &scene.cookie)).await
 }
 
+/// Expects a page that has a way back, and nothing to confirm.
+async fn expect_no_button(scene: &Scene, link: &str) {
+    let reply = scene.open(link).await;
+    assert!(reply.status == 422 && reply.body.contains("result=cancelled"), "{reply:?}");
+    assert!(!reply.body.contains("<form id=\"actions\""), "{reply:?}");
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_sign_in_serves_both_apis() {
     let scene = Scene::set().await;
@@ -71,6 +78,7 @@ async fn a_members_role_is_confirmed_in_usher() {
         }
     }
     for role in ["owner", "unknown"] {
+        expect_no_button(&scene, &promote.replace("approver", role)).await;
         let reply = submit(&scene, &promote.replace("approver", role), "").await;
         assert!(reply.status == 422 && reply.body.contains(&cancel), "{reply:?}");
     }
@@ -124,11 +132,23 @@ async fn invitations_and_requests_are_confirmed_within_reach() {
     let invitation = &owner.get(&list).await.expect(200)["invitations"][0];
     assert_eq!(invitation["roles"], json!(["admin", "approver"]));
     assert_eq!(invitation["issue"], 2);
+    let links = ["role=user", "action=resend"]
+        .map(|change| link(&wiki, school, &format!("invitation_id={id}&{change}")));
+    for link in &links {
+        assert_eq!(scene.open(link).await.status, 200);
+    }
+    owner.set_state(&id, "revoked").await.expect(200);
+    for link in &links {
+        expect_no_button(&scene, link).await;
+    }
 
     let bob = scene.platform.member(owner, school, "bob@example.com", "user").await;
     let request = json!({ "organisation_id": school, "role": "admin" });
     let id = text(&bob.post("/api/access-requests", &request).await.expect(201)["id"]);
-    assert_eq!(confirm(school, &format!("access_request_id={id}&action=approve")).await, 303);
+    let approve = link(&wiki, school, &format!("access_request_id={id}&action=approve"));
+    assert_eq!(scene.open(&approve).await.status, 200);
+    assert_eq!(submit(&scene, &approve, "").await.status, 303);
+    expect_no_button(&scene, &approve).await;
     let request = bob.get(&format!("/api/access-requests/{id}")).await.expect(200);
     assert_eq!(request["status"], "approved");
 
