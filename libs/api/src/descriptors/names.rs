@@ -214,6 +214,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
         | ("ListApplicationsResponse", "offers")
+        | ("ListMembershipsResponse", "approval_organisation_ids")
         | ("Membership", "suspended_at")
         | ("Organisation", "may_reserve_roles")
         | ("Role", "is_reserved")

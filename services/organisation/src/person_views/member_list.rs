@@ -178,6 +178,10 @@ pub(crate) async fn list(
         Row::Invited(invitation) => Some(as_membership(*invitation, diagnoses.next())),
     });
     let mut memberships: Vec<_> = shown.collect();
+    let approval_organisation_ids = match show_diagnoses {
+        true => row::requiring_approval(database, &places).await?,
+        false => Vec::new(),
+    };
     if is_everywhere || recursive {
         view::add_time_zones(database, &mut memberships).await?;
         let names = organisation::names(database, &places).await?;
@@ -190,6 +194,7 @@ pub(crate) async fn list(
         next_page_token: page.next_page_token,
         total_size,
         people,
+        approval_organisation_ids,
     })
 }
 

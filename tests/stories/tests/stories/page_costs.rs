@@ -12,7 +12,7 @@ use crate::telemetry::{Exported, collector};
 const COSTS: [(&str, usize, usize); 5] = [
     ("/", 21, 38),
     ("/organisations/{id}", 15, 30),
-    ("/organisations/{id}/members", 14, 27),
+    ("/organisations/{id}/members", 14, 28),
     ("/organisations/{id}/invitations", 15, 23),
     ("/invite/{id}", 13, 15),
 ];

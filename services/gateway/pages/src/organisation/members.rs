@@ -63,6 +63,9 @@ struct Members {
     request_id: String,
     /// The roles that the list offers to grant. Ownership is granted on the page of a member, after a warning.
     offered: Vec<Role>,
+    /// The keys of the roles whose holders a row's menu changes. The page of a member knows what others allow.
+    ordinary_roles: Vec<String>,
+    approval_organisation_ids: Vec<String>,
     list: List,
     roles: Vec<Role>,
     applications: Choices,
@@ -140,8 +143,13 @@ impl Members {
 
     /// Returns true if the row of a member offers one role instead of those that they have.
     fn has_role_choice(&self, member: &Membership) -> bool {
-        let is_offered = |key: &String| self.offered.iter().any(|role| role.key == *key);
-        is_changeable(member) && self.offered.len() > 1 && member.roles.iter().all(is_offered)
+        self.is_ordinary(member)
+            && self.offered.len() > 1
+            && !self.approval_organisation_ids.contains(&member.organisation_id)
+    }
+
+    fn is_ordinary(&self, member: &Membership) -> bool {
+        is_changeable(member) && member.roles.iter().all(|key| self.ordinary_roles.contains(key))
     }
 
     /// Returns the removals that were just done, if the reader may undo them.
@@ -300,7 +308,7 @@ pub(super) async fn show(
     let of_roles = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
     let grantable = ListRolesRequest { grantable: true, ..of_roles.clone() };
     let offered = async {
-        if tabs.may(Permission::MembersUpdate) {
+        if tabs.may(Permission::MembersUpdate) || tabs.may(Permission::MembersRemove) {
             list_roles(gateway, person, grantable).await
         } else {
             Ok(Vec::new())
@@ -313,6 +321,10 @@ pub(super) async fn show(
         lists::applications(gateway, person, &tabs),
     )?;
     offered.retain(|role| role.key != "owner");
+    let ordinary_roles = offered.iter().map(|role| role.key.clone()).collect();
+    if !tabs.may(Permission::MembersUpdate) {
+        offered.clear();
+    }
     let content = Members {
         leavers: removal::Leavers::read(gateway, person, &tabs, &done).await?,
         tabs,
@@ -320,6 +332,8 @@ pub(super) async fn show(
         done,
         request_id: gateway.clock.new_id().to_string(),
         offered,
+        ordinary_roles,
+        approval_organisation_ids: listed.approval_organisation_ids,
         list: List {
             people: listed.people,
             ..list.found(listed.total_size, listed.next_page_token)

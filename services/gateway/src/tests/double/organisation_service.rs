@@ -196,6 +196,7 @@ answering!(MembershipService as services {
     list_memberships(ListMembershipsRequest) -> ListMembershipsResponse =
         ListMembershipsResponse {
             people: None,
+            approval_organisation_ids: Vec::new(),
             memberships: vec![Membership {
                 last_sign_in_date: "2024-05-28".to_owned(),
                 has_mfa: Some(false),

@@ -3,8 +3,8 @@ use kernel::{Time, Uuid};
 
 use crate::{
     Organisations,
-    domain::validity::Validity,
-    entity::{invitation, membership},
+    domain::{invitation_policy::InvitationPolicy, validity::Validity},
+    entity::{invitation, membership, organisation},
     invitations::answers::acceptance,
 };
 
@@ -96,4 +96,19 @@ pub(super) async fn diagnoses(
     let invitations = Vec::from_iter(invitations);
     let evaluated = acceptance::build_protos(service, connection, invitations, None, now).await?;
     Ok(evaluated.into_iter().map(|it| it.diagnosis).collect())
+}
+
+/// Returns those of the rows' organisations that require approvals.
+pub(super) async fn requiring_approval(
+    connection: &db::Connection,
+    places: &[Uuid],
+) -> Result<Vec<String>, db::DbErr> {
+    let mut ids = Vec::new();
+    for (id, chain) in organisation::chains(connection, places.iter().copied()).await? {
+        if InvitationPolicy::of(chain.into_iter().map(Into::into)).approval_required() {
+            ids.push(id.to_string());
+        }
+    }
+    ids.sort();
+    Ok(ids)
 }
