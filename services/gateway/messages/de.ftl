@@ -1036,7 +1036,6 @@ member-two-step = Bestätigung in zwei Schritten
 member-two-step-on = Eingerichtet
 member-two-step-off = Nicht eingerichtet
 member-two-step-codes = Codes per SMS oder E-Mail
-member-two-step-no-app = Weder App noch Passkey
 member-unknown = Unbekannt
 members-sign-in = Anmeldung
 members-any-sign-in = Jede Anmeldung

@@ -1036,7 +1036,6 @@ member-two-step = Two-step verification
 member-two-step-on = Set up
 member-two-step-off = Not set up
 member-two-step-codes = Codes by SMS or email
-member-two-step-no-app = No app or passkey
 member-unknown = Unknown
 members-sign-in = Sign-in
 members-any-sign-in = Any sign-in

@@ -393,7 +393,7 @@ async fn the_pages_about_a_member_lead_to_the_person() {
 #[tokio::test]
 async fn codes_count_as_a_second_step() {
     let double = help_desk().await;
-    account(&double).await.says("No app or passkey");
+    account(&double).await.says("No authenticator app or passkey");
     let policy = SignInPolicy { sign_in_factor: SignInFactor::Code.into(), ..Default::default() };
     double.change_person(|person| person.factors.sign_in_policy = Some(policy));
     account(&double).await.says("Codes by SMS or email");

@@ -94,8 +94,12 @@ impl Scene {
         .await;
 
         let member = format!("/organisations/{}/members/{}", self.trust, self.tom);
-        let own =
-            ["Hillside</a>", "Nursery</a>", "<strong>Invitation</strong>", "<dd>No app or passkey"];
+        let own = [
+            "Hillside</a>",
+            "Nursery</a>",
+            "<strong>Invitation</strong>",
+            "<dd>No authenticator app or passkey",
+        ];
         let page = eventually("the administrator sees their part", async || {
             let page = visitor.open_with_cookie(&member, &admin).await;
             own.iter().all(|it| page.contains(it)).then_some(page)

@@ -17,7 +17,7 @@ pub(crate) fn last_sign_in(member: &Membership) -> String {
 /// Describes the second step of a person who has no authenticator app and no passkey. Codes need no set-up.
 pub(crate) fn without_strong_factor(policy: Option<&SignInPolicy>) -> String {
     let gets_codes = policy.is_some_and(|it| it.sign_in_factor() == SignInFactor::Code);
-    translate(if gets_codes { "member-two-step-codes" } else { "member-two-step-no-app" })
+    translate(if gets_codes { "member-two-step-codes" } else { "members-mfa-off" })
 }
 
 /// Says whether the member has set up an authenticator app or a passkey, in the released words of the exports.
