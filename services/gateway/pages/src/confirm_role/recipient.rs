@@ -121,6 +121,7 @@ fn invitation_obstacle(invitation: &Invitation, action: RoleAction) -> Option<&'
         (_, InvitationState::Pending) | (RoleAction::Resend, InvitationState::Expired) => {
             Some(IMPOSSIBLE)
         }
+        (_, InvitationState::Expired) => Some("access-offer-expired"),
         _ => Some("invitation-settled"),
     }
 }
