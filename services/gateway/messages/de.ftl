@@ -758,6 +758,7 @@ erase-about = Sie verlassen alle Organisationen. Ihr Konto wird gelöscht, mit I
 erase-button = Mein Konto endgültig löschen
 password-once-more = Sie haben bestätigt, dass Sie es sind. Ihr Passwort ist noch nicht geändert: Füllen Sie das Formular unten innerhalb von fünf Minuten aus.
 erase-once-more = Sie haben bestätigt, dass Sie es sind. Um Ihr Konto zu löschen, drücken Sie unten innerhalb von fünf Minuten auf die Schaltfläche.
+erase-not-yet = Dieses Konto lässt sich noch nicht löschen.
 erase-last-owner = Nur Sie haben die Rolle Inhaber in { $organisation }. Geben Sie sie zuerst jemand anderem.
 erase-platform-owner = Ihnen gehört diese Plattform. Darum kann Ihr Konto nicht gelöscht werden.
 erased = Ihr Konto ist gelöscht

@@ -758,6 +758,7 @@ erase-about = You leave all organisations. Your account is deleted, with your na
 erase-button = Delete my account for good
 password-once-more = You have confirmed that it is you. Your password has not changed yet: fill in its form below within five minutes.
 erase-once-more = You have confirmed that it is you. To delete your account, press its button below within five minutes.
+erase-not-yet = This account cannot be deleted yet.
 erase-last-owner = You are the last owner of { $organisation }. Make somebody else owner first.
 erase-platform-owner = You own this platform, so your account cannot be deleted.
 erased = Your account is deleted

@@ -16,7 +16,7 @@ use api::{
     identity::v1::{Challenge, ListFactorsResponse, ListSessionsRequest, User},
     organisation::v1::{
         AccessRequest, AccessRequestState, ListOwnAccessRequestsRequest,
-        ListSubjectMembershipsRequest, MembershipState, SignInFactor,
+        ListSubjectMembershipsRequest, Membership, MembershipState, SignInFactor,
     },
 };
 use askama::Template;
@@ -40,7 +40,7 @@ use tonic::Status;
 
 use crate::{
     challenge::{email_changes, list_factors},
-    own_invitations,
+    last_owner, own_invitations,
     person_name::TypedName,
     rights::role_list,
 };
@@ -86,6 +86,8 @@ struct Account {
     invitations: Vec<Offer>,
     organisations: Vec<Organisation>,
     has_more_organisations: bool,
+    /// The name of an organisation whose last owner the person is.
+    last_owner_of: Option<String>,
     /// The person's access requests that wait for a decision.
     requests: Vec<AccessRequest>,
     errors: FormErrors,
@@ -111,10 +113,12 @@ struct Organisation {
 impl Account {
     async fn read(gateway: &Gateway, person: &Auth, errors: FormErrors) -> Result<Self, Status> {
         let mut sessions = gateway.sessions(person.clone());
-        let (sessions, invitations, (organisations, has_more_organisations), requests) = tokio::try_join!(
+        let mut memberships = gateway.memberships(person.clone());
+        let of_person = ListSubjectMembershipsRequest { page_size: 100, ..Default::default() };
+        let (sessions, invitations, own, requests) = tokio::try_join!(
             sessions.list_sessions(ListSessionsRequest { page_size: 100, ..Default::default() }),
             own_invitations::waiting(gateway, person),
-            own_organisations(gateway, person),
+            memberships.list_subject_memberships(of_person),
             own_requests(gateway, person),
         )?;
         let sessions = sessions.into_inner().sessions.into_iter().map(|session| Session {
@@ -133,11 +137,13 @@ impl Account {
                 .join(", "),
         });
         let user = request_context::user().unwrap_or_default();
-        let (directory, factors, changes, suppression) = tokio::join!(
+        let own = own.into_inner();
+        let (directory, factors, changes, suppression, last_owner_of) = tokio::join!(
             gateway.find_directory(&user.email),
             list_factors(gateway, person, ""),
             email_changes(gateway, person, ""),
-            mails::suppression(gateway, person, &user.email)
+            mails::suppression(gateway, person, &user.email),
+            last_owner::find_organisation(gateway, person, &own.memberships),
         );
         Ok(Self {
             name: TypedName::of(&user),
@@ -151,8 +157,9 @@ impl Account {
             notice: None,
             sessions: sessions.collect(),
             invitations,
-            organisations,
-            has_more_organisations,
+            organisations: active_organisations(own.memberships),
+            has_more_organisations: !own.next_page_token.is_empty(),
+            last_owner_of,
             requests,
             errors,
         })
@@ -188,22 +195,15 @@ fn translate_number(message: &str, count: &i32) -> String {
     translate_count(message, usize::try_from(*count).unwrap_or_default())
 }
 
-/// Returns the organisations that the person is a member of, each with the person's roles there, and whether
-/// there are more than these.
-async fn own_organisations(
-    gateway: &Gateway,
-    person: &Auth,
-) -> Result<(Vec<Organisation>, bool), Status> {
-    let request = ListSubjectMembershipsRequest { page_size: 100, ..Default::default() };
-    let mut memberships = gateway.memberships(person.clone());
-    let own = memberships.list_subject_memberships(request).await?.into_inner();
-    let active = own.memberships.into_iter().filter(|it| it.state() == MembershipState::Active);
+/// Returns the organisations that the person is an active member of, each with the person's roles there.
+fn active_organisations(memberships: Vec<Membership>) -> Vec<Organisation> {
+    let active = memberships.into_iter().filter(|it| it.state() == MembershipState::Active);
     let organisations = active.map(|membership| Organisation {
         id: membership.organisation_id,
         name: membership.organisation_display_name,
         roles: role_list(&membership.role_display_names),
     });
-    Ok((organisations.collect(), !own.next_page_token.is_empty()))
+    organisations.collect()
 }
 
 /// Returns the person's own access requests that nobody has decided yet.

@@ -17,6 +17,7 @@ mod invitation;
 mod invite;
 mod keep_factors;
 mod language_switch;
+mod last_owner;
 mod lists;
 mod organisation;
 mod organisations;

@@ -32,6 +32,7 @@ use super::{
 };
 use crate::{
     challenge::{email_changes, list_factors},
+    last_owner,
     organisation::members::sign_in::without_strong_factor,
     person::{AccountActions, Banner, NEWEST, Profile},
     person_name::TypedName,
@@ -61,6 +62,8 @@ struct OneUser {
     /// The address that the account gets soon, if nobody objects.
     replacement: Option<Challenge>,
     factors: ListFactorsResponse,
+    /// The name of an organisation whose last owner the person is. Only for a reader who may erase the account.
+    last_owner_of: Option<String>,
     /// The typed name and the typed new address.
     name: TypedName,
     new_email: String,
@@ -102,6 +105,11 @@ impl OneUser {
             }
             name => name.to_owned(),
         };
+        let mut last_owner_of = None;
+        if tabs.may(Permission::UsersManage) && may_change(&user) {
+            last_owner_of =
+                last_owner::find_organisation(gateway, person, &profile.memberships).await;
+        }
         Ok(Self {
             tabs,
             notice: None,
@@ -111,6 +119,7 @@ impl OneUser {
             sign_ins,
             replacement: changes.into_iter().find(|it| !it.new_email.is_empty()),
             factors: factors.unwrap_or_default(),
+            last_owner_of,
             name: TypedName::of(&user),
             new_email: String::new(),
             user,
