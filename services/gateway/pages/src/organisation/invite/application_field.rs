@@ -34,6 +34,9 @@ impl<'a> ApplicationField<'a> {
         for application in &offers.applications {
             let chosen_roles =
                 (application.id == chosen.application_id).then_some(&*chosen.application_roles);
+            if application.redirect_urls.is_empty() && chosen_roles.is_none() {
+                continue;
+            }
             let offer = offers.access_to(&application.id);
             let grantable = offer.filter(|it| it.may_grant_default_role);
             if let Some(offer) = grantable {
@@ -128,6 +131,9 @@ mod tests {
             display_name: "Wiki".to_owned(),
             default_role: "reader".to_owned(),
             assign_on_invite: setting == "assigned",
+            redirect_urls: Vec::from_iter(
+                (setting != "api").then(|| "https://wiki.example/".to_owned()),
+            ),
             ..Default::default()
         };
         let offer = ApplicationOffer {
@@ -146,6 +152,11 @@ mod tests {
 
     const IMPLIED: &str = "a1: Wiki (role: Reader)";
     const READER: &str = "a1 reader: Wiki (role: Reader)";
+
+    #[test]
+    fn an_application_without_a_redirect_url_is_not_offered() {
+        assert!(entries("api", true, "").is_empty());
+    }
 
     #[test]
     fn an_application_comes_with_its_default_role_if_the_inviter_may_grant_it() {
