@@ -3,7 +3,9 @@
 //! Each person first opens the pages and sends rubbish. Then they press every button, the destructive ones
 //! last. Each person has a platform of their own.
 
+mod action;
 mod facts;
+mod offers;
 pub mod page;
 mod scene;
 pub mod visitor;
@@ -13,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use stories::{OWNER, PASSWORD, Platform};
 
 use facts::Facts;
-use page::{Field, Form, Page};
+use page::{Form, Page};
 use visitor::{Visit, Visitor};
 
 /// How many pages of one kind a person opens, such as pages of members.
@@ -120,19 +122,9 @@ impl<'a> Crawl<'a> {
     }
 
     async fn sign_in(&mut self) {
-        if self.email.is_empty() {
-            return;
+        if !self.email.is_empty() {
+            self.visitor.sign_in(self.email, PASSWORD).await;
         }
-        let page = self.visitor.open("/sign-in").await.page.expect("the page to sign in");
-        let mut forms = page.forms.into_iter();
-        let mut form = forms.find(|form| form.action == "/sign-in").expect("a form to sign in");
-        // With a directory, the form would first ask for the address alone.
-        for (name, value) in [("email", self.email), ("password", PASSWORD), ("step", "password")] {
-            form.fields.retain(|field| field.name != name);
-            let value = Some(value.to_owned());
-            form.fields.push(Field { name: name.to_owned(), value, ..Field::default() });
-        }
-        self.visitor.submit(&form, 0, false).await;
     }
 
     /// Opens the start page, these links, and everything that they lead to.

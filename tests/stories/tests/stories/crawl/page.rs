@@ -7,9 +7,14 @@ use html5gum::{Token, Tokenizer, emitters::default::DefaultEmitter};
 pub struct Page {
     /// The visible text, one piece for each element.
     pub texts: Vec<String>,
+    /// The part of `texts` that is in the main part.
+    pub main_texts: Vec<String>,
     pub links: Vec<Link>,
     pub forms: Vec<Form>,
     pub headings: usize,
+    pub tables: usize,
+    /// The texts of the badges, which name states such as "Suspended".
+    pub marks: Vec<String>,
     /// True if the main part has a link or a button, or if the sidebar shows where the page is.
     pub has_way_on: bool,
     /// Controls without a label, and links and buttons without text.
@@ -49,6 +54,10 @@ pub struct Field {
     pub kind: String,
     /// What a browser would send. `None` for a box that is not ticked.
     pub value: Option<String>,
+    /// What a radio button sends once it is chosen.
+    pub choice: Option<String>,
+    pub is_required: bool,
+    pub is_email: bool,
 }
 
 /// The state of a reader within the page.
@@ -64,6 +73,7 @@ struct Reader {
     /// The open link or button, and its text so far.
     naming: Option<(String, String)>,
     is_chosen: bool,
+    is_in_mark: bool,
 }
 
 fn words(text: &[u8]) -> String {
@@ -121,6 +131,10 @@ impl Reader {
         }
         if !text.trim().is_empty() {
             self.page.texts.push(text.trim().to_owned());
+            if self.is_in("main") {
+                self.page.main_texts.push(text.trim().to_owned());
+            }
+            self.page.marks.extend(self.is_in_mark.then(|| text.trim().to_owned()));
         }
     }
 
@@ -129,6 +143,8 @@ impl Reader {
         let value = |name: &str| found(name).map(|(_, it)| it.clone()).unwrap_or_default();
         match tag {
             "h1" => self.page.headings += 1,
+            "table" => self.page.tables += 1,
+            "span" => self.is_in_mark = value("class").split(' ').any(|it| it == "mark"),
             "label" => self.labelled.push(value("for")),
             "a" => {
                 self.page.links.push(Link { label: String::new(), href: value("href") });
@@ -144,6 +160,7 @@ impl Reader {
             }
             // It only decides what the Enter key does.
             "button" if found("hidden").is_some() => {}
+            "button" if found("disabled").is_some() => {}
             "button" => {
                 let (name, value, action) = (value("name"), value("value"), value("formaction"));
                 let label = found("aria-label").map(|(_, it)| it.clone()).unwrap_or_default();
@@ -168,7 +185,14 @@ impl Reader {
                         .push((value("id"), format!("the {kind} field {}", value("name"))));
                 }
                 self.is_chosen = false;
-                let field = Field { name: value("name"), kind, value: is_sent.then_some(given) };
+                let field = Field {
+                    name: value("name"),
+                    choice: (kind == "radio").then(|| given.clone()),
+                    is_required: found("required").is_some(),
+                    is_email: kind == "email" || value("inputmode") == "email",
+                    kind,
+                    value: is_sent.then_some(given),
+                };
                 if let Some(form) = &mut self.form {
                     form.fields.push(field);
                 }
@@ -194,6 +218,7 @@ impl Reader {
     }
 
     fn end(&mut self, tag: &str) {
+        self.is_in_mark &= tag != "span";
         if let Some(at) = self.open.iter().rposition(|open| open == tag) {
             self.open.truncate(at);
         }

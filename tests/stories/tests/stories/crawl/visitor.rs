@@ -42,6 +42,19 @@ impl Visitor {
         self.send(self.http.get(format!("{base}{link}"))).await
     }
 
+    pub async fn sign_in(&mut self, email: &str, password: &str) -> Visit {
+        let page = self.open("/sign-in").await.page.expect("the page to sign in");
+        let mut forms = page.forms.into_iter();
+        let mut form = forms.find(|form| form.action == "/sign-in").expect("a form to sign in");
+        // With a directory, the form would first ask for the address alone.
+        for (name, value) in [("email", email), ("password", password), ("step", "password")] {
+            form.fields.retain(|field| field.name != name);
+            let value = Some(value.to_owned());
+            form.fields.push(Field { name: name.to_owned(), value, ..Field::default() });
+        }
+        self.submit(&form, 0, false).await
+    }
+
     /// Presses a button of a form. With `is_rubbish`, every field has a value that nobody expects.
     pub async fn submit(&mut self, form: &Form, button: usize, is_rubbish: bool) -> Visit {
         let text = |field: &Field| match (is_rubbish, field.kind.as_str()) {

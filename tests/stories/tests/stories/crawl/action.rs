@@ -1,0 +1,108 @@
+//! The actions that a page offers, and what a person would type for them.
+
+use super::{
+    kind_of,
+    page::{Button, Field, Form, Page},
+};
+
+/// The buttons and hidden fields whose value names the action. Other values, such as roles, only vary it.
+const VERBS: [&str; 4] = ["action", "decision", "row", "step"];
+
+/// The buttons that only change what a form shows.
+const EDITING_BUTTONS: [&str; 3] = ["for_application", "insert", "switch_to"];
+
+/// The forms that are left out: the first needs an identity provider, and the second would lock the crawl out.
+const SKIPPED_FORMS: [&str; 2] = ["/platform/directories/new", "/account/password"];
+
+/// One button of a form, with one of its radio buttons if a choice is open.
+pub(super) struct Action {
+    /// The path that the form is sent to, without its query.
+    pub path: String,
+    /// Tells the action from the others with that path, also when the page is read again.
+    pub name: String,
+    pub form: Form,
+    pub button: usize,
+}
+
+impl Action {
+    pub fn all_of(page: &Page) -> Vec<Self> {
+        let mut actions = Vec::new();
+        for form in page.forms.iter().filter(|it| it.is_post) {
+            for (index, button) in form.buttons.iter().enumerate() {
+                let url = if button.action.is_empty() { &form.action } else { &button.action };
+                let path = url.split(['?', '#']).next().unwrap_or_default();
+                if SKIPPED_FORMS.contains(&path)
+                    || EDITING_BUTTONS.contains(&&*button.name)
+                    || is_bulk(form, button)
+                {
+                    continue;
+                }
+                for (choice, form) in with_each_choice(form) {
+                    let name = format!("{} {choice}", name_of(&form, button));
+                    actions.push(Self { path: path.to_owned(), name, form, button: index });
+                }
+            }
+        }
+        actions
+    }
+
+    /// Fills in the fields that need a value. `number` makes names and addresses unique.
+    pub fn fill_in(&mut self, password: &str, number: usize) {
+        let email = format!("crawl{number}@northfield.example");
+        // These forms refuse the value that they show.
+        let is_correction = self.path.ends_with("/name") || self.path.ends_with("/email");
+        for field in &mut self.form.fields {
+            let Some(value) = &field.value else { continue };
+            if !value.trim().is_empty() && !is_correction {
+                continue;
+            }
+            field.value = Some(match (field.kind.as_str(), field.name.as_str()) {
+                ("hidden" | "select" | "radio" | "checkbox", _) => continue,
+                ("password", _) => password.to_owned(),
+                ("date", "until") => "2041-01-01".to_owned(),
+                (_, "email" | "emails") => email.clone(),
+                _ if !field.is_required && !is_correction => continue,
+                ("file", _) => format!("email\n{email}"),
+                _ if field.is_email => email.clone(),
+                _ => format!("crawl{number}"),
+            });
+        }
+    }
+}
+
+/// Returns true for a button that acts on the ticked rows. The page cannot know which those will be.
+fn is_bulk(form: &Form, button: &Button) -> bool {
+    let has_ticks = form.fields.iter().any(|it| it.name == "all" && it.kind == "checkbox");
+    has_ticks && (button.name == "application" || !button.value.split(' ').any(is_id))
+}
+
+fn is_id(word: &str) -> bool {
+    kind_of(word) == "*"
+}
+
+fn name_of(form: &Form, button: &Button) -> String {
+    let is_verb = VERBS.contains(&&*button.name);
+    let mut words = vec![button.name.as_str()];
+    words.extend(button.value.split(' ').filter(|word| is_verb || is_id(word)));
+    let verbs = form.fields.iter().filter(|it| VERBS.contains(&&*it.name));
+    words.extend(verbs.filter_map(|it| it.value.as_deref()));
+    words.join(" ")
+}
+
+/// Returns the form once for each radio button of a group without a default, or else as it is.
+fn with_each_choice(form: &Form) -> Vec<(String, Form)> {
+    let has_default =
+        |field: &Field| form.fields.iter().any(|it| it.name == field.name && it.value.is_some());
+    let mut forms = Vec::new();
+    for (index, field) in form.fields.iter().enumerate() {
+        if let Some(choice) = field.choice.as_ref().filter(|_| !has_default(field)) {
+            let mut chosen = form.clone();
+            chosen.fields[index].value = Some(choice.clone());
+            forms.push((choice.clone(), chosen));
+        }
+    }
+    if forms.is_empty() {
+        forms.push((String::new(), form.clone()));
+    }
+    forms
+}

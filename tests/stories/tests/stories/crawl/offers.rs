@@ -1,0 +1,207 @@
+//! No page offers what it will refuse: each of the example's people tries each kind of action that they are offered.
+//!
+//! A page is read again just before each action, so it could have known every refusal. An action that an earlier one
+//! has taken away waits for a new copy of the data.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, VecDeque},
+    fs,
+    path::Path,
+};
+
+use stories::{OWNER, Process};
+use tempfile::TempDir;
+
+use super::{
+    DESTRUCTIVE,
+    action::Action,
+    kind_of,
+    visitor::{Visit, Visitor},
+};
+use crate::docs::up;
+
+/// The pages of single members, invitations and the like that a person opens: enough for each of the example's states.
+const OF_A_RESOURCE: usize = 15;
+
+/// The badge of a row whose action was refused. Its page has the status 200.
+const REFUSED_ROW: &str = "Not done";
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn no_page_offers_what_it_will_refuse() {
+    let example = tempfile::tempdir().unwrap();
+    let (mut process, ready) = up(example.path(), &["--example"], &[]).await;
+    process.terminate();
+    assert!(process.exit().await.success());
+
+    let mut faults = crawl(example.path(), OWNER, "an owner called Grace").await;
+    let tables = ready["ids"].as_object().unwrap().keys();
+    let people = Vec::from_iter(tables.filter_map(|it| it.strip_prefix("people.")));
+    assert!(people.contains(&"grace"), "{people:?}");
+    for name in people {
+        let email = format!("{name}@northfield.example");
+        faults.extend(crawl(example.path(), &email, "a brass difference engine").await);
+    }
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+}
+
+/// Returns the refusals that one person meets.
+async fn crawl(example: &Path, email: &str, password: &'static str) -> Vec<String> {
+    let mut round = Round::start(example, email, password).await;
+    let mut offers = round.find_offers().await;
+    println!("{email}: {} actions", offers.len());
+    assert!(offers.len() >= 3, "{email} was offered hardly anything");
+    offers.sort_by_key(|it| {
+        DESTRUCTIVE.iter().rposition(|word| it.path.contains(word) || it.name.contains(word))
+    });
+    let mut faults = BTreeSet::new();
+    loop {
+        let count = offers.len();
+        offers = round.submit_all(offers).await;
+        faults.append(&mut round.faults);
+        if offers.is_empty() || offers.len() == count {
+            println!("{email}: no longer offered: {offers:?}");
+            return faults.iter().map(|fault| format!("{email}: {fault}")).collect();
+        }
+        round = Round::start(example, email, password).await;
+    }
+}
+
+/// The page that offers an [`Action`], with the action's path and name.
+#[derive(Debug)]
+struct Offer {
+    page: String,
+    path: String,
+    name: String,
+}
+
+/// A person who is signed in to a copy of the example.
+struct Round {
+    visitor: Visitor,
+    password: &'static str,
+    faults: BTreeSet<String>,
+    _process: Process,
+    _folder: TempDir,
+}
+
+impl Round {
+    async fn start(example: &Path, email: &str, password: &'static str) -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let data = folder.path().join("usher-data");
+        fs::create_dir(&data).unwrap();
+        for entry in fs::read_dir(example.join("usher-data")).unwrap().flatten() {
+            if entry.path().is_file() {
+                fs::copy(entry.path(), data.join(entry.file_name())).unwrap();
+            }
+        }
+        let (process, ready) = up(folder.path(), &[], &[]).await;
+        let mut visitor = Visitor::new(ready["url"].as_str().unwrap(), "en");
+        assert_eq!(visitor.sign_in(email, password).await.status, 303, "{email}");
+        Self { visitor, password, faults: BTreeSet::new(), _process: process, _folder: folder }
+    }
+
+    /// Follows the links, and returns each kind of action once for each state of its page.
+    async fn find_offers(&mut self) -> Vec<Offer> {
+        let mut waiting = VecDeque::from(["/".to_owned()]);
+        let mut links = BTreeSet::new();
+        let mut opened = BTreeMap::<String, usize>::new();
+        let mut actions = BTreeSet::new();
+        let mut states = BTreeSet::new();
+        let mut offers = Vec::new();
+        while let Some(path) = waiting.pop_front() {
+            let kind = page_kind(&path);
+            let count = opened.entry(kind.clone()).or_default();
+            *count += 1;
+            if *count > pages_to_open(&kind) {
+                continue;
+            }
+            let visit = self.visitor.open(&path).await;
+            self.check(&format!("the link {kind}"), &visit);
+            let page = visit.page.unwrap_or_default();
+            if kind.ends_with("/reviews/*") && page.tables == 0 {
+                self.faults.insert(format!("the link {kind} leads to an empty list"));
+            }
+            let offered = Action::all_of(&page);
+            let state = (page.marks, offered.len());
+            for action in offered {
+                if actions.insert((action.path.clone(), action.name.clone()))
+                    && states.insert((kind_of(&action.path), action.name.clone(), state.clone()))
+                {
+                    offers.push(Offer { page: path.clone(), path: action.path, name: action.name });
+                }
+            }
+            for link in page.links.into_iter().map(|it| it.href).chain(visit.location) {
+                // The example's application is registered with the port of the original.
+                if let Some(link) = self.visitor.local(&path, &link)
+                    && !link.starts_with("/example")
+                    && links.insert(link.clone())
+                {
+                    waiting.push_back(link);
+                }
+            }
+        }
+        offers
+    }
+
+    /// Submits the actions, and returns those that their page no longer offers.
+    async fn submit_all(&mut self, offers: Vec<Offer>) -> Vec<Offer> {
+        let mut postponed = Vec::new();
+        for (number, offer) in offers.into_iter().enumerate() {
+            let page = self.visitor.open(&offer.page).await.page.unwrap_or_default();
+            let mut offered = Action::all_of(&page).into_iter();
+            let Some(mut action) =
+                offered.find(|it| it.path == offer.path && it.name == offer.name)
+            else {
+                postponed.push(offer);
+                continue;
+            };
+            action.fill_in(self.password, number);
+            let answer = self.submit(&action).await.page.unwrap_or_default();
+            // The answer can ask for a confirmation, or offer an undo.
+            let next = Action::all_of(&answer).into_iter().find(|it| {
+                it.path == action.path && it.form.fields.iter().all(|field| field.kind == "hidden")
+            });
+            if let Some(next) = next {
+                self.submit(&next).await;
+            }
+        }
+        postponed
+    }
+
+    async fn submit(&mut self, action: &Action) -> Visit {
+        let visit = self.visitor.submit(&action.form, action.button, false).await;
+        let label = &action.form.buttons[action.button].label;
+        self.check(&format!("{label:?} at {}", kind_of(&action.path)), &visit);
+        visit
+    }
+
+    /// Records a refusal. No page can know a rate limit.
+    fn check(&mut self, what: &str, visit: &Visit) {
+        let status = visit.status;
+        let texts = visit.page.as_ref().map(|it| it.main_texts.as_slice()).unwrap_or_default();
+        let refused_row = texts.iter().position(|text| text == REFUSED_ROW);
+        if (status >= 400 && status != 429) || refused_row.is_some() {
+            let words = Vec::from_iter(texts.iter().skip(refused_row.unwrap_or_default()).take(5));
+            self.faults.insert(format!("{what} answers {status}: {words:?}"));
+        }
+    }
+}
+
+/// Returns the kind of a page. Lists differ by the state that they show, and all editors of emails are alike.
+fn page_kind(path: &str) -> String {
+    let kind = kind_of(path);
+    if let Some((settings, _)) = kind.split_once("/mails/") {
+        return format!("{settings}/mails/template");
+    }
+    let state = path.split(['?', '&']).find_map(|pair| pair.strip_prefix("state="));
+    format!("{kind}{}", state.unwrap_or_default())
+}
+
+fn pages_to_open(kind: &str) -> usize {
+    match kind {
+        _ if kind.ends_with('*') => OF_A_RESOURCE,
+        _ if kind.contains('?') => 1,
+        // A root and one of its schools.
+        _ => 2,
+    }
+}
