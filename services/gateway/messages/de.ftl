@@ -3365,6 +3365,7 @@ review = Prüfung der Mitglieder
     .changed = Diese Prüfung wurde inzwischen geändert. Es wurde nichts gespeichert. Versuchen Sie es erneut. Wurde sie wiederholt, öffnen Sie die neue unter „Zugangsprüfungen“.
     .not-open = Diese Prüfung ist nicht offen. Es wurde nichts geändert.
     .sent-before = Dieses Formular wurde schon mit anderen Werten gesendet. Prüfen Sie die Seite, und senden Sie es erneut.
+review-overdue = Eine Zugangsprüfung ist überfällig
 review-waiting =
     { $count ->
         [one] Ein Mitglied wartet auf Ihre Prüfung

@@ -3365,6 +3365,7 @@ review = Review of members
     .changed = This review has changed in the meantime, so nothing was saved. Check it, and try again. If it has repeated, open the new one under “Access reviews”.
     .not-open = This review is not open, so nothing was changed.
     .sent-before = This form was already sent with other values. Check the page, and send it again.
+review-overdue = An access review is overdue
 review-waiting =
     { $count ->
         [one] One member is waiting for your review

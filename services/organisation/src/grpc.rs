@@ -185,6 +185,7 @@ service::rpcs! {
         get_organisation => organisations::get::get, OrganisationsGet, [Applications, Managing, Provisioning];
         list_organisations => organisations::list::list, OrganisationsList, [Managing];
         get_organisation_overview => organisations::get_overview::get_overview, OrganisationsList;
+        get_own_tasks => organisations::get_own_tasks::get_own_tasks, OrganisationsList;
         update_organisation => organisations::update::update, OrganisationsUpdate, [Provisioning];
         archive_organisation => organisations::archive::archive, OrganisationsArchive;
         restore_organisation => organisations::restore::restore, OrganisationsRestore;

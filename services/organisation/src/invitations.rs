@@ -15,7 +15,7 @@ pub(crate) mod invitee;
 mod inviters_own;
 pub(crate) mod offer;
 mod one_pending_per_address;
-mod orphans;
+pub(crate) mod orphans;
 mod platform_callback;
 pub(crate) mod revoke;
 pub(crate) mod rows;

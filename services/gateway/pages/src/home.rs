@@ -24,7 +24,7 @@ use tonic::Status;
 use self::checklist::Step;
 use crate::{
     directory_notices::DirectoryNotices,
-    organisation::attention::{Attention, MAX_HOME_ORGANISATIONS},
+    organisation::attention::Attention,
     own_invitations,
     requests::{self, DecisionButtons},
     sign_in,
@@ -78,32 +78,22 @@ async fn home(
     };
     let own = ListOrganisationsRequest {
         order_by: "display_name".to_owned(),
-        page_size: MAX_HOME_ORGANISATIONS,
+        page_size: 10,
         show_archived: true,
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let (
-        invitations,
-        (mut requests, _),
-        own,
-        invite,
-        is_staff,
-        approvals,
-        inactive,
-        applications,
-        attention,
-    ) = tokio::try_join!(
-        own_invitations::waiting(&gateway, &person),
-        requests::waiting(&gateway, &person, String::new()),
-        organisations.list_organisations(own),
-        invite(&gateway, &person),
-        gateway.allows_at_platform(person.clone(), Permission::OrganisationsRead),
-        approvals(&gateway, &person),
-        inactive(&gateway, &person),
-        applications(&gateway, &person),
-        Attention::read(&gateway, &person),
-    )?;
+    let (invitations, (mut requests, _), own, invite, is_staff, approvals, inactive, applications) =
+        tokio::try_join!(
+            own_invitations::waiting(&gateway, &person),
+            requests::waiting(&gateway, &person, String::new()),
+            organisations.list_organisations(own),
+            invite(&gateway, &person),
+            gateway.allows_at_platform(person.clone(), Permission::OrganisationsRead),
+            approvals(&gateway, &person),
+            inactive(&gateway, &person),
+            applications(&gateway, &person),
+        )?;
     requests.truncate(5);
     let awaited = approvals.first().map(|it| &it.organisation_id);
     if let Some(organisation) = inactive.first().map(|it| &it.organisation_id).or(awaited) {
@@ -112,8 +102,11 @@ async fn home(
     let own = own.into_inner();
     let decision_buttons =
         DecisionButtons::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;
-    let checklist =
-        checklist::read(&gateway, &person, &own.organisations, invite.is_some()).await?;
+    let (checklist, attention) = tokio::join!(
+        checklist::read(&gateway, &person, &own.organisations, invite.is_some()),
+        Attention::read(&gateway, &person, &own.organisations),
+    );
+    let checklist = checklist?;
     let notices = match is_staff {
         true => DirectoryNotices::for_staff(&gateway, &person).await,
         false => DirectoryNotices::default(),

@@ -110,6 +110,7 @@ struct State {
     /// The name and the branding of the platform.
     appearance: organisation::GetAppearanceResponse,
     overview: organisation::GetOrganisationOverviewResponse,
+    tasks: organisation::GetOwnTasksResponse,
     calls: Vec<String>,
     /// The last request of each type that was kept whole, for tests that look at all its fields.
     asked: HashMap<TypeId, Box<dyn Any + Send>>,
@@ -383,6 +384,10 @@ impl Double {
 
     pub fn overview_is(&self, overview: organisation::GetOrganisationOverviewResponse) {
         self.world.0.lock().unwrap().overview = overview;
+    }
+
+    pub fn tasks_are(&self, tasks: organisation::GetOwnTasksResponse) {
+        self.world.0.lock().unwrap().tasks = tasks;
     }
 
     pub fn history_is(&self, history: organisation::ListAuditRecordsResponse) {

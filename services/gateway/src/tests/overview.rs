@@ -105,24 +105,39 @@ async fn the_overview_leaves_released_pages_at_its_path() {
 }
 
 #[tokio::test]
-async fn home_shows_tasks_to_those_who_can_act() {
+async fn home_shows_tasks_or_says_that_it_could_not_check() {
     let double = Double::start().await;
-    let expired = Some(InvitationBacklog { count: 3, ..Default::default() });
-    double.overview_is(GetOrganisationOverviewResponse { expired, ..busy() });
-    double.permissions_are(&READS);
+    let page = browse_signed_in(&double.gateway, "/").await;
+    page.does_not_say("Needs attention");
+    page.does_not_say("/o1/members");
+
+    let place = OrganisationTasks {
+        organisation_id: "o1".to_owned(),
+        organisation_display_name: "Hill <b>".to_owned(),
+        may_read_members: true,
+        expired_invitations: 3,
+        ..Default::default()
+    };
+    let review = AccessReview {
+        id: "r1".to_owned(),
+        organisation_id: "o2".to_owned(),
+        ..Default::default()
+    };
+    double.tasks_are(GetOwnTasksResponse {
+        organisations: vec![place],
+        overdue_reviews: vec![review],
+        has_more: false,
+    });
     let page = browse_signed_in(&double.gateway, "/").await;
     page.says("href=\"/organisations/o1/members?below=1\"");
-    page.does_not_say("Needs attention");
+    page.says("3 invitations have expired</strong>\n<span class=\"hint\">Hill &");
+    page.says("href=\"/organisations/o2/reviews/r1/progress\"");
     page.does_not_say("Not all of your organisations");
 
-    double.permissions_are(&[&READS[..], &["invitations.reissue"]].concat());
+    double.refuse("get_own_tasks", tonic::Status::unavailable(""));
+    browse_signed_in(&double.gateway, "/").await.says("Not all of your organisations");
+    double.refuse("get_own_tasks", tonic::Status::unimplemented("an earlier release"));
     let page = browse_signed_in(&double.gateway, "/").await;
-    page.says("3 invitations have expired</strong>\n<span class=\"hint\">ABC Holdings</span>");
-    page.says("/o1/invitations?state=undelivered");
-    page.does_not_say("/o1/invitations?state=waiting");
-    // The double's list of organisations never ends.
-    page.says("Not all of your organisations");
-
-    double.refuse("get_organisation_overview", tonic::Status::unavailable(""));
-    browse_signed_in(&double.gateway, "/").await.is_page(StatusCode::OK);
+    page.is_page(StatusCode::OK);
+    page.does_not_say("Not all of your organisations");
 }

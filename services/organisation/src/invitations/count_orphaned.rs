@@ -1,11 +1,9 @@
-use std::collections::BTreeSet;
-
 use api::organisation::v1::{
     CountOrphanedInvitationsRequest, CountOrphanedInvitationsResponse, Invitation,
 };
 use db::migration::{Feature, is_blocked};
 use kernel::{Time, Uuid};
-use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Func};
+use sea_orm::entity::prelude::*;
 
 use super::{
     answers::acceptance,
@@ -16,15 +14,12 @@ use crate::{
     domain::permission::Permission,
     entity::{
         application,
-        invitation::{self, BATCH, Column, Entity, Model, State},
+        invitation::{BATCH, Model},
         organisation, person,
     },
     error::Error,
     foundation::call::Call,
 };
-
-/// Different offers, and then invitations, that a count of invitations to take over checks.
-const MAX_CHECKED_OFFERS: usize = 2_000;
 
 /// Counts the pending invitations whose inviter has left or lost the right to offer them, and lists the privileged
 /// ones that the caller can take over.
@@ -48,25 +43,12 @@ pub(crate) async fn count_orphaned(
     }
 
     let now = service.clock.now();
-    let pending = pending.filter(invitation::is_unexpired(now));
-    let (inviters, has_more) = find_inviters(database, pending.clone(), now).await?;
+    let (candidates, has_more) = orphans::find_candidates(database, pending, now).await?;
     let mut answer = CountOrphanedInvitationsResponse { has_more, ..Default::default() };
-    if inviters.is_empty() {
-        return Ok(answer);
-    }
-    let pending = pending.filter(Column::InviterId.is_in(inviters));
-    let mut after = Uuid::nil();
     let mut listed = Vec::new();
-    let mut is_complete = false;
-    for _ in 0..MAX_CHECKED_OFFERS / BATCH {
-        let batch = orphans::next_batch(&pending, after).all(database).await?;
-        let Some(last) = batch.last() else {
-            is_complete = true;
-            break;
-        };
-        after = last.id;
+    for batch in candidates.chunks(BATCH) {
         let Orphans { count, ordinary, privileged } =
-            Orphans::among(database, call, batch, now).await?;
+            Orphans::among(database, call, batch.to_vec(), now).await?;
         answer.count += count as i32;
         if rights.allow(Permission::InvitationsUpdate) {
             answer.takeable += (ordinary.len() + privileged.len()) as i32;
@@ -75,7 +57,6 @@ pub(crate) async fn count_orphaned(
             listed.truncate(MAX_TAKE_OVER_CHOICES);
         }
     }
-    answer.has_more |= !is_complete;
     answer.privileged = build_protos(service, listed, now).await?;
     answer.can_skip_privileged = answer.takeable > 0
         && !is_blocked(service.database.read(), Feature::SelectiveTakeOver).await?;
@@ -110,40 +91,6 @@ async fn build_protos(
         invitation.application_display_name = row.application_id.map(name).unwrap_or_default();
     }
     Ok(invitations)
-}
-
-/// Returns the inviters of offers that cannot be accepted, and whether there may be more.
-///
-/// Every overview asks this, so one invitation stands for all that make the same offer.
-async fn find_inviters(
-    connection: &db::Connection,
-    pending: Select<Entity>,
-    now: Time,
-) -> Result<(BTreeSet<Uuid>, bool), DbErr> {
-    let samples: Vec<(Uuid, String)> = pending
-        .select_only()
-        .column(Column::OrganisationId)
-        .expr(Func::min(Expr::col(Column::Email)))
-        .group_by(Column::OrganisationId)
-        .group_by(Column::InviterId)
-        .group_by(Column::Roles)
-        .group_by(Column::ApplicationId)
-        .group_by(Column::ApplicationRoles)
-        .group_by(Column::MembershipExpiresAt)
-        .group_by(Column::Attributes.eq(""))
-        .limit(MAX_CHECKED_OFFERS as u64)
-        .into_tuple()
-        .all(connection)
-        .await?;
-    let mut inviters = BTreeSet::new();
-    for batch in samples.chunks(BATCH) {
-        let recipients = Vec::from_iter(batch.iter().map(|(at, email)| (*at, email.as_str())));
-        let offers = invitation::of_recipients(connection, &recipients);
-        let offers = offers.filter(Column::State.eq(State::Pending)).all(connection).await?;
-        let refused = orphans::filter(connection, offers, now, Result::is_err).await?;
-        inviters.extend(refused.iter().map(|it| it.inviter_id));
-    }
-    Ok((inviters, samples.len() == MAX_CHECKED_OFFERS))
 }
 
 #[cfg(test)]

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Func};
 
 use super::answers::acceptance::{self, Acceptance, inviter_recheck::is_orphan};
 use crate::{
     Organisations,
     entity::{
-        invitation::{BATCH, Column, Entity, Model, State},
+        invitation::{self, BATCH, Column, Entity, Model, State},
         membership,
         organisation::{self, open_subtree},
     },
@@ -20,6 +20,9 @@ use crate::{
 
 /// Inviters or invitations that one take-over can name, and privileged invitations that are listed for it.
 pub(super) const MAX_TAKE_OVER_CHOICES: usize = 100;
+
+/// Different offers, and then invitations, that a count of invitations to take over checks.
+const MAX_CHECKED_OFFERS: usize = 2_000;
 
 /// The orphans among some invitations.
 pub(super) struct Orphans {
@@ -37,9 +40,7 @@ impl Orphans {
         pending: Vec<Model>,
         now: Time,
     ) -> Result<Self, DbErr> {
-        let mut found =
-            filter(connection, pending, now, |it| matches!(it, Err(Error::InviterLostRight)))
-                .await?;
+        let mut found = filter(connection, pending, now, has_lost_inviter).await?;
         let mut orphans = Self { count: found.len(), ordinary: Vec::new(), privileged: Vec::new() };
         found.retain(|it| !it.is_to_inviter());
         let inviter_kind = call.grantor_kind().into();
@@ -55,6 +56,77 @@ impl Orphans {
         }
         Ok(orphans)
     }
+}
+
+fn has_lost_inviter(decision: &Result<Acceptance, Error>) -> bool {
+    matches!(decision, Err(Error::InviterLostRight))
+}
+
+/// Returns the organisation of each orphan among some invitations, and whether there may be more.
+pub(crate) async fn locate(
+    connection: &db::Connection,
+    invitations: Select<Entity>,
+    now: Time,
+) -> Result<(Vec<Uuid>, bool), DbErr> {
+    let pending = invitations.filter(Column::State.eq(State::Pending));
+    let (candidates, has_more) = find_candidates(connection, pending, now).await?;
+    let mut places = Vec::new();
+    for batch in candidates.chunks(BATCH) {
+        let found = filter(connection, batch.to_vec(), now, has_lost_inviter).await?;
+        places.extend(found.iter().map(|it| it.organisation_id));
+    }
+    Ok((places, has_more))
+}
+
+/// Returns the pending invitations that may be orphans, and whether there may be more.
+pub(super) async fn find_candidates(
+    connection: &db::Connection,
+    pending: Select<Entity>,
+    now: Time,
+) -> Result<(Vec<Model>, bool), DbErr> {
+    let pending = pending.filter(invitation::is_unexpired(now));
+    let (inviters, has_more) = find_inviters(connection, pending.clone(), now).await?;
+    if inviters.is_empty() {
+        return Ok((Vec::new(), has_more));
+    }
+    let theirs = pending.filter(Column::InviterId.is_in(inviters)).order_by_asc(Column::Id);
+    let candidates = theirs.limit(MAX_CHECKED_OFFERS as u64).all(connection).await?;
+    let has_more = has_more || candidates.len() == MAX_CHECKED_OFFERS;
+    Ok((candidates, has_more))
+}
+
+/// Returns the inviters of offers that cannot be accepted, and whether there may be more.
+///
+/// Every overview asks this, so one invitation stands for all that make the same offer.
+async fn find_inviters(
+    connection: &db::Connection,
+    pending: Select<Entity>,
+    now: Time,
+) -> Result<(BTreeSet<Uuid>, bool), DbErr> {
+    let samples: Vec<(Uuid, String)> = pending
+        .select_only()
+        .column(Column::OrganisationId)
+        .expr(Func::min(Expr::col(Column::Email)))
+        .group_by(Column::OrganisationId)
+        .group_by(Column::InviterId)
+        .group_by(Column::Roles)
+        .group_by(Column::ApplicationId)
+        .group_by(Column::ApplicationRoles)
+        .group_by(Column::MembershipExpiresAt)
+        .group_by(Column::Attributes.eq(""))
+        .limit(MAX_CHECKED_OFFERS as u64)
+        .into_tuple()
+        .all(connection)
+        .await?;
+    let mut inviters = BTreeSet::new();
+    for batch in samples.chunks(BATCH) {
+        let recipients = Vec::from_iter(batch.iter().map(|(at, email)| (*at, email.as_str())));
+        let offers = invitation::of_recipients(connection, &recipients);
+        let offers = offers.filter(Column::State.eq(State::Pending)).all(connection).await?;
+        let refused = filter(connection, offers, now, Result::is_err).await?;
+        inviters.extend(refused.iter().map(|it| it.inviter_id));
+    }
+    Ok((inviters, samples.len() == MAX_CHECKED_OFFERS))
 }
 
 /// Returns true if an invitation has expired, and would otherwise be a privileged orphan that the caller can take over.

@@ -16,11 +16,12 @@ mod omissions;
 pub(crate) mod remind;
 mod scan;
 pub(crate) mod schedule;
+pub(crate) mod tasks;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
 mod view;
-mod who_may_review;
+pub(crate) mod who_may_review;
 
 use kernel::{AuditDetail, Duration, Fields, Malformed, Time};
 use prost_types::Timestamp;

@@ -8,6 +8,7 @@ pub(crate) mod get;
 pub(crate) mod get_appearance;
 pub(crate) mod get_logo;
 pub(crate) mod get_overview;
+pub(crate) mod get_own_tasks;
 pub(crate) mod get_path;
 pub(crate) mod invitation_policy_fields;
 pub(crate) mod list;

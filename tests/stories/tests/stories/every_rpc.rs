@@ -95,6 +95,7 @@ const ANY_TOKEN: &[&str] = &[
     "usher.organisation.v1.AuditService/GetOwnData",
     "usher.organisation.v1.AuditService/ListOwnAuditRecords",
     "usher.organisation.v1.InvitationService/ListOwnInvitations",
+    "usher.organisation.v1.OrganisationService/GetOwnTasks",
     "usher.organisation.v1.OrganisationService/ListOrganisations",
     "usher.organisation.v1.PermissionService/CheckPermission",
     "usher.organisation.v1.RoleService/ListPermissions",

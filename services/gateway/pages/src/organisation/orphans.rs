@@ -49,10 +49,6 @@ impl Orphans {
         Self { request, counted, request_id: gateway.clock.new_id().to_string() }
     }
 
-    pub fn count(&self) -> i32 {
-        self.counted.count
-    }
-
     fn has_unlisted(&self) -> bool {
         self.counted.privileged_count as usize > self.counted.privileged.len()
     }

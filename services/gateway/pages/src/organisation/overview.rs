@@ -2,7 +2,9 @@
 
 mod charts;
 
-use api::organisation::v1::{GetOrganisationOverviewResponse, ListOrganisationsRequest};
+use api::organisation::v1::{
+    AccessReview, GetOrganisationOverviewResponse, ListOrganisationsRequest,
+};
 use askama::Template;
 use axum::{
     extract::{Path, Request, State},
@@ -115,11 +117,7 @@ async fn show(
     let (counted, charts, orphans, waiting_reviews) =
         tokio::join!(counted, charts, orphans, waiting);
     let (counted, below) = counted?;
-    let mut tasks = Vec::from_iter(waiting_reviews.iter().map(|it| Task::review(&tabs, it)));
-    tasks.extend(Task::unanswered(&tabs, &counted));
-    tasks.extend(Task::expired(&tabs, &counted));
-    tasks.extend(Task::requests(&tabs, &counted));
-    tasks.extend(Task::undelivered(&tabs, &counted));
+    let tasks = tasks(&tabs, &waiting_reviews, &counted);
     let content = Overview {
         orphans,
         tasks,
@@ -131,4 +129,23 @@ async fn show(
         charts,
     };
     Ok(page(StatusCode::OK, content))
+}
+
+fn tasks(
+    tabs: &Tabs,
+    waiting_reviews: &[AccessReview],
+    counted: &GetOrganisationOverviewResponse,
+) -> Vec<Task> {
+    let id = &tabs.organisation.id;
+    let totals = counted.counts.get(id);
+    let expired = counted.expired.as_ref().map_or(0, |it| it.count);
+    let undelivered = counted.undelivered.as_ref().map_or(0, |it| it.count);
+    let resend = |it: Task| it.offering(tabs, Permission::InvitationsReissue, "invitation-again");
+    let correct = |it: Task| it.offering(tabs, Permission::InvitationsUpdate, "overview-correct");
+    let mut tasks = Vec::from_iter(waiting_reviews.iter().map(|it| Task::review(id, it)));
+    tasks.extend(Task::unanswered(id, totals.map_or(0, |it| it.invitations)).map(resend));
+    tasks.extend(Task::expired(id, expired).map(resend));
+    tasks.extend(Task::requests(id, totals.map_or(0, |it| it.access_requests)));
+    tasks.extend(Task::undelivered(id, undelivered).map(correct));
+    tasks
 }

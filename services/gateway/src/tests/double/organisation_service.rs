@@ -142,6 +142,7 @@ answering!(OrganisationService as services {
         };
     get_organisation_overview(GetOrganisationOverviewRequest) -> GetOrganisationOverviewResponse =
         services.0.lock().unwrap().overview.clone();
+    get_own_tasks(GetOwnTasksRequest) -> GetOwnTasksResponse = services.0.lock().unwrap().tasks.clone();
     get_appearance(GetAppearanceRequest) -> GetAppearanceResponse =
         services.0.lock().unwrap().appearance.clone();
     preview_logo(PreviewLogoRequest) -> PreviewLogoResponse =

@@ -23,7 +23,8 @@ pub(crate) use attributes::with_institution;
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, delayed, paced, queued_except, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{
-    in_delivery_states, in_state, is_in_state, is_latest, is_unexpired, of_source, offers_role,
+    in_delivery_states, in_state, is_in_state, is_latest, is_left_expired, is_undelivered,
+    is_unexpired, of_source, offers_role,
 };
 pub(crate) use lookup::{PendingInvitation, find_all_pending, find_pending, of_recipients};
 

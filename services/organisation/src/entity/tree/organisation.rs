@@ -219,6 +219,17 @@ pub(crate) fn open_subtree(id: Uuid) -> SelectStatement {
         .into_query()
 }
 
+/// Selects the identifiers of several organisations and of those below them, without archived ones.
+pub(crate) fn open_subtrees(ids: &[Uuid]) -> SelectStatement {
+    ancestor::Entity::find()
+        .select_only()
+        .column(ancestor::Column::OrganisationId)
+        .join(JoinType::InnerJoin, of_ancestor_row())
+        .filter(ancestor::Column::AncestorId.is_in(ids.iter().copied()))
+        .filter(Column::ArchivedBy.is_null())
+        .into_query()
+}
+
 /// The relation from a row of [`ancestor`] to the organisation that is below the ancestor.
 pub(crate) fn of_ancestor_row() -> RelationDef {
     ancestor::Entity::belongs_to(Entity)

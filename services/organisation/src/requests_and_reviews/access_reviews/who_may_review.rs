@@ -76,7 +76,7 @@ pub(super) fn require_permissions(review: &Model, rights: &Rights) -> Result<(),
 }
 
 /// Returns the caller's rights at each of these organisations, with one query.
-pub(super) async fn rights_at_each(
+pub(crate) async fn rights_at_each(
     connection: &db::Connection,
     call: &Call,
     places: &[Uuid],

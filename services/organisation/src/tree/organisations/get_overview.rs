@@ -6,7 +6,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use sea_orm::{
-    ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    Condition, ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Asterisk, Expr, Func, Query, SelectStatement},
 };
@@ -70,17 +70,18 @@ pub(crate) async fn get_overview(
         }
     }
     if rights.allow(Permission::InvitationsRead) {
-        use InvitationDeliveryState::{Bounced, Failed, Queued, Sent, Suppressed, Unspecified};
-        use InvitationState::{Expired, Pending};
-        answer.waiting = backlog(database, id, Pending, &[Queued, Sent], now).await?;
-        answer.undelivered =
-            backlog(database, id, Pending, &[Failed, Bounced, Suppressed], now).await?;
+        use InvitationDeliveryState::{Queued, Sent};
+        let is_waiting = Condition::all()
+            .add(invitation::in_delivery_states(&[Queued, Sent]))
+            .add(invitation::is_in_state(InvitationState::Pending, now));
+        answer.waiting = backlog(database, id, is_waiting).await?;
+        answer.undelivered = backlog(database, id, invitation::is_undelivered(now)).await?;
         let is_below =
             invitation::Column::OrganisationId.in_subquery(organisation::open_subtree(id));
         let limit = service.mail_queue.delayed_before(now);
         let delayed = invitation::delayed(database, limit, now).filter(is_below);
         answer.has_delayed_emails = delayed.one(database).await?.is_some();
-        answer.expired = backlog(database, id, Expired, &[Unspecified], now).await?;
+        answer.expired = backlog(database, id, invitation::is_left_expired(now)).await?;
     }
     Ok(answer)
 }
@@ -142,22 +143,14 @@ async fn count_matching(
         .map_or(Ok(0), |row| number(&row, 0))
 }
 
-/// Counts the invitations in a state at an organisation and below it, and finds the organisation with most of them.
+/// Counts some invitations at an organisation and below it, and finds the organisation with most of them.
 async fn backlog(
     connection: &db::Connection,
     id: Uuid,
-    state: InvitationState,
-    delivery: &[InvitationDeliveryState],
-    now: Time,
+    condition: Condition,
 ) -> Result<Option<InvitationBacklog>, DbErr> {
     use invitation::Column::OrganisationId;
-    let mut rows = invitation::Entity::find().filter(invitation::in_delivery_states(delivery));
-    // For `Expired`, this leaves out the pending invitations that the timer is about to expire.
-    rows = rows.apply_if(invitation::in_state(state, now).pop(), QueryFilter::filter);
-    if state == InvitationState::Expired {
-        // Nobody can resend one that was replaced, or whose invitee was erased.
-        rows = rows.filter(invitation::is_latest()).filter(invitation::Column::Email.ne(""));
-    }
+    let rows = invitation::Entity::find().filter(condition);
     let mut groups = count(in_subtree(connection, rows, OrganisationId, Expr::value(id)));
     groups.column(OrganisationId).group_by_col(OrganisationId);
     let mut by_organisation = BTreeMap::<Uuid, i32>::new();

@@ -9,6 +9,7 @@ pub(crate) mod locks;
 mod moves;
 pub(crate) use moves::stage_application;
 mod overview;
+mod own_tasks;
 mod policy;
 mod races;
 mod reserved;

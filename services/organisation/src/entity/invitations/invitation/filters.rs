@@ -51,6 +51,24 @@ pub(crate) fn is_in_state(state: proto::InvitationState, now: Time) -> Condition
     in_state(state, now).into_iter().fold(Condition::any(), Condition::add)
 }
 
+/// Returns the condition that the email of a pending invitation did not arrive.
+pub(crate) fn is_undelivered(now: Time) -> Condition {
+    use proto::InvitationDeliveryState::{Bounced, Failed, Suppressed};
+    Condition::all()
+        .add(in_delivery_states(&[Failed, Bounced, Suppressed]))
+        .add(is_in_state(proto::InvitationState::Pending, now))
+}
+
+/// Returns the condition that an invitation has expired, and can be resent.
+pub(crate) fn is_left_expired(now: Time) -> Condition {
+    Condition::all()
+        // This leaves out the pending invitations that the timer is about to expire.
+        .add_option(in_state(proto::InvitationState::Expired, now).pop())
+        // Nobody can resend one that was replaced, or whose invitee was erased.
+        .add(is_latest())
+        .add(Column::Email.ne(""))
+}
+
 /// Returns the condition that the invitee has no later invitation to the same organisation.
 pub(crate) fn is_latest() -> Expr {
     let of_later = |column: Column| Expr::col(("later", column));
