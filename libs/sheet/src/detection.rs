@@ -75,11 +75,11 @@ fn sample(row: &[u8]) -> Vec<u8> {
 
 /// True if a reading has one language where another has several.
 ///
-/// They must differ twice inside words, because Malý beside Müller is no Turkish Malı.
+/// They must differ several times inside words, because Sýkora beside Müller is no Turkish Sıkora.
 fn unites(reading: &str, other: &str) -> bool {
     let letters = reading.chars().zip(other.chars()).zip(reading.chars().skip(1));
     let differences = letters.filter(|((ours, theirs), next)| ours != theirs && *next != ' ');
-    differences.count() > 1
+    differences.count() > 3
         && oddness::has_one_alphabet(reading)
         && !oddness::has_one_alphabet(other)
 }
@@ -101,11 +101,12 @@ impl Voters {
         let others = [guess].into_iter().chain(Encoding::REGIONAL);
         for other in others.filter(|it| !Encoding::WESTERN.contains(it)) {
             let reading = other.decode(&text);
+            let is_turkish = other.0 == WINDOWS_1254
+                && best == Encoding::WINDOWS_1252
+                && reading.split(' ').any(oddness::looks_turkish);
             let wins = match self.compare(other, best) {
                 Ordering::Greater => other == guess || oddness::has_one_alphabet(&reading),
-                Ordering::Equal if other.0 == WINDOWS_1254 && oddness::looks_turkish(&reading) => {
-                    true
-                }
+                Ordering::Equal if is_turkish => true,
                 Ordering::Equal => other == guess && unites(&reading, &best.decode(&text)),
                 Ordering::Less => false,
             };
@@ -122,23 +123,27 @@ impl Voters {
 
     /// Returns the western encoding in which the most rows look best.
     fn best_western(&self) -> Encoding {
-        let objections = self.objections(Encoding::WESTERN);
+        let objections = self.objections(Encoding::WESTERN, oddness::of_western_row);
         let best = Encoding::WESTERN.into_iter().zip(objections).min_by_key(|(_, it)| *it);
         best.map_or(Encoding::WINDOWS_1252, |(encoding, _)| encoding)
     }
 
     /// Returns `Greater` if more rows look better in the first encoding.
     fn compare(&self, first: Encoding, second: Encoding) -> Ordering {
-        let [to_first, to_second] = self.objections([first, second]);
+        let [to_first, to_second] = self.objections([first, second], oddness::of_row);
         to_second.cmp(&to_first)
     }
 
     /// Counts, for each encoding and group, the rows that look better in another of the encodings.
-    fn objections<const N: usize>(&self, encodings: [Encoding; N]) -> [[usize; 2]; N] {
+    fn objections<const N: usize>(
+        &self,
+        encodings: [Encoding; N],
+        oddness_of: fn(&str) -> usize,
+    ) -> [[usize; 2]; N] {
         let mut counts = [[0; 2]; N];
         for (group, rows) in self.0.iter().enumerate() {
             for row in rows {
-                let scores = encodings.map(|it| oddness::of_row(&it.decode(row)));
+                let scores = encodings.map(|it| oddness_of(&it.decode(row)));
                 for (count, score) in counts.iter_mut().zip(scores) {
                     count[group] += usize::from(scores.iter().any(|it| *it < score));
                 }

@@ -26,34 +26,53 @@ const ALPHABETS: [&str; 16] = [
     "āčēģīķļņšūž",
     "äõöüšž",
 ];
+/// The number of alphabets before the Turkish and Baltic ones.
+const WESTERN_ALPHABETS: usize = 12;
+/// Parts of Turkish words, which no Icelandic or Czech name has with ð, ý and þ in the places of ğ, ı and ş.
+const TURKISH_PARTS: &str = "yı çı ydın ıldı oyadı oğan oğl oğu yağ yiğ şah";
 
 /// Counts the signs that the words of a row are no names. Strong signs count more.
 pub(crate) fn of_row(row: &str) -> usize {
+    of_row_in(row, &ALPHABETS)
+}
+
+/// Counts those signs for a choice among the western encodings, where Kőrösi must not pass for an Estonian Kõrösi.
+pub(crate) fn of_western_row(row: &str) -> usize {
+    of_row_in(row, &ALPHABETS[..WESTERN_ALPHABETS])
+}
+
+fn of_row_in(row: &str, alphabets: &[&str]) -> usize {
     // A symbol and the letter after it can pass for one Chinese character.
     if row.chars().filter(|c| is_other_script(*c)).take(2).count() == 1 {
         return IMPOSSIBLE;
     }
-    words(row).filter(|word| word.chars().nth(1).is_some()).map(of_word).sum()
+    words(row).filter(|word| word.chars().nth(1).is_some()).map(|it| of_word(it, alphabets)).sum()
 }
 
 /// True if one language has all special Latin letters of a text.
 pub(crate) fn has_one_alphabet(text: &str) -> bool {
-    let lower_case = text.to_lowercase();
-    let letters = || lower_case.chars().filter(|c| is_special_latin(*c));
-    ALPHABETS.iter().any(|it| letters().all(|c| it.contains(c)))
+    fits_one_of(text, &ALPHABETS)
 }
 
-/// True if a text has Turkish pairs of letters, which are unusual with Icelandic ð, ý, Ý and þ in their places.
-pub(crate) fn looks_turkish(text: &str) -> bool {
-    let is_turkish = |(c, after): (char, char)| match c {
-        'ş' | 'Ş' => !"jorsuyöJORSUYÖ".contains(after),
-        'y' | 'Y' | 'ç' => after == 'ı',
-        'o' | 'O' => "ğĞ".contains(after),
-        'İ' => "bcdhklnpsz".contains(after),
-        _ => false,
-    };
-    let has_sign = text.contains("dın") || text.chars().zip(text.chars().skip(1)).any(is_turkish);
-    has_sign && has_one_alphabet(text)
+fn fits_one_of(text: &str, alphabets: &[&str]) -> bool {
+    let lower_case = text.to_lowercase();
+    let letters = || lower_case.chars().filter(|c| is_special_latin(*c));
+    alphabets.iter().any(|it| letters().all(|c| it.contains(c)))
+}
+
+/// True if a word is Turkish, and would be no Icelandic or Czech name in Windows-1252.
+pub(crate) fn looks_turkish(word: &str) -> bool {
+    let lower_case = word.to_lowercase();
+    // Inside an Icelandic name, þ begins a part such as -þór or -þrúður.
+    let has_inner_s = lower_case.split_once('ş').is_some_and(|(before, after)| {
+        before.ends_with(|c: char| "aeıioöuüy".contains(c))
+            && !after.starts_with(|c: char| "joruvyö".contains(c))
+    });
+    let has_dotted_i = word
+        .strip_prefix('İ')
+        .is_some_and(|rest| rest.starts_with(|c: char| "bchkpsz".contains(c)));
+    let has_part = TURKISH_PARTS.split(' ').any(|it| lower_case.contains(it));
+    (has_inner_s || has_dotted_i || has_part) && has_one_alphabet(word)
 }
 
 /// Returns the beginnings of the first words that are not in ASCII.
@@ -63,14 +82,14 @@ fn words(row: &str) -> impl Iterator<Item = &str> {
     words.map(|word| word.char_indices().nth(WORD_CHARS).map_or(word, |(end, _)| &word[..end]))
 }
 
-fn of_word(word: &str) -> usize {
+fn of_word(word: &str, alphabets: &[&str]) -> usize {
     let padded: Vec<_> = format!(" {word} ").chars().collect();
     let signs = padded.windows(3).map(|it| oddness_between(it[0], it[1], it[2]));
     // Polish has such words, as in Żółć.
     let lacks_plain_letters =
         padded.len() > 5 && word.chars().all(is_special_latin) && !word.contains(['ł', 'Ł']);
     signs.sum::<usize>()
-        + 3 * usize::from(!has_one_alphabet(word))
+        + 3 * usize::from(!fits_one_of(word, alphabets))
         + usize::from(lacks_plain_letters)
 }
 

@@ -17,7 +17,7 @@ fn names_in(sheet: &Sheet) -> String {
 fn a_few_names_tell_the_encoding() {
     for (encoding, names) in [
         ("Windows-1254", "Ayşe Yılmaz,Çağrı Doğan"),
-        ("Windows-1254", "Ayşe Kaya"),
+        ("Windows-1254", "Ayşe Kaya,José García"),
         ("Windows-1251", "Анна Орлова,Иван Белов"),
         ("Windows-1253", "Μαρία Παπαδοπούλου,Νίκος Γεωργίου"),
         ("Windows-1257", "Jānis Bērziņš,Līga Kalniņa"),
@@ -26,7 +26,12 @@ fn a_few_names_tell_the_encoding() {
         ("Windows-1252", "Sigurður"),
         ("Windows-1252", "Malý,Müller"),
         ("Windows-1252", "Mª José"),
+        ("Windows-1252", "Goðmundur,Þiðrik,Dufþakur"),
+        ("Windows-1252", "Colbiørn,Guðbrandur"),
+        ("Windows-1252", "Müller,Sýkora,Rýdl"),
+        ("Windows-1252", "Malõšev"),
         ("Windows-1250", "Żółć"),
+        ("Windows-1250", "Kőrösi"),
     ] {
         let file = file(encoding, names);
         assert_eq!(names_in(&file), names);
