@@ -12,6 +12,7 @@ use base64::{Engine as _, prelude::BASE64_STANDARD};
 use db::migration::{Feature, is_blocked};
 use ring::{digest, hmac, pbkdf2};
 use secrecy::{ExposeSecret as _, SecretString};
+use unicode_normalization::UnicodeNormalization as _;
 
 use super::hashing::{Memory, compute, is_outdated, normalise};
 
@@ -133,7 +134,7 @@ impl ImportedHash {
         }
     }
 
-    /// Returns true if the password, exactly as it is, has this hash. Every comparison takes constant time.
+    /// Returns true if the password, as the other system would take it, has this hash. Every comparison takes constant time.
     pub(super) fn matches(&self, memory: &mut Memory, password: &SecretString) -> bool {
         let bytes = password.expose_secret().as_bytes();
         match self {
@@ -149,8 +150,15 @@ impl ImportedHash {
                 pbkdf2::verify(*algorithm, *iterations, salt, bytes, key.as_bytes()).is_ok()
             }
             Self::Scrypt { params, salt, key } => {
-                let derived = scrypt_thread::derive(password, salt, *params, key.len());
-                derived.and_then(|it| Output::new(&it).ok()).is_some_and(|it| it == *key)
+                let has_key = |form: &SecretString| {
+                    let derived = scrypt_thread::derive(form, salt, *params, key.len());
+                    derived.and_then(|it| Output::new(&it).ok()).is_some_and(|it| it == *key)
+                };
+                // better-auth, known by its parameters, hashes the NFKC form: m² as m2.
+                let is_better_auth = params.log_n() == 14 && params.r() == 16;
+                let nfkc = SecretString::from(password.expose_secret().nfkc().collect::<String>());
+                let differs = nfkc.expose_secret() != password.expose_secret();
+                has_key(password) || is_better_auth && differs && has_key(&nfkc)
             }
         }
     }

@@ -122,7 +122,9 @@ fn a_hash_of_better_auth_needs_its_option() {
         209e9a7eaec2adf35f42416735b82341af0de3ffc4a1269131b25aa7834b5b9dc671d88e121435fa4";
     assert!(admit(hash).unwrap_err().contains("--better-auth"));
     let rewritten = from_better_auth(hash).unwrap();
-    assert_eq!(try_password(&rewritten, &SecretString::from("green kettle 42")), Ok(true));
+    for password in ["green kettle 42", "green kettle 4²"] {
+        assert_eq!(try_password(&rewritten, &SecretString::from(password)), Ok(true));
+    }
     assert_eq!(from_better_auth(&rewritten), None);
 }
 
