@@ -221,6 +221,13 @@ async fn pasted_rows_with_more_than_names_and_addresses_get_a_preview() {
 }
 
 #[tokio::test]
+async fn a_pasted_guest_of_microsoft_365_is_refused() {
+    let double = Double::start().await;
+    let form = "role=teacher&email=gus_far.example%23EXT%23@mill.onmicrosoft.com";
+    submit_signed_in(&double.gateway, "/invite/o1", form).await.says("name in Microsoft 365");
+}
+
+#[tokio::test]
 async fn pasted_cells_stay_whole() {
     let double = Double::start().await;
     let paste = async |text: &str| {

@@ -89,6 +89,9 @@ impl TypedInvitation {
             _ if self.has_name() => errors.add("first_name", translate("invite-one-name")),
             _ => {}
         }
+        if let Some(guest) = recipients.iter().find(|it| sheet::is_guest_name(&it.email)) {
+            errors.add("email", format!("{}: {}", guest.email, translate("import-wrong-guest")));
+        }
         if recipients.len() > 1 && !self.phone.is_empty() {
             errors.add("phone", translate("invite-one-phone"));
         } else if recipients.len() == 1
