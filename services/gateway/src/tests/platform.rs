@@ -300,12 +300,17 @@ async fn an_address_is_blocked_and_allowed_again() {
 
 #[tokio::test]
 async fn a_confirmation_says_what_was_done() {
-    let double = Double::start().await;
+    let double = super::provisioning::owner().await;
     for (path, form, done) in [
         ("/platform/users/u1", "action=sign-out", "has been signed out"),
         ("/platform/users/u1", "action=erase", "The account has been deleted."),
         ("/platform/deliveries/d1", "action=send", "is being sent again"),
         ("/organisations/o1/applications/a1/settings", "action=remove", "has been removed"),
+        ("/organisations/o1/applications/a1/roles/r1", "action=delete", "role has been deleted"),
+        ("/organisations/o1/settings/roles/r1", "action=delete&replacement=", "has been deleted"),
+        ("/platform/directories/d1/mappings/m1", "action=delete", "mapping has been deleted"),
+        ("/platform/directories/d1", "action=delete", "directory has been deleted"),
+        ("/platform/service-accounts/s1", "action=delete", "account has been deleted"),
     ] {
         let answer = submit_signed_in(&double.gateway, path, form).await;
         let page = browse_signed_in(&double.gateway, answer.header("location")).await;

@@ -234,6 +234,8 @@ fn confirmation(parameter: &str) -> Option<&'static str> {
         "application-removed" => "account-saved.application-removed",
         "directory-deleted" => "account-saved.directory-deleted",
         "email-resent" => "account-saved.email-resent",
+        "mapping-deleted" => "account-saved.mapping-deleted",
+        "role-deleted" => "account-saved.role-deleted",
         "signed-out" => "account-saved.signed-out",
         _ => return None,
     })

@@ -14,6 +14,8 @@ answering!(DirectoryService as services {
         GetDirectoryResponse { directory: services.directory() };
     update_directory(UpdateDirectoryRequest) -> UpdateDirectoryResponse =
         UpdateDirectoryResponse { directory: services.directory() };
+    delete_directory(DeleteDirectoryRequest) -> DeleteDirectoryResponse =
+        DeleteDirectoryResponse::default();
     search_directories(SearchDirectoriesRequest) -> SearchDirectoriesResponse =
         SearchDirectoriesResponse::default();
     list_directories(ListDirectoriesRequest) -> ListDirectoriesResponse =

@@ -92,7 +92,8 @@ pub(super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let Err(rejection) = form.submit(apply(&gateway, &person, &ids.2, &form)).await else {
-        let back = format!("/organisations/{}/applications/{}/roles?saved=1", ids.0, ids.1);
+        let done = if form.text("action") == "delete" { "role-deleted" } else { "1" };
+        let back = format!("/organisations/{}/applications/{}/roles?saved={done}", ids.0, ids.1);
         return Ok(Redirect::to(&back).into_response());
     };
     // A deletion has no typed text. Saved with a new etag, the text would undo another person's change.

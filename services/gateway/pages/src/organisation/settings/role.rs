@@ -9,7 +9,7 @@ use askama::Template;
 use axum::{
     extract::{Path, State},
     http::StatusCode,
-    response::Response,
+    response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
     Form, FormErrors, FormRejection, SignedIn, Submitted,
@@ -150,6 +150,11 @@ pub(super) async fn change(
         ..Role::default()
     };
     let Err(rejection) = form.submit(apply(&gateway, &person, &ids, &form, &typed)).await else {
+        // Without this field, the form only resets a built-in role.
+        if form.text("action") == "delete" && form.texts("replacement").next().is_some() {
+            let list = format!("/organisations/{}/settings/roles?saved=role-deleted", ids.0);
+            return Ok(Redirect::to(&list).into_response());
+        }
         return Ok(saved(&ids.0, "roles"));
     };
     let mut content = RolePage::read(&gateway, &person, &ids).await?;

@@ -9,7 +9,7 @@ use askama::Template;
 use axum::{
     extract::{Path, State},
     http::StatusCode,
-    response::Response,
+    response::{IntoResponse as _, Redirect, Response},
 };
 use gateway_web::{
     Form, FormErrors, FormRejection, Submitted,
@@ -142,6 +142,10 @@ pub(in crate::platform) async fn change(
                 request_id: gateway.clock.new_id().to_string(),
             };
             Ok(page(StatusCode::OK, review))
+        }
+        Ok(_) if step == Step::Delete => {
+            let list = target.place.path("provisioning?saved=mapping-deleted");
+            Ok(Redirect::to(&list).into_response())
         }
         Ok(_) => Ok(target.place.saved()),
         Err(rejection) => {
