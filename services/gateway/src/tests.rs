@@ -11,6 +11,7 @@ mod connect;
 mod device;
 mod directories;
 mod double;
+mod help;
 mod imports;
 mod invitations;
 mod invite;
