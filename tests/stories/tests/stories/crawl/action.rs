@@ -20,6 +20,8 @@ pub(super) struct Action {
     pub path: String,
     /// Tells the action from the others with that path, also when the page is read again.
     pub name: String,
+    /// The path and the name, without the identifiers of their resource or row.
+    pub kind: String,
     pub form: Form,
     pub button: usize,
 }
@@ -38,12 +40,19 @@ impl Action {
                     continue;
                 }
                 for (choice, form) in with_each_choice(form) {
-                    let name = format!("{} {choice}", name_of(&form, button));
-                    actions.push(Self { path: path.to_owned(), name, form, button: index });
+                    let name = name_of(&form, button);
+                    let verbs = Vec::from_iter(name.split(' ').filter(|word| !is_id(word)));
+                    let kind = format!("{} {} {choice}", kind_of(path), verbs.join(" "));
+                    let name = format!("{name} {choice}");
+                    actions.push(Self { path: path.to_owned(), name, kind, form, button: index });
                 }
             }
         }
         actions
+    }
+
+    pub fn label(&self) -> &str {
+        &self.form.buttons[self.button].label
     }
 
     /// Fills in the fields that need a value. `number` makes names and addresses unique.

@@ -1,7 +1,7 @@
 //! No page offers what it will refuse: each of the example's people tries each kind of action that they are offered.
 //!
 //! A page is read again just before each action, so it could have known every refusal. An action that an earlier one
-//! has taken away waits for a new copy of the data.
+//! has taken away waits for a new copy of the data, unless another of its kind was submitted.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -28,20 +28,53 @@ const REFUSED_ROW: &str = "Not done";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: cargo xtask test --all"]
-async fn no_page_offers_what_it_will_refuse() {
+async fn the_platform_owner_is_refused_nothing() {
+    let (example, _) = create_example().await;
+    expect_none(&crawl(example.path(), OWNER, "an owner called Grace").await);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn grace_is_refused_nothing() {
+    crawl_as(|name| name == "grace").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn alan_is_refused_nothing() {
+    crawl_as(|name| name == "alan").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn the_others_are_refused_nothing() {
+    crawl_as(|name| !["grace", "alan"].contains(&name)).await;
+}
+
+/// Returns a folder with the example's data, and the names of its people.
+async fn create_example() -> (TempDir, Vec<String>) {
     let example = tempfile::tempdir().unwrap();
     let (mut process, ready) = up(example.path(), &["--example"], &[]).await;
     process.terminate();
     assert!(process.exit().await.success());
-
-    let mut faults = crawl(example.path(), OWNER, "an owner called Grace").await;
     let tables = ready["ids"].as_object().unwrap().keys();
-    let people = Vec::from_iter(tables.filter_map(|it| it.strip_prefix("people.")));
-    assert!(people.contains(&"grace"), "{people:?}");
+    let people = tables.filter_map(|it| it.strip_prefix("people."));
+    (example, people.map(str::to_owned).collect())
+}
+
+async fn crawl_as(is_chosen: fn(&str) -> bool) {
+    let (example, mut people) = create_example().await;
+    people.retain(|name| is_chosen(name));
+    assert!(!people.is_empty(), "the example has no such person");
+    let mut faults = Vec::new();
     for name in people {
         let email = format!("{name}@northfield.example");
         faults.extend(crawl(example.path(), &email, "a brass difference engine").await);
     }
+    expect_none(&faults);
+}
+
+fn expect_none(faults: &[String]) {
     assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
 }
 
@@ -73,6 +106,8 @@ struct Offer {
     page: String,
     path: String,
     name: String,
+    /// The action without the person or thing that it is about.
+    kind: String,
 }
 
 /// A person who is signed in to a copy of the example.
@@ -127,7 +162,12 @@ impl Round {
                 if actions.insert((action.path.clone(), action.name.clone()))
                     && states.insert((kind_of(&action.path), action.name.clone(), state.clone()))
                 {
-                    offers.push(Offer { page: path.clone(), path: action.path, name: action.name });
+                    offers.push(Offer {
+                        page: path.clone(),
+                        path: action.path,
+                        name: action.name,
+                        kind: action.kind,
+                    });
                 }
             }
             for link in page.links.into_iter().map(|it| it.href).chain(visit.location) {
@@ -143,34 +183,46 @@ impl Round {
         offers
     }
 
-    /// Submits the actions, and returns those that their page no longer offers.
+    /// Submits the actions, and returns those of the kinds that were no longer offered.
     async fn submit_all(&mut self, offers: Vec<Offer>) -> Vec<Offer> {
         let mut postponed = Vec::new();
+        let mut submitted = BTreeSet::new();
+        // The pages that were read since the last action.
+        let mut pages = BTreeMap::new();
         for (number, offer) in offers.into_iter().enumerate() {
-            let page = self.visitor.open(&offer.page).await.page.unwrap_or_default();
-            let mut offered = Action::all_of(&page).into_iter();
-            let Some(mut action) =
-                offered.find(|it| it.path == offer.path && it.name == offer.name)
-            else {
+            if !pages.contains_key(&offer.page) {
+                let page = self.visitor.open(&offer.page).await.page.unwrap_or_default();
+                pages.insert(offer.page.clone(), page);
+            }
+            let mut offered = Action::all_of(&pages[&offer.page]);
+            offered.retain(|it| it.path == offer.path);
+            let Some(action) = offered.iter_mut().find(|it| it.name == offer.name) else {
                 postponed.push(offer);
                 continue;
             };
             action.fill_in(self.password, number);
-            let answer = self.submit(&action).await.page.unwrap_or_default();
+            let answer = self.submit(action).await.page.unwrap_or_default();
             // The answer can ask for a confirmation, or offer an undo.
             let next = Action::all_of(&answer).into_iter().find(|it| {
-                it.path == action.path && it.form.fields.iter().all(|field| field.kind == "hidden")
+                it.path == offer.path
+                    && it.form.fields.iter().all(|field| field.kind == "hidden")
+                    && !offered
+                        .iter()
+                        .any(|before| before.name == it.name && before.label() == it.label())
             });
-            if let Some(next) = next {
+            if let Some(next) = next.filter(|_| !submitted.contains(&offer.kind)) {
                 self.submit(&next).await;
             }
+            submitted.insert(offer.kind);
+            pages.clear();
         }
+        postponed.retain(|it| !submitted.contains(&it.kind));
         postponed
     }
 
     async fn submit(&mut self, action: &Action) -> Visit {
         let visit = self.visitor.submit(&action.form, action.button, false).await;
-        let label = &action.form.buttons[action.button].label;
+        let label = action.label();
         self.check(&format!("{label:?} at {}", kind_of(&action.path)), &visit);
         visit
     }
