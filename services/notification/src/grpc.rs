@@ -46,6 +46,7 @@ service::rpcs! {
 
     SuppressionService {
         list_suppressions => suppressions::list::list_suppressions;
+        batch_get_suppression_reasons => suppressions::get_reasons::get_reasons;
         create_suppression => suppressions::create::create_suppression;
         allow_mails => suppressions::allow::allow_mails;
         delete_suppression => suppressions::delete::delete_suppression;

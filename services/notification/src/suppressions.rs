@@ -4,6 +4,7 @@ pub(crate) mod allow;
 pub(crate) mod blocked_emails;
 pub(crate) mod create;
 pub(crate) mod delete;
+pub(crate) mod get_reasons;
 pub(crate) mod lift;
 pub(crate) mod list;
 pub(crate) mod unsubscribe;
@@ -11,8 +12,9 @@ pub(crate) mod unsubscribe;
 #[cfg(test)]
 mod tests {
     use api::notification::v1::{
-        CreateSuppressionRequest, DeleteSuppressionRequest, ListSuppressionsRequest, Suppression,
-        SuppressionReason, suppression_service_client::SuppressionServiceClient,
+        BatchGetSuppressionReasonsRequest, CreateSuppressionRequest, DeleteSuppressionRequest,
+        ListSuppressionsRequest, Suppression, SuppressionReason,
+        suppression_service_client::SuppressionServiceClient,
     };
     use kernel::Duration;
     use sea_orm::EntityTrait as _;
@@ -27,6 +29,7 @@ mod tests {
     testkit::on_both_databases!(
         the_first_reason_stays_however_the_address_is_spelled,
         pages_are_in_order_of_creation,
+        one_call_looks_up_many_addresses,
         a_missing_address_cannot_be_deleted,
         a_late_retry_does_not_block_an_address_again,
         only_operators_may_use_the_list,
@@ -82,6 +85,26 @@ mod tests {
         let one = ListSuppressionsRequest { email: "EVE@example.com".into(), ..Default::default() };
         let one = operator.list_suppressions(one).await.unwrap().into_inner();
         assert_eq!(one.suppressions, made[2..]);
+    }
+
+    async fn one_call_looks_up_many_addresses(test_infra: TestInfra) {
+        use SuppressionReason::{Manual, Unspecified};
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
+        create(&mut operator, "eve@example.com", "").await.unwrap();
+        let request = |emails: &[&str]| BatchGetSuppressionReasonsRequest {
+            emails: emails.iter().map(|it| (*it).to_owned()).collect(),
+        };
+        let three = request(&["EVE@example.com", "bob@example.com", "eve@example.com"]);
+        let mut reader = fixture.account("deliveries.read").suppressions();
+        let found = reader.batch_get_suppression_reasons(three.clone()).await.unwrap().into_inner();
+        assert_eq!(Vec::from_iter(found.reasons()), [Manual, Unspecified, Manual]);
+
+        let refused = fixture.person().suppressions().batch_get_suppression_reasons(three).await;
+        assert_eq!(reason(refused), "PERMISSION_MISSING");
+        for bad in [request(&["eve"]), request(&["eve@example.com"; 101])] {
+            assert_eq!(violations(reader.batch_get_suppression_reasons(bad).await), ["emails"]);
+        }
     }
 
     async fn a_missing_address_cannot_be_deleted(test_infra: TestInfra) {

@@ -174,17 +174,22 @@ impl Model {
     }
 }
 
+impl From<Reason> for SuppressionReason {
+    fn from(reason: Reason) -> Self {
+        match reason {
+            Reason::Bounced => Self::Bounced,
+            Reason::Complained => Self::Complained,
+            Reason::Manual => Self::Manual,
+            Reason::Unsubscribed => Self::Unsubscribed,
+        }
+    }
+}
+
 impl From<Model> for Suppression {
     fn from(row: Model) -> Self {
-        let reason = match row.reason {
-            Reason::Bounced => SuppressionReason::Bounced,
-            Reason::Complained => SuppressionReason::Complained,
-            Reason::Manual => SuppressionReason::Manual,
-            Reason::Unsubscribed => SuppressionReason::Unsubscribed,
-        };
         Self {
             email: row.email,
-            reason: reason.into(),
+            reason: SuppressionReason::from(row.reason).into(),
             note: row.note,
             delivery_id: row.delivery_id.map(|id| id.to_string()).unwrap_or_default(),
             created_at: Some(api::timestamp(row.created_at)),

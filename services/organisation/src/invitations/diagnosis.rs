@@ -4,14 +4,11 @@ use std::time::Duration;
 
 use api::{
     notification::v1::{
-        ListSuppressionsRequest, SuppressionReason,
+        BatchGetSuppressionReasonsRequest, ListSuppressionsRequest, SuppressionReason,
         suppression_service_client::SuppressionServiceClient,
     },
-    organisation::v1::{
-        DiagnosisReason as Reason, ErrorReason, Invitation, InvitationDeliveryState,
-    },
+    organisation::v1::{DiagnosisReason as Reason, ErrorReason, Invitation},
 };
-use futures::future::join_all;
 use kernel::{Time, Uuid};
 use sea_orm::{ColumnTrait as _, DbErr, QueryFilter as _};
 use service::deadline;
@@ -95,12 +92,17 @@ pub(crate) async fn find_suppression(
     let request = ListSuppressionsRequest { email: email.to_owned(), ..Default::default() };
     let peer = service.peers.notification(service.peers.own().await?);
     let listed = SuppressionServiceClient::new(peer).list_suppressions(request).await?;
-    Ok(listed.into_inner().suppressions.first().and_then(|it| match it.reason() {
+    Ok(listed.into_inner().suppressions.first().and_then(|it| keyword_of(it.reason())))
+}
+
+/// Returns the keyword of a delivery for a suppression that stops every email.
+fn keyword_of(reason: SuppressionReason) -> Option<&'static str> {
+    match reason {
         SuppressionReason::Bounced => Some("bounced"),
         SuppressionReason::Complained => Some("complained"),
         SuppressionReason::Manual => Some("manual"),
         SuppressionReason::Unsubscribed | SuppressionReason::Unspecified => None,
-    }))
+    }
 }
 
 /// Refuses a resend that would end the earlier link and send nothing. No transaction may be open.
@@ -113,35 +115,48 @@ pub(super) async fn require_reachable(service: &Organisations, email: &str) -> R
     }
 }
 
-/// Clears `may_reissue` if [`require_reachable`] would refuse the resend. No transaction may be open.
+/// Returns those of a page's addresses that [`require_reachable`] would refuse. No transaction may be open.
 ///
-/// Programs show no buttons, so they do not pay for the lookup.
-pub(super) async fn mark_suppressed(
-    service: &Organisations,
-    call: &Call,
-    invitation: &mut Invitation,
-) {
-    if call.is_person()
-        && invitation.may_reissue
-        && require_reachable(service, &invitation.email).await.is_err()
-    {
-        invitation.may_reissue = false;
-        invitation.is_reissue_suppressed = true;
+/// It makes one call. Without an answer, as from a release up to 0.4.0, it returns none.
+pub(super) async fn find_unreachable(service: &Organisations, emails: Vec<String>) -> Vec<String> {
+    if emails.is_empty() {
+        return emails;
     }
+    let request = BatchGetSuppressionReasonsRequest { emails: emails.clone() };
+    let lookup = async {
+        let peer = service.peers.notification(service.peers.own().await?);
+        SuppressionServiceClient::new(peer).batch_get_suppression_reasons(request).await
+    };
+    let Some(Ok(answer)) = deadline::within(NOTIFICATION_TIMEOUT, Box::pin(lookup)).await else {
+        return Vec::new();
+    };
+    let reasons = answer.into_inner().reasons.into_iter();
+    let keywords = reasons.map(|it| SuppressionReason::try_from(it).ok().and_then(keyword_of));
+    emails
+        .into_iter()
+        .zip(keywords)
+        .filter_map(|(email, keyword)| keyword.and(Some(email)))
+        .collect()
 }
 
-/// Applies [`mark_suppressed`] to those invitations of a list whose last email was lost. Each costs a call.
-pub(crate) async fn mark_suppressed_in_list(
+/// Clears `may_reissue` where [`require_reachable`] would refuse the resend. No transaction may be open.
+///
+/// Programs show no buttons, so they do not pay for the lookup.
+pub(crate) async fn mark_suppressed(
     service: &Organisations,
     call: &Call,
     invitations: &mut [Invitation],
 ) {
-    use InvitationDeliveryState::{Bounced, Failed, Suppressed};
-    let mut lookups = Vec::new();
+    if !call.is_person() {
+        return;
+    }
+    let emails =
+        invitations.iter().filter(|it| it.may_reissue).map(|it| it.email.clone()).collect();
+    let unreachable = find_unreachable(service, emails).await;
     for invitation in invitations {
-        if matches!(invitation.delivery_state(), Failed | Bounced | Suppressed) {
-            lookups.push(mark_suppressed(service, call, invitation));
+        if invitation.may_reissue && unreachable.contains(&invitation.email) {
+            invitation.may_reissue = false;
+            invitation.is_reissue_suppressed = true;
         }
     }
-    join_all(lookups).await;
 }

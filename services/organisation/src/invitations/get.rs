@@ -39,8 +39,8 @@ pub(crate) async fn get(
         }
         if let Some(invitation) = &mut invitation {
             invitation.may_remind = may_remind;
-            diagnosis::mark_suppressed(service, call, invitation).await;
         }
+        diagnosis::mark_suppressed(service, call, invitation.as_mut_slice()).await;
         return Ok(GetInvitationResponse { invitation: invitation.map(|it| names.add_to(it)) });
     }
     let own = invitation::Entity::find_by_id(id).one(database).await?;

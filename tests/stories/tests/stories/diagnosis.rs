@@ -57,7 +57,13 @@ async fn a_resend_to_a_suppressed_address_is_refused_and_keeps_the_link() {
     let request = || with_token(case.admin.token(), once.clone());
     client.reissue_invitation(request()).await.expect("a new link");
     case.link("/invitations/", 2).await;
+    let list = format!("/organisations/{}/invitations", case.scene.school);
+    let offers_resend = async || {
+        case.admin.open_with_cookie(&list, &case.admin_cookie).await.contains("name=\"reissue\"")
+    };
+    assert!(offers_resend().await);
     case.suppress().await;
+    assert!(!offers_resend().await);
     client.reissue_invitation(request()).await.expect("the first answer");
     for (by, action) in [(&case.admin, "reissue"), (&case.help_desk, "resend")] {
         let path = format!("/api/organisation-invitations/{invitation}/{action}");

@@ -13,7 +13,7 @@ const COSTS: [(&str, usize, usize); 5] = [
     ("/", 17, 28),
     ("/organisations/{id}", 15, 30),
     ("/organisations/{id}/members", 14, 28),
-    ("/organisations/{id}/invitations", 15, 23),
+    ("/organisations/{id}/invitations", 16, 24),
     ("/invite/{id}", 13, 15),
 ];
 

@@ -31,7 +31,7 @@ use crate::{
     },
     error::Error,
     foundation::call::Call,
-    invitations::{answers::acceptance, diagnosis::mark_suppressed_in_list},
+    invitations::{answers::acceptance, diagnosis::mark_suppressed},
 };
 
 /// Lists the members of an organisation who have access to an application, by name or as they joined.
@@ -215,7 +215,7 @@ impl People<'_> {
                 acceptance::build_protos(service, connection, offers, Some(self.call), now).await?
             }
         };
-        mark_suppressed_in_list(service, self.call, &mut evaluated).await;
+        mark_suppressed(service, self.call, &mut evaluated).await;
         let mut evaluated = evaluated.into_iter();
         let access = page.rows.into_iter().filter_map(|(_, row)| match row {
             Row::Member(place, member) => {

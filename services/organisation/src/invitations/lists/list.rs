@@ -138,7 +138,7 @@ pub(crate) async fn list(
         }
     }
     invitations.retain(|it| obstacle.is_empty() || it.obstacle == obstacle);
-    diagnosis::mark_suppressed_in_list(service, call, &mut invitations).await;
+    diagnosis::mark_suppressed(service, call, &mut invitations).await;
     let total_size = match found {
         _ if !show_total => 0,
         Some(found) => found,

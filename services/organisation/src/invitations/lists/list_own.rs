@@ -24,6 +24,7 @@ use crate::{
             acceptance::{self, for_invitee},
             redirect_url,
         },
+        diagnosis,
         links::replace_old_link,
     },
 };
@@ -101,9 +102,18 @@ pub(crate) async fn list_own(
     let names = find_names(database, &page.rows).await?;
     let (rows, organisations): (Vec<_>, Vec<_>) = page.rows.into_iter().unzip();
     let protos = acceptance::build_protos(service, database, rows.clone(), None, now).await?;
+    // Only the help desk resends from this list.
+    let emails = rows
+        .iter()
+        .filter(|it| other.is_some() && !it.email.is_empty())
+        .map(|it| it.email.clone())
+        .collect();
+    let unreachable = diagnosis::find_unreachable(service, emails).await;
     let mut invitations = Vec::new();
     for (row, shown) in rows.iter().zip(protos.into_iter().zip(organisations)) {
-        let may_resend = other.is_some() && can_be_resent(service, row).await?;
+        let may_resend = other.is_some()
+            && !unreachable.contains(&row.email)
+            && can_be_resent(service, row).await?;
         invitations.push(OwnInvitation { may_resend, ..build_own(shown, &names) });
     }
     let zones = invitations
