@@ -36,8 +36,11 @@ use crate::{
     tabs::{Tabs, name_or_address},
 };
 
-/// The organisations that [`has_destination`] asks about at once. Usually, the first ones have a destination.
-const BATCH_SIZE: usize = 5;
+/// The organisations that [`has_destination`] asks about: all that one preview takes.
+const CHECKED_DESTINATIONS: u8 = 100;
+
+/// The organisations that the form lists before a search. Each possible one costs a full check.
+const LISTED_DESTINATIONS: u8 = 50;
 
 #[derive(Template)]
 #[template(path = "organisation/member/move.html")]
@@ -100,7 +103,7 @@ pub(super) async fn move_member(
     members::show(&gateway, &person, &ids.0, members::read(&ids.0, Query::default())?, done).await
 }
 
-/// Returns true if the reader can move a member somewhere, or if a search may find such an organisation.
+/// Returns true if the reader can move a member somewhere, or if too many organisations remain to check.
 ///
 /// Ask only about a member whom the reader may remove, because the audit log records a refused call.
 pub(super) async fn has_destination(
@@ -112,16 +115,20 @@ pub(super) async fn has_destination(
     if tabs.is_platform {
         return Ok(false);
     }
-    let listed = list_candidates(gateway, person, tabs, "").await?;
-    for batch in listed.organisations.chunks(BATCH_SIZE) {
-        match find_obstacles(gateway, person, member, batch).await {
-            Ok(obstacles) if obstacles.iter().any(String::is_empty) => return Ok(true),
-            Ok(_) => {}
-            // The move would fail in the same way.
-            Err(_) => return Ok(false),
-        }
+    let mut listed = list_candidates(gateway, person, tabs, "", CHECKED_DESTINATIONS).await?;
+    let count = listed.organisations.len();
+    if count == 0 {
+        return Ok(false);
     }
-    Ok(!listed.next_page_token.is_empty())
+    listed.organisations.truncate(CHECKED_DESTINATIONS.into());
+    let request = PreviewMembershipMoveRequest {
+        stop_early: true,
+        ..preview_request(member, &listed.organisations)
+    };
+    // After an error, the move would fail in the same way.
+    let Ok(obstacles) = find_obstacles(gateway, person, request).await else { return Ok(false) };
+    let has_unchecked = obstacles.len() < count || !listed.next_page_token.is_empty();
+    Ok(has_unchecked || obstacles.iter().any(String::is_empty))
 }
 
 async fn render(
@@ -137,8 +144,9 @@ async fn render(
         GetMembershipRequest { organisation_id: id, user_id, show_allowed_changes: false };
     let found = gateway.memberships(person.clone()).get_membership(request).await?;
     let member = found.into_inner().membership.unwrap_or_default();
-    let listed = list_candidates(gateway, person, &tabs, &query).await?;
-    let obstacles = match find_obstacles(gateway, person, &member, &listed.organisations).await {
+    let listed = list_candidates(gateway, person, &tabs, &query, LISTED_DESTINATIONS).await?;
+    let request = preview_request(&member, &listed.organisations);
+    let obstacles = match find_obstacles(gateway, person, request).await {
         Ok(obstacles) => obstacles,
         Err(status) => {
             errors = FormRejection::from(status).explain(&rows())?;
@@ -167,6 +175,7 @@ async fn list_candidates(
     person: &Auth,
     tabs: &Tabs,
     query: &str,
+    page_size: u8,
 ) -> Result<ListOrganisationsResponse, Status> {
     let here = &tabs.organisation;
     let top = highest_with(gateway, person, Permission::MembersCreate, here).await?;
@@ -175,6 +184,7 @@ async fn list_candidates(
     let request = ListOrganisationsRequest {
         parent_id: if is_below_top { top.id.clone() } else { String::new() },
         recursive: true,
+        page_size: page_size.into(),
         query: query.to_owned(),
         order_by: "display_name".to_owned(),
         permission: Permission::MembersCreate.as_str().to_owned(),
@@ -190,23 +200,28 @@ async fn list_candidates(
     Ok(listed)
 }
 
+fn preview_request(
+    member: &Membership,
+    organisations: &[Organisation],
+) -> PreviewMembershipMoveRequest {
+    PreviewMembershipMoveRequest {
+        organisation_id: member.organisation_id.clone(),
+        user_id: member.user_id.clone(),
+        new_organisation_ids: organisations.iter().map(|it| it.id.clone()).collect(),
+        stop_early: false,
+    }
+}
+
 /// Returns for each organisation the reason why the member cannot move there, or an empty text.
 async fn find_obstacles(
     gateway: &Gateway,
     person: &Auth,
-    member: &Membership,
-    organisations: &[Organisation],
+    request: PreviewMembershipMoveRequest,
 ) -> Result<Vec<String>, Status> {
-    let request = PreviewMembershipMoveRequest {
-        organisation_id: member.organisation_id.clone(),
-        user_id: member.user_id.clone(),
-        new_organisation_ids: organisations.iter().map(|it| it.id.clone()).collect(),
-    };
+    let count = request.new_organisation_ids.len();
     match gateway.memberships(person.clone()).preview_membership_move(request).await {
         // A release up to 0.4.0 has no preview.
-        Err(status) if status.code() == Code::Unimplemented => {
-            Ok(vec![String::new(); organisations.len()])
-        }
+        Err(status) if status.code() == Code::Unimplemented => Ok(vec![String::new(); count]),
         answer => Ok(answer?.into_inner().obstacles),
     }
 }

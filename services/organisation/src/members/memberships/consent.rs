@@ -50,9 +50,7 @@ impl Addition<'_> {
         if organisation == PLATFORM {
             return Ok(Terms { policy, lacks_consent: false });
         }
-        if policy.approval_required() {
-            return Err(Error::ApprovalRequired);
-        }
+        require_no_approval(&policy)?;
         if let Some(account) = account
             && self.has_signed_up(connection, account).await?
         {
@@ -119,4 +117,9 @@ impl Addition<'_> {
             && !facts::has_left(connection, self.subject, usable.application.organisation_id)
                 .await?)
     }
+}
+
+/// Refuses to add a person to an organisation whose new members need an approval.
+pub(super) fn require_no_approval(policy: &InvitationPolicy) -> Result<(), Error> {
+    if policy.approval_required() { Err(Error::ApprovalRequired) } else { Ok(()) }
 }

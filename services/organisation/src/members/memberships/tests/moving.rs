@@ -1,5 +1,7 @@
 //! A move is an addition and a removal that happen together, or not at all.
 
+use std::sync::atomic::Ordering;
+
 use api::organisation::v1::*;
 use kernel::{Duration, Uuid};
 use testkit::TestInfra;
@@ -16,6 +18,7 @@ use crate::{
 testkit::on_both_databases!(
     a_moved_member_keeps_roles_dates_suspension_and_shared_access,
     t06_a_move_is_checked_as_an_addition_and_a_removal,
+    a_hundred_refusals_cost_no_more_than_a_few,
     of_two_moves_of_one_member_only_one_happens,
     no_undo_brings_back_a_moved_member_who_has_left,
     leaving_ends_an_undo_in_another_root_only_after_a_move_from_there,
@@ -40,6 +43,7 @@ async fn preview(by: &Account, member: &Account, from: &str, to: &str) -> String
         organisation_id: from.to_owned(),
         user_id: member.id.to_string(),
         new_organisation_ids: vec![to.to_owned()],
+        stop_early: false,
     };
     match by.memberships().preview_membership_move(request).await {
         Ok(answer) => answer.into_inner().obstacles.remove(0),
@@ -144,6 +148,36 @@ async fn t06_a_move_is_checked_as_an_addition_and_a_removal(test_infra: TestInfr
     }
     let to_platform = send(&operator, request(&bob, &hill, &Uuid::nil().to_string())).await;
     assert_eq!(to_platform.unwrap_err().code(), tonic::Code::InvalidArgument);
+}
+
+async fn a_hundred_refusals_cost_no_more_than_a_few(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let (_, rival) = fixture.root("XYZ").await;
+    let hill = fixture.organisation(&owner, "Hillside", &root).await;
+    let strict = fixture.organisation(&owner, "Strict", &root).await;
+    policy(&fixture, &strict, |it| it.approval_required = true).await;
+    let ada = fixture.member("ada@example.com", &hill, &["user"]).await;
+    let statements = fixture.serve_only_rpcs().await;
+    let operator = fixture.operator();
+    let ask = async |to: &str, count: usize| {
+        let request = PreviewMembershipMoveRequest {
+            organisation_id: hill.clone(),
+            user_id: ada.id.to_string(),
+            new_organisation_ids: vec![to.to_owned(); count],
+            stop_early: true,
+        };
+        let answer = operator.memberships().preview_membership_move(request).await;
+        answer.unwrap().into_inner().obstacles
+    };
+    assert_eq!(ask(&root, 100).await, [""]);
+    assert_eq!(ask(&rival, 100).await, ["INVITATION_REQUIRED"; 5]);
+
+    statements.store(0, Ordering::SeqCst);
+    ask(&strict, 1).await;
+    let for_one = statements.swap(0, Ordering::SeqCst);
+    assert_eq!(ask(&strict, 100).await, ["APPROVAL_REQUIRED"; 100]);
+    assert_eq!(statements.load(Ordering::SeqCst), for_one);
 }
 
 async fn no_undo_brings_back_a_moved_member_who_has_left(test_infra: TestInfra) {
