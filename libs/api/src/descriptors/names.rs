@@ -204,7 +204,7 @@ pub fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
         ("AccessRequest", "may_reopen" | "reserved_role")
         | ("Application", "removal_reserved")
-        | ("ApplicationAccess", "may_reissue")
+        | ("ApplicationAccess", "may_reissue" | "roles_from_groups")
         | ("Organisation", "archiving_reserved" | "may_delete" | "may_choose_client_id")
         | ("Delivery", "resend_obstacle")
         | ("Directory", "client_secret" | "ldap_password")

@@ -210,6 +210,22 @@ async fn roles_from_groups_show_their_origin_and_stay_in_forms() {
 }
 
 #[tokio::test]
+async fn a_row_offers_no_removal_while_a_group_gives_a_role() {
+    let double = owner().await;
+    double.permissions_are(&[&STAFF[..], &["members.remove"]].concat());
+    for role_origins in [Vec::new(), vec![RoleOrigin::default()]] {
+        let is_removable = role_origins.is_empty();
+        double.member_is(Membership {
+            user_id: "u2".to_owned(),
+            role_origins,
+            ..Default::default()
+        });
+        let page = open(&double, "/organisations/o1/members").await;
+        assert_eq!(page.text.contains("value=\"remove u2"), is_removable);
+    }
+}
+
+#[tokio::test]
 async fn staff_cannot_resume_what_only_the_directory_has_suspended() {
     use SuspensionCause::{Administrator, Directory};
 

@@ -20,6 +20,7 @@ use self::{
 };
 use crate::{
     Organisations,
+    directory_groups::groups::origins,
     domain::{
         permission::Permission,
         rights::Denied,
@@ -178,10 +179,11 @@ pub(crate) async fn list(
         Row::Invited(invitation) => Some(as_membership(*invitation, diagnoses.next())),
     });
     let mut memberships: Vec<_> = shown.collect();
-    let approval_organisation_ids = match show_diagnoses {
-        true => row::requiring_approval(database, &places).await?,
-        false => Vec::new(),
-    };
+    let mut approval_organisation_ids = Vec::new();
+    if show_diagnoses {
+        approval_organisation_ids = row::requiring_approval(database, &places).await?;
+        origins::add_to_memberships(database, call, &mut memberships).await?;
+    }
     if is_everywhere || recursive {
         view::add_time_zones(database, &mut memberships).await?;
         let names = organisation::names(database, &places).await?;

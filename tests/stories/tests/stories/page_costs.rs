@@ -12,7 +12,7 @@ use crate::telemetry::{Exported, collector};
 const COSTS: [(&str, usize, usize); 5] = [
     ("/", 17, 28),
     ("/organisations/{id}", 15, 30),
-    ("/organisations/{id}/members", 14, 28),
+    ("/organisations/{id}/members", 14, 29),
     ("/organisations/{id}/invitations", 16, 24),
     ("/invite/{id}", 13, 15),
 ];

@@ -40,6 +40,7 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         organisation_display_name: String::new(),
         invitation_diagnosis: 0,
         may_reissue: false,
+        roles_from_groups: Vec::new(),
         membership_diagnosis: 0,
         membership_diagnosis_time: None,
         time_zone: String::new(),

@@ -15,6 +15,7 @@ use super::invited;
 use crate::{
     Organisations,
     applications::is_removed,
+    directory_groups::groups::origins,
     domain::{
         permission::Permission,
         role::{Role, RoleKey},
@@ -114,6 +115,9 @@ pub(crate) async fn list(
     let people =
         People { call, application, organisation, recursive, user, role, query, may_diagnose };
     let mut answer = people.page(service, page, include_invited, service.clock.now()).await?;
+    if call.is_person() {
+        origins::add_to_access(database, &mut answer.access).await?;
+    }
     if let Some(usable) = &usable {
         answer.may_have_access_from_above =
             applies_below::could_pass_down(database, usable).await?;

@@ -2,7 +2,8 @@
 
 use std::collections::{HashMap, HashSet};
 
-use api::organisation::v1::RoleOrigin;
+use api::organisation::v1::{ApplicationAccess, Membership, RoleOrigin};
+use kernel::parse_id;
 use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::{
@@ -10,7 +11,10 @@ use crate::{
         application_access, directory, group, group_mapping, group_member, membership_role, person,
         role,
     },
-    foundation::grants::{MemberKey, entitlements, roles_from_groups::is_bound},
+    foundation::{
+        call::Call,
+        grants::{MemberKey, entitlements, roles_from_groups::is_bound},
+    },
 };
 
 /// Returns the origin of each role that a group grants. It costs one query for people without a directory.
@@ -67,6 +71,42 @@ pub(crate) async fn of_all(
         }
     }
     Ok(origins)
+}
+
+/// Sets `role_origins`, as far as the call may see their applications.
+pub(crate) async fn add_to_memberships(
+    connection: &db::Connection,
+    call: &Call,
+    rows: &mut [Membership],
+) -> Result<(), DbErr> {
+    let keys = rows.iter().map(|it| key_of(&it.user_id, &it.organisation_id)).collect();
+    let mut origins = of_all(connection, keys).await?;
+    for row in rows.iter_mut().filter(|it| it.invitation_id.is_empty()) {
+        let key = key_of(&row.user_id, &row.organisation_id);
+        row.role_origins = origins.remove(&key).unwrap_or_default();
+        row.role_origins.retain(|it| call.sees_application(&it.application_id));
+    }
+    Ok(())
+}
+
+/// Sets `roles_from_groups` in the list of one application.
+pub(crate) async fn add_to_access(
+    connection: &db::Connection,
+    rows: &mut [ApplicationAccess],
+) -> Result<(), DbErr> {
+    let keys = rows.iter().map(|it| key_of(&it.user_id, &it.organisation_id)).collect();
+    let mut origins = of_all(connection, keys).await?;
+    for row in rows.iter_mut().filter(|it| it.invitation_id.is_empty()) {
+        let key = key_of(&row.user_id, &row.organisation_id);
+        let mut bound = origins.remove(&key).unwrap_or_default();
+        bound.retain(|it| it.application_id == row.application_id);
+        row.roles_from_groups = bound.into_iter().map(|it| it.role).collect();
+    }
+    Ok(())
+}
+
+fn key_of(user_id: &str, organisation_id: &str) -> MemberKey {
+    (parse_id(user_id).unwrap_or_default(), parse_id(organisation_id).unwrap_or_default())
 }
 
 /// Returns the members' roles by application and key, and for each whether a group has granted it.

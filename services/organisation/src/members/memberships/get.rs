@@ -40,11 +40,8 @@ pub(crate) async fn get(
             Permission::MembersRead
         })?;
     }
-    let mut membership = found.ok_or(Error::MembershipNotFound)?;
-    let origins = origins::of_all(database, vec![(subject, organisation)]).await?;
-    membership.role_origins = origins.into_values().flatten().collect();
-    membership.role_origins.retain(|it| call.sees_application(&it.application_id));
-    let membership = Some(membership);
+    let mut membership = Some(found.ok_or(Error::MembershipNotFound)?);
+    origins::add_to_memberships(database, call, membership.as_mut_slice()).await?;
     let allowed_changes = match show_allowed_changes {
         true => Some(allowed_changes(service, call, subject, organisation).await?),
         false => None,

@@ -174,6 +174,23 @@ async fn a_membership_shows_the_origins_and_offers_no_refused_change(test_infra:
     let allowed = found.allowed_changes.unwrap();
     assert_eq!(allowed.roles_to_take, [""; 0]);
     assert!(allowed.may_suspend && !allowed.may_remove && !allowed.may_set_end, "{allowed:?}");
+
+    let request = ListMembershipsRequest {
+        organisation_id: trust.root.clone(),
+        user_id: ada.id.to_string(),
+        show_diagnoses: true,
+        ..Default::default()
+    };
+    let listed = trust.owner.memberships().list_memberships(request).await.unwrap();
+    assert_eq!(listed.into_inner().memberships[0].role_origins, expected);
+    let request = ListApplicationAccessRequest {
+        organisation_id: trust.root.clone(),
+        application_id: application,
+        user_id: ada.id.to_string(),
+        ..Default::default()
+    };
+    let listed = trust.owner.applications().list_application_access(request).await.unwrap();
+    assert_eq!(listed.into_inner().access[0].roles_from_groups, ["chief"]);
 }
 
 async fn an_accepted_invitation_leaves_the_origin_of_a_held_role(test_infra: TestInfra) {
