@@ -1,8 +1,8 @@
 //! The rule that a root keeps a permanent owner.
 
 use api::organisation::v1 as proto;
-use kernel::Time;
-use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _};
+use kernel::{Time, Uuid};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _, QuerySelect as _};
 
 use super::Member;
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
     },
     entity::{
         membership::{self, Column, Model},
-        organisation,
+        membership_role, organisation,
     },
     error::Error,
 };
@@ -61,10 +61,10 @@ pub(crate) async fn require_other_owner(
     now: Time,
 ) -> Result<(), Error> {
     let row = member.row();
-    if lock_if_owner_is_needed(tx, row, &member.holding().roles, now).await?
-        && !has_other_owner(tx, row, now).await?
-    {
-        return Err(Error::LastOwner);
+    if lock_if_owner_is_needed(tx, row, &member.holding().roles, now).await? {
+        let owners = membership::permanent_owners(tx, row.organisation_id, now);
+        let others = owners.filter(Column::SubjectId.ne(row.subject_id));
+        others.one(&**tx).await?.ok_or(Error::LastOwner)?;
     }
     Ok(())
 }
@@ -80,17 +80,25 @@ pub(crate) async fn is_last_owner(
         return Ok(false);
     }
     let node = organisation::Entity::find_by_id(row.organisation_id).one(connection).await?;
-    Ok(node.as_ref().is_some_and(needs_owner) && !has_other_owner(connection, row, now).await?)
+    let Some(node) = node else { return Ok(false) };
+    Ok(find_last_owner(connection, &node, now).await? == Some(row.subject_id))
 }
 
-async fn has_other_owner(
+/// Returns the only permanent owner of an organisation that needs one.
+pub(crate) async fn find_last_owner(
     connection: &db::Connection,
-    row: &Model,
+    node: &organisation::Model,
     now: Time,
-) -> Result<bool, DbErr> {
-    let owners = membership::permanent_owners(connection, row.organisation_id, now);
-    let others = owners.filter(Column::SubjectId.ne(row.subject_id));
-    Ok(others.one(connection).await?.is_some())
+) -> Result<Option<Uuid>, DbErr> {
+    if !needs_owner(node) {
+        return Ok(None);
+    }
+    let owners = membership::permanent_owners(connection, node.id, now)
+        .select_only()
+        .column(membership_role::Column::SubjectId)
+        .limit(2);
+    let owners: Vec<Uuid> = owners.into_tuple().all(connection).await?;
+    Ok(owners.first().copied().filter(|_| owners.len() == 1))
 }
 
 impl Model {

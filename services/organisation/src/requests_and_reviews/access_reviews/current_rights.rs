@@ -16,7 +16,7 @@ use crate::{
         organisation::{self, PLATFORM},
         role,
     },
-    foundation::grants::MemberKey,
+    foundation::grants::{MemberKey, last_owner::find_last_owner},
     members::memberships::view,
 };
 
@@ -72,6 +72,24 @@ impl Present {
     /// Returns the membership of an item. `None` if the reviewed access has ended.
     pub fn held(&self, row: &item::Model) -> Option<&Held> {
         self.members.get(&row.member())?.as_ref()
+    }
+
+    /// Returns the last owners among the members. It costs one query for each root that has owners among them.
+    pub async fn find_last_owners(
+        &self,
+        connection: &db::Connection,
+        now: Time,
+    ) -> Result<Vec<MemberKey>, DbErr> {
+        let mut places = HashSet::new();
+        let mut found = Vec::new();
+        for ((_, place), held) in &self.members {
+            let is_owner = held.as_ref().is_some_and(|it| it.roles.contains(BuiltIn::Owner.id()));
+            if is_owner && places.insert(*place) {
+                let owner = find_last_owner(connection, &self.chains[place][0], now).await?;
+                found.extend(owner.map(|subject| (subject, *place)));
+            }
+        }
+        Ok(found)
     }
 
     /// True if an item's membership has ended, while its organisation is still in the review.

@@ -59,6 +59,7 @@ pub(crate) async fn list_items(
     let is_known = |id: Uuid| rights[&top].allow(Permission::MembersRead) && known.contains(&id);
     let members = Vec::from_iter(rows.iter().filter(|_| is_open).map(item::Model::member));
     let mut origins = origins::of_all(database, members).await?;
+    let last_owners = present.find_last_owners(database, now).await?;
     let application = review.application_id.map(|id| id.to_string());
 
     let mut items = Vec::new();
@@ -82,9 +83,13 @@ pub(crate) async fn list_items(
             let mut bound = origins.remove(&row.member()).unwrap_or_default();
             bound.retain(|it| application.as_ref().is_none_or(|id| *id == it.application_id));
             shown.may_keep = who_may_review::require(&review, call.subject, rights, held).is_ok();
-            shown.may_remove = shown.may_keep && bound.is_empty();
+            let is_last_owner = last_owners.contains(&row.member());
+            // In an application's review, a removal leaves the membership.
+            shown.may_remove =
+                shown.may_keep && bound.is_empty() && (application.is_some() || !is_last_owner);
             shown.may_suspend = shown.may_keep
                 && !bound.is_empty()
+                && !is_last_owner
                 && rights.allow(Permission::MembersSuspend)
                 && rights.require_to_hold(&held.roles).is_ok();
             membership.role_origins = bound;

@@ -183,4 +183,9 @@ async fn a_review_leaves_a_root_its_last_owner(test_infra: TestInfra) {
         assert_eq!(decide(&fixture.operator(), &id, &[&shown], decision).await, "LAST_OWNER");
     }
     assert!(fixture.allows(&owner, &root, "members.remove").await);
+
+    let shown = item_of(&fixture.operator(), &id, &owner).await;
+    assert!(shown.may_keep && !shown.may_remove);
+    fixture.member("second@example.com", &root, &["owner"]).await;
+    assert!(item_of(&fixture.operator(), &id, &owner).await.may_remove);
 }
