@@ -165,8 +165,8 @@ async fn choose(
         other.id != id && other.id != tabs.organisation.parent_id && !is_below
     });
     let may_make_root = at_platform && !tabs.organisation.root;
-    let parents = listed.organisations.iter().map(|it| it.id.clone());
-    let parents = Vec::from_iter(may_make_root.then(String::new).into_iter().chain(parents));
+    let mut parents = Vec::from_iter(may_make_root.then(Organisation::default));
+    parents.extend_from_slice(&listed.organisations);
     let mut problems = find_problems(gateway, person, id, parents).await;
     let request = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
     let roles = list_roles(gateway, person, request).await?;
@@ -207,22 +207,31 @@ async fn find_problems(
     gateway: &Gateway,
     person: &Auth,
     id: &str,
-    parents: Vec<String>,
+    parents: Vec<Organisation>,
 ) -> HashMap<String, Problem> {
     let mut organisations = gateway.organisations(person.clone());
     let mut problems = HashMap::new();
+    // If one organisation is too deep, so are its siblings. They need no preview.
+    let mut too_deep_below = HashMap::<String, Problem>::new();
     let previews = async {
         for parent in parents {
+            if let Some(problem) = too_deep_below.get(&parent.parent_id) {
+                problems.insert(parent.id, problem.clone());
+                continue;
+            }
             let request = PreviewOrganisationMoveRequest {
                 id: id.to_owned(),
-                new_parent_id: parent.clone(),
+                new_parent_id: parent.id.clone(),
                 page_size: 1,
                 ..Default::default()
             };
             let problem =
                 organisations.preview_organisation_move(request).await.err().map(Problem::from);
             if let Some(problem) = problem.filter(|it| it.status.is_client_error()) {
-                problems.insert(parent, problem);
+                if problem.reason() == Reason::DepthExceeded && !parent.parent_id.is_empty() {
+                    too_deep_below.insert(parent.parent_id, problem.clone());
+                }
+                problems.insert(parent.id, problem);
             }
         }
     };
