@@ -187,7 +187,10 @@ async fn a_member_moves_in_one_step_on_the_page_and_over_rest() {
     let page = scene.open(&path).await;
     says(&page, &["Not possible at the moment", "Nursery"]);
     assert!(!page.contains("Move now"), "{page}");
+    let members = format!("/organisations/{}/members", scene.hill);
+    assert!(!scene.open(&members).await.contains("give-admin"));
     require_approval(&scene.trust, false).await;
+    says(&scene.open(&members).await, &["give-admin"]);
     says(&scene.open(&scene.page_of_mary()).await, &[&path]);
     let page = scene.press(&scene.open(&path).await, "Move now", ("to", "")).await;
     says(&page, &["Choose the new organisation.", &format!("value=\"{}\"", scene.nursery)]);

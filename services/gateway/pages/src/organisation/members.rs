@@ -148,6 +148,13 @@ impl Members {
             && !self.approval_organisation_ids.contains(&member.organisation_id)
     }
 
+    /// Returns the roles that the bar grants. One that needs an approval is proposed on a member's page.
+    fn roles_to_give(&self) -> Vec<&Role> {
+        let needs_approval =
+            |role: &Role| self.tabs.requires_approval() && crate::rights::is_administrative(role);
+        self.offered.iter().filter(|role| !needs_approval(role)).collect()
+    }
+
     fn is_ordinary(&self, member: &Membership) -> bool {
         is_changeable(member) && member.roles.iter().all(|key| self.ordinary_roles.contains(key))
     }
