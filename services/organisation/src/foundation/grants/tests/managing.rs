@@ -89,7 +89,11 @@ impl Attempt {
             });
         }
         if answer != "OK" {
-            let is_due = last_answer != "OK" || LIMITS.contains(&answer);
+            // A person needs no right to leave, but an application needs one to remove them.
+            let is_leaving = step.kind == Kind::Remove && step.subject == step.actor;
+            let lacks_right = matches!(answer, "PERMISSION_MISSING" | "ORGANISATION_ARCHIVED");
+            let is_due =
+                last_answer != "OK" || LIMITS.contains(&answer) || is_leaving && lacks_right;
             return require(is_due, || format!("only the application got {answer}"));
         }
         self.granted_only_what_it_may(before, after)?;
