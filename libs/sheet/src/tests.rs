@@ -214,7 +214,9 @@ fn read_random_files(count: u32) {
         let names = if has_names { "membership_expires_at,Exit date,phone,role,locale,email\n" } else { "" };
         let sheet = sheet([names.as_bytes(), &bytes].concat());
         prop_assert!(sheet.open().map_or(0, Iterator::count) <= bytes.len());
-        prop_assert!(sheet.spellings().unwrap_or_default().len() <= 3);
+        let spellings = sheet.spellings().unwrap_or_default();
+        prop_assert!(spellings.len() <= 1 + Encoding::WESTERN.len() + Encoding::REGIONAL.len());
+        prop_assert!(spellings.iter().all(|(_, names)| names.len() <= 3));
     });
 }
 
