@@ -25,12 +25,15 @@ async fn the_checklist_leads_a_colleague_into_the_application() {
     grace.press("Create your first organisation").await;
     grace.fill("display_name", "ABC Holdings").await;
     grace.fill("your_name", "Grace Hopper").await;
+    grace.allow_scripts(true).await;
     grace.press("Create").await;
+    grace.sees("Where people start").await;
 
     let url = Application::free_url();
     grace.fill("display_name", "Wiki").await;
     grace.fill("redirect_urls", &format!("{url}callback")).await;
     assert_eq!(grace.value("initiate_login_url.placeholder").await, json!(url));
+    grace.allow_scripts(false).await;
     grace.check("first-run-application").await;
     grace.press("Add an application").await;
     grace.sees("You have access").await;
