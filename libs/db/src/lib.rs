@@ -45,7 +45,7 @@ pub use page::{CREATED_AT, Page, PageRequest, time_key};
 pub use prune::{prune, prune_batch};
 pub use refused::{last_refusal, refused_writes};
 pub use transaction::Transaction;
-pub use words::{Words, lock_batch};
+pub use words::{Words, has_folded_name, lock_batch};
 
 use sea_orm::{ColumnTrait, Condition, RuntimeErr, SqlErr, sea_query::Expr};
 pub use sea_orm::{DbErr, metric::Info as Executed};

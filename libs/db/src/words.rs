@@ -158,6 +158,16 @@ impl Words {
     }
 }
 
+/// Returns the condition that the column `search_name` holds a folded name in place of its [`kernel::sort_key`]: it
+/// is not ASCII, and does not end with a space. The partial indexes `…_folded` have the same text.
+pub fn has_folded_name(database: &crate::Database) -> Expr {
+    Expr::cust(if database.engine() == Engine::Sqlite {
+        "CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20'"
+    } else {
+        "encode(search_name, 'hex') ~ '^(..)*[c-f]' AND encode(search_name, 'hex') NOT LIKE '%20'"
+    })
+}
+
 /// A transaction, and the rows that it has locked.
 type LockedBatch<E> = (crate::Transaction, Vec<<E as EntityTrait>::Model>);
 

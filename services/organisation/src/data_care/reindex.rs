@@ -7,7 +7,7 @@ use db::{
     migration::{Feature, is_blocked},
 };
 use kernel::sort_key;
-use sea_orm::{DbBackend, QueryOrder as _, QuerySelect as _, Select, entity::prelude::*};
+use sea_orm::{QueryOrder as _, QuerySelect as _, Select, entity::prelude::*};
 use service::Timer;
 
 use crate::{
@@ -141,14 +141,7 @@ async fn lock_folded<E: EntityTrait>(
     database: &Database,
     id: E::Column,
 ) -> Result<Option<(db::Transaction, Vec<E::Model>)>, DbErr> {
-    // The condition of the index `memberships_folded` and its siblings.
-    let is_folded = match database.read().get_database_backend() {
-        DbBackend::Postgres => {
-            "encode(search_name, 'hex') ~ '^(..)*[c-f]' AND encode(search_name, 'hex') NOT LIKE '%20'"
-        }
-        _ => "CAST(search_name AS text) GLOB '*[^ -~]*' AND substr(hex(search_name), -2) <> '20'",
-    };
-    let folded = E::find().filter(Expr::cust(is_folded)).order_by_asc(id).limit(100);
+    let folded = E::find().filter(db::has_folded_name(database)).order_by_asc(id).limit(100);
     let is_done = folded.clone().one(database.read()).await?.is_none();
     if is_done || is_blocked(database.read(), Feature::SortKeys).await? {
         return Ok(None);

@@ -1,5 +1,5 @@
 use api::organisation::v1::*;
-use sea_orm::{ConnectionTrait as _, DbBackend, EntityTrait as _};
+use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use testkit::TestInfra;
 
 use super::listing::pages;
@@ -158,11 +158,11 @@ async fn names_that_an_earlier_release_writes_are_indexed_again(test_infra: Test
 }
 
 async fn sort_keys_are_rebuilt_after_the_upgrade(test_infra: TestInfra) {
+    let is_postgres = test_infra.is_on_postgres();
     let mut school = School::set(test_infra).await;
     let bjorn = school.fixture.person("bjo@example.com").id;
     school.fixture.halt().await;
     let database = school.fixture.service.database.clone();
-    let is_postgres = database.read().get_database_backend() == DbBackend::Postgres;
     let binary = if is_postgres { "bytea" } else { "blob" };
     for table in ["organisations", "memberships", "invitations"] {
         let folded = format!("UPDATE {table} SET search_name = CAST('bjørn muller' AS {binary})");
