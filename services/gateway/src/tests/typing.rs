@@ -73,7 +73,8 @@ async fn an_international_address_is_shown_and_typed_as_written() {
     double.change_user(|user| user.email = "max@xn--mller-kva.example".to_owned());
     let page = browse_signed_in(&double.gateway, "/account").await;
     page.says(">max@müller.example<");
-    page.says("value=\"max@müller.example\" inputmode=\"email\"");
+    page.says("value=\"max@müller.example\"");
+    page.says("inputmode=\"email\"");
     page.does_not_say("xn--");
     page.does_not_say("type=\"email\"");
 }
