@@ -44,7 +44,13 @@ pub(crate) fn correct(
     // In Usher's own list of invitations, `Until` is the end of the link.
     let has_until = has_header(UNTIL) && !has_header("delivery zustellung");
     let lists_members = has_until && has_header(MEMBER_SINCE);
-    let is_day = |text: &String| !dates::days(dates::split_time(text).0).is_empty();
+    // An unreadable day, such as 31/07/27 or 46599, counts too: ignoring it would make the membership permanent.
+    let is_day = |text: &String| {
+        let (date, _) = dates::split_time(text);
+        let digits = date.matches(char::is_numeric).count();
+        !date.contains(':')
+            && (digits > 4 || date.matches(['/', '.', '-']).count() == 2 && digits > 2)
+    };
     let open = || (0..names.len()).filter(|it| !is_chosen[*it]);
     for index in open() {
         let profile = &profiles[index];

@@ -218,6 +218,10 @@ fn the_days_of_our_own_list_of_members_are_read() {
         assert_eq!(ends.join(" "), expected, "{text}");
         assert_eq!(row.exclusion, None, "{text}");
     }
+    for day in ["46599", "1/7/27", "31-Jul-27"] {
+        let outcomes = outcomes(&short(&format!("Email,Until\na@,{day}")));
+        assert!(outcomes[0].contains("expected a date"), "{outcomes:?}");
+    }
 }
 
 #[test]
