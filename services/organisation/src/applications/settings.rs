@@ -235,8 +235,8 @@ fn parse_url(text: &str) -> Result<String, Malformed> {
 /// It can also belong to an app on people's devices.
 fn parse_return_url(text: &str) -> Result<String, Malformed> {
     const EXPECTED: Malformed = Malformed(
-        "an absolute https URL (http for this machine), or one with an app's own scheme, \
-         without fragment and user information, of at most 2000 characters",
+        "an https URL (http for this machine) or an app's URL, without fragment and user, \
+         of at most 2000 characters",
     );
     refuse_pattern(text)?;
     let is_valid = parse_plain_url(text).is_some() || scheme_of_app(text).is_some();
