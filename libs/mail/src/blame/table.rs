@@ -159,7 +159,12 @@ pub(super) const ROWS: &[(Blame, &[&str])] = &[
         "client|ip|helo|content .. rejected|blocked|denied",
         "recipient preferences",
     ]),
-    (Moment, &["mailbox|recipient .. temporarily", "HARD|SOFT|BOUNCE .. temporarily|later", "name server reply"]),
+    (Moment, &[
+        "mailbox|recipient .. temporarily",
+        "HARD|SOFT|BOUNCE .. temporarily|later",
+        "name server reply",
+        "BOUNCE .. host not found try again",
+    ]),
     // The mailbox is unknown, has moved or is disabled, or its domain accepts no email.
     (Address, &[
         "5.1.1|5.1.2|5.1.3|5.1.6|5.1.10|5.4.4|5.4.310",

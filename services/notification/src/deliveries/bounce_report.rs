@@ -222,6 +222,7 @@ mod tests {
             ("Domain does not exist", Blame::Address),
             ("552 5.2.2 Mailbox full", Blame::MailboxFull),
             ("Envelope expired", Blame::Other),
+            ("Host not found, try again", Blame::Moment),
             ("error after MAIL FROM:<hr@abc.example>: 550 5.1.1 User unknown", Blame::Sender),
         ] {
             for raw in [EXIM, OPENSMTPD, &mixed, QMAIL, &EXIM.replace('\n', "\r\n")] {
@@ -233,6 +234,14 @@ mod tests {
                 assert_eq!(Blame::of_bounce(&diagnosis, None), blame, "{raw}");
             }
         }
+    }
+
+    #[test]
+    fn the_cause_of_another_recipient_does_not_count() {
+        let two = EXIM.replace("CAUSE", "CAUSE\n  eve@example.com\n    User unknown");
+        assert_eq!(verdict(&two), verdict(EXIM));
+        let wrapped = EXIM.replace("CAUSE", "CAUSE\n    <hr@abc.example>: Sender rejected");
+        assert_ne!(verdict(&wrapped), verdict(EXIM));
     }
 
     #[test]

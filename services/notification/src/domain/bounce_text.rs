@@ -56,10 +56,9 @@ pub(crate) fn parse(text: &str, failed: Option<EmailAddress>) -> Option<BounceTe
     let text = &text[..text.floor_char_boundary(MAX_BOUNCE_TEXT_BYTES)];
     // The returned email has a secret link, and words that a tenant has chosen.
     let lines = text.lines().take_while(|line| !begins_returned_email(line));
-    let words: Vec<_> = lines.flat_map(str::split_whitespace).collect();
+    let words: Vec<_> = until_second_recipient(lines).flat_map(str::split_whitespace).collect();
     let named = words.iter().enumerate().find_map(|(index, word)| {
-        let address =
-            EmailAddress::parse(word.trim_matches(['<', '>', '"', ':', ',', '.'])).ok()?;
+        let address = read_address(word)?;
         failed.as_ref().is_none_or(|failed| *failed == address).then_some((index, address))
     });
     let Some((index, recipient)) = named else {
@@ -73,6 +72,27 @@ pub(crate) fn parse(text: &str, failed: Option<EmailAddress>) -> Option<BounceTe
     }
     let cause = Some(words[index + 1..].join(" "));
     (failed.is_some() || says(&FAILED)).then_some(BounceText { recipient, cause })
+}
+
+/// Ends the lines where the next recipient begins, at the indentation of the first. An alias can have several, and
+/// their causes must not count for the first one.
+fn until_second_recipient<'a>(
+    lines: impl Iterator<Item = &'a str>,
+) -> impl Iterator<Item = &'a str> {
+    let mut first: Option<(usize, EmailAddress)> = None;
+    lines.take_while(move |line| {
+        let Some(address) = line.split_whitespace().next().and_then(read_address) else {
+            return true;
+        };
+        let indentation = line.len() - line.trim_start().len();
+        let (first_indentation, recipient) =
+            first.get_or_insert_with(|| (indentation, address.clone()));
+        *first_indentation != indentation || *recipient == address
+    })
+}
+
+fn read_address(word: &str) -> Option<EmailAddress> {
+    EmailAddress::parse(word.trim_matches(['<', '>', '"', ':', ',', '.'])).ok()
 }
 
 fn begins_returned_email(line: &str) -> bool {
