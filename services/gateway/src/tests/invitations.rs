@@ -162,7 +162,7 @@ async fn an_error_is_shown_at_its_field_and_the_typed_text_stays() {
     let crowd: String = (0..101).map(|n| format!("p{n}%40x.org+")).collect();
     let page =
         submit_signed_in(&double.gateway, path, &format!("role=teacher&email={crowd}")).await;
-    page.says("These are 101 people.");
+    page.says("You have entered 101 people.");
     assert!(double.created().is_empty());
 
     let wrong = {

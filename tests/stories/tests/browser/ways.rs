@@ -89,9 +89,7 @@ async fn people_who_wait_or_are_suspended_learn_why_and_who_can_help() {
     let invitation = owner.invite(&south, "ada@example.com", "user").await;
     platform.nth_mail_to("ada@example.com", 2).await;
     ada.set_state(&invitation, "accepted").await.expect(200);
-    assert!(
-        platform.nth_mail_to("ada@example.com", 3).await.starts_with("Welcome to South School")
-    );
+    assert!(platform.nth_mail_to("ada@example.com", 3).await.starts_with("Waiting for approval"));
     assert!(
         platform.nth_mail_to("grace@example.com", 2).await.contains("Invited by: Platform owner")
     );

@@ -161,7 +161,7 @@ async fn a_member_is_invited_and_added_elsewhere(scene: &mut Scene) {
     let body = json!({ "user_id": me["id"], "roles": ["admin"] });
     owner.post(&format!("/api/organisations/{office}/members"), &body).await.expect(201);
     let mail = scene.platform.nth_mail_to("ada@example.com", 8).await;
-    assert!(mail.contains("to Office. You have an account already"), "{mail}");
+    assert!(mail.contains("of Office. You have an account already"), "{mail}");
     scene.open_links("ada@example.com", 8).await;
 }
 
