@@ -321,7 +321,8 @@ async fn the_second_of_two_editors_sees_each_change_of_an_application() {
 
     // The order of the scopes has no meaning.
     let same = "display_name=Payroll&etag=2&default_role=teacher&open=1&scopes=email\
-                &scopes=profile&for_organisations_below=yes";
+                &scopes=profile&for_organisations_below=yes\
+                &redirect_urls=https://payroll.example/callback";
     let page = submit_signed_in(&double.gateway, path, same).await;
     page.says("Somebody else has just changed these settings.");
     page.does_not_say("This is now");
