@@ -1744,6 +1744,7 @@ look-colour-nearest = Die ähnlichste ausreichend dunkle Farbe ist { $colour }. 
 look-colour-take = Mit { $colour } speichern
 look-preview = Vorschau
     .unsaved = Die Vorschau unten zeigt Ihre Änderungen. Diese sind noch nicht gespeichert.
+    .no-email = Die Beispiel-E-Mail lässt sich gerade nicht anzeigen. Wählen Sie „Vorschau“, um es noch einmal zu versuchen.
     .sign-in = Anmeldeseite
     .email = Beispiel einer Einladungs-E-Mail
 look-zone-hint = Beginn und Ende von Mitgliedschaften richten sich nach dieser Zeitzone. Auch Uhrzeiten werden darin angezeigt, sofern jemand keine eigene gewählt hat.

@@ -1744,6 +1744,7 @@ look-colour-nearest = The nearest colour that is dark enough is { $colour }. The
 look-colour-take = Save with { $colour }
 look-preview = Preview
     .unsaved = The preview below shows your changes. They are not saved yet.
+    .no-email = The sample email cannot be shown just now. Choose “Preview” to try again.
     .sign-in = Sign-in page
     .email = Sample invitation email
 look-zone-hint = Memberships begin and end by this time zone. Times are shown in it too, unless people have chosen their own.

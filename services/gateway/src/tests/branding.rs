@@ -43,7 +43,9 @@ async fn a_preview_saves_nothing() {
     assert!(!double.calls().iter().any(|it| it.starts_with("update_")));
 
     double.refuse("preview_template", Status::internal("broken"));
-    upload(&double, &form).await.says("sign-in-preview");
+    let page = upload(&double, &form).await;
+    page.says("sign-in-preview");
+    page.says("The sample email cannot be shown just now.");
 }
 
 #[tokio::test]
