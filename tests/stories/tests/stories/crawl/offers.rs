@@ -251,8 +251,10 @@ fn page_kind(path: &str) -> String {
 
 fn pages_to_open(kind: &str) -> usize {
     match kind {
+        // These have no actions.
+        _ if kind.contains(".csv") || kind.contains("/history") => 0,
         _ if kind.ends_with('*') => OF_A_RESOURCE,
-        _ if kind.contains('?') => 1,
+        _ if kind.contains('?') || kind.contains("/mails") => 1,
         // A root and one of its schools.
         _ => 2,
     }
