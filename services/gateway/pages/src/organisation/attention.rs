@@ -13,7 +13,7 @@ use tonic::Code;
 use super::task::Task;
 
 /// Internal: time that the start page waits for the tasks of its organisations.
-const ATTENTION_TIMEOUT: Duration = Duration::from_secs(2);
+const ATTENTION_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Default, Template)]
 #[template(path = "organisation/attention.html")]
