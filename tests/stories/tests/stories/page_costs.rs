@@ -36,6 +36,7 @@ async fn the_most_used_pages_make_no_more_calls_than_before() {
         exported.lock().expect("the exports").clear();
         browser.open_with_cookie(&route.replace("{id}", &root), &cookie).await;
         let (calls, statements) = eventually(route, async || count(&exported)).await;
+        println!("{route}: {calls} RPCs, {statements} statements");
         // On a busy machine, the page may give up its optional calls.
         assert!((1..=most_calls).contains(&calls), "{route}: {calls} RPCs");
         assert!((1..=most_statements).contains(&statements), "{route}: {statements} statements");
