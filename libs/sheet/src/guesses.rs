@@ -71,6 +71,8 @@ pub(crate) fn correct(
             *meaning = Some(Meaning { column: "membership_expires_at", is_exact: false });
         } else if lists_members && is_in(MEMBER_SINCE, &names[index]) {
             *meaning = Some(Meaning { column: "membership_valid_from", is_exact: false });
+        } else if lists_members && names[index] == "einrichtung" {
+            *meaning = Some(Meaning { column: "institution", is_exact: false });
         } else if is_catalan && names[index] == "nom" {
             *meaning = Some(Meaning { column: "first_name", is_exact: true });
         }

@@ -225,6 +225,12 @@ fn the_days_of_our_own_list_of_members_are_read() {
 }
 
 #[test]
+fn our_german_list_of_members_keeps_the_institution() {
+    let person = first("E-Mail-Adresse;Mitglied seit;Bis;Einrichtung\na@x.org;2020-01-31;;Oak");
+    assert_eq!(person.institution, "Oak");
+}
+
+#[test]
 fn tabs_and_line_breaks_become_a_space() {
     let person = first("email,name,message\nada@example.com,\"Ada\r\nFox\",Hello\tAda");
     assert_eq!([person.display_name, person.personal_message], ["Ada Fox", "Hello Ada"]);
