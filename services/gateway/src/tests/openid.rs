@@ -169,6 +169,21 @@ async fn t22_an_unregistered_url_gets_a_page_and_no_redirect() {
 }
 
 #[tokio::test]
+async fn an_outage_is_not_called_an_unknown_page() {
+    let double = Double::start().await;
+    for (status, expected) in [
+        (tonic::Status::unavailable("down"), StatusCode::SERVICE_UNAVAILABLE),
+        (refusal(Code::FailedPrecondition, "REDIRECT_NOT_REGISTERED", &[]), StatusCode::NOT_FOUND),
+    ] {
+        double.refuse("authorise", status);
+        for page in ["/requests/application", "/sign-up"] {
+            let path = format!("{page}?next={PATH}%3Fclient_id%3Da1");
+            browse_signed_in(&double.gateway, &path).await.is_page(expected);
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_parameter_without_a_translation_creates_no_code() {
     let double = Double::start().await;
     double.authorisation_is(code());

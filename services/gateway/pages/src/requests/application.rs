@@ -13,7 +13,7 @@ use gateway_web::{
     FormErrors, FormRejection, Submitted,
     http::{clients::Gateway, input::Query, problem::Problem, security_headers::allow_redirects},
     offer::Offer,
-    openid::{Application, Refusal, application_of, invitations_for},
+    openid::{Application, Refusal, invitations_for, require_application},
     page,
     request_context::user,
     session::{SignedIn, local_path, sign_in_path},
@@ -45,7 +45,7 @@ struct Ask {
 impl Ask {
     async fn read(gateway: &Gateway, person: &Auth, next: String) -> Result<Self, Problem> {
         let next = local_path(&next).to_owned();
-        let application = application_of(gateway, &next).await.ok_or_else(Problem::path_unknown)?;
+        let application = require_application(gateway, &next).await?;
         let request = ListSubjectMembershipsRequest {
             application_id: application.id.clone(),
             page_size: 100,

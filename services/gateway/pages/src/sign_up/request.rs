@@ -4,7 +4,7 @@ use gateway_web::{
     Form, FormErrors,
     form_rejection::show_again,
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
-    openid::{Application, application_of},
+    openid::{Application, require_application},
     page,
     session::local_path,
 };
@@ -32,8 +32,10 @@ impl SignUp {
     /// Errors: 404 unless `next` is the request of an application that lets people create an account.
     async fn read(gateway: &Gateway, next: &str, email: &str) -> Result<Self, Problem> {
         let next = local_path(next).to_owned();
-        let application = application_of(gateway, &next).await.filter(|it| it.has_registration);
-        let application = application.ok_or_else(Problem::path_unknown)?;
+        let application = require_application(gateway, &next).await?;
+        if !application.has_registration {
+            return Err(Problem::path_unknown());
+        }
         Ok(Self {
             application,
             email: email.trim().to_owned(),

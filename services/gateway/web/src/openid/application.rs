@@ -1,6 +1,9 @@
 //! The application behind a sign-in, for the pages that a person sees on the way.
 
-use api::organisation::v1::{GetAppearanceRequest, InvitationState, ListOwnInvitationsRequest};
+use api::{
+    identity::v1::AuthoriseResponse,
+    organisation::v1::{GetAppearanceRequest, InvitationState, ListOwnInvitationsRequest},
+};
 use service::{Auth, deadline};
 
 use super::{
@@ -8,7 +11,10 @@ use super::{
     parameters::Parameters,
 };
 use crate::{
-    http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
+    http::{
+        clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
+        problem::Problem,
+    },
     offer::Offer,
     request_context::{help, set_appearance, set_help},
 };
@@ -33,15 +39,35 @@ pub async fn application_of(gateway: &Gateway, next: &str) -> Option<Application
         deadline::within(OPTIONAL_CALL_TIMEOUT, service.authorise(to_request(&parameters)))
             .await?
             .ok()?;
+    Some(describe(gateway, &parameters, answer.into_inner()).await)
+}
+
+/// Returns the application of the request `next` to a page that cannot do without it, and so waits for the answer.
+///
+/// Errors: 404 if `next` is no request of an application; 5xx if the identity service fails.
+pub async fn require_application(gateway: &Gateway, next: &str) -> Result<Application, Problem> {
+    let parameters = Parameters::of_path(next, PATH).ok_or_else(Problem::path_unknown)?;
+    let answer = gateway.open_id(Auth::Anonymous).authorise(to_request(&parameters)).await;
+    match answer.map_err(Problem::from) {
+        Ok(answer) => Ok(describe(gateway, &parameters, answer.into_inner()).await),
+        Err(problem) if problem.status.is_server_error() => Err(problem),
+        Err(_) => Err(Problem::path_unknown()),
+    }
+}
+
+async fn describe(
+    gateway: &Gateway,
+    parameters: &Parameters,
+    answer: AuthoriseResponse,
+) -> Application {
     let id = parameters.application_id();
     let url = follow_appearance(gateway, &id).await;
-    let answer = answer.into_inner();
-    Some(Application {
+    Application {
         id,
         name: answer.application_display_name,
         url,
         has_registration: answer.has_registration,
-    })
+    }
 }
 
 /// Returns the invitations that could help a person on with the request `next`: those that they can accept, to
