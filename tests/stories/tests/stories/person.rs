@@ -128,11 +128,14 @@ impl Scene {
                 assert_eq!(page.contains("is required, but not set up"), is_required, "{page}");
             }
         };
+        // Without a code of their own, the administrator can set an organisation's policy only once.
+        let annex = self.admin.create_organisation("Annex", Some(&self.trust)).await;
+        let ann = self.platform.member(&self.admin, &annex, "ann@example.com", "user").await;
+        let ann = text(&ann.get("/api/me").await.expect(200)["id"]);
         let codes = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
-        let school = format!("/organisations/{}", self.school);
-        self.admin.patch(&format!("/api{school}"), &codes).await.expect(200);
-        let page =
-            visitor.open_with_cookie(&format!("{school}/members/{}", self.tom), &admin).await;
+        self.admin.patch(&format!("/api/organisations/{annex}"), &codes).await.expect(200);
+        let member = format!("/organisations/{annex}/members/{ann}");
+        let page = visitor.open_with_cookie(&member, &admin).await;
         assert!(page.contains("<dd>Codes by SMS or email"), "{page}");
 
         let policy = json!({ "sign_in_policy": { "sign_in_factor": "strong" } });
