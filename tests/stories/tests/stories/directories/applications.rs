@@ -76,13 +76,12 @@ async fn an_old_sign_in_leads_back_with_login_required() {
         ("max_age=0&response_mode=form_post", json!(yesterday * 1_000), "value=\"login_required"),
     ] {
         staff.entra.answer_with(grace_with(json!({"auth_time": auth_time})), Signature::Genuine);
-        let next = request(&wiki, &format!("scope=openid&{query}"));
-        let page = staff.browser().go_on(GRACE, &next).await;
+        let page = staff.enter(&mut staff.browser(), &wiki, &format!("scope=openid&{query}")).await;
         for text in ["asks for a recent sign-in", CALLBACK, way_back] {
             assert_says(&page, 403, text);
         }
     }
-    let next = format!("/oauth2/authorize?client_id={}&redirect_uri=other:/&max_age=0", wiki.id);
+    let next = format!("/oauth2/authorize?client_id={}&redirect_uri=other%3A/&max_age=0", wiki.id);
     let page = staff.browser().go_on(GRACE, &next).await;
     assert_says(&page, 403, "asks for a recent sign-in");
     assert!(!page.body.contains("login_required"), "an unregistered URL gets no link");

@@ -117,7 +117,7 @@ async fn a_refusal_names_its_claim() {
         (json!({"id_token": "a.b.c.d.e"}), "encrypted"),
         (json!({"id_token": null}), "id_token"),
         // An invalid token makes Usher read the discovery document again.
-        (json!({"id_token": "a", "issuer": "another"}), "unexpected issuer"),
+        (json!({"id_token": "a", "issuer": "https://b.example"}), "unexpected issuer"),
     ] {
         issuer.set_members(members);
         assert!(fixture.sign_in_at(&issuer, staff()).await.tokens.is_none(), "{cause}");
