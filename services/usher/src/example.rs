@@ -357,9 +357,10 @@ mod tests {
             "application-add",
             "application-name",
             "application-urls",
+            "application-start-url",
             "application-public",
-            "application-open",
             "application-section-protocol",
+            "application-client",
             "application-logout-urls",
         ]
         .map(|key| {
