@@ -10,7 +10,7 @@ use crate::telemetry::{Exported, collector};
 ///
 /// Lookups of rights are not counted: how many of them share a statement depends on timing.
 const COSTS: [(&str, usize, usize); 5] = [
-    ("/", 17, 28),
+    ("/", 17, 26),
     ("/organisations/{id}", 15, 30),
     ("/organisations/{id}/members", 14, 29),
     ("/organisations/{id}/invitations", 16, 24),
