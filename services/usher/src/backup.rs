@@ -59,7 +59,7 @@ fn find_databases(data_dir: &Path, database_url: &str) -> anyhow::Result<Vec<Pat
         "" if lock::was_on_postgres(data_dir) => {
             let folder = data_dir.display();
             bail!(
-                "`usher up` last started on PostgreSQL. {advice}. To copy earlier SQLite files, set \
+                "this installation uses PostgreSQL. {advice}. To copy earlier SQLite files, set \
                  USHER_DATABASE_URL=sqlite:{folder}"
             )
         }
@@ -250,7 +250,11 @@ mod tests {
         let address = "127.0.0.1:0".parse().unwrap();
         lock::lock(data.path(), address, address).unwrap().note_postgres().unwrap();
         assert!(!lock::was_abandoned(data.path()));
-        assert_refused("", "last started on PostgreSQL");
+        assert_refused("", "uses PostgreSQL");
+        drop(lock::lock(data.path(), address, address).unwrap());
+        find_databases(data.path(), "").unwrap();
+        lock::note_copy_to_postgres(data.path()).unwrap();
+        assert_refused("", "uses PostgreSQL");
         find_databases(data.path(), &format!("sqlite:{}", data.path().display())).unwrap();
         let _lock = lock::lock(data.path(), address, address).unwrap();
         assert_refused("", "is not using");

@@ -72,7 +72,7 @@ enum Command {
         #[arg(long)]
         data_dir: Option<PathBuf>,
         /// Copy the data folder of a stopped `usher up` into the empty PostgreSQL database in database_url, and compare
-        /// the result. The folder is not changed.
+        /// the result. The folder's databases are not changed.
         #[arg(long, value_name = "FOLDER", conflicts_with = "data_dir")]
         from_data_dir: Option<PathBuf>,
         /// TOML settings file. Environment variables override it.

@@ -10,7 +10,10 @@ use std::{
 };
 
 use anyhow::{Context as _, bail};
-use rustix::process::{FlockType, fcntl_getlk};
+use rustix::{
+    fs::{Mode, OFlags},
+    process::{FlockType, fcntl_getlk},
+};
 
 /// The name of the file.
 pub(crate) const NAME: &str = "usher.lock";
@@ -23,10 +26,23 @@ pub(crate) fn last_holder(data_dir: &Path) -> Option<SocketAddr> {
 /// The last line of the file, until its process releases the lock.
 const RUNNING: &str = "\nrunning";
 
-/// The third line of the file, if its process uses PostgreSQL.
+/// A line of the file, if its process uses PostgreSQL, or the data have been copied there since.
 const ON_POSTGRES: &str = "\npostgresql";
 
-/// Returns true if the last process that had the lock kept its data in PostgreSQL.
+/// Notes that the data of a stopped installation are now in PostgreSQL. The note stays until the next start.
+///
+/// A missing file is an error: if root created it, `usher up` could not open it.
+pub(crate) fn note_copy_to_postgres(data_dir: &Path) -> io::Result<()> {
+    if was_on_postgres(data_dir) {
+        return Ok(());
+    }
+    // The folder's owner could lead root to another file.
+    let flags = OFlags::WRONLY | OFlags::APPEND | OFlags::NOFOLLOW;
+    let file = rustix::fs::open(data_dir.join(NAME), flags, Mode::empty())?;
+    File::from(file).write_all(ON_POSTGRES.as_bytes())
+}
+
+/// Returns true if the last process that had the lock kept its data in PostgreSQL, or copied them there.
 pub(crate) fn was_on_postgres(data_dir: &Path) -> bool {
     std::fs::read_to_string(data_dir.join(NAME)).is_ok_and(|text| text.contains(ON_POSTGRES))
 }

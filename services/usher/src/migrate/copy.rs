@@ -63,6 +63,12 @@ pub(crate) async fn copy(
         "would be copied"
     } else {
         tx.commit().await?;
+        // The folder may be read-only, or a backup.
+        if lock::note_copy_to_postgres(folder).is_err() {
+            eprintln!(
+                "usher: back up PostgreSQL from now on: `usher backup` would copy the old data"
+            );
+        }
         "copied and compared"
     };
     for (tables, count) in TABLES.iter().zip(counts) {

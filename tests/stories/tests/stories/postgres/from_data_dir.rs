@@ -98,7 +98,7 @@ async fn the_example_moves_to_five_services() {
     lock.commit().await.unwrap();
     notification.close().await;
     assert!(fs::metadata(data.join("organisation.db-wal")).unwrap().len() > 0);
-    let before = contents(&data);
+    let mut before = contents(&data);
 
     let source = data.metadata().unwrap();
     let leftover = folder.join(format!("usher-copy-{}-{}", source.dev(), source.ino()));
@@ -120,13 +120,21 @@ async fn the_example_moves_to_five_services() {
     let (is_ok, output) = run(&["migrate"], &url).await;
     assert!(is_ok, "{output}");
 
+    assert!(contents(&data) == before, "a failed copy or a dry run has changed the source");
+
     let key = fs::read_to_string(data.join("secret.key")).unwrap();
     for _ in 0..2 {
         let (is_ok, output) = run(&copy, &url).await;
         assert!(is_ok && output.contains("secret.key") && !output.contains(&key), "{output}");
         assert!(output.contains("public passwords"), "{output}");
     }
+    let lock_file = data.join("usher.lock");
+    before.insert(lock_file.clone(), fs::read(lock_file).ok());
     assert!(contents(&data) == before, "the source has changed");
+    let target = folder.join("backup");
+    let backup = ["backup", target.to_str().unwrap(), "--data-dir", data.to_str().unwrap()];
+    let refused = Process::run(&backup, &[], "").await;
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("uses PostgreSQL"), "{refused:?}");
 
     let secrets = [("USHER_SECRET_KEY", key.as_str())];
     let platform = Platform::on_with_program(&binary(), &servers, database, &secrets).await;
