@@ -24,6 +24,7 @@ mod scim;
 #[cfg(test)]
 mod tests;
 
+pub use gateway_web::language::set_strict_texts;
 use gateway_web::{
     http::{clients::Gateway, fallback, untrusted_proxy::SignInSources},
     unknown_path,

@@ -10,6 +10,8 @@ use usher::{
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
+    // People run debug builds too. Only tests set this variable.
+    gateway::set_strict_texts(std::env::var_os("FAULT_STRICT_TEXTS").is_some());
     let cli = Cli::parse();
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
         Ok(runtime) => runtime,

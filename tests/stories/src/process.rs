@@ -180,6 +180,7 @@ fn command(program: &Path, arguments: &[&str], environment: &[(&str, &str)]) -> 
     // They would lead to the developer's own session of `usher login`.
     command.env_remove("HOME").env_remove("XDG_CONFIG_HOME");
     command.args(arguments).env("FAULT_OFF", testkit::guards_off());
+    command.env("FAULT_STRICT_TEXTS", "1");
     set_variables(&mut command, environment);
     command
 }

@@ -14,12 +14,22 @@ pub use reader::{
 };
 pub(crate) use reader::{follow_account, follow_reader};
 
-use std::collections::BTreeMap;
+use std::{
+    collections::BTreeMap,
+    sync::atomic::{AtomicBool, Ordering},
+};
 
 use kernel::Time;
 use languages::{Language, Values};
 
 use crate::{escape, request_context};
+
+static HAS_STRICT_TEXTS: AtomicBool = AtomicBool::new(true);
+
+/// Sets whether a debug build panics if a members' page uses a console message. It does by default, for tests.
+pub fn set_strict_texts(is_strict: bool) {
+    HAS_STRICT_TEXTS.store(is_strict, Ordering::Relaxed);
+}
 
 /// Returns the tag and the own name of each language, including those that only have emails.
 pub fn names() -> Vec<(&'static str, &'static str)> {
@@ -103,7 +113,9 @@ pub fn find_message(id: &str) -> Option<String> {
 
 fn find(id: &str, values: &Values<'_>) -> Option<String> {
     debug_assert!(
-        is_console() || !languages::is_console_message(id),
+        !HAS_STRICT_TEXTS.load(Ordering::Relaxed)
+            || is_console()
+            || !languages::is_console_message(id),
         "a page for members uses {id}: move it to members.ftl, or route the page through `console`"
     );
     current().message(id, values)
@@ -166,6 +178,23 @@ mod tests {
     fn a_value_cannot_bring_markup_into_a_page() {
         let sentence = markup("signed-in-as", "person", "<b>Ada</b>");
         assert_eq!(sentence, "You are signed in as <strong>&#60;b&#62;Ada&#60;/b&#62;</strong>.");
+    }
+
+    #[test]
+    #[cfg(debug_assertions)]
+    fn a_console_message_on_a_members_page_fails_only_in_tests() {
+        let page = || {
+            Reader::current().scope(|| {
+                leave_console();
+                follow_mail("fr");
+                translate("root-delete")
+            })
+        };
+        assert!(std::panic::catch_unwind(page).is_err());
+        set_strict_texts(false);
+        let text = page();
+        set_strict_texts(true);
+        assert_eq!(text, translate("root-delete"));
     }
 
     #[test]
