@@ -3,10 +3,10 @@ use kernel::{Duration, Time};
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
-    sea_query::{Expr, LockType},
+    sea_query::{Expr, LockType, SelectStatement},
 };
 
-use crate::entity::{client_session, linked_identity};
+use crate::entity::{client_session, linked_identity, user};
 
 /// Internal: retention of an ended session.
 const ENDED_SESSION_RETENTION: Duration = Duration::days(1);
@@ -76,6 +76,31 @@ impl Model {
 /// Selects the sessions that have not ended.
 pub(crate) fn open(now: Time) -> Select<Entity> {
     Entity::find().filter(Column::RevokedAt.is_null()).filter(Column::ExpiresAt.gt(now))
+}
+
+/// Selects the open SSO sessions of a directory's people.
+pub(crate) fn of_directory(directory: Uuid, now: Time) -> Select<Entity> {
+    let people = user::Entity::find()
+        .filter(user::Column::DirectoryId.eq(directory))
+        .select_only()
+        .column(user::Column::Id)
+        .into_query();
+    open(now).filter(Column::UserId.in_subquery(people)).filter(Column::EndsAt.is_not_null())
+}
+
+/// Selects the open social sessions of a provider's people.
+pub(crate) fn of_social_provider(provider: Uuid, now: Time) -> Select<Entity> {
+    open(now)
+        .filter(Column::UserId.in_subquery(linked_users(provider)))
+        .filter(Column::Methods.contains(SOCIAL_METHOD))
+}
+
+fn linked_users(provider: Uuid) -> SelectStatement {
+    linked_identity::Entity::find()
+        .filter(linked_identity::Column::ProviderId.eq(provider))
+        .select_only()
+        .column(linked_identity::Column::UserId)
+        .into_query()
 }
 
 /// Returns the session of a service account. It has no refresh token, and lasts until it is ended.
@@ -167,16 +192,8 @@ pub(crate) async fn end_of_social_provider(
     provider: Uuid,
     now: Time,
 ) -> Result<Vec<Uuid>, DbErr> {
-    let people = linked_identity::Entity::find()
-        .filter(linked_identity::Column::ProviderId.eq(provider))
-        .select_only()
-        .column(linked_identity::Column::UserId)
-        .into_query();
-    let sessions = open(now)
-        .filter(Column::UserId.in_subquery(people.clone()))
-        .filter(Column::Methods.contains(SOCIAL_METHOD));
-    let ended = lock_and_end(tx, sessions, now).await?;
-    let of_people = client_session::Column::UserId.in_subquery(people);
+    let ended = lock_and_end(tx, of_social_provider(provider, now), now).await?;
+    let of_people = client_session::Column::UserId.in_subquery(linked_users(provider));
     client_session::revoke(
         tx,
         of_people.and(client_session::Column::Methods.contains(SOCIAL_METHOD)),

@@ -1,6 +1,7 @@
 use api::identity::v1::ApplicationLogoutDue;
 use db::{DbErr, Transaction};
 use kernel::{Time, Uuid};
+use sea_orm::{ColumnTrait as _, QueryFilter as _, QuerySelect as _, Select};
 use service::Event;
 
 use crate::{
@@ -55,6 +56,33 @@ impl Identity {
         }
         self.tell_applications(tx, &ended).await?;
         Ok(ended)
+    }
+
+    /// Ends the selected sessions and their grants, with one transaction for each full batch.
+    ///
+    /// A call that runs out of time keeps this progress. The caller's own transaction must end the rest, including
+    /// the sessions that have begun meanwhile.
+    ///
+    /// Event: `identity.session.logout.v1`, for each session and application.
+    pub(crate) async fn end_full_batches(
+        &self,
+        sessions: Select<session::Entity>,
+    ) -> Result<(), DbErr> {
+        let ids = sessions.select_only().column(session::Column::Id);
+        let ids: Vec<Uuid> = ids.into_tuple().all(self.database.read()).await?;
+        let (batches, _) = ids.as_chunks::<{ session::PART }>();
+        for part in batches {
+            let tx = self.database.begin().await?;
+            let now = self.clock.now();
+            let batch = session::open(now).filter(session::Column::Id.is_in(part.iter().copied()));
+            let ended = session::lock_and_end(&tx, batch, now).await?;
+            let grants = client_session::Column::SessionId.is_in(part.iter().copied());
+            client_session::revoke(&tx, grants, now).await?;
+            self.tell_applications(&tx, &ended).await?;
+            tx.commit().await?;
+            self.mark_ended(&ended).await;
+        }
+        Ok(())
     }
 
     /// Ends the sessions that have expired, if applications must learn that.

@@ -6,7 +6,7 @@ use service::Caller;
 use super::publish_change;
 use crate::{
     Identity,
-    entity::{directory, scim_user::given_up_addresses, user},
+    entity::{directory, scim_user::given_up_addresses, session, user},
     error::Error,
     foundation::permissions::require_owner,
 };
@@ -26,6 +26,7 @@ pub(crate) async fn delete(
     let id = Fields::only("id", parse_id(&id))?;
     require_owner(identity, caller).await?;
 
+    identity.end_full_batches(session::of_directory(id, identity.clock.now())).await?;
     let tx = identity.database.begin().await?;
     let Some(mut row) = directory::lock(&tx, id).await? else {
         return Ok(DeleteDirectoryResponse {});

@@ -27,6 +27,7 @@ pub(crate) async fn delete(
     let id = Fields::only("id", parse_id(&id))?;
     require_owner(identity, caller).await?;
 
+    identity.end_full_batches(session::of_social_provider(id, identity.clock.now())).await?;
     let tx = identity.database.begin().await?;
     let Some(provider) = social_provider::lock(&tx, id).await? else {
         return Ok(DeleteSocialProviderResponse {});

@@ -4,7 +4,7 @@ use api::identity::v1::{
     DirectoryFailure::DomainRemoved, begin_directory_sign_in_request::Person, *,
 };
 use kernel::Uuid;
-use sea_orm::{EntityTrait as _, IntoActiveModel as _};
+use sea_orm::{ConnectionTrait as _, EntityTrait as _, IntoActiveModel as _};
 use serde_json::{Value, json};
 use testkit::{Issuer, Signature, TestInfra};
 
@@ -26,6 +26,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_removed_domain_signs_nobody_in,
     a_large_directory_is_signed_out_in_batches,
+    #[long_on_postgres]
+    an_interrupted_deletion_keeps_its_batches_of_ended_sessions,
     #[long_on_postgres]
     a_handed_over_account_does_not_follow_its_old_provider,
     #[long_on_postgres]
@@ -112,6 +114,41 @@ async fn a_large_directory_is_signed_out_in_batches(test_infra: TestInfra) {
     .await;
     let open = session::open(scene.fixture.test_infra.infra.clock.now());
     assert!(open.all(database.read()).await.unwrap().iter().all(|it| it.user_id != id));
+}
+
+async fn an_interrupted_deletion_keeps_its_batches_of_ended_sessions(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let database = &scene.fixture.database;
+    let clock = &scene.fixture.test_infra.infra.clock;
+    let ada: Uuid = account_of(&scene, staff()).await.unwrap().parse().unwrap();
+    scene.fixture.give_linked_identity(STAFF.0).await;
+    let providers = entity::social_provider::Entity::find().all(database.read()).await.unwrap();
+    let open_sessions = async || {
+        let all = session::open(clock.now()).all(database.read()).await.unwrap();
+        Vec::from_iter(all.into_iter().filter(|it| it.user_id == ada))
+    };
+    let sso = open_sessions().await.remove(0);
+    let methods = session::SOCIAL_METHOD.to_owned();
+    let social = session::Model { methods, ends_at: None, ..sso.clone() };
+    for (model, count) in [(sso, session::PART), (social, session::PART + 1)] {
+        let rows = (0..count).map(|_| session::Model { id: clock.new_id(), ..model.clone() });
+        let rows = Vec::from_iter(rows.map(|it| it.into_active_model()));
+        session::Entity::insert_many(rows).exec_without_returning(database.write()).await.unwrap();
+    }
+
+    // Without this table, the last transaction of each deletion fails.
+    for (rename, remaining) in [
+        ("ALTER TABLE resource_keys RENAME TO hidden_keys", 2),
+        ("ALTER TABLE hidden_keys RENAME TO resource_keys", 0),
+    ] {
+        database.write().execute_unprepared(rename).await.unwrap();
+        let request = DeleteDirectoryRequest { id: scene.directory.id.clone() };
+        let directory = scene.owner.directories().delete_directory(request).await;
+        let request = DeleteSocialProviderRequest { id: providers[0].id.to_string() };
+        let provider = scene.owner.social_providers().delete_social_provider(request).await;
+        assert_eq!([directory.is_ok(), provider.is_ok()], [remaining == 0; 2]);
+        assert_eq!(open_sessions().await.len(), remaining);
+    }
 }
 
 async fn a_handed_over_account_does_not_follow_its_old_provider(test_infra: TestInfra) {
