@@ -2,9 +2,13 @@
 
 mod source;
 
-use std::{collections::BTreeSet, ffi::OsString, process::ExitCode};
+use std::{
+    collections::BTreeSet,
+    ffi::OsString,
+    process::{Command, ExitCode},
+};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use source::Source::{self, Keycloak, NodeModules, Npm, OnPath, PyPi};
 
 use crate::{
@@ -190,6 +194,10 @@ impl Tools {
     /// Installs the missing tools.
     pub fn provide(&self, may_use_apt: bool) -> Result<Variables> {
         self.check(may_use_apt)?.run()?;
+        if self.has("MCP") {
+            let node = Command::new(Program::new("node").path()?).arg("--version").output()?;
+            require_node_for_mcp(String::from_utf8_lossy(&node.stdout).trim())?;
+        }
         let mut variables = vec![("PATH", search_path()?)];
         for (name, source) in self.iter().flat_map(|it| it.variables) {
             variables.push((name, source.provide()?.into()));
@@ -200,6 +208,15 @@ impl Tools {
     fn iter(&self) -> impl Iterator<Item = &'static Tool> {
         TOOLS.iter().filter(|it| self.has(it.name))
     }
+}
+
+fn require_node_for_mcp(version: &str) -> Result<()> {
+    let major = version.split(['v', '.']).find_map(|it| it.parse::<u32>().ok());
+    ensure!(
+        major >= Some(20),
+        "the MCP test needs Node.js 20 or later, but the path has {version}"
+    );
+    Ok(())
 }
 
 struct Tool {
@@ -216,5 +233,16 @@ impl Tool {
 
     const fn with(self, variables: &'static [(&'static str, Source)]) -> Self {
         Self { variables, ..self }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_node_before_20_is_refused_for_mcp() {
+        assert!(require_node_for_mcp("v18.20.4").is_err());
+        assert!(require_node_for_mcp("v20.0.0").is_ok());
     }
 }
