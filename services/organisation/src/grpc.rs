@@ -263,6 +263,12 @@ impl Organisations {
             call.add_request_id_violation(&mut fields);
             return Error::Invalid(fields).into();
         }
+        // A managing application can neither read nor reissue the invitation of another.
+        if let Error::InvitationPending(pending) = &error
+            && call.require_no_other_application(pending.application).is_err()
+        {
+            return Error::HiddenInvitationPending.into();
+        }
         // The provisioning account sees everything. What it does not find is not hidden from it.
         let is_absent = |reason: &ErrorReason| {
             call.is_provisioning() && reason.as_str().ends_with("_NOT_FOUND")

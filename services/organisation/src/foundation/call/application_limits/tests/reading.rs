@@ -1,5 +1,7 @@
 use super::*;
-use crate::{invitations::tests::update, tree::organisations::tests::sign_in::set_factor};
+use crate::{
+    invitations::tests::update, testing::metadata, tree::organisations::tests::sign_in::set_factor,
+};
 
 testkit::on_both_databases!(
     it_stays_in_the_chosen_subtree,
@@ -105,6 +107,12 @@ async fn it_sees_no_other_application(test_infra: TestInfra) {
     let requested = trust.request(teacher, "user", other).await.unwrap();
     assert_eq!(trust.count_listed(head).await, [2, 0, 1, 1]);
     assert_eq!(trust.count_listed(application).await, [1, 0, 0, 0]);
+    let its_own = &fixture.managing(other, head, root, Strength::Password);
+    for (by, named) in [(application, None), (its_own, Some(invited.id.clone()))] {
+        let refused = trust.invite(by, "ada", "user", "").await;
+        assert_eq!(reason(refused.clone()), "INVITATION_PENDING");
+        assert_eq!(metadata(refused, "invitation_id"), named);
+    }
     assert_eq!(reason(revoke(application, &invited.id).await), "INVITATION_NOT_FOUND");
     assert_eq!(approve(application, &requested).await, "ACCESS_REQUEST_NOT_FOUND");
     let mut client = trust.sign_in(teacher, school).access_requests();
