@@ -110,4 +110,12 @@ impl TestService {
         let claims = Claims::application((ACTING, at), who.id, email, String::new(), ACTING);
         self.who(who.id, &who.email, self.test_infra.sign(claims))
     }
+
+    /// Returns a root's API credential that is no member yet.
+    pub(crate) fn api_credential(&self, root: &str) -> Account {
+        let credential = self.account_for(root, "export", "");
+        let mut services = self.accounts.services.lock().unwrap();
+        services.get_mut(&credential.id.to_string()).unwrap().label.push_str("Export");
+        credential
+    }
 }

@@ -14,6 +14,7 @@ use crate::{
     entity::{onboarding, organisation::PLATFORM},
     invitations::tests::{accept, invite_with},
     testing::{Account, TestService, reason, violations},
+    tests::attributes::{set_member, set_organisation},
     tree::organisations::tests::{archive, move_organisation, preview},
 };
 
@@ -29,6 +30,8 @@ testkit::on_both_databases!(
     only_the_platform_limits_and_books,
     #[long_on_postgres]
     an_onboarding_books_applications,
+    #[long_on_postgres]
+    attributes_reach_an_application_only_from_roots_that_book_it,
 );
 
 fn limited() -> CreateApplicationRequest {
@@ -120,6 +123,7 @@ impl Scene {
         let request = CreateApplicationRequest {
             callback_hosts: vec![hook.split('/').nth(2).unwrap().to_owned()],
             access_url: hook,
+            attribute_keys: vec!["platform.plan".to_owned(), "room".to_owned()],
             ..limited()
         };
         let created = staff.applications().create_application(request).await.unwrap();
@@ -264,6 +268,35 @@ async fn a_cancellation_ends_access_and_keeps_the_roles(test_infra: TestInfra) {
     }
     assert_eq!(fixture.history("applications.book", id).await, 2);
     assert!(scene.admits(ada).await);
+}
+
+async fn attributes_reach_an_application_only_from_roots_that_book_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let Scene { fixture, staff, billing, north, school, south, id, ada, .. } = &scene;
+    book(billing, id, south).await.unwrap();
+    fixture.grant(ada, south.parse().unwrap(), &["user"]).await;
+    staff.applications().grant_application_access(grant(id, south, ada, &[])).await.unwrap();
+    set_organisation(staff, south, "platform.plan=free").await.unwrap();
+    set_member(staff, school, ada, "room=7").await.unwrap();
+    let values = async || {
+        let request = GetClientRequest {
+            client_id: id.clone(),
+            user_id: ada.id.to_string(),
+            ..Default::default()
+        };
+        let mut values: Vec<String> = Vec::new();
+        for entry in get_client(fixture, request).await.unwrap().access {
+            values.extend(entry.member_attributes.into_values());
+            values.extend(entry.organisation_attributes.into_values());
+        }
+        values.sort();
+        values
+    };
+    cancel(billing, id, north).await.unwrap();
+    set_organisation(staff, north, "platform.plan=gold").await.unwrap();
+    assert_eq!(values().await, ["free"]);
+    book(billing, id, north).await.unwrap();
+    assert_eq!(values().await, ["7", "free", "gold"]);
 }
 
 async fn an_invitation_waits_for_the_next_booking(test_infra: TestInfra) {

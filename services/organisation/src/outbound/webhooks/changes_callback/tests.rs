@@ -1,11 +1,11 @@
 use std::sync::Arc;
 
 use api::organisation::v1::{
-    Application, CreateApplicationRequest, CreateRoleRequest, MoveOrganisationRequest,
-    PreviewOrganisationMoveRequest, RemoveApplicationRequest, SendTestCallbackRequest,
-    UpdateApplicationRequest,
+    Application, CreateApplicationRequest, CreateMembershipRequest, CreateRoleRequest,
+    MoveOrganisationRequest, PreviewOrganisationMoveRequest, RemoveApplicationRequest,
+    SendTestCallbackRequest, UpdateApplicationRequest,
 };
-use kernel::{Duration, Uuid};
+use kernel::{Duration, Strength, Uuid};
 use prost_types::FieldMask;
 use sea_orm::{ConnectionTrait as _, EntityTrait as _};
 use serde_json::{Value, json};
@@ -17,7 +17,7 @@ use super::{QUEUE, handle, publish_due};
 use crate::{
     applications::{
         bookings::tests::{book, cancel, create_limited},
-        tests::inherited::mark,
+        tests::{grant, inherited::mark},
     },
     data_care::after_restore::AfterRestore,
     entity::{application, change_webhook, organisation::PLATFORM},
@@ -40,6 +40,8 @@ testkit::on_both_databases!(
     turning_it_on_needs_the_permissions_of_the_feed_and_a_callback_host,
     a_manager_sends_a_few_test_webhooks_and_sees_their_results,
     attributes_roles_and_the_platforms_decisions_are_announced,
+    #[long_on_postgres]
+    credentials_and_an_applications_own_changes_are_announced,
 );
 
 /// A root whose application has a `changes_url`. The tests run the timers and the consumer.
@@ -341,4 +343,38 @@ async fn attributes_roles_and_the_platforms_decisions_are_announced(test_infra: 
     resume(staff, root).await.unwrap();
     scene.calls(called).await;
     assert_eq!(scene.sink.got().len(), 8);
+}
+
+async fn credentials_and_an_applications_own_changes_are_announced(test_infra: TestInfra) {
+    let scene = Scene::answering(test_infra, &[]).await;
+    let Scene { fixture, owner, root, application, .. } = &scene;
+    let ada = &fixture.member("ada@example.com", root, &["user"]).await;
+    let called = &[*application];
+    scene.calls(called).await;
+
+    let credential = &fixture.api_credential(root);
+    let request = CreateMembershipRequest {
+        organisation_id: root.clone(),
+        user_id: credential.id.to_string(),
+        roles: vec!["user".to_owned()],
+        is_service_account: true,
+        ..Default::default()
+    };
+    owner.memberships().create_membership(request).await.unwrap();
+    scene.calls(called).await;
+
+    let id = &application.to_string();
+    let managing = &fixture.managing(id, owner, root, Strength::Password);
+    for (by, who) in [(owner, credential), (managing, ada)] {
+        by.applications().grant_application_access(grant(id, root, who, &["user"])).await.unwrap();
+        scene.calls(called).await;
+    }
+    assert_eq!(scene.sink.got().len(), 4);
+    // An application that answers each webhook with the same grant must not start a loop.
+    managing
+        .applications()
+        .grant_application_access(grant(id, root, ada, &["user"]))
+        .await
+        .unwrap();
+    scene.calls(&[]).await;
 }
