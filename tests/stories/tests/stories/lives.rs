@@ -6,7 +6,7 @@
 
 mod domains;
 mod employer;
-mod passwordless;
+pub mod passwordless;
 mod people;
 
 use std::collections::BTreeMap;

@@ -8,7 +8,7 @@ mod inherited_roles;
 mod invitee;
 mod just_joined;
 mod lost_access;
-mod many_apis;
+pub mod many_apis;
 mod own_access;
 mod prompts;
 pub mod scene;

@@ -10,6 +10,7 @@ use crate::{
     openid::scene::{ADA, Application, Reply, Scene, claims_of, request, text},
 };
 
+mod applications;
 mod policies;
 
 const MARIA: &str = "maria@example.com";

@@ -8,6 +8,7 @@ use api::identity::v1::{
 };
 use kernel::Clock;
 use serde_json::{Value, json};
+use stories::Platform;
 use testkit::{Authenticator, Issuer, Signature, with_token};
 
 use super::Lives;
@@ -82,7 +83,8 @@ impl Lives {
     /// A person answers a challenge with their passkey. Without a token, they sign in with it alone.
     pub(super) async fn answer_with_passkey(&self, who: usize, token: &str) -> Option<User> {
         let passkey = self.own_methods.get(&who)?.passkey.as_ref()?;
-        let challenge_token = self.show_passkey(token, |options| passkey.get(options)).await?;
+        let challenge_token =
+            show_passkey(&self.platform, token, |options| passkey.get(options)).await?;
         let request = CompleteFactorChallengeRequest { challenge_token, ..Default::default() };
         let mut client = FactorServiceClient::new(self.platform.identity());
         client.complete_factor_challenge(request).await.ok()?.into_inner().user
@@ -123,7 +125,11 @@ impl Lives {
         let token = link.rsplit('/').next().and_then(|it| it.split('?').next()).expect("a token");
         let mut passkey = has_passkey.then(|| Authenticator::new(&self.staff.owner.url("")));
         let user = match &mut passkey {
-            Some(passkey) => self.enrol_with_passkey(token, passkey).await,
+            Some(passkey) => {
+                let request = create_passkey(&self.platform, token, passkey).await;
+                let mut users = UserServiceClient::new(self.platform.identity());
+                users.enrol_user(request).await.expect("an enrolment").into_inner().user
+            }
             None => self.continue_with_provider(who, token).await.and_then(|it| it.user),
         };
         let account = user.expect("an enrolled user").id;
@@ -131,45 +137,6 @@ impl Lives {
         assert_eq!(self.is_active_with_link(&account).await, !has_passkey);
         self.enter(who, &account, true);
         self.own_methods.insert(who, OwnMethod { account, passkey, has_ended: false });
-    }
-
-    async fn enrol_with_passkey(&self, token: &str, passkey: &mut Authenticator) -> Option<User> {
-        let request = BeginLinkChallengeRequest {
-            link_token: token.to_owned(),
-            passwordless: true,
-            ..Default::default()
-        };
-        let mut factors = FactorServiceClient::new(self.platform.identity());
-        let begun = factors.begin_link_challenge(request).await.expect("a challenge");
-        let challenge = begun.into_inner().challenge?;
-        let created = self.show_passkey(&challenge.token, |options| passkey.create(options)).await;
-        let request = EnrolUserRequest {
-            link_token: token.to_owned(),
-            display_name: "Ada Lovelace".to_owned(),
-            challenge_token: created.expect("a passkey"),
-            ..Default::default()
-        };
-        let mut users = UserServiceClient::new(self.platform.identity());
-        users.enrol_user(request).await.expect("an enrolment").into_inner().user
-    }
-
-    /// Answers the passkey step of a challenge. Returns its token, unless the answer is refused.
-    async fn show_passkey(
-        &self,
-        token: &str,
-        sign: impl FnOnce(&Value) -> String,
-    ) -> Option<String> {
-        let mut client = FactorServiceClient::new(self.platform.identity());
-        let request = PreparePasskeyRequest { challenge_token: token.to_owned(), device: None };
-        let prepared = client.prepare_passkey(request).await.ok()?.into_inner();
-        let options: Value = serde_json::from_str(&prepared.options).expect("options");
-        let request = AnswerFactorChallengeRequest {
-            challenge_token: prepared.challenge_token.clone(),
-            answer: Some(Answer::Passkey(sign(&options))),
-            ..Default::default()
-        };
-        client.answer_factor_challenge(request).await.ok()?;
-        Some(prepared.challenge_token)
     }
 
     /// Signs a person in at the social provider, or enrols them with a link. `None` if there is no provider.
@@ -195,4 +162,46 @@ impl Lives {
         };
         client.finish_social_sign_in(request).await.expect("an answer").into_inner().result
     }
+}
+
+/// Creates a passkey with the token of an invitation's link, and returns the request that enrols with it.
+pub async fn create_passkey(
+    platform: &Platform,
+    token: &str,
+    passkey: &mut Authenticator,
+) -> EnrolUserRequest {
+    let request = BeginLinkChallengeRequest {
+        link_token: token.to_owned(),
+        passwordless: true,
+        ..Default::default()
+    };
+    let mut factors = FactorServiceClient::new(platform.identity());
+    let begun = factors.begin_link_challenge(request).await.expect("a challenge");
+    let challenge = begun.into_inner().challenge.expect("a challenge");
+    let created = show_passkey(platform, &challenge.token, |options| passkey.create(options)).await;
+    EnrolUserRequest {
+        link_token: token.to_owned(),
+        display_name: "Ada Lovelace".to_owned(),
+        challenge_token: created.expect("a passkey"),
+        ..Default::default()
+    }
+}
+
+/// Answers the passkey step of a challenge. Returns its token, unless the answer is refused.
+async fn show_passkey(
+    platform: &Platform,
+    token: &str,
+    sign: impl FnOnce(&Value) -> String,
+) -> Option<String> {
+    let mut client = FactorServiceClient::new(platform.identity());
+    let request = PreparePasskeyRequest { challenge_token: token.to_owned(), device: None };
+    let prepared = client.prepare_passkey(request).await.ok()?.into_inner();
+    let options: Value = serde_json::from_str(&prepared.options).expect("options");
+    let request = AnswerFactorChallengeRequest {
+        challenge_token: prepared.challenge_token.clone(),
+        answer: Some(Answer::Passkey(sign(&options))),
+        ..Default::default()
+    };
+    client.answer_factor_challenge(request).await.ok()?;
+    Some(prepared.challenge_token)
 }

@@ -6,7 +6,7 @@ use stories::{PASSWORD, Platform};
 
 use super::scene::{ADA, Application, CALLBACK, Reply, Scene, Tokens, claims_of, request, text};
 
-const ACCESS_TOKEN: &str = "urn:ietf:params:oauth:token-type:access_token";
+pub const ACCESS_TOKEN: &str = "urn:ietf:params:oauth:token-type:access_token";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_narrowed_sign_in_reaches_the_next_api_until_it_ends() {
@@ -269,7 +269,7 @@ impl PlatformApis {
 }
 
 /// Registers an application whose role `clerk` also applies in sub-organisations.
-async fn register_at_platform(scene: &Scene, mut settings: Value) -> Application {
+pub async fn register_at_platform(scene: &Scene, mut settings: Value) -> Application {
     settings["display_name"] = json!("Orders");
     settings["redirect_urls"] = json!([CALLBACK]);
     let path = format!("/api/organisations/{}/applications", kernel::Uuid::nil());
