@@ -1,7 +1,5 @@
 use super::*;
-use crate::{
-    invitations::tests::update, testing::metadata, tree::organisations::tests::sign_in::set_factor,
-};
+use crate::{invitations::tests::update, tree::organisations::tests::sign_in::set_factor};
 
 testkit::on_both_databases!(
     it_stays_in_the_chosen_subtree,
