@@ -35,6 +35,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[AccessRequestPending, AlreadyGranted, MemberRequired])
             .refuses(409, &[OrganisationArchived, OrganisationSuspended, DomainNotAllowed])
             .refuses(409, &[PasswordAccountsRefused])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<CreateAccessRequestRequest>(),
         Operation::get("/api/access-requests", 200)
             .named("listAccessRequests", "List access requests")
@@ -42,6 +43,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<ListAccessRequestsResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<ListAccessRequestsRequest>(),
         Operation::get("/api/access-requests/{id}", 200)
             .named("getAccessRequest", "Read an access request")

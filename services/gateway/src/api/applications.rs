@@ -113,6 +113,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<ListApplicationAccessResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<ListApplicationAccessRequest>(),
         Operation::put(
             "/api/organisations/{id}/applications/{application_id}/access/{user_id}",
@@ -137,6 +138,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         .refuses(409, &[OrganisationArchived, OrganisationSuspended])
         .refuses(409, &[InviterLostRight])
         .refuses(409, &[ApplicationWithoutRedirect, RoleFromGroup])
+        .refuses(409, &[SecondFactorRequired])
         .forward::<GrantApplicationAccessRequest>(),
         Operation::delete(
             "/api/organisations/{id}/applications/{application_id}/access/{user_id}",
@@ -148,6 +150,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
         .refuses(403, &[PermissionMissing, GrantCeilingExceeded, RoleNotInvitable])
         .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
         .refuses(409, &[OrganisationArchived, AlreadyMember, RoleFromGroup])
+        .refuses(409, &[SecondFactorRequired])
         .forward::<WithdrawApplicationAccessRequest>(),
         Operation::get("/api/applications/{application_id}/access/{user_id}", 200)
             .named("getPersonAccess", "Get the access of a person at all their organisations")

@@ -49,6 +49,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[ApplicationWithoutRedirect])
             .refuses(409, &[OrganisationArchived, OrganisationSuspended])
             .refuses(429, &[TooManyInvitations])
+            .refuses(409, &[SecondFactorRequired])
             .handle(create),
         Operation::get("/api/organisation-invitations", 200)
             .named("listInvitations", "List the invitations of an organisation")
@@ -58,6 +59,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers_as::<Invitations>(JSON)
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .handle(list),
         Operation::get("/api/organisation-invitations/{id}", 200)
             .named("getInvitation", "Read an invitation")

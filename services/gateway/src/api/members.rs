@@ -37,6 +37,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<ListMembershipsResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<ListMembershipsRequest>(),
         Operation::get("/api/organisations/{id}/members/{user_id}", 200)
             .named("getMember", "Read a member; `me` as `user_id` means the caller")
@@ -44,6 +45,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .with_etag()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .handle(|call: Call| resolve_me(call).forward::<GetMembershipRequest>()),
         Operation::get("/api/organisations/{id}/members/{user_id}/allowed-changes", 200)
             .named(
@@ -53,6 +55,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<AllowedMembershipChanges>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .handle(get_allowed_changes),
         Operation::patch("/api/organisations/{id}/members/{user_id}", 200)
             .named(
@@ -85,6 +88,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[OrganisationArchived, OrganisationSuspended])
             .refuses(409, &[UpgradeInProgress])
             .refuses(409, &[RoleFromGroup])
+            .refuses(409, &[SecondFactorRequired])
             .handle(update),
         Operation::delete("/api/organisations/{id}/members/{user_id}", 204)
             .named("removeMember", "Remove a member; with `me` as `user_id` the caller leaves")
@@ -93,6 +97,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &[OwnerProtected])
             .refuses(404, &[OrganisationNotFound, MembershipNotFound])
             .refuses(409, &[LastOwner, OrganisationArchived, RoleFromGroup])
+            .refuses(409, &[SecondFactorRequired])
             .handle(|call: Call| resolve_me(call).forward::<RemoveMembershipRequest>()),
         Operation::post("/api/organisations/{id}/members/{user_id}/remove", 200)
             .named("removeMemberBelow", "Remove a member, and list or end their memberships below")
@@ -103,6 +108,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(403, &[OwnerProtected])
             .refuses(404, &[OrganisationNotFound])
             .refuses(409, &[LastOwner, OrganisationArchived, RoleFromGroup])
+            .refuses(409, &[SecondFactorRequired])
             .handle(|call: Call| resolve_me(call).forward::<RemoveMembershipRequest>()),
         Operation::get("/api/organisations/{id}/removed-members", 200)
             .named("listRemovedMembers", "List the members whose removal can be undone")

@@ -31,12 +31,14 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<ListOrganisationsResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<ListOrganisationsRequest>(),
         Operation::get("/api/organisations/{id}", 200)
             .named("getOrganisation", "Read an organisation")
             .answers::<Organisation>()
             .with_etag()
             .refuses(404, &[OrganisationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<GetOrganisationRequest>(),
         Operation::patch("/api/organisations/{id}", 200)
             .named("updateOrganisation", "Change an organisation, archive it, or restore it")

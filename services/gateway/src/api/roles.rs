@@ -21,6 +21,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<ListRolesResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<ListRolesRequest>(),
         create("/api/applications/{id}/roles", "createApplicationRole"),
         Operation::get("/api/applications/{id}/roles", 200)
@@ -29,6 +30,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .answers::<ListRolesResponse>()
             .refuses(403, &[PermissionMissing])
             .refuses(404, &[OrganisationNotFound, ApplicationNotFound])
+            .refuses(409, &[SecondFactorRequired])
             .forward::<ListRolesRequest>(),
         Operation::get("/api/roles/{id}", 200)
             .named("getRole", "Read a role")
