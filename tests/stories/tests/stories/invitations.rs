@@ -8,7 +8,9 @@ use testkit::race;
 stories::on_both_databases!(
     #[long_on_postgres]
     a_reissue_makes_the_earlier_link_dead,
+    #[long_on_sqlite]
     an_expired_link_says_so_and_a_reissue_revives_the_invitation,
+    #[long_on_postgres]
     a_revoked_link_says_so_and_revoking_twice_has_one_effect,
     #[long_on_postgres]
     accepting_twice_has_one_effect,
@@ -29,7 +31,9 @@ stories::on_both_databases!(
     t06_nobody_offers_more_than_they_hold,
     #[long_on_postgres]
     a_hidden_resource_answers_like_a_missing_one,
+    #[long_on_postgres]
     all_violations_are_reported_together_and_nothing_changes,
+    #[long_on_sqlite]
     lists_are_paged_and_filtered_by_state,
     #[long_on_postgres]
     t15_the_link_uses_the_configured_host,

@@ -48,6 +48,7 @@ async fn a_throttled_import_arrives_once(platform: &Platform) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn a_throttled_import_arrives_once_and_uses_no_retry_step() {
     a_throttled_import_arrives_once(&Platform::up(&LONG_STEPS).await).await;
 }

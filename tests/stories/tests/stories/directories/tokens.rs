@@ -61,6 +61,7 @@ async fn t23_no_hostile_token_gets_an_account() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
 async fn t23_a_standard_provider_must_send_email_verified() {
     let staff = Staff::set().await;
     staff.with_password().await;
