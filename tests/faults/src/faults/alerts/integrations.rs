@@ -51,9 +51,8 @@ impl IntegrationFault {
             Self::ProviderDown => cause("SSO provider down", "SSO sign-ins", "> 0", &["DirectoryDown", "DirectorySecretExpires"]),
             Self::LdapDown => cause("LDAP down", "Directories down", "> 0", &["DirectoryDown"]),
             Self::KeycloakDown => cause("Keycloak down", "Keycloak", "== 0", &["KeycloakDown"]),
-            // Without a broker, a webhook waits for its retry in the outbox.
-            Self::OneTenantDown => cause("one tenant down", "Failing webhook endpoints", "> 0", &["WebhooksWait", "EventsWait"]),
-            Self::AllTenantsDown => cause("all tenants down", "Tenants without webhooks", "> 2", &["WebhooksFail", "WebhooksWait", "EventsWait"]),
+            Self::OneTenantDown => cause("one tenant down", "Failing webhook endpoints", "> 0", &["WebhooksWait"]),
+            Self::AllTenantsDown => cause("all tenants down", "Tenants without webhooks", "> 2", &["WebhooksFail", "WebhooksWait"]),
             Self::SmsGatewayDown => cause("SMS gateway down", "SMS gateway", "== 0", &["SmsGatewayDown"]),
             Self::NumberBlocked => cause("number blocked", "SMS attempts", "> 0", &["SmsWait"]),
             Self::BounceKeyWrong => cause("bounce key wrong", "Bounce webhook", "> 0", &["BounceWebhookFails"]),
