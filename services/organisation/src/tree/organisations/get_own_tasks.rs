@@ -2,7 +2,10 @@ use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1::{GetOwnTasksRequest, GetOwnTasksResponse, OrganisationTasks};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
-use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{
+    Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+};
 
 use crate::{
     Organisations,
@@ -20,6 +23,9 @@ use crate::{
 
 /// Organisations of one person that the start page checks for tasks, each with all its sub-organisations.
 const MAX_TASK_ORGANISATIONS: usize = 100;
+
+/// Internal: memberships of one person among which the start page chooses the highest organisations.
+const MAX_TASK_MEMBERSHIPS: u64 = 500;
 
 /// Expired invitations, and undelivered ones, that the start page counts.
 const MAX_TASK_INVITATIONS: usize = 10_000;
@@ -42,11 +48,18 @@ pub(crate) async fn get_own_tasks(
 
     let database = service.database.read();
     let now = service.clock.now();
-    let own = membership::Entity::find()
-        .select_only()
-        .column(membership::Column::OrganisationId)
-        .filter(membership::Column::SubjectId.eq(call.subject))
-        .filter(membership::is_active(now));
+    let unarchived = Condition::all()
+        .add(Column::Id.into_expr().equals(membership::Column::OrganisationId.as_column_ref()))
+        .add(Column::ArchivedBy.is_null());
+    // The creator of all roots is a member of each.
+    let own =
+        db::lateral_join(database, membership::Entity::find(), organisation::Entity, unarchived)
+            .select_only()
+            .column(membership::Column::OrganisationId)
+            .filter(membership::Column::SubjectId.eq(call.subject))
+            .filter(membership::is_active(now))
+            .order_by_asc(membership::Column::OrganisationId)
+            .limit(MAX_TASK_MEMBERSHIPS);
     let is_named = Column::Id.is_in(further);
     let is_visible = reach::row(database, call.subject, Permission::OrganisationsRead, now);
     let is_own = db::among(database, Column::Id, own.into_query());
