@@ -217,7 +217,7 @@ impl Places<'_> {
             .column(Access::ApplicationId);
         let admits = Condition::any()
             .add(Application::IsOpen.eq(true))
-            .add(Application::Id.in_subquery(held.clone().into_query()))
+            .add(db::among(database, Application::Id, held.clone().into_query()))
             .add(Application::Id.is_in(self.inherited.clone()));
         // Nobody signs in to an application without a redirect URL, unless the reader asks about just that one.
         let mut lacked: Vec<(Uuid, Uuid)> =
