@@ -24,7 +24,7 @@ use crate::{
 /// Organisations of one person that the start page checks for tasks, each with all its sub-organisations.
 const MAX_TASK_ORGANISATIONS: usize = 100;
 
-/// Internal: memberships of one person among which the start page chooses the highest organisations.
+/// Memberships of one person among which the start page chooses the highest organisations.
 const MAX_TASK_MEMBERSHIPS: u64 = 500;
 
 /// Expired invitations, and undelivered ones, that the start page counts.
