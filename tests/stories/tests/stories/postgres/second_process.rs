@@ -43,7 +43,7 @@ async fn a_second_process_is_reported_but_a_dead_one_is_not() {
     let copy = folder.join("copy");
     let arguments = ["backup", copy.to_str().unwrap(), "--data-dir", folder.to_str().unwrap()];
     let backup = Process::run(&arguments, &[], "").await;
-    assert!(String::from_utf8_lossy(&backup.stderr).contains("on PostgreSQL"), "{backup:?}");
+    assert!(String::from_utf8_lossy(&backup.stderr).contains("uses PostgreSQL"), "{backup:?}");
     until_alone(&first).await;
 }
 
