@@ -26,7 +26,8 @@ pub(crate) use batch::{
     lock_invitees_and_read_roles, read_rights_of_all, rights_of_all, roles_not_ended,
 };
 pub(crate) use inherited_permissions::{
-    join_held_roles, join_membership, lock_rights, read_rights, rights, rights_and_chain,
+    is_of_held_role, join_held_roles, join_membership, lock_rights, read_rights, rights,
+    rights_and_chain,
 };
 pub(crate) use sign_in_visibility::{is_inactive, lacks_mfa};
 

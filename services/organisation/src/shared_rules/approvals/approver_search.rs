@@ -1,7 +1,7 @@
 //! Finds the people who can decide on an access request.
 
 use kernel::{Time, Uuid};
-use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::who_may_decide::RequestFacts;
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
     entity::{
         access_request::Model,
         ancestor,
-        membership::{self, is_active, join_membership},
+        membership::{self, is_active, is_of_held_role},
         membership_role,
         organisation::PLATFORM,
         role,
@@ -91,20 +91,22 @@ pub(crate) async fn find_holders(
     excluded: &[Uuid],
     now: Time,
 ) -> Result<Vec<Uuid>, DbErr> {
+    let roles = role::Entity::find().filter(role::allowing(permission));
+    let roles = roles.select_only().column(role::Column::Id).into_query();
     let held = membership_role::Entity::find()
         .select_only()
         .column(membership_role::Column::SubjectId)
         .column(membership::Column::Id)
         .distinct()
-        .join(JoinType::InnerJoin, membership_role::Relation::Role.def())
+        .filter(membership_role::Column::RoleId.in_subquery(roles))
         .filter(membership_role::Column::OrganisationId.eq(node))
         .filter(membership_role::Column::SubjectId.is_not_in(excluded.iter().copied()))
         .filter(is_active(now))
         .filter(membership::Column::IsServiceAccount.eq(false))
-        .filter(role::allowing(permission))
         .order_by_asc(membership::Column::Id)
         .limit(MAX_CANDIDATES);
-    let rows =
-        join_membership(connection, held).into_tuple::<(Uuid, Uuid)>().all(connection).await?;
+    // SQLite would otherwise walk all members in their order, to find the few holders.
+    let held = db::ordered_join(connection, held, membership::Entity, is_of_held_role());
+    let rows = held.into_tuple::<(Uuid, Uuid)>().all(connection).await?;
     Ok(rows.into_iter().map(|(subject, _)| subject).collect())
 }

@@ -156,14 +156,18 @@ pub(crate) fn join_membership<E: EntityTrait>(
     connection: &db::Connection,
     held: Select<E>,
 ) -> Select<E> {
+    lateral_join(connection, held, Entity, is_of_held_role())
+}
+
+/// Returns the condition that a membership is the one to which a held role belongs.
+pub(crate) fn is_of_held_role() -> Condition {
     let column = |column| Expr::col((membership_role::Entity, column));
-    let whole_key = Condition::all()
+    Condition::all()
         .add(column(membership_role::Column::SubjectId).equals((Entity, Column::SubjectId)))
         .add(
             column(membership_role::Column::OrganisationId)
                 .equals((Entity, Column::OrganisationId)),
-        );
-    lateral_join(connection, held, Entity, whole_key)
+        )
 }
 
 /// Selects the columns of [`HeldRoleRow`].
