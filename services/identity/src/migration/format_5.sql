@@ -23,6 +23,8 @@ ALTER TABLE client_sessions ADD COLUMN refresh_history text NOT NULL DEFAULT '';
 -- The expiry date of a directory's client secret, and its refusal by the provider. No table is rewritten.
 ALTER TABLE directories ADD COLUMN client_secret_expires_on text NOT NULL DEFAULT '';
 ALTER TABLE directories ADD COLUMN is_secret_refused boolean NOT NULL DEFAULT false;
+CREATE INDEX directories_secret_expiry ON directories (client_secret_expires_on) WHERE client_secret_expires_on <> '';
+CREATE INDEX directories_secret_refused ON directories (id) WHERE is_secret_refused;
 -- The progress of signing out the people of a removed domain. Sign-ins wait for one scan of `users`.
 ALTER TABLE directories ADD COLUMN sign_out_after_id uuid;
 CREATE INDEX directories_signing_out ON directories (sign_out_after_id) WHERE sign_out_after_id IS NOT NULL;
