@@ -17,7 +17,7 @@ use crate::{
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_linked_identity_waits_for_the_booking_and_stays_out_of_a_strict_college() {
+async fn a_linked_identity_obeys_bookings_and_sign_in_policies() {
     let trust = Trust::on(Platform::on_sqlite().await).await;
     let Trust { scene, booking, link, .. } = &trust;
     let google = Provider::add(scene, "google").await;
