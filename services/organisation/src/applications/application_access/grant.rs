@@ -61,7 +61,11 @@ pub(crate) async fn grant(
     rights.require(Permission::ApplicationsGrant)?;
     call.require_no_other_application(Some(application))?;
     let offered = settlement::lock_offered(&change, subject, organisation).await?;
-    let found = application::find_usable(&change, application, organisation).await?;
+    // A replay only takes roles away. Those that are stored without a booking would return with the next one.
+    let found = match call.is_usher() {
+        true => application::find_at_or_above(&change, application, organisation).await?,
+        false => application::find_usable(&change, application, organisation).await?,
+    };
     let found = found.ok_or(Error::ApplicationNotFound)?;
     let roles = find_roles(&change, &found.application, &keys).await?;
     let offer = offered.pending(change.now);

@@ -56,7 +56,7 @@ pub enum Loss {
     },
     Permissions(Uuid),
     RoleDeletion(Uuid),
-    /// A booking that was cancelled. It follows the rights, because roles cannot be changed without it.
+    /// A booking that was cancelled.
     Booking {
         application: Uuid,
         root: Uuid,

@@ -642,6 +642,30 @@ async fn a_booking_is_cancelled_again_unless_it_was_renewed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_demotion_is_repeated_if_the_backup_lacks_the_booking() {
+    let mut scene = Scene::new().await;
+    let staff = scene.fixture.platform_owner().await;
+    let id = bookings::create_limited(&staff).await;
+    let root = scene.root.clone();
+    bookings::book(&staff, &id, &root).await.unwrap();
+    let ada = scene.member("ada", &["user"]).await;
+    applications::add_role(&scene.fixture, &id, "clerk", true).await;
+    let grant = |roles: &[&str]| applications::grant(&id, &root, &ada, roles);
+    staff.applications().grant_application_access(grant(&["clerk", "user"])).await.unwrap();
+    bookings::cancel(&staff, &id, &root).await.unwrap();
+    scene.back_up().await;
+    bookings::book(&staff, &id, &root).await.unwrap();
+    staff.applications().grant_application_access(grant(&["user"])).await.unwrap();
+    scene.restore().await;
+
+    assert_eq!(scene.replay(false).await, "Rights");
+    assert_eq!(scene.held(&ada).await, "user +user");
+    assert_eq!(scene.replay(false).await, "");
+    let left = bookings::list(&scene.fixture.renew(&staff), "", &root).await.unwrap();
+    assert!(left.is_empty(), "the replay books nothing");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_correction_and_a_withdrawal_are_listed() {
     let mut scene = Scene::new().await;
     let wrong = scene.fixture.invite(&scene.owner, &scene.root, "bop@example.com").await;
