@@ -84,6 +84,9 @@ ALTER TABLE organisations ADD COLUMN reserved_roles text NOT NULL DEFAULT '';
 ALTER TABLE organisations ADD COLUMN is_suspended boolean NOT NULL DEFAULT false;
 ALTER TABLE organisations ADD COLUMN suspension_message text NOT NULL DEFAULT '';
 
+-- The destination of a moved member. No table is rewritten.
+ALTER TABLE removals ADD COLUMN moved_to uuid;
+
 -- An invitation without a name is found by the words of its domain, no longer by those of its Punycode.
 UPDATE invitation_words SET is_stale = true
 WHERE invitation_id IN (SELECT id FROM invitations WHERE display_name = '' AND email LIKE '%xn--%');

@@ -28,6 +28,8 @@ pub(crate) struct Model {
     pub joined_at: DateTimeUtc,
     pub removed_by: Uuid,
     pub removed_at: DateTimeUtc,
+    /// The new organisation, if the member was moved. Releases before 0.5.0 leave it empty.
+    pub moved_to: Option<Uuid>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]

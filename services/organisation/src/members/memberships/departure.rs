@@ -36,7 +36,7 @@ pub(crate) async fn end(
     rights: &Rights,
     subject: Uuid,
     organisation: Uuid,
-    is_move: bool,
+    moved_to: Option<Uuid>,
 ) -> Result<bool, Error> {
     let Some(member) = &Member::lock(change, subject, organisation).await? else {
         return Ok(false);
@@ -44,15 +44,13 @@ pub(crate) async fn end(
     Rules { call, rights, member, now: change.now }.remove()?;
     let roles = &member.holding().roles;
     require_other_owner(change, member, change.now).await?;
-    let cause = if is_move { Cause::MemberMove(roles) } else { Cause::Removal(roles) };
-    let is_leaving = subject == call.subject;
-    if is_leaving {
-        // This needs an earlier removal from the same organisation, which the ending deletes.
-        removal::delete_after_leaving(change, member.row()).await?;
-    }
+    let cause = if moved_to.is_some() { Cause::MemberMove(roles) } else { Cause::Removal(roles) };
     endings::end(change, member.row(), cause).await?;
-    if !is_leaving {
-        removal::Entity::insert(describe(call, member, change.now).into_active_model())
+    if subject == call.subject {
+        removal::delete_after_leaving(change, member.row()).await?;
+    } else {
+        let removal = removal::Model { moved_to, ..describe(call, member, change.now) };
+        removal::Entity::insert(removal.into_active_model())
             .exec_without_returning(change.connection())
             .await?;
     }
@@ -128,6 +126,7 @@ pub(super) fn describe(call: &Call, member: &Member, now: Time) -> removal::Mode
         joined_at: member.created_at,
         removed_by: call.subject,
         removed_at: now,
+        moved_to: None,
     }
 }
 

@@ -65,7 +65,7 @@ pub(crate) async fn move_to(
     admission.write(&change, call, offer, offered, true).await?;
     change.act_for(call);
     let rights = service.rights(call, &change, from).await?;
-    departure::end(call, &change, &rights, subject, from, true).await?;
+    departure::end(call, &change, &rights, subject, from, Some(to)).await?;
     let membership = view::find_proto(&change, subject, to, now).await?;
     change.commit(MoveMembershipResponse { membership }).await
 }

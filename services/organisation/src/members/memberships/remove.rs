@@ -59,7 +59,7 @@ pub(crate) async fn remove(
 
     let ending = if recursive { below.as_slice() } else { &[] };
     lock(&change, subject, organisation, ending).await?;
-    let was_no_member = !end(call, &change, &rights, subject, organisation, false).await?;
+    let was_no_member = !end(call, &change, &rights, subject, organisation, None).await?;
     let mut names = organisation::names(&change, &below).await?;
     let mut memberships_below = Vec::new();
     for place in below {
@@ -70,7 +70,7 @@ pub(crate) async fn remove(
             entry.organisation_display_name = names.remove(&place).unwrap_or_default();
         }
         if recursive {
-            match end(call, &change, &there, subject, place, false).await {
+            match end(call, &change, &there, subject, place, None).await {
                 Ok(_) => entry.is_removed = true,
                 // Rights are inherited, so only archiving hides an organisation below.
                 Err(Error::Denied(Denied::Hidden)) => {

@@ -140,7 +140,7 @@ async fn execute(
     }
     match (choice.decision, review.application_id) {
         (Decision::Remove, None) => {
-            departure::end(call, change, rights, subject, place, false).await?;
+            departure::end(call, change, rights, subject, place, None).await?;
         }
         (Decision::Remove, Some(application)) => {
             let member = Member::lock(change, subject, place).await?;

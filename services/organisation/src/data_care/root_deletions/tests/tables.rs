@@ -61,8 +61,8 @@ const ROWS: &str = "
     INSERT INTO onboardings SELECT organisation_id, id, id, true INVITATION;
     INSERT INTO ownerless_roots SELECT organisation_id, id, created_at INVITATION;
     INSERT INTO removals
-        SELECT id, organisation_id, 'active', false, '', '', created_at, created_at, created_at, id, created_at, false, ''
-        INVITATION";
+        SELECT id, organisation_id, 'active', false, '', '', created_at, created_at, created_at, id, created_at, false, '',
+        id INVITATION";
 
 #[test]
 fn the_deletion_of_a_root_considers_every_table() {

@@ -25,15 +25,14 @@ pub(crate) async fn delete_after_leaving(
 ) -> Result<(), DbErr> {
     let root = organisation::root(connection, left.organisation_id).await?;
     let is_in_root = Column::OrganisationId.in_subquery(ancestor::subtree(root));
-    // A move ends one membership and begins the next in one change, so both have the same microsecond.
-    let mut is_obsolete = is_in_root.or(Column::RemovedAt.eq(left.created_at));
+    let mut is_obsolete = is_in_root.or(Column::MovedTo.eq(left.organisation_id));
     loop {
         let theirs = Entity::delete_many().filter(Column::SubjectId.eq(left.subject_id));
         let deleted = theirs.filter(is_obsolete).exec_with_returning(connection).await?;
         if deleted.is_empty() {
             return Ok(());
         }
-        is_obsolete = Column::RemovedAt.is_in(deleted.iter().map(|it| it.joined_at));
+        is_obsolete = Column::MovedTo.is_in(deleted.iter().map(|it| it.organisation_id));
     }
 }
 

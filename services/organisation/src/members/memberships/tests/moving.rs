@@ -226,11 +226,13 @@ async fn leaving_ends_an_undo_in_another_root_only_after_a_move_from_there(test_
     fixture.pass(Duration::seconds(1));
     send(&platform, request(&ada, &north, &south)).await.unwrap();
 
-    // Bob then moves on, and back.
+    // Bob then moves on and back twice, which overwrites his removals in South.
     let lab = fixture.organisation(&owner, "Lab", &south).await;
     let bob = fixture.member("bob@example.com", &north, &["user"]).await;
     fixture.grant(&bob, annex.parse().unwrap(), &["user"]).await;
-    for (from, to) in [(&north, &south), (&south, &lab), (&lab, &south)] {
+    for (from, to) in
+        [(&north, &south), (&south, &lab), (&lab, &south), (&south, &lab), (&lab, &south)]
+    {
         fixture.pass(Duration::seconds(1));
         send(&platform, request(&bob, from, to)).await.unwrap();
     }
