@@ -1,7 +1,7 @@
 //! The long fault run: it repeats every fault many times and prints a table. `cargo xtask faults` starts it.
 
 use std::{
-    fmt::Debug,
+    fmt::{Debug, Display},
     panic::AssertUnwindSafe,
     path::{Path, PathBuf},
     process::ExitCode,
@@ -83,19 +83,20 @@ impl Run {
     }
 
     /// Runs a trial and prints its outcome. If the trial panics, the run goes on and fails at its end.
+    async fn attempt<T: Display>(&mut self, trial: impl Future<Output = T>) -> Option<T> {
+        let Ok(outcome) = AssertUnwindSafe(trial).catch_unwind().await else {
+            println!("| a trial that panicked |");
+            self.is_right = false;
+            return None;
+        };
+        println!("{outcome}");
+        Some(outcome)
+    }
+
+    /// Attempts a trial, and checks what became of its mails.
     async fn record(&mut self, trial: impl Future<Output = Outcome>) -> Outcome {
-        match AssertUnwindSafe(trial).catch_unwind().await {
-            Ok(outcome) => {
-                println!("{outcome}");
-                self.expect(outcome.is_right(), &outcome);
-                outcome
-            }
-            Err(_) => {
-                println!("| a trial that panicked |");
-                self.is_right = false;
-                Outcome::default()
-            }
-        }
+        let outcome = self.attempt(trial).await;
+        outcome.inspect(|it| self.expect(it.is_right(), it)).unwrap_or_default()
     }
 
     fn expect(&mut self, is_right: bool, what: &impl Debug) {
@@ -140,12 +141,12 @@ impl Run {
         }
         println!("\n{}", AlertOutcome::HEAD);
         for fault in IntegrationFault::ALL {
-            println!("{}", break_integration(fault).await);
+            self.attempt(break_integration(fault)).await;
         }
         for cause in CAUSES {
-            let outcome = raise_alerts(cause).await;
-            println!("{outcome}");
-            self.expect(outcome.is_right(), &outcome);
+            if let Some(outcome) = self.attempt(raise_alerts(cause)).await {
+                self.expect(outcome.is_right(), &outcome);
+            }
         }
     }
 
