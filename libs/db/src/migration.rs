@@ -36,7 +36,9 @@ use crate::Engine;
 pub use copy::copy;
 pub use encoding::encoding_warning;
 pub use in_use::is_in_use;
-pub use older::{Feature, heartbeat, is_blocked, lock_out_older, may_miss_processes};
+pub use older::{
+    Feature, heartbeat, is_blocked, is_upgrade_in_progress, lock_out_older, may_miss_processes,
+};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 

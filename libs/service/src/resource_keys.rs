@@ -21,8 +21,11 @@ pub async fn list_resource_keys(
         resource_id: row.resource_id.to_string(),
         protected: row.is_protected,
     });
-    let next_page_token = page.next_page_token;
-    Ok(ListResourceKeysResponse { resource_keys: keys.collect(), next_page_token })
+    Ok(ListResourceKeysResponse {
+        resource_keys: keys.collect(),
+        next_page_token: page.next_page_token,
+        is_upgrade_in_progress: db::migration::is_upgrade_in_progress(connection).await?,
+    })
 }
 
 /// Parses an adoption: the kind, which must be one of `kinds`, the key and the resource.

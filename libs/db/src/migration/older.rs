@@ -172,6 +172,14 @@ pub async fn is_blocked(connection: &Connection, feature: Feature) -> Result<boo
     has_process_before(connection, feature.first_version()).await
 }
 
+/// Returns true while a process of any earlier minor version runs.
+pub async fn is_upgrade_in_progress(connection: &Connection) -> Result<bool, DbErr> {
+    let number = |digits: &str| digits.parse().unwrap_or_default();
+    let major = number(env!("CARGO_PKG_VERSION_MAJOR"));
+    let minor = number(env!("CARGO_PKG_VERSION_MINOR"));
+    has_process_before(connection, Version(major, minor)).await
+}
+
 async fn has_process_before(connection: &Connection, version: Version) -> Result<bool, DbErr> {
     if connection.get_database_backend() != DbBackend::Postgres {
         return Ok(false);
