@@ -201,7 +201,7 @@ fn spawn(command: &mut Command) -> Child {
 
 /// Returns the path of `usher`, which the build puts into the same folder as this test.
 ///
-/// `cargo xtask bench --program` chooses another one.
+/// The option `--program` of `cargo xtask bench` and `cargo xtask faults` chooses another one.
 pub fn binary() -> PathBuf {
     if let Some(program) = std::env::var_os("USHER_TEST_PROGRAM") {
         return program.into();

@@ -26,6 +26,7 @@ pub const FAULTS_HELP: &str = include_str!("../../faults/help.txt");
 
 /// The selection of the tests. With another, cargo would choose other features, and build everything again.
 pub(crate) const WORKSPACE: [&str; 2] = ["--workspace", "--tests"];
+const WORKSPACE_AND_BINS: [&str; 3] = ["--workspace", "--tests", "--bins"];
 
 /// Runs the measurements, with a release build and private servers.
 ///
@@ -40,11 +41,14 @@ pub fn bench(
 ) -> Result<ExitCode> {
     let mut arguments = arguments.to_vec();
     let usher = take_program(&mut arguments)?;
+    ensure!(
+        usher.is_none() || times_only_usher(&arguments),
+        "only `peers`, `import` and `pace` take --program"
+    );
     ensure_known(&arguments, BENCH_HELP)?;
     tools("bench", &arguments)?.provide(may_use_apt)?;
     if usher.is_some() {
-        let selection = [&WORKSPACE[..], &["--bins"]].concat();
-        return run("bench", "dev", &selection, &arguments, usher, interruption);
+        return run("bench", "dev", &WORKSPACE_AND_BINS, &arguments, usher, interruption);
     }
     let packages = ["--package", "bench", "--package", "usher"];
     run("bench", "release", &packages, &arguments, None, interruption)
@@ -63,10 +67,15 @@ pub fn faults(
     may_use_apt: bool,
     interruption: &Interruption,
 ) -> Result<ExitCode> {
-    ensure_known(arguments, FAULTS_HELP)?;
-    tools("faults", arguments)?.provide(may_use_apt)?;
+    let mut arguments = arguments.to_vec();
+    let usher = take_program(&mut arguments)?;
+    ensure_known(&arguments, FAULTS_HELP)?;
+    tools("faults", &arguments)?.provide(may_use_apt)?;
+    if usher.is_some() {
+        return run("faults", "dev", &WORKSPACE_AND_BINS, &arguments, usher, interruption);
+    }
     let packages = ["--package", "faults", "--package", "usher"];
-    run("faults", "faults", &packages, arguments, None, interruption)
+    run("faults", "faults", &packages, &arguments, None, interruption)
 }
 
 /// Removes `--program PATH` from the arguments, and returns the absolute path.
@@ -75,10 +84,12 @@ fn take_program(arguments: &mut Vec<&str>) -> Result<Option<PathBuf>> {
     let path = arguments.get(at + 1).and_then(|it| fs::canonicalize(it).ok());
     let path = path.context("--program needs the path of a program `usher`")?;
     arguments.drain(at..at + 2);
-    // The other measurements would time the benchmark's own unoptimised code.
-    let is_supported = matches!(arguments[..], ["peers" | "import" | "pace", ..]);
-    ensure!(is_supported, "only `peers`, `import` and `pace` take --program");
     Ok(Some(path))
+}
+
+/// Returns false for the measurements that also time the benchmark's own code, which must then be optimised.
+fn times_only_usher(arguments: &[&str]) -> bool {
+    matches!(arguments, ["peers" | "import" | "pace", ..])
 }
 
 /// Refuses names that the help does not list. It lists each at the beginning of a line, after two spaces.
@@ -173,7 +184,7 @@ mod tests {
         let mut arguments = vec!["peers", "--program", "/", "--alone"];
         assert_eq!(take_program(&mut arguments)?, Some(PathBuf::from("/")));
         assert_eq!(arguments, ["peers", "--alone"]);
-        assert!(take_program(&mut vec!["checks", "--program", "/"]).is_err());
+        assert!(times_only_usher(&arguments) && !times_only_usher(&["checks"]));
         assert!(take_program(&mut vec!["peers", "--program"]).is_err());
         Ok(())
     }
