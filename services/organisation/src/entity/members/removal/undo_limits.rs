@@ -25,15 +25,25 @@ pub(crate) async fn delete_after_leaving(
 ) -> Result<(), DbErr> {
     let root = organisation::root(connection, left.organisation_id).await?;
     let is_in_root = Column::OrganisationId.in_subquery(ancestor::subtree(root));
-    let mut is_obsolete = is_in_root.or(Column::MovedTo.eq(left.organisation_id));
+    let mut is_obsolete = is_in_root.or(is_move_to(&[(left.organisation_id, left.created_at)]));
     loop {
         let theirs = Entity::delete_many().filter(Column::SubjectId.eq(left.subject_id));
         let deleted = theirs.filter(is_obsolete).exec_with_returning(connection).await?;
         if deleted.is_empty() {
             return Ok(());
         }
-        is_obsolete = Column::MovedTo.is_in(deleted.iter().map(|it| it.organisation_id));
+        let memberships = deleted.iter().map(|it| (it.organisation_id, it.joined_at));
+        is_obsolete = is_move_to(&Vec::from_iter(memberships));
     }
+}
+
+/// Returns the condition that a removal was a move to one of these memberships, given by organisation and start.
+///
+/// Releases before 0.5.0 store no destination. But a move ends one membership in the microsecond that the next begins.
+fn is_move_to(memberships: &[(Uuid, Time)]) -> Expr {
+    let organisations = memberships.iter().map(|(organisation, _)| *organisation);
+    let starts = memberships.iter().map(|(_, start)| *start);
+    Column::MovedTo.is_in(organisations).or(Column::RemovedAt.is_in(starts))
 }
 
 /// Deletes the removals that nobody can undo any more.

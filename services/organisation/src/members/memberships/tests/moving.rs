@@ -4,6 +4,7 @@ use std::sync::atomic::Ordering;
 
 use api::organisation::v1::*;
 use kernel::{Duration, Uuid};
+use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 use tonic::Status;
 
@@ -226,8 +227,18 @@ async fn leaving_ends_an_undo_in_another_root_only_after_a_move_from_there(test_
     fixture.pass(Duration::seconds(1));
     send(&platform, request(&ada, &north, &south)).await.unwrap();
 
-    // Bob then moves on and back twice, which overwrites his removals in South.
+    // 0.4.0 has moved Ada and Cleo, and stored no destinations.
     let lab = fixture.organisation(&owner, "Lab", &south).await;
+    let cleo = fixture.member("cleo@example.com", &north, &["user"]).await;
+    fixture.grant(&cleo, annex.parse().unwrap(), &["user"]).await;
+    for (from, to) in [(&north, &lab), (&lab, &south)] {
+        fixture.pass(Duration::seconds(1));
+        send(&platform, request(&cleo, from, to)).await.unwrap();
+    }
+    let forget = "UPDATE removals SET moved_to = NULL";
+    fixture.service.database.write().execute_unprepared(forget).await.unwrap();
+
+    // Bob moves on and back twice, which overwrites his removals in South.
     let bob = fixture.member("bob@example.com", &north, &["user"]).await;
     fixture.grant(&bob, annex.parse().unwrap(), &["user"]).await;
     for (from, to) in
@@ -237,7 +248,7 @@ async fn leaving_ends_an_undo_in_another_root_only_after_a_move_from_there(test_
         send(&platform, request(&bob, from, to)).await.unwrap();
     }
 
-    for who in [&ada, &bob] {
+    for who in [&ada, &bob, &cleo] {
         remove(who, &south, who).await.unwrap();
         assert_eq!(reason(restore(&platform, &north, who).await), "NOTHING_TO_UNDO");
     }
