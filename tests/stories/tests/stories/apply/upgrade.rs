@@ -24,7 +24,7 @@ async fn a_dry_run_warns_while_new_features_are_refused() {
     };
     rename("0.4.0").await;
     assert!(pipeline.expect(3, &["--dry-run"]).await.contains(WARNING));
-    pipeline.expect(1, &[]).await;
+    assert!(pipeline.expect(1, &[]).await.contains("finish the upgrade first"));
 
     rename(env!("CARGO_PKG_VERSION")).await;
     assert!(!pipeline.expect(0, &[]).await.contains(WARNING));
