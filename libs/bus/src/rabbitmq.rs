@@ -7,6 +7,7 @@ mod consume;
 pub(crate) mod limits;
 mod permissions;
 mod publish;
+mod refused;
 pub(crate) mod topology;
 
 use std::{
@@ -29,12 +30,13 @@ use tokio::time::timeout;
 
 use crate::{Message, RetrySteps, Unreachable};
 use publish::Publisher;
+use refused::Refused;
 use topology::DeclareError;
 
 /// Time for RabbitMQ to respond or to confirm a batch of events.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
-/// The time limit for the confirmation of a refused message. It is longer, because no other consumer handles
-/// the message meanwhile, and each further try could add one more copy of it to the queue.
+/// The time limit for the confirmation of refused messages. It is longer, because no other consumer handles
+/// them meanwhile, and each further try could add one more copy of each to the queue.
 const REPUBLISH_WAIT: Duration = Duration::from_secs(60);
 
 /// Time to connect to a RabbitMQ node, before the next one is tried.
@@ -63,7 +65,7 @@ pub struct RabbitMq {
     /// Publishes the messages that consumers refused, over a connection of its own. A broker that is short of
     /// memory or disk stops reading from connections that publish. If consumers published over their own
     /// connections, their acknowledgements would stop as well.
-    refused: Arc<Publisher>,
+    refused: Arc<Refused>,
     /// The connection for health and queue depth queries, which must not delay the events.
     queries: Arc<Publisher>,
     /// The descriptions of conflicts. The key is the queue or the publisher whose declaration failed.
@@ -101,7 +103,7 @@ impl RabbitMq {
     pub(crate) fn new(url: &str, authorities: Option<&str>, steps: RetrySteps) -> Self {
         let haste = u32::from(fault::haste());
         let events = Arc::new(Publisher::new("publish", ANSWER_TIMEOUT / haste));
-        let refused = Arc::new(Publisher::new("refuse", REPUBLISH_WAIT / haste));
+        let refused = Arc::new(Refused::new(REPUBLISH_WAIT / haste));
         let queries = Arc::new(Publisher::new("ask", ANSWER_TIMEOUT / haste));
         let authorities = authorities.map(str::to_owned);
         let nodes = parse_nodes(url).unwrap_or_default().into();

@@ -1,6 +1,6 @@
 //! Publishes to RabbitMQ with publisher confirms, and maps messages to CloudEvents headers.
 
-use std::{collections::HashSet, slice, time::Duration};
+use std::{collections::HashSet, time::Duration};
 
 use futures::FutureExt as _;
 use kernel::{Time, Uuid};
@@ -68,16 +68,11 @@ impl RabbitMq {
         self.send(&self.events, &batch).await
     }
 
-    /// Sends a message that a consumer refused to a delay queue or to the dead letters.
-    pub(super) async fn send_refused(&self, outgoing: &Outgoing) -> Result<(), PublishError> {
-        self.send(&self.refused, slice::from_ref(outgoing)).await.remove(0)
-    }
-
     /// Publishes a batch without waiting for each confirmation before the next message.
     ///
     /// If some confirmations are late, the confirmed messages still count. Otherwise a slow broker would get
     /// the whole batch again and again.
-    async fn send(
+    pub(super) async fn send(
         &self,
         publisher: &Publisher,
         batch: &[Outgoing],
@@ -200,11 +195,12 @@ fn unavailable(error: &lapin::Error) -> PublishError {
     PublishError::Unavailable(error.to_string())
 }
 
-fn late() -> PublishError {
+pub(super) fn late() -> PublishError {
     PublishError::Unavailable("the broker did not answer in time".to_owned())
 }
 
 /// A message that is ready to be sent to the broker.
+#[derive(Clone)]
 pub(super) struct Outgoing {
     exchange: &'static str,
     key: String,

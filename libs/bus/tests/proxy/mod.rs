@@ -1,9 +1,9 @@
-//! A proxy before the broker. A test can cut its connections, stop them at a marker, and send frames in the
-//! name of the broker.
+//! A proxy before the broker. A test can cut its connections, stop them at a marker, drop the broker's
+//! answers, and send frames in its name.
 
 use std::sync::{
     Arc, Mutex,
-    atomic::{AtomicUsize, Ordering},
+    atomic::{AtomicBool, AtomicUsize, Ordering},
 };
 
 use tokio::{
@@ -33,6 +33,7 @@ struct Shared {
     connections: AtomicUsize,
     cut: Mutex<CancellationToken>,
     stop_at: Mutex<Option<&'static [u8]>>,
+    is_muted: AtomicBool,
     frames: broadcast::Sender<&'static [u8]>,
 }
 
@@ -47,6 +48,7 @@ impl Proxy {
             connections: AtomicUsize::new(0),
             cut: Mutex::default(),
             stop_at: Mutex::default(),
+            is_muted: AtomicBool::new(false),
             frames: broadcast::Sender::new(4),
         });
         let this = Self { url: format!("{credentials}@{address}/{vhost}"), shared: shared.clone() };
@@ -87,6 +89,11 @@ impl Proxy {
     /// Returns true if a connection has stopped at the marker.
     pub fn has_stopped(&self) -> bool {
         self.shared.stop_at.lock().unwrap().is_none()
+    }
+
+    /// Drops all that the broker sends from now on.
+    pub fn mute(&self) {
+        self.shared.is_muted.store(true, Ordering::SeqCst);
     }
 
     /// Sends a frame to every client.
@@ -142,7 +149,9 @@ impl Shared {
                         HEAD + u32::from_be_bytes([head[3], head[4], head[5], head[6]]) as usize + 1
                     }) && read.len() >= length
                     {
-                        to.write_all(&read[..length]).await?;
+                        if !self.is_muted.load(Ordering::SeqCst) {
+                            to.write_all(&read[..length]).await?;
+                        }
                         read.drain(..length);
                     }
                 }
