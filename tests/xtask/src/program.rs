@@ -40,11 +40,7 @@ pub fn bench(
     interruption: &Interruption,
 ) -> Result<ExitCode> {
     let mut arguments = arguments.to_vec();
-    let usher = take_program(&mut arguments)?;
-    ensure!(
-        usher.is_none() || times_only_usher(&arguments),
-        "only `peers`, `import` and `pace` take --program"
-    );
+    let usher = take_timed_program(&mut arguments)?;
     ensure_known(&arguments, BENCH_HELP)?;
     tools("bench", &arguments)?.provide(may_use_apt)?;
     if usher.is_some() {
@@ -87,9 +83,14 @@ fn take_program(arguments: &mut Vec<&str>) -> Result<Option<PathBuf>> {
     Ok(Some(path))
 }
 
-/// Returns false for the measurements that also time the benchmark's own code, which must then be optimised.
-fn times_only_usher(arguments: &[&str]) -> bool {
-    matches!(arguments, ["peers" | "import" | "pace", ..])
+/// Takes the program of a benchmark. Those that also time the benchmark's own code refuse it: that must be optimised.
+fn take_timed_program(arguments: &mut Vec<&str>) -> Result<Option<PathBuf>> {
+    let usher = take_program(arguments)?;
+    ensure!(
+        usher.is_none() || matches!(arguments[..], ["peers" | "import" | "pace", ..]),
+        "only `peers`, `import` and `pace` take --program"
+    );
+    Ok(usher)
 }
 
 /// Refuses names that the help does not list. It lists each at the beginning of a line, after two spaces.
@@ -182,9 +183,9 @@ mod tests {
     #[test]
     fn a_built_program_is_refused_where_debug_code_would_be_timed() -> Result<()> {
         let mut arguments = vec!["peers", "--program", "/", "--alone"];
-        assert_eq!(take_program(&mut arguments)?, Some(PathBuf::from("/")));
+        assert_eq!(take_timed_program(&mut arguments)?, Some(PathBuf::from("/")));
         assert_eq!(arguments, ["peers", "--alone"]);
-        assert!(times_only_usher(&arguments) && !times_only_usher(&["checks"]));
+        assert!(take_timed_program(&mut vec!["checks", "--program", "/"]).is_err());
         assert!(take_program(&mut vec!["peers", "--program"]).is_err());
         Ok(())
     }
