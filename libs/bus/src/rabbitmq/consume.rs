@@ -217,9 +217,9 @@ impl RabbitMq {
                 Some(Outgoing::dead(properties, payload, &failure))
             }
         };
-        acknowledge(acker, begun, stop, || async {
+        acknowledge(&acker, begun, stop, || async {
             if let Some(outgoing) = &refused {
-                self.send_refused(outgoing).await?;
+                self.send_refused(outgoing, &acker).await?;
             }
             fault::point("before-acknowledgement");
             Ok::<(), PublishError>(())
@@ -276,7 +276,7 @@ impl RabbitMq {
         let failure = publish::failure(&properties);
         if redelivered && acker.usable() {
             let copy = Outgoing::dead(properties.clone(), data.clone(), &failure);
-            match self.send_refused(&copy).await {
+            match self.send_refused(&copy, &acker).await {
                 Ok(()) => return ack(&acker).await,
                 Err(error) => tracing::warn!(%error, "a dead letter cannot be copied"),
             }
@@ -284,7 +284,7 @@ impl RabbitMq {
         let Failure { queue, reason, error } = failure;
         let message = publish::read(&properties, data, redelivered);
         let dead = DeadLetter { queue, reason, error, message };
-        acknowledge(acker, begun, stop, || handler(dead.clone())).await
+        acknowledge(&acker, begun, stop, || handler(dead.clone())).await
     }
 }
 
@@ -294,7 +294,7 @@ impl RabbitMq {
 /// again. The message does not return to its queue each time, because the broker counts this: a message that
 /// returns more than 20 times becomes a dead letter.
 async fn acknowledge<F, E>(
-    acker: Acker,
+    acker: &Acker,
     begun: Instant,
     stop: &CancellationToken,
     store: impl Fn() -> F,
@@ -308,7 +308,7 @@ where
     // elsewhere as well.
     while acker.usable() {
         let Err(error) = store().await else {
-            return ack(&acker).await;
+            return ack(acker).await;
         };
         tracing::warn!(%error, "a message cannot be stored yet");
         back_off(&mut pause, stop).await;

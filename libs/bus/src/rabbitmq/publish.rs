@@ -172,12 +172,16 @@ fn results(
             Confirmation::Ack(message) | Confirmation::Nack(message) => message.as_ref(),
             Confirmation::NotRequested => None,
         });
-    let returned: HashSet<_> =
-        carried.map(|message| message.delivery.properties.message_id()).collect();
+    // Two consumers may have refused the same event, so the ID alone is not enough.
+    let returned =
+        carried.map(|it| (it.delivery.routing_key.as_str(), it.delivery.properties.message_id()));
+    let returned: HashSet<_> = returned.collect();
+    let was_returned =
+        |it: &Outgoing| returned.contains(&(it.key.as_str(), it.properties.message_id()));
     let unavailable = |why: &str| Err(PublishError::Unavailable(why.to_owned()));
     let judged =
         batch.iter().zip(confirmations).map(|(outgoing, confirmation)| match confirmation {
-            Ok(Confirmation::Ack(_)) if returned.contains(outgoing.properties.message_id()) => {
+            Ok(Confirmation::Ack(_)) if was_returned(outgoing) => {
                 Err(PublishError::Unroutable(outgoing.key.clone()))
             }
             // lapin attached another returned message to this confirmation. This message may have been
@@ -195,7 +199,7 @@ fn unavailable(error: &lapin::Error) -> PublishError {
     PublishError::Unavailable(error.to_string())
 }
 
-pub(super) fn late() -> PublishError {
+fn late() -> PublishError {
     PublishError::Unavailable("the broker did not answer in time".to_owned())
 }
 

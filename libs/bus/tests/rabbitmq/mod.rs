@@ -2,8 +2,8 @@
 
 mod limits;
 mod permissions;
+mod refused;
 
-use futures::FutureExt as _;
 use testkit::certificates::{FIRST, SECOND};
 use tokio::{
     io::{AsyncReadExt as _, AsyncWriteExt as _},
@@ -293,46 +293,6 @@ async fn a_retry_that_the_broker_does_not_accept_delays_no_other_message() {
     }
     assert_eq!(seen.of(&poison), [(1, false)]);
     seen.wait_for(&poison, &[(1, false), (2, false)]).await;
-}
-
-/// The broker's confirmations are lost here, so a message that waited for another's would never be stored.
-#[tokio::test]
-#[ignore = "needs RabbitMQ: cargo xtask test"]
-async fn refused_messages_do_not_wait_for_each_others_confirmation() {
-    let host = broker().await;
-    let proxy = Proxy::start(&host.url).await;
-    let open = |url: &str| {
-        let long = RetrySteps(vec![Duration::from_secs(600)]);
-        Bus::open(&BusUrl::RabbitMq(url.to_owned()), None, long)
-    };
-    let (arrivals, mut arrived) = tokio::sync::mpsc::unbounded_channel();
-    let handler: Handler = Arc::new(move |_| {
-        let (release, released) = tokio::sync::oneshot::channel::<()>();
-        arrivals.send(release).unwrap();
-        Box::pin(released.map(|_| Err(HandlerError::Defer(Duration::ZERO, "later".to_owned()))))
-    });
-    let _running = RunningConsumer::start(&open(&proxy.url), LEFT, handler);
-    let direct = open(&host.url);
-    let until_deferred = async |count| {
-        eventually(&format!("{count} messages are deferred"), async || {
-            (direct.depth(LEFT.name).await?.deferred == count).then_some(())
-        })
-        .await;
-    };
-    // The first opens the connection for refused messages.
-    publish(&direct, &message("test.created.v1")).await;
-    drop(arrived.recv().await);
-    until_deferred(1).await;
-
-    // The last of these arrives only after the first message is acknowledged.
-    let mut held = Vec::new();
-    for _ in 0..LEFT.concurrency {
-        publish(&direct, &message("test.created.v1")).await;
-        held.push(arrived.recv().await);
-    }
-    proxy.mute();
-    drop(held);
-    until_deferred(5).await;
 }
 
 #[tokio::test]
