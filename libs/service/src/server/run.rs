@@ -405,7 +405,7 @@ mod tests {
     /// Every call of eight clients without a pause succeeds, while each connection is replaced 30 times.
     ///
     /// It runs on one thread. If a thread queues a call just while another drops its connection, hyper reports that
-    /// only at the client's next call. These clients make none before they have their answer.
+    /// only at the client's next call. These clients make none, so the call would time out.
     #[tokio::test]
     async fn no_call_is_lost_when_a_connection_is_old() {
         // To try it for longer: USHER_TEST_ROUNDS=3000.
