@@ -5,6 +5,7 @@ use std::sync::{Arc, MutexGuard};
 use api::identity::v1::{
     CreateSessionRequest, CreateSessionResponse, Device, GetSignInStatusRequest,
     ListSignInsRequest, ListUsersRequest, SignIn, SignInStatus,
+    api_credential_service_client::ApiCredentialServiceClient,
     challenge_service_client::ChallengeServiceClient, copy_service_client::CopyServiceClient,
     device_login_service_client::DeviceLoginServiceClient,
     directory_service_client::DirectoryServiceClient, factor_service_client::FactorServiceClient,
@@ -254,6 +255,10 @@ impl Caller {
 
     pub(crate) fn links(&self) -> ChallengeServiceClient<Connection> {
         ChallengeServiceClient::new(self.0.clone())
+    }
+
+    pub(crate) fn api_credentials(&self) -> ApiCredentialServiceClient<Connection> {
+        ApiCredentialServiceClient::new(self.0.clone())
     }
 
     pub(crate) fn service_accounts(&self) -> ServiceAccountServiceClient<Connection> {

@@ -49,11 +49,7 @@ pub(crate) async fn is_help_desk(
     notification: &Notification,
     caller: &Caller,
 ) -> Result<bool, Error> {
-    match notification.peers.allow(caller, PLATFORM, Permission::UsersSupport.as_str()).await {
-        // During an upgrade, an earlier release may answer. It has no such permission.
-        Err(status) if status.code() == tonic::Code::InvalidArgument => Ok(false),
-        answer => answer.map_err(unavailable),
-    }
+    has_permission(notification, caller, PLATFORM, Permission::UsersSupport.as_str()).await
 }
 
 /// Returns true if the caller holds a permission at an organisation. No transaction may be open.

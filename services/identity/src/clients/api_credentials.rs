@@ -66,7 +66,6 @@ async fn authorise(
 /// Converts the error of a call that was made in the name of the caller, who gets its refusal.
 fn of_peer(status: Status) -> Error {
     match status.code() {
-        Code::Unimplemented => Error::UpgradeInProgress,
         Code::InvalidArgument
         | Code::NotFound
         | Code::PermissionDenied

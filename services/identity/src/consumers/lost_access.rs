@@ -10,7 +10,6 @@ use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Consumer, HandlerError, Message};
-use tonic::{Code, Response};
 
 use super::{mark_handled, retry};
 use crate::{
@@ -107,14 +106,12 @@ async fn check_subtree(identity: &Identity, organisation: Uuid) -> Result<(), Db
     let request = FindAccessHoldersRequest { organisation_id: organisation.to_string() };
     let auth = identity.own_auth("clients.read").map_err(Error::into_db_error)?;
     let mut applications = ApplicationServiceClient::new(identity.peers.organisation(auth));
-    let holders = match applications.find_access_holders(request).await.map(Response::into_inner) {
-        Ok(holders) if !holders.has_too_many => holders,
-        Err(status) if status.code() != Code::Unimplemented => {
-            return Err(Error::Peer(Box::new(status)).into_db_error());
-        }
-        // There are too many for one event, or the organisation service is of 0.3.0 or earlier.
-        _ => return db::full_sync::request(identity.database.write()).await,
-    };
+    let answer = applications.find_access_holders(request).await;
+    let holders =
+        answer.map_err(|status| Error::Peer(Box::new(status)).into_db_error())?.into_inner();
+    if holders.has_too_many {
+        return db::full_sync::request(identity.database.write()).await;
+    }
     for (column, ids) in
         [(Column::UserId, holders.user_ids), (Column::ApplicationId, holders.open_application_ids)]
     {

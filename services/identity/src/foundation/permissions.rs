@@ -3,7 +3,6 @@
 use kernel::{Fields, Permission, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
-use tonic::Code;
 
 use crate::{Identity, entity::user, error::Error};
 
@@ -54,16 +53,7 @@ pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Res
 /// Requires the permission `users.support` or `users.manage` at the platform.
 pub(crate) async fn require_support(identity: &Identity, caller: &Caller) -> Result<(), Error> {
     match require_manager(identity, caller).await {
-        Err(Error::PermissionMissing(_)) => {
-            match identity.peers.allow(caller, Uuid::nil(), SUPPORT).await {
-                Ok(true) => Ok(()),
-                // During an upgrade, an earlier release may answer. It has no such permission.
-                Err(status) if status.code() != Code::InvalidArgument => {
-                    Err(Error::Peer(Box::new(status)))
-                }
-                _ => Err(Error::PermissionMissing(SUPPORT)),
-            }
-        }
+        Err(Error::PermissionMissing(_)) => require(identity, caller, SUPPORT).await,
         answer => answer,
     }
 }

@@ -53,15 +53,13 @@ pub(crate) struct Organisations {
     pub former_subjects: HashMap<String, String>,
     /// How often somebody has asked for one of them.
     pub client_lookups: usize,
-    /// True if the service is of a release without `BatchGetClients`.
-    pub has_no_batches: bool,
     /// True if the service is of a release without `access_only`.
     pub ignores_access_only: bool,
     /// How often somebody has asked for a whole application.
     pub whole_lookups: usize,
-    /// The holders of access at every organisation. `None` if the service is of a release without `FindAccessHolders`.
-    pub access_holders: Option<FindAccessHoldersResponse>,
-    /// How many more checks find an access webhook pending. `None` for a release without `CheckAccessWebhook`.
+    /// The holders of access at every organisation.
+    pub access_holders: FindAccessHoldersResponse,
+    /// How many more checks find an access webhook pending. With `None`, the checks fail.
     pub pending_webhook_checks: Option<u32>,
     /// The name of the platform, and the URL of every application.
     pub appearance: GetAppearanceResponse,
@@ -71,6 +69,12 @@ pub(crate) struct Organisations {
     pub groups: Vec<Group>,
     /// The error with which every call about groups fails.
     pub group_failure: Option<Status>,
+    /// The RPC that answers `UNIMPLEMENTED`, as the server at a wrong URL does.
+    pub unimplemented_rpc: Option<&'static str>,
+    /// The RPC whose response lacks the sign-in policy.
+    pub rpc_without_policy: Option<&'static str>,
+    /// The permission whose check is refused as invalid.
+    pub unknown_permission: Option<&'static str>,
 }
 
 /// An application that signs people in.
@@ -84,6 +88,14 @@ pub(crate) struct FakeClient {
 }
 
 impl Organisations {
+    fn require_implemented(&self, rpc: &str) -> Result<(), Status> {
+        if self.unimplemented_rpc == Some(rpc) { Err(Status::unimplemented(rpc)) } else { Ok(()) }
+    }
+
+    fn policy_in(&self, rpc: &str) -> Option<SignInPolicy> {
+        (self.rpc_without_policy != Some(rpc)).then_some(self.sign_in_policy)
+    }
+
     fn client(&mut self, request: GetClientRequest) -> Option<GetClientResponse> {
         let GetClientRequest {
             client_id,
@@ -140,7 +152,7 @@ impl Organisations {
             former_subject: former(&client_id),
             api_client_id: api.map(|it| it.application.client_id.clone()).unwrap_or_default(),
             api_former_subject: former(&client.application.api_application_id),
-            sign_in_policy: Some(self.sign_in_policy),
+            sign_in_policy: self.policy_in("GetClient").filter(|_| !user_id.is_empty()),
             application: Some(client.application),
             authenticated: client_secret == client.secret,
             access: access.by_ref().take(1000).collect(),
@@ -173,6 +185,9 @@ impl PermissionService for FakeOrganisations {
         request: Request<CheckPermissionRequest>,
     ) -> Answer<CheckPermissionResponse> {
         let subject = service::Caller::of(&request)?.subject;
+        if self.state().unknown_permission == Some(&request.get_ref().permission) {
+            return Err(Status::invalid_argument("no such permission"));
+        }
         if request.get_ref().permission == "applications.manage" {
             let organisation = &request.get_ref().organisation_id;
             let allowed = self.state().managed_organisations.contains(organisation);
@@ -215,7 +230,7 @@ impl MembershipService for FakeOrganisations {
         match state.policy_failure {
             Some(code) => Err(Status::new(code, "no rules")),
             None => Ok(Response::new(GetSignInPolicyResponse {
-                sign_in_policy: Some(state.sign_in_policy),
+                sign_in_policy: state.policy_in("GetSignInPolicy"),
                 factor_demanded_by: "School A".to_owned(),
                 phone_demanded_by: "School B".to_owned(),
                 help_text: String::new(),
@@ -228,6 +243,7 @@ impl MembershipService for FakeOrganisations {
         request: Request<CountAccountManagersRequest>,
     ) -> Answer<CountAccountManagersResponse> {
         assert!(service::Caller::of(&request)?.has_scope("clients.read"));
+        self.state().require_implemented("CountAccountManagers")?;
         let count = if self.state().has_sole_manager { 1 } else { 2 };
         Ok(Response::new(CountAccountManagersResponse { count }))
     }
@@ -236,6 +252,7 @@ impl MembershipService for FakeOrganisations {
         &self,
         _: Request<FindAccountAdministratorsRequest>,
     ) -> Answer<FindAccountAdministratorsResponse> {
+        self.state().require_implemented("FindAccountAdministrators")?;
         let administrator_ids = self.state().account_administrators.clone();
         Ok(Response::new(FindAccountAdministratorsResponse { administrator_ids }))
     }
@@ -252,12 +269,20 @@ impl MembershipService for FakeOrganisations {
 }
 
 impl InvitationService for FakeOrganisations {
+    async fn find_invitation_link(
+        &self,
+        _: Request<FindInvitationLinkRequest>,
+    ) -> Answer<FindInvitationLinkResponse> {
+        self.state().require_implemented("FindInvitationLink")?;
+        Ok(Response::new(FindInvitationLinkResponse::default()))
+    }
+
     async fn inspect_invitation_link(
         &self,
         _: Request<InspectInvitationLinkRequest>,
     ) -> Answer<InspectInvitationLinkResponse> {
         let invitation = self.state().invitation.clone();
-        let sign_in_policy = Some(self.state().sign_in_policy);
+        let sign_in_policy = self.state().policy_in("InspectInvitationLink");
         Ok(Response::new(InspectInvitationLinkResponse {
             invitation,
             sign_in_policy,
@@ -300,9 +325,7 @@ impl ApplicationService for FakeOrganisations {
     ) -> Answer<BatchGetClientsResponse> {
         assert!(service::Caller::of(&request)?.has_scope("clients.read"));
         let mut state = self.state();
-        if state.has_no_batches {
-            return Err(Status::unimplemented("Usher 0.2.0 has no such RPC"));
-        }
+        state.require_implemented("BatchGetClients")?;
         state.client_lookups += 1;
         let requests = (0..).zip(request.into_inner().requests);
         let responses = requests.filter_map(|(index, it)| Some((index, state.client(it)?)));
@@ -315,7 +338,7 @@ impl ApplicationService for FakeOrganisations {
     ) -> Answer<CheckAccessWebhookResponse> {
         assert!(service::Caller::of(&request)?.has_scope("clients.read"));
         let mut state = self.state();
-        let left = state.pending_webhook_checks.ok_or_else(|| Status::unimplemented(""))?;
+        let left = state.pending_webhook_checks.ok_or_else(|| Status::unavailable(""))?;
         state.pending_webhook_checks = Some(left.saturating_sub(1));
         Ok(Response::new(CheckAccessWebhookResponse { is_pending: left > 0 }))
     }
@@ -336,8 +359,9 @@ impl ApplicationService for FakeOrganisations {
         request: Request<FindAccessHoldersRequest>,
     ) -> Answer<FindAccessHoldersResponse> {
         assert!(service::Caller::of(&request)?.has_scope("clients.read"));
-        let holders = self.state().access_holders.clone();
-        holders.map(Response::new).ok_or_else(|| Status::unimplemented(""))
+        let state = self.state();
+        state.require_implemented("FindAccessHolders")?;
+        Ok(Response::new(state.access_holders.clone()))
     }
 
     async fn find_lost_access(

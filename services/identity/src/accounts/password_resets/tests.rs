@@ -221,8 +221,17 @@ async fn t18_an_invited_address_causes_the_same_work(test_infra: TestInfra) {
     }
     let tickets = tickets(&fixture).await;
     assert_eq!(tickets.len(), 3, "the limit of an address counts");
-    // This organisation service cannot find invitations, like that of the last release.
+    // The person has no pending invitation.
     assert!(mail(&fixture, AccountMail::PasswordReset, tickets[0]).await.superseded);
+
+    // Without an answer about the invitation, the mailer must retry instead of dropping the email.
+    fixture.organisations().unimplemented_rpc = Some("FindInvitationLink");
+    let request = GetAccountMailRequest {
+        mail: AccountMail::PasswordReset.into(),
+        subject_id: tickets[0].to_string(),
+    };
+    let mut mailer = fixture.account("accounts.mail").users();
+    assert_eq!(reason(mailer.get_account_mail(request).await), "Unavailable");
 }
 
 async fn t25_a_link_sets_only_the_password_of_its_own_account(test_infra: TestInfra) {

@@ -7,7 +7,6 @@ use api::{
     },
 };
 use sea_orm::EntityTrait as _;
-use tonic::Code;
 
 use crate::{
     Identity,
@@ -32,12 +31,8 @@ pub(super) async fn invitation_mail(
     let mut invitations = InvitationServiceClient::new(identity.peers.organisation(auth));
     let request =
         FindInvitationLinkRequest { user_id: id.to_string(), email: reset.address.clone() };
-    let found = match invitations.find_invitation_link(request).await {
-        Ok(answer) => answer.into_inner(),
-        // During an upgrade, an earlier release may answer.
-        Err(status) if status.code() == Code::Unimplemented => return Ok(None),
-        Err(status) => return Err(Error::Peer(Box::new(status))),
-    };
+    let answer = invitations.find_invitation_link(request).await;
+    let found = answer.map_err(|status| Error::Peer(Box::new(status)))?.into_inner();
     let Some(expires_at) = found.expires_at else { return Ok(None) };
     let variables = [
         ("link", found.link),

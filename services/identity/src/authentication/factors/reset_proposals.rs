@@ -1,7 +1,7 @@
 //! The requests of organisations' administrators for a member's MFA reset.
 //!
-//! Each is a [`Purpose::KeepFactors`] ticket with a requester, whose link is never sent. So it ends with the reset,
-//! also in release 0.4.0. It stays out of the user's row, where that release would count it without a check.
+//! Each is a [`Purpose::KeepFactors`] ticket with a requester, whose link is never sent. So it ends with the reset.
+//! It stays out of the user's row, where a request counts without a check.
 
 use api::{
     identity::v1::FactorResetProposal,
@@ -11,7 +11,6 @@ use api::{
 };
 use kernel::Time;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
-use tonic::Code;
 
 use crate::{
     Identity,
@@ -59,14 +58,9 @@ pub(super) async fn evaluate(
         user_id: user.to_string(),
         candidate_ids: requesters.iter().map(|it| it.id.to_string()).collect(),
     };
-    let administrators = match memberships.find_account_administrators(request).await {
-        Ok(answer) => answer.into_inner().administrator_ids,
-        // During a rollback, an earlier release may answer this call, or the one that it causes.
-        Err(status) if matches!(status.code(), Code::Unimplemented | Code::FailedPrecondition) => {
-            Vec::new()
-        }
-        Err(status) => return Err(Error::Peer(Box::new(status))),
-    };
+    let answer = memberships.find_account_administrators(request).await;
+    let answer = answer.map_err(|status| Error::Peer(Box::new(status)))?;
+    let administrators = answer.into_inner().administrator_ids;
     let describe = |row: ticket::Model| {
         let requester = requesters.iter().find(|it| Some(it.id) == row.requester_id)?;
         let requester_id = requester.id.to_string();

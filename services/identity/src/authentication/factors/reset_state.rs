@@ -10,7 +10,6 @@ use db::Transaction;
 use kernel::{Time, Uuid};
 use sea_orm::{ColumnTrait, DbErr, EntityTrait, QueryFilter};
 use service::Caller;
-use tonic::Code;
 
 use crate::{
     Identity,
@@ -54,12 +53,8 @@ pub(super) async fn needs_operator(identity: &Identity, user: Uuid) -> Result<bo
     let auth = identity.own_auth("clients.read")?;
     let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
     let request = CountAccountManagersRequest { excluded_user_id: user.to_string() };
-    match memberships.count_account_managers(request).await {
-        Ok(answer) => Ok(answer.into_inner().count < 2),
-        // During an upgrade, an earlier release may answer.
-        Err(status) if status.code() == Code::Unimplemented => Ok(false),
-        Err(status) => Err(Error::Peer(Box::new(status))),
-    }
+    let answer = memberships.count_account_managers(request).await;
+    Ok(answer.map_err(|status| Error::Peer(Box::new(status)))?.into_inner().count < 2)
 }
 
 /// Stores that a reset was requested, agreed to or stopped. Event: `identity.user.changed.v1`.

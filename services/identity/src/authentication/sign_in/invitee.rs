@@ -37,7 +37,6 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
         Err(status) if status.code() == Code::NotFound => return Err(Error::LinkInvalid),
         Err(status) => return Err(Error::Peer(Box::new(status))),
     };
-    let wants_directory = answer.sign_in_policy.is_some_and(|it| it.refuses_password_accounts());
     let invitation = answer.invitation.ok_or(Error::LinkInvalid)?;
     let is_paused = invitation.obstacle == api::Reason::OrganisationSuspended.as_str();
     match invitation.state() {
@@ -46,6 +45,8 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
         InvitationState::Pending if !invitation.obstacle.is_empty() => Err(Error::LinkRevoked),
         InvitationState::Pending => {
             let id = parse_id(&invitation.invitee_id).map_err(|_| Error::LinkInvalid)?;
+            let wants_directory =
+                Policy::require(answer.sign_in_policy)?.refuses_password_accounts();
             let policy =
                 Policy::fetch(identity, id, parse_id(&invitation.organisation_id).ok()).await?;
             Ok(Invitee {

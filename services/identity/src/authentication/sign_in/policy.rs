@@ -4,7 +4,6 @@ use api::organisation::v1::{
 };
 use kernel::{Malformed, Strength, Uuid};
 use serde::{Deserialize, Serialize};
-use tonic::Code;
 
 use crate::{
     Identity,
@@ -55,7 +54,12 @@ impl Policy {
             organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
             show_help_text: false,
         };
-        Ok(Self::fetch_with_origins(identity, request).await?.sign_in_policy.unwrap_or_default())
+        Self::require(Self::fetch_with_origins(identity, request).await?.sign_in_policy)
+    }
+
+    /// Returns the policy in a response of the organisation service. A missing one is an error, and never "no MFA".
+    pub(crate) fn require(policy: Option<SignInPolicy>) -> Result<SignInPolicy, Error> {
+        policy.ok_or_else(|| Error::Internal("a response without a sign-in policy".to_owned()))
     }
 
     /// Returns the policy of a person, with the names of the organisations that demand it.
@@ -65,14 +69,8 @@ impl Policy {
     ) -> Result<GetSignInPolicyResponse, Error> {
         let auth = identity.own_auth("clients.read")?;
         let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
-        match memberships.get_sign_in_policy(request).await {
-            Ok(answer) => Ok(answer.into_inner()),
-            // During an upgrade, an earlier release may answer. It has no such policy.
-            Err(status) if status.code() == Code::Unimplemented => {
-                Ok(GetSignInPolicyResponse::default())
-            }
-            Err(status) => Err(Error::Peer(Box::new(status))),
-        }
+        let answer = memberships.get_sign_in_policy(request).await;
+        Ok(answer.map_err(|status| Error::Peer(Box::new(status)))?.into_inner())
     }
 
     /// Returns the policy that requires this strength, and nothing else.

@@ -40,3 +40,21 @@ pub(crate) async fn list(
         rotatable_ids: allowed.rotatable_ids,
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::testing::{TestService, reason};
+
+    /// The fake organisation service answers `CheckApiCredentialAccess` with `UNIMPLEMENTED`.
+    #[tokio::test]
+    async fn nothing_is_listed_while_the_rights_of_the_caller_are_unknown() {
+        let fixture = TestService::without_jobs(TestInfra::sqlite().await).await;
+        let organisation_id = fixture.new_id().to_string();
+        let request = ListApiCredentialsRequest { organisation_id, ..Default::default() };
+        let answer = fixture.person().api_credentials().list_api_credentials(request).await;
+        assert_eq!(reason(answer), "Unavailable");
+    }
+}

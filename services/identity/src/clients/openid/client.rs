@@ -45,6 +45,7 @@ pub(super) async fn find(
     identity: &Identity,
     request: GetClientRequest,
 ) -> Result<Option<Client>, Error> {
+    let names_user = !request.user_id.is_empty();
     let query = ClientQuery { auth: identity.own_auth("clients.read")?, request };
     let answer = match identity.openid.clients.run(query, &identity.peers).await {
         Ok(answer) => answer,
@@ -63,7 +64,8 @@ pub(super) async fn find(
         api_former_subject,
         api_client_id,
     } = answer;
-    let policy = sign_in_policy.unwrap_or_default().into();
+    let policy =
+        if names_user { Policy::require(sign_in_policy)?.into() } else { Policy::default() };
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;

@@ -94,14 +94,16 @@ async fn nobody_signs_in_while_the_policy_is_unknown(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let link = password_link(&fixture).await;
-    fixture.organisations().policy_failure = Some(Code::Unavailable);
-    assert_eq!(reason(fixture.sign_in(OWNER).await), "Unavailable");
-    assert_eq!(reason(fixture.refresh(&tokens).await), "Unavailable");
-    assert_eq!(reason(reset(&fixture, &link, "").await), "Unavailable");
+    for code in [Code::Unavailable, Code::Unimplemented] {
+        fixture.organisations().policy_failure = Some(code);
+        assert_eq!(reason(fixture.sign_in(OWNER).await), "Unavailable", "{code:?}");
+        assert_eq!(reason(fixture.refresh(&tokens).await), "Unavailable", "{code:?}");
+        assert_eq!(reason(reset(&fixture, &link, "").await), "Unavailable", "{code:?}");
+    }
 
-    // An earlier release has no policy.
-    fixture.organisations().policy_failure = Some(Code::Unimplemented);
-    assert_eq!(reason(fixture.sign_in(OWNER).await), "OK");
+    fixture.organisations().policy_failure = None;
+    fixture.organisations().rpc_without_policy = Some("GetSignInPolicy");
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "Internal");
 }
 
 async fn a_stricter_policy_stops_a_refresh_until_the_factor_is_proved(test_infra: TestInfra) {

@@ -120,6 +120,10 @@ async fn a_reset_that_nobody_could_confirm_does_not_begin(test_infra: TestInfra)
     assert_eq!(listed().await, (true, false));
     assert!(!fixture.list(&tokens).await.reset_needs_operator, "only staff learn this");
 
+    fixture.organisations().unimplemented_rpc = Some("CountAccountManagers");
+    assert_eq!(reason(request(&manager, &id).await), "Unavailable");
+    fixture.organisations().unimplemented_rpc = None;
+
     fixture.organisations().has_sole_manager = false;
     assert_eq!(listed().await, (false, false));
     request(&manager, &id).await.unwrap();
@@ -172,6 +176,10 @@ async fn a_proposal_counts_only_while_its_author_does(test_infra: TestInfra) {
     }
     assert_eq!(proposals(&fixture, &id).await, [false, true]);
     let own_view = fixture.list(&tokens).await;
+
+    fixture.organisations().unimplemented_rpc = Some("FindAccountAdministrators");
+    assert_eq!(reason(request(&fixture.manager(), &id).await), "Unavailable");
+    fixture.organisations().unimplemented_rpc = None;
 
     fixture.organisations().managers.insert(head.parse().unwrap());
     let same_person = fixture.caller(&fixture.test_infra.person_token(head.parse().unwrap()));

@@ -231,6 +231,14 @@ async fn a_passkey_does_not_satisfy_require_sso() {
 }
 
 #[tokio::test]
+async fn nobody_enrols_while_the_policy_of_the_invitation_is_unknown() {
+    let fixture = fixture(TestInfra::sqlite().await).await;
+    invite(&fixture, ADA).await;
+    fixture.organisations().rpc_without_policy = Some("InspectInvitationLink");
+    assert_eq!(reason(enrol(&fixture, "", PASSWORD).await), "Internal");
+}
+
+#[tokio::test]
 async fn an_enrolment_without_a_password_needs_a_host_name() {
     let mut test_infra = TestInfra::sqlite().await;
     Arc::make_mut(&mut test_infra.infra.settings).public_url = "http://127.0.0.1:8080".to_owned();

@@ -38,6 +38,13 @@ pub(super) async fn error(scene: &Scene, request: AuthoriseRequest) -> String {
     }
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_code_is_issued_while_the_policy_of_the_application_is_unknown() {
+    let scene = Scene::set(TestInfra::sqlite().await).await;
+    scene.fixture.organisations().rpc_without_policy = Some("GetClient");
+    assert_eq!(reason(scene.person().await.open_id().authorise(request()).await), "Internal");
+}
+
 async fn an_application_learns_its_mistakes(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let public = |it: &mut FakeClient| it.application.public = true;

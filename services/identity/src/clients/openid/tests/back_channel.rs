@@ -335,6 +335,7 @@ async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: Tes
         .unwrap();
     finish_check(&scene).await;
     scene.change(|it| it.access.clear());
+    scene.fixture.organisations().access_holders.has_too_many = true;
     let event = archived(&scene);
     let handle = || lost_access::handle(&scene.identity, event.clone());
     tokio::try_join!(handle(), handle()).unwrap();
@@ -377,10 +378,14 @@ async fn an_archive_checks_only_the_sign_ins_that_it_concerns(test_infra: TestIn
     {
         let signed_in = row.clone().into_active_model().reset_all();
         client_session::Entity::update(signed_in).exec(database).await.unwrap();
-        scene.fixture.organisations().access_holders = Some(holders);
+        scene.fixture.organisations().access_holders = holders;
         lost_access::handle(&scene.identity, archived(&scene)).await.unwrap();
         assert_eq!(is_signed_out_by_check(&scene).await, is_checked);
     }
+
+    scene.fixture.organisations().unimplemented_rpc = Some("FindAccessHolders");
+    let unanswered = lost_access::handle(&scene.identity, archived(&scene)).await;
+    assert!(unanswered.is_err(), "the event must come again");
 }
 
 async fn resuming_a_root_revives_no_sign_in(test_infra: TestInfra) {
@@ -390,10 +395,10 @@ async fn resuming_a_root_revives_no_sign_in(test_infra: TestInfra) {
     let tokens = scene.sign_in("openid").await;
     finish_check(&scene).await;
     scene.change(|it| it.access.clear());
-    scene.fixture.organisations().access_holders = Some(FindAccessHoldersResponse {
+    scene.fixture.organisations().access_holders = FindAccessHoldersResponse {
         open_application_ids: vec![PORTAL.to_owned()],
         ..Default::default()
-    });
+    };
     let event = OrganisationChanged { organisation_id: scene.fixture.new_id().to_string() };
     lost_access::handle(&scene.identity, message(&scene, key, event.encode_to_vec()))
         .await

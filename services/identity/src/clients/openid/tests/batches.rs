@@ -113,7 +113,7 @@ async fn concurrent_introspections_share_their_work_and_not_their_answers(test_i
     let costs = [statements.load(Ordering::Relaxed), scene.fixture.organisations().client_lookups];
     assert!(costs.iter().all(|it| *it <= cases.len() / 4), "{costs:?}");
 
-    scene.fixture.organisations().has_no_batches = true;
+    scene.fixture.organisations().unimplemented_rpc = Some("BatchGetClients");
     introspect_all().await;
 }
 
