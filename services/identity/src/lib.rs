@@ -166,7 +166,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     data_care::user_transfer::key::prepare(infra, &database).await?;
     entity::directory::end_drafts_in_use(&database).await?;
     identity.scim_requests.begin_all(database.read()).await?;
-    // A release without the event log may have run since the last start.
+    // Releases up to 0.3.0 kept no event log. Only a full sync finds the events that their data has missed.
     db::full_sync::request(database.write()).await?;
     let hashing = identity.hashing.clone();
     Gauge::read(

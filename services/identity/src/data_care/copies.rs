@@ -5,7 +5,6 @@ use api::identity::v1::{
     ExportDirectoriesRequest, ExportDirectoriesResponse, ExportUserIdsRequest,
     ExportUserIdsResponse, RepeatSuspensionRequest, RepeatSuspensionResponse,
 };
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, parse_id};
 use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Caller, batch};
@@ -37,7 +36,8 @@ pub(crate) async fn export_user_ids(
     let ids = ids.into_tuple::<Uuid>().all(identity.database.read()).await?;
     Ok(ExportUserIdsResponse {
         ids: ids.iter().map(Uuid::to_string).collect(),
-        has_older_process: is_blocked(identity.database.read(), Feature::EventLog).await?,
+        // No process without the event log can run beside this one.
+        has_older_process: false,
     })
 }
 

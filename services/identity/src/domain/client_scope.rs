@@ -24,11 +24,6 @@ pub(crate) fn select(wanted: &str, allowed: &[String], allows_offline: bool) -> 
     join(scopes.filter(|scope| has(wanted, scope)))
 }
 
-/// Returns the scopes without one of them.
-pub(crate) fn without(scopes: &str, scope: &str) -> String {
-    join(scopes.split(' ').filter(|it| *it != scope))
-}
-
 /// Returns true if one of the scopes opens Usher's API.
 pub(crate) fn uses_api(scopes: &str) -> bool {
     has(scopes, API) || has(scopes, MANAGE)
@@ -100,7 +95,6 @@ mod tests {
         assert_eq!(select(wanted, &allowed, false), "openid email");
         assert_eq!(select(wanted, &[], true), "openid");
         assert_eq!(select("", &allowed, true), "");
-        assert_eq!(without("openid api email", API), "openid email");
         assert!(are_allowed("openid email", &allowed));
         assert!(!are_allowed("openid api email", &allowed));
     }

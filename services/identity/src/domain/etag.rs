@@ -1,6 +1,6 @@
 //! Etags that are derived from the content of a row.
 //!
-//! A column with a version would miss the changes that an earlier release makes during an upgrade.
+//! Unlike a column with a version, they need no upkeep by each statement that changes the row.
 
 /// Returns the etag of a row with these values.
 pub(crate) fn of(values: &[&str]) -> String {

@@ -31,9 +31,9 @@ pub(crate) struct Model {
     pub organisation_id: Option<Uuid>,
     /// The listed API that the tokens are for, unless a token request names another.
     pub api_id: Option<Uuid>,
-    /// Separated by spaces. It includes the requested permissions, so 0.4.0 ends such a sign-in instead of widening it.
+    /// Separated by spaces. It includes the requested permissions.
     pub scope: String,
-    /// True if the person has consented to `api.manage`. After a rollback, 0.4.0 puts it into `scope` without asking.
+    /// True if the person has consented to `api.manage`. 0.4.0 may have put it into `scope` without asking.
     pub has_manage_consent: bool,
     /// The claims that the application has asked for by name, for userinfo, separated by spaces.
     pub claims: String,

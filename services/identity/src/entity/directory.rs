@@ -40,7 +40,7 @@ pub(crate) struct Model {
     pub has_passed_trial: bool,
     /// The version whose words are in `directory_words`.
     pub indexed_version: i32,
-    /// The end of the last search for twins during which no process of 0.3.0 was running.
+    /// The end of the last search for twins.
     pub twins_searched_at: Option<DateTimeUtc>,
     /// The expiry date as `YYYY-MM-DD`, which sorts by time, or an empty text.
     pub client_secret_expires_on: String,

@@ -59,7 +59,7 @@ impl Model {
     pub(crate) fn etag(&self) -> String {
         let overlap_end = self.earlier_secret_expires_at.unwrap_or_default();
         etag::of(&[
-            // Without a workload, earlier releases compute the same etag. Replacing one changes the session.
+            // Without a workload, the etags from earlier releases stay valid. Replacing one changes the session.
             &format!("{}{}", self.scopes, self.workload_subject),
             &self.is_disabled.to_string(),
             &self.session_id.unwrap_or_default().to_string(),

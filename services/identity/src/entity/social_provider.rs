@@ -5,7 +5,7 @@ use sea_orm::{QueryOrder, QuerySelect, entity::prelude::*, sea_query::LockType};
 
 /// A provider at which people have their own accounts. `SocialProvider` in the proto describes the fields.
 ///
-/// It has a table of its own, so that no query and no older release can take it for a directory.
+/// It has a table of its own, so that no query can take it for a directory.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "social_providers")]
 pub(crate) struct Model {

@@ -17,10 +17,7 @@ pub(crate) mod unlink_notices;
 pub(crate) mod update;
 
 use api::identity::v1::{SocialProvider, SocialProviderChanged};
-use db::{
-    Connection, Transaction,
-    migration::{Feature, is_blocked},
-};
+use db::Transaction;
 use kernel::Uuid;
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use service::{Caller, Event};
@@ -47,7 +44,7 @@ pub(crate) async fn save_change(
     publish_change(identity, tx, by, row.id, change).await
 }
 
-/// Publishes `identity.social_provider.changed.v1`. Every change passes here, and so waits for the upgrade gate.
+/// Publishes `identity.social_provider.changed.v1`.
 async fn publish_change(
     identity: &Identity,
     tx: &Transaction,
@@ -55,18 +52,10 @@ async fn publish_change(
     id: Uuid,
     mut change: SocialProviderChanged,
 ) -> Result<(), Error> {
-    require_upgrade(tx).await?;
     change.social_provider_id = id.to_string();
     change.actor_id = by.subject.to_string();
     let event = Event::required(api::events::SOCIAL_PROVIDER_CHANGED, id, &change);
     Ok(service::publish(tx, &identity.clock, [event]).await?)
-}
-
-async fn require_upgrade(connection: &Connection) -> Result<(), Error> {
-    if is_blocked(connection, Feature::SocialProviders).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }
 
 async fn find_by_id(identity: &Identity, id: Uuid) -> Result<Model, Error> {

@@ -53,8 +53,6 @@ pub(crate) struct Organisations {
     pub former_subjects: HashMap<String, String>,
     /// How often somebody has asked for one of them.
     pub client_lookups: usize,
-    /// True if the service is of a release without `access_only`.
-    pub ignores_access_only: bool,
     /// How often somebody has asked for a whole application.
     pub whole_lookups: usize,
     /// The holders of access at every organisation.
@@ -108,8 +106,7 @@ impl Organisations {
         self.whole_lookups += usize::from(!access_only);
         let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
         let mut client = self.clients.get(&client_id)?.clone();
-        let is_narrow = access_only && !self.ignores_access_only;
-        if is_narrow {
+        if access_only {
             let Application {
                 id,
                 client_id,
@@ -145,10 +142,12 @@ impl Organisations {
         };
         let former = |application: &str| {
             let subject = self.former_subjects.get(application).filter(|_| !user_id.is_empty());
-            subject.filter(|_| !is_narrow).cloned().unwrap_or_default()
+            subject.filter(|_| !access_only).cloned().unwrap_or_default()
         };
         let mut access = client.access.into_iter().filter(is_asked_for);
         Some(GetClientResponse {
+            // Each application has a root of its own.
+            root_id: client_id.clone(),
             former_subject: former(&client_id),
             api_client_id: api.map(|it| it.application.client_id.clone()).unwrap_or_default(),
             api_former_subject: former(&client.application.api_application_id),

@@ -71,7 +71,7 @@ pub(crate) async fn enrol(
     challenge.row.locale = locale.as_str().to_owned();
     let mut challenge = challenge.resume(identity, &tx, &challenge_token).await?;
     if hash.is_none() {
-        passkey_enrolment::require_passwordless(&tx, &challenge).await?;
+        passkey_enrolment::require_passwordless(&challenge)?;
     } else if challenge.progress.is_passwordless && challenge.step(identity) == Step::Done {
         challenge.progress.methods.add(Method::Password);
     }

@@ -41,11 +41,11 @@ pub(crate) async fn propose_phone_update(
             user_id: Some(id),
             organisation_id,
             organisation_name: name.into(),
-            // After a rollback, 0.3.0 would take an unused ticket for a proposed name.
+            // The ticket only carries the email's contents, and must never work as a link.
             used_at: Some(now),
             ..ticket::Model::new(identity.clock.new_id(), Purpose::FactorNotice, user.email, now)
         };
-        // A mailer of 0.3.0 cannot be detected, and would dead-letter a new kind of email.
+        // The ticket's purpose tells this email from a proposed name.
         links::send(identity, &tx, notice, AccountMail::NameProposed).await?;
     }
     tx.commit().await?;

@@ -137,11 +137,11 @@ async fn an_outdated_etag_changes_no_user(test_infra: TestInfra) {
     assert_eq!(reason(rename(&read, "Ada").await), "ETAG_MISMATCH");
     let renamed = rename(&renamed, "Ada").await.unwrap();
 
-    // An earlier release knows nothing of etags.
+    // The etag follows the content, whichever statement changes it.
     let change = "UPDATE users SET locale = 'fr'";
     fixture.database.write().execute_unprepared(change).await.unwrap();
     assert_eq!(reason(rename(&renamed, "Eve").await), "ETAG_MISMATCH");
-    // Its clients send the user back with the fields that they do not know.
+    // Old clients send the user back with the fields that they do not know.
     assert_eq!(reason(update(&person, renamed, &["display_name"], "").await), "OK");
 }
 

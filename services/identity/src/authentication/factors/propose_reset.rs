@@ -71,11 +71,11 @@ pub(crate) async fn propose_reset(
     for manager in user::Entity::find().filter(user::Column::Id.is_in(managers)).all(&*tx).await? {
         let notice = ticket::Model {
             return_to: format!("platform/users/{id}"),
-            // After a rollback, 0.4.0 would take an unused ticket for a reset of the manager's own factors.
+            // The ticket only carries the email's contents, and must never work as a link.
             used_at: Some(now),
             ..ticket_for(manager, Purpose::FactorNotice)
         };
-        // A mailer of 0.4.0 cannot be detected, and would dead-letter a new kind of email.
+        // The ticket's purpose tells this email from the one to the person.
         links::send(identity, &tx, notice, AccountMail::FactorReset).await?;
     }
     tx.commit().await?;

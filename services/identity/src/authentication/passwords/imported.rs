@@ -9,7 +9,6 @@ use std::num::NonZeroU32;
 
 use argon2::{Argon2, password_hash::phc::Output};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
-use db::migration::{Feature, is_blocked};
 use ring::{digest, hmac, pbkdf2};
 use secrecy::{ExposeSecret as _, SecretString};
 use unicode_normalization::UnicodeNormalization as _;
@@ -49,21 +48,6 @@ pub fn try_password(text: &str, password: &SecretString) -> Result<bool, &'stati
     let hash = formats::parse(&spellings::normalise(text)?)?;
     let memory = &mut Memory::new();
     Ok(hash.matches(memory, password) || hash.matches(memory, &normalise(password)))
-}
-
-/// Fails if a running process of 0.3.0 cannot read one of these stored hashes. It would refuse the right password.
-pub(crate) async fn require_readable(
-    database: &db::Database,
-    stored: &[&str],
-) -> anyhow::Result<()> {
-    let is_new = |text: &str| text.starts_with("$wp$") || text.starts_with("$bcrypt-sha256$");
-    if stored.iter().any(|it| is_new(exported(it))) {
-        anyhow::ensure!(
-            !is_blocked(database.read(), Feature::PrehashedBcrypt).await?,
-            "Usher 0.3.0 is running, and cannot read $wp$ and $bcrypt-sha256$ hashes: finish the upgrade first"
-        );
-    }
-    Ok(())
 }
 
 /// Returns a value of `users.password_hash` as an export writes it, and as [`admit`] reads it.

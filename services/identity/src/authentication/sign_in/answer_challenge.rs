@@ -159,7 +159,7 @@ async fn apply(
             let ceremony = challenge.progress.ceremony.as_ref();
             let passkey =
                 passkey::finish_creation(identity, ceremony, challenge.user.id, &credential)?;
-            passkey_enrolment::note_passkey(tx, challenge, &passkey).await?;
+            passkey_enrolment::note_passkey(challenge, &passkey)?;
             challenge.progress.new_factors.push(passkey);
             challenge.progress.prove(Method::Passkey, now);
         }

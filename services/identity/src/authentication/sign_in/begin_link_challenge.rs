@@ -44,7 +44,7 @@ pub(crate) async fn begin_link_challenge(
         challenge = invitee.lock(identity, &tx, phone).await?;
         challenge.row.locale = locale;
         if passwordless {
-            passkey_enrolment::begin(identity, &tx, &mut challenge, &address).await?;
+            passkey_enrolment::begin(identity, &mut challenge, &address)?;
         }
     }
     if challenge.step(identity) != Step::Done || challenge.progress.phone.is_some() {

@@ -1,9 +1,5 @@
 //! An enrolment in which a discoverable passkey replaces the password.
 
-use db::{
-    Transaction,
-    migration::{Feature, is_blocked},
-};
 use kernel::Fields;
 
 use super::Challenge;
@@ -16,16 +12,14 @@ use crate::{
 };
 
 /// Makes an invitee's new challenge ask for a passkey. Their link was emailed to `address`.
-pub(super) async fn begin(
+pub(super) fn begin(
     identity: &Identity,
-    tx: &Transaction,
     challenge: &mut Challenge,
     address: &str,
 ) -> Result<(), Error> {
     if identity.webauthn.is_none() {
         return Err(Error::PasskeysUnsupported);
     }
-    require_upgraded(tx).await?;
     challenge.progress.is_passwordless = true;
     // A first factor needs the mailbox, which the link has proved.
     if address == challenge.user.email {
@@ -37,8 +31,7 @@ pub(super) async fn begin(
 /// Notes whether a new passkey replaces the password. One that the sign-in policy has demanded does so, too.
 ///
 /// Errors: the invitee wants no password, but this passkey could not sign them in alone.
-pub(super) async fn note_passkey(
-    tx: &Transaction,
+pub(super) fn note_passkey(
     challenge: &mut Challenge,
     created: &factor::Model,
 ) -> Result<(), Error> {
@@ -46,25 +39,14 @@ pub(super) async fn note_passkey(
     if challenge.progress.is_passwordless {
         return if is_enough { Ok(()) } else { Err(Error::PasskeyInvalid) };
     }
-    challenge.progress.is_passwordless =
-        is_enough && !is_blocked(tx, Feature::PasskeyEnrolment).await?;
+    challenge.progress.is_passwordless = is_enough;
     Ok(())
 }
 
 /// Refuses an empty password, unless the challenge is one that [`super::authenticate`] passes only with a new passkey.
-pub(crate) async fn require_passwordless(
-    tx: &Transaction,
-    challenge: &Challenge,
-) -> Result<(), Error> {
+pub(crate) fn require_passwordless(challenge: &Challenge) -> Result<(), Error> {
     if !challenge.progress.is_passwordless {
         return Err(Fields::rejected("password", PasswordError::Length).into());
-    }
-    require_upgraded(tx).await
-}
-
-async fn require_upgraded(tx: &Transaction) -> Result<(), Error> {
-    if is_blocked(tx, Feature::PasskeyEnrolment).await? {
-        return Err(Error::UpgradeInProgress);
     }
     Ok(())
 }

@@ -23,7 +23,7 @@ pub(crate) struct ChallengeProgress {
     #[serde(rename = "rules")]
     pub policy: Policy,
     pub methods: Methods,
-    /// Stands for [`Method::ResetLink`], which Usher 0.2.0 cannot read in `methods`.
+    /// Stands for [`Method::ResetLink`], which a stored challenge never has in `methods`.
     pub is_by_reset_link: bool,
     /// The ticket of the password reset link with which the challenge of an unverified account began.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -6,7 +6,6 @@ use api::{
         membership_service_client::MembershipServiceClient,
     },
 };
-use db::migration::{Feature, is_blocked};
 use kernel::{DisplayName, Fields, parse_id};
 use sea_orm::{EntityTrait as _, IntoActiveModel as _, PaginatorTrait as _};
 use service::Caller;
@@ -51,9 +50,6 @@ pub(crate) async fn create(
     let id = identity.clock.new_id();
     let secret = new_secret()?;
     let tx = identity.database.begin().await?;
-    if is_blocked(&tx, Feature::ApiCredentials).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     // A root has no row in this service, so concurrent calls take turns at the lock of its identifier.
     client_id::lock(&tx, &organisation_id, false).await?;
     if of_organisation(root).count(&*tx).await? >= u64::try_from(limit).unwrap_or_default() {

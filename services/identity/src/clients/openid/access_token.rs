@@ -147,7 +147,7 @@ pub(super) fn sign_exchanged(
     }
     claims["exp"] = json!(presented.expires_at);
     claims["listed_api"] = json!(presented.is_for_listed_api);
-    // With `grant`, Usher 0.4.0 would take it for a token of the sign-in's own client.
+    // The claim `grant` would mark it as a token of the sign-in's own client.
     let Sealed { id, generation } = presented.sealed;
     claims["exchanged_grant"] = json!(format!("{id}.{generation}"));
     jwt::sign(key, TYPE, claims)

@@ -10,10 +10,7 @@ use api::{
     },
     organisation::v1::GetClientRequest,
 };
-use db::{
-    DbErr,
-    migration::{Feature, is_blocked},
-};
+use db::DbErr;
 use kernel::{Duration, Sealed, Time, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Caller;
@@ -33,7 +30,7 @@ use crate::{
     },
     domain::{
         client_scope::{
-            API, MANAGE, OFFLINE, OPENID, has, permissions, uses_api, without, without_api,
+            API, MANAGE, OFFLINE, OPENID, has, permissions, uses_api, without_api,
             without_permissions,
         },
         exact_redirect_urls,
@@ -217,14 +214,10 @@ async fn admit(
         _ => None,
     };
     let database = identity.database.read();
-    let mut scope = match organisation_id {
+    let scope = match organisation_id {
         Some(_) => wanted.scope.clone(),
         None => without_api(&wanted.scope),
     };
-    // The consent page of an earlier release does not describe this scope.
-    if has(&scope, MANAGE) && is_blocked(database, Feature::ManageScope).await? {
-        scope = without(&scope, MANAGE);
-    }
     if !wanted.confirmed && must_agree(database, client, &session, &wanted, &scope).await? {
         let page = Next::Confirmation(ConfirmationNeeded {
             uses_api: uses_api(&scope),

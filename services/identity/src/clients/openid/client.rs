@@ -55,7 +55,7 @@ pub(super) async fn find(
     let GetClientResponse {
         application,
         authenticated,
-        mut access,
+        access,
         roles,
         sign_in_policy,
         has_more_access,
@@ -69,14 +69,8 @@ pub(super) async fn find(
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
-    // Usher 0.2.0 names no root.
-    let root = parse_id(&root_id).or(parse_id(&application.organisation_id)).unwrap_or(id);
-    // Usher 0.3.0 names only the application's root. Unless that is the platform, all access lies within it.
-    if parse_id(&root_id).is_ok_and(|id| !id.is_nil()) {
-        for entry in access.iter_mut().filter(|it| it.root_id.is_empty()) {
-            entry.root_id.clone_from(&root_id);
-        }
-    }
+    let root = parse_id(&root_id)
+        .map_err(|_| Error::Internal("an application without a root".to_owned()))?;
     let audience = match (&*api_client_id, &*application.api_application_id) {
         ("", "") => application.effective_client_id().to_owned(),
         ("", api) | (api, _) => api.to_owned(),

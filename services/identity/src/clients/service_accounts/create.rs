@@ -72,7 +72,6 @@ pub(crate) async fn create(
     let id = identity.clock.new_id();
     let secret = secret.map_or_else(new_secret, Ok)?;
     let tx = identity.database.begin().await?;
-    workload::require_upgraded(&tx, &workload_issuer).await?;
     client_id::lock(&tx, &name, false).await?;
     if client_id::is_reserved(&tx, &name).await? {
         return Err(Fields::rejected("name", NOT_RESERVED).into());

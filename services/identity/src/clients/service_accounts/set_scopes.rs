@@ -21,7 +21,6 @@ use crate::{
 ///
 /// Tokens carry their scopes, so removing one ends all tokens of the account. Adding one interrupts no client.
 ///
-/// This is no part of `UpdateServiceAccount`, because Usher 0.2.0 ignores its mask and would enable the account.
 /// Event: `identity.service_account.changed.v1`.
 pub(crate) async fn set_scopes(
     identity: &Identity,

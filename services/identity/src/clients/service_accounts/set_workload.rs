@@ -46,7 +46,6 @@ pub(crate) async fn set_workload(
     if after == before {
         return Ok(SetServiceAccountWorkloadResponse { service_account: Some(before.into()) });
     }
-    workload::require_upgraded(&tx, &after.workload_issuer).await?;
     let mut ended = Vec::new();
     if !before.workload_issuer.is_empty() {
         after.session_id = Some(begin_session(identity, &tx, id).await?);

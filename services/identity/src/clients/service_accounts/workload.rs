@@ -3,10 +3,6 @@
 //! `jti` is not remembered, because a pod has the same token until the kubelet renews it.
 
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use db::{
-    Transaction,
-    migration::{Feature, is_blocked},
-};
 use kernel::{Duration, Fields, Malformed};
 use openidconnect::{
     JsonWebKey as _,
@@ -119,12 +115,4 @@ pub(super) fn check_binding(identity: &Identity, fields: &mut Fields, issuer: &s
         let expected = Malformed("an exact subject, such as system:serviceaccount:NAMESPACE:NAME");
         fields.reject("workload_subject", expected);
     }
-}
-
-/// Refuses a new binding while Usher 0.3.0 runs, which would refuse the workload, and not audit the binding.
-pub(super) async fn require_upgraded(tx: &Transaction, issuer: &str) -> Result<(), Error> {
-    if !issuer.is_empty() && is_blocked(tx, Feature::WorkloadBindings).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }

@@ -1,5 +1,4 @@
 use anyhow::{anyhow, ensure};
-use db::migration::{Feature, is_blocked};
 use kernel::Time;
 use service::Infra;
 use transfer::{Account, Entry, Outcome, subject_as_id};
@@ -13,7 +12,6 @@ use super::{
 };
 use crate::{
     Identity, TABLES,
-    authentication::passwords::imported::require_readable,
     entity::{imported_person, user},
     error::Error,
 };
@@ -30,9 +28,6 @@ pub struct Importer {
 
 impl Importer {
     /// Prepares an import from a source.
-    ///
-    /// Earlier releases take every address for verified. So this fails while one of their services runs,
-    /// and the first import locks them out.
     pub async fn open(
         infra: &Infra,
         source: &str,
@@ -40,10 +35,6 @@ impl Importer {
         allows_lost_factors: bool,
     ) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
-        anyhow::ensure!(
-            !is_blocked(database.read(), Feature::UserImport).await?,
-            "a process of Usher 0.2.0 or earlier is running: finish the upgrade first"
-        );
         Ok(Self {
             key: ImportKey::read(infra, &database).await?,
             identity: Identity::open(infra, database)?,
@@ -67,9 +58,6 @@ impl Importer {
                 Err(reason) => entry.outcome = Outcome::Refused(reason),
             }
         }
-        let passwords: Vec<_> =
-            lines.iter().filter_map(|(.., row)| row.as_ref()?.password_hash.as_deref()).collect();
-        require_readable(&self.identity.database, &passwords).await?;
         let subjects = lines.iter().flat_map(|(entry, ..)| entry.person.subjects(&self.source));
         let ids = subjects.filter_map(|(_, subject)| subject_as_id(subject)).collect();
         let hashes = lines.iter().map(|(_, hash, _)| hash.clone()).collect();
@@ -105,7 +93,6 @@ impl Importer {
             return Ok(());
         }
         self.planned = Planned::default();
-        db::migration::lock_out_older(database).await?;
         let tx = database.begin().await?;
         let is_stored = batch.writes.store(&self.identity, &tx).await.map_err(failure)?;
         ensure!(is_stored, "an account has changed during the import");

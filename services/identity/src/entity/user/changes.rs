@@ -47,7 +47,7 @@ impl Model {
     pub(crate) fn etag(&self) -> String {
         let updated_at = self.updated_at.timestamp_micros().to_string();
         let mut values = vec![updated_at, self.status.to_value(), self.email.clone()];
-        // Releases up to 0.4.0 must compute the same. A change of the name's parts advances `updated_at` instead.
+        // Issued etags must stay valid, so the name's parts are left out. Their change advances `updated_at` instead.
         let [released @ .., _given_name, _family_name] = self.changeable_values();
         values.extend(released);
         etag::of(&Vec::from_iter(values.iter().map(String::as_str)))

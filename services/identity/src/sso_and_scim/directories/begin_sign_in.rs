@@ -76,8 +76,6 @@ pub(crate) async fn begin_sign_in(
             Fields::only("trial_directory_id", parse_id(&id))?;
             let row = find_for_owner(identity, &caller, &id).await?;
             pending.trial_session = Some(own_session(&caller)?);
-            // An earlier version, which knows no trial, finds no such session and signs nobody in.
-            pending.session = Some(pending.id);
             pending.prompt_login = true;
             return redirect(identity, &row, pending, "", browser_token).await;
         }

@@ -2,10 +2,7 @@ use api::identity::v1::{
     CreateDirectoryDraftRequest, CreateDirectoryDraftResponse, CreateDirectoryRequest,
     CreateDirectoryResponse, Directory,
 };
-use db::{
-    Transaction,
-    migration::{Feature, is_blocked},
-};
+use db::Transaction;
 use kernel::{Fields, Mask, parse_key};
 use sea_orm::{
     ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, QuerySelect,
@@ -26,9 +23,6 @@ use crate::{
         permissions::{require_operator, require_owner},
     },
 };
-
-/// The most directories that 0.3.0 handles. It would hide further ones, and check the health of all at once.
-const RELEASED_LIMIT: u64 = 100;
 
 /// Creates a directory. Only the operator may do this, because it can sign in to every account at its domains.
 ///
@@ -56,8 +50,6 @@ pub(crate) async fn create(
 }
 
 /// Creates a draft. Only the platform owner may do this.
-///
-/// It has an RPC of its own, because 0.3.0 would ignore a flag, and create an active directory.
 pub(crate) async fn create_draft(
     identity: &Identity,
     caller: &Caller,
@@ -102,14 +94,8 @@ async fn insert(tx: &Transaction, settings: &Settings, key: Option<&str>) -> Res
     let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
     owner.lock(LockType::Update).one(&**tx).await?;
     resource_key::claim(tx, resource_key::DIRECTORY, key, settings.row.id).await?;
-    let count = directory::Entity::find().count(&**tx).await?;
-    if count >= MAX_DIRECTORIES {
+    if directory::Entity::find().count(&**tx).await? >= MAX_DIRECTORIES {
         return Err(Error::TooManyDirectories);
-    }
-    if settings.row.is_draft() && is_blocked(tx, Feature::DraftDirectories).await?
-        || count >= RELEASED_LIMIT && is_blocked(tx, Feature::ManyDirectories).await?
-    {
-        return Err(Error::UpgradeInProgress);
     }
     let taken = OnConflict::column(directory::Column::Issuer).do_nothing().to_owned();
     let insert =

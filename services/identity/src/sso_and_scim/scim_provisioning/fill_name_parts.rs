@@ -1,7 +1,6 @@
 use std::time::Duration;
 
 use api::identity::v1::UserChange;
-use db::migration::{Feature, is_blocked};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::Timer;
 
@@ -30,9 +29,6 @@ pub(super) async fn fill_name_parts(identity: &Identity) -> Result<bool, DbErr> 
     let Some((tx, accounts)) = db::lock_batch(&identity.database, due).await? else {
         return Ok(false);
     };
-    if is_blocked(&tx, Feature::NameParts).await? {
-        return Ok(false);
-    }
     let keys = Vec::from_iter(accounts.iter().filter_map(|it| Some((it.id, it.provisioned_by?))));
     let records = scim_user::by_keys(&tx, keys).await?;
     for before in accounts {

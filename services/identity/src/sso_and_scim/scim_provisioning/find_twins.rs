@@ -1,6 +1,5 @@
 //! The search for the second accounts that 0.3.0 has made for SCIM users.
 
-use db::migration::{Feature, is_blocked};
 use kernel::{Duration, Time};
 use sea_orm::{
     ExprTrait as _, Order, QueryOrder as _, QuerySelect as _, entity::prelude::*,
@@ -37,17 +36,9 @@ pub(crate) fn timer(identity: Identity) -> Timer {
 ///
 /// This suspends nobody, because a leaver's address may have passed on since.
 ///
-/// A search from before the start of this process does not count: a rollback may have come between.
+/// A search from before the start of this process does not count: 0.3.0 may have written the data since.
 pub(crate) async fn run(identity: &Identity, started_at: Time) -> Result<(), DbErr> {
     let database = identity.database.read();
-    let mark = |at: Option<Time>| {
-        directory::Entity::update_many().col_expr(Column::TwinsSearchedAt, Expr::value(at))
-    };
-    let has_older_process = is_blocked(identity.database.read(), Feature::AccountConflicts).await?;
-    if has_older_process {
-        let searched = Column::TwinsSearchedAt.is_not_null();
-        mark(None).filter(searched).exec(identity.database.write()).await?;
-    }
     let since = std::cmp::max(started_at, identity.clock.now() - RENEWAL);
     let due = directory::Entity::find()
         .filter(Column::TwinsSearchedAt.is_null().or(Column::TwinsSearchedAt.lt(since)))
@@ -62,10 +53,10 @@ pub(crate) async fn run(identity: &Identity, started_at: Time) -> Result<(), DbE
             after = last.sort_key;
             search(identity, directory.id, &domains, &rows).await?;
         }
-        if !has_older_process {
-            let done = mark(Some(identity.clock.now())).filter(Column::Id.eq(directory.id));
-            done.exec(identity.database.write()).await?;
-        }
+        let done = directory::Entity::update_many()
+            .col_expr(Column::TwinsSearchedAt, Expr::value(identity.clock.now()))
+            .filter(Column::Id.eq(directory.id));
+        done.exec(identity.database.write()).await?;
     }
     Ok(())
 }

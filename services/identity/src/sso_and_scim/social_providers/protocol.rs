@@ -4,7 +4,7 @@ use api::identity::v1::{DirectoryFailure, DirectoryTrial};
 use kernel::{EmailAddress, PersonName, Time};
 use sea_orm::EntityTrait as _;
 
-use super::{findings, require_upgrade};
+use super::findings;
 pub(crate) use crate::sso_and_scim::directories::provider::round_trip::{Callback, Redirect};
 use crate::{
     Identity,
@@ -51,7 +51,6 @@ pub(crate) async fn begin(
     if provider.is_draft && pending.trial_session.is_none() {
         return Err(Error::SocialProviderNotFound);
     }
-    require_upgrade(identity.database.read()).await?;
     // Microsoft takes no `login_hint` together with `select_account`.
     round_trip::redirect(identity, provider.into(), pending, "", browser_token).await
 }

@@ -364,18 +364,3 @@ async fn a_secret_outlasts_a_new_key_and_its_refusal_shows(test_infra: TestInfra
         assert!(tested[0].1.iter().any(|it| it.message.contains("2000-01-01")));
     }
 }
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_social_provider_waits_for_the_upgrade_on_postgres() {
-    let fixture = TestService::without_jobs(TestInfra::postgres().await).await;
-    let (_, existing) = fixture.with_social_provider(Preset::Unspecified).await;
-    let (_, settings) = fixture.mock_social_provider(Preset::Google).await;
-    let owner = fixture.owner().await;
-    let released = fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(reason(create(&owner, settings, false).await), "UPGRADE_IN_PROGRESS");
-    let identity = open(&fixture);
-    assert!(matches!(begin(&identity, &existing.id).await, Err(Error::UpgradeInProgress)));
-}

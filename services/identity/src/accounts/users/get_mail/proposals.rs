@@ -2,7 +2,7 @@
 //!
 //! They are the platform's, so the organisation can neither change their templates nor see their delivery.
 
-use kernel::{Uuid, full_name};
+use kernel::Uuid;
 use sea_orm::EntityTrait as _;
 
 use super::{Contents, active_user, link_variables, of_account, page_link, to_address, to_user};
@@ -23,14 +23,7 @@ pub(super) async fn contents(identity: &Identity, id: Uuid) -> Contents {
 async fn name_proposed(identity: &Identity, id: Uuid) -> Contents {
     let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
     let mut variables = link_variables(identity, &link, "confirm-name");
-    // The person must see all that they confirm, and the page of 0.4.0 shows only the display name.
-    let parts = full_name(&link.given_name, &link.family_name);
-    let name = if link.display_name.contains(&parts) {
-        link.display_name.clone()
-    } else {
-        format!("{} ({parts})", link.display_name)
-    };
-    variables.push(("proposed_name", name));
+    variables.push(("proposed_name", link.display_name.clone()));
     variables.push(("organisation_name", link.organisation_name.clone()));
     Ok((link.address == user.email).then(|| to_address(link, user, "name-proposed", variables)))
 }

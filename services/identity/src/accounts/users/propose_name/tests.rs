@@ -143,7 +143,7 @@ async fn proposed_name_parts_wait_for_the_person(test_infra: TestInfra) {
     propose(&fixture, SCOPE, fixture.new_id(), "Ada Byron").await;
     assert!(!owner(&fixture).await.name().has_parts());
     let mails = mails(&fixture).await;
-    assert_eq!(mails[0].variables["proposed_name"], "Addy (Ada King)");
+    assert_eq!(mails[0].variables["proposed_name"], "Addy");
     let expected =
         [["Addy", "Ada", "King"], ["Lady Ada King", "Ada", "King"], ["Ada Byron", "", ""]];
     for (index, name) in expected.into_iter().enumerate() {

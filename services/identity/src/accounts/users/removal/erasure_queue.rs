@@ -41,7 +41,7 @@ pub(crate) async fn require_none_overdue(database: &db::Database, now: Time) -> 
         .filter(Column::ErasedAt.is_null().or(Column::ErasedAt.lte(limit)));
     match overdue.one(database.read()).await? {
         Some(former) => Err(DbErr::Custom(format!(
-            "the erasure of {} is overdue: organisation.erasures fails, or waits for a process of 0.3.0 to stop",
+            "the erasure of {} is overdue: organisation.erasures fails",
             former.id
         ))),
         None => Ok(()),

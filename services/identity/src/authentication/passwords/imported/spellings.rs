@@ -1,6 +1,6 @@
 //! Rewrites the hashes of Spring Security, Werkzeug, passlib, LDAP and better-auth in a form that [`super::formats`] reads.
 //!
-//! The rewritten form is stored and exported, since Usher 0.3.0 reads it too.
+//! The rewritten form is stored and exported.
 
 use base64::{Engine as _, prelude::BASE64_STANDARD_NO_PAD as BASE64};
 

@@ -1,7 +1,7 @@
 use api::identity::v1::ChangePasswordRequest;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
-use sea_orm::{ConnectionTrait as _, EntityTrait as _, sea_query::Expr};
+use sea_orm::{EntityTrait as _, sea_query::Expr};
 use testkit::TestInfra;
 
 use super::*;
@@ -70,7 +70,7 @@ const VECTORS: &[(&str, &str)] = &[
     (DECOMPOSED, "scrypt$16$OzTXAPKEGgezS8hZj2oe1P$8$5$6QODU15ZFzAuwH37fNZxOd0jDZCzDGycVu/VFppwQwt0i1T5ovqdrLGXoxXNk2cG9JqAGqmASRjtK+z7lU48hA=="),
 ];
 
-/// Passwords with hashes that 0.3.0 did not import.
+/// Passwords with hashes in the spellings of other systems.
 #[rustfmt::skip]
 const SPELLINGS: &[(&str, &str)] = &[
     // Made by Spring Security 6.3.4.
@@ -134,23 +134,6 @@ fn a_hash_of_meteor_matches_only_if_it_is_marked() {
     let password = SecretString::from("green kettle 42");
     assert_eq!(try_password(hash, &password), Ok(false));
     assert_eq!(try_password(&as_meteor(&as_meteor(hash)), &password), Ok(true));
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn only_hashes_without_a_released_form_wait_for_the_upgrade() {
-    let server = testkit::servers::postgres().await;
-    let url = db::DatabaseUrl::parse(&server.url()).unwrap();
-    let database = db::Database::connect(&url, "identity", 2).await.unwrap();
-    require_readable(&database, &["imported:$wp$2y$"]).await.unwrap();
-    let older = database.begin().await.unwrap();
-    older.execute_unprepared("SET application_name = 'usher-identity 0.3.0'").await.unwrap();
-    for (_, text) in SPELLINGS {
-        let stored = admit(text).unwrap();
-        let released = ["$2", "$argon2", "$pbkdf2", "$scrypt$"];
-        let is_released = released.iter().any(|it| exported(&stored).starts_with(it));
-        assert_eq!(require_readable(&database, &[&stored]).await.is_ok(), is_released, "{text}");
-    }
 }
 
 /// The first hash of this password among the vectors, as it is stored.

@@ -1,5 +1,4 @@
 use api::organisation::v1::{Invitation, InvitationState, PasswordAccountPolicy};
-use sea_orm::ConnectionTrait as _;
 use serde_json::{Value, json};
 use testkit::Authenticator;
 
@@ -245,26 +244,6 @@ async fn an_enrolment_without_a_password_needs_a_host_name() {
     let fixture = TestService::set(test_infra).await;
     invite(&fixture, ADA).await;
     assert_eq!(reason(begin(&fixture, "link", true).await), "PASSKEYS_UNSUPPORTED");
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn an_enrolment_without_a_password_waits_for_the_upgrade_on_postgres() {
-    let fixture = fixture(TestInfra::postgres().await).await;
-    fixture.want_factor(SignInFactor::Strong);
-    invite(&fixture, ADA).await;
-    let token = begin(&fixture, "link", true).await.unwrap();
-    create(&fixture, &token, None).await.unwrap();
-
-    let released = fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(reason(begin(&fixture, "link", true).await), "UPGRADE_IN_PROGRESS");
-    assert_eq!(reason(enrol(&fixture, &token, "").await), "UPGRADE_IN_PROGRESS");
-    let demanded = begin(&fixture, "link", false).await.unwrap();
-    assert!(!create(&fixture, &demanded, None).await.unwrap().1.passwordless);
-    released.commit().await.unwrap();
-    enrol(&fixture, &token, "").await.unwrap();
 }
 
 async fn a_passkey_waits_for_a_suspended_root_and_keeps_the_profile(test_infra: TestInfra) {

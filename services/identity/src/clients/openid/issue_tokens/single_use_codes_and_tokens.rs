@@ -8,7 +8,6 @@
 //!
 //! A displaced token ends the grant, too: its response was not lost, so two parties hold tokens.
 
-use db::migration::{Feature, is_blocked};
 use kernel::{Duration, Sealed, Time};
 use serde::{Deserialize, Serialize};
 
@@ -52,11 +51,8 @@ pub(super) async fn replace(
     };
     let rotation = if generation == session.generation {
         Rotation { generation, successor: generation + 1, first_used_at: now }
-    } else if let Some(last) = history.last.filter(is_late_retry)
-        && !is_blocked(identity.database.read(), Feature::RefreshRetries).await?
-    {
-        // Without the gap, 0.4.0 would take the displaced token for the predecessor after a rollback.
-        Rotation { successor: session.generation + 2, ..last }
+    } else if let Some(last) = history.last.filter(is_late_retry) {
+        Rotation { successor: session.generation + 1, ..last }
     } else {
         return Ok(answer_reuse(generation, session, now));
     };
@@ -124,7 +120,7 @@ impl History {
     fn of(session: &Model, now: Time) -> Self {
         let mut history: Self = serde_json::from_str(&session.refresh_history).unwrap_or_default();
         let successor = session.generation;
-        // 0.4.0 rotates without writing the history.
+        // Releases up to 0.4.0 have rotated without writing the history.
         if let Some(at) = session.refreshed_at
             && history.last.is_none_or(|it| it.successor != successor)
         {

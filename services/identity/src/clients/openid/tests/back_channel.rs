@@ -7,8 +7,8 @@ use db::outbox;
 use kernel::Duration;
 use prost::Message as _;
 use sea_orm::{
-    ActiveModelTrait as _, ColumnTrait as _, ConnectionTrait as _, EntityTrait as _,
-    IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
+    ActiveModelTrait as _, ColumnTrait as _, EntityTrait as _, IntoActiveModel as _,
+    QueryFilter as _, sea_query::Expr,
 };
 use serde_json::json;
 use service::{HttpClient, Message};
@@ -467,21 +467,6 @@ async fn a_check_resumes_at_its_page_and_a_start_causes_another(test_infra: Test
     at_the_end.exec(scene.fixture.database.write()).await.unwrap();
     assert!(!is_signed_out_by_check(&scene).await);
     crate::build(&scene.fixture.test_infra.infra).await.unwrap();
-    assert!(is_signed_out_by_check(&scene).await);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_check_follows_the_last_released_process_on_postgres() {
-    let (scene, _portal) = set(TestInfra::postgres().await, &[]).await;
-    scene.sign_in("openid").await;
-    let released = scene.fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    finish_check(&scene).await;
-    scene.change(|it| it.access.clear());
-    assert!(!is_signed_out_by_check(&scene).await);
-    released.commit().await.unwrap();
     assert!(is_signed_out_by_check(&scene).await);
 }
 

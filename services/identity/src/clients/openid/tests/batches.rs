@@ -51,8 +51,7 @@ async fn a_token_check_takes_one_statement_and_one_rpc_at_once(test_infra: TestI
     };
     costs();
     scene.fixture.organisations().whole_lookups = 0;
-    for is_older_release in [false, false, true] {
-        scene.fixture.organisations().ignores_access_only = is_older_release;
+    for _ in 0..2 {
         assert_eq!(organisations(&first).await, (Some(1), [1, 1]));
         assert_eq!(is_active(PORTAL).await, (Some(true), [1, 1]));
         assert_eq!(is_active(SHOP).await, (None, [1, 1]), "a wrong secret");

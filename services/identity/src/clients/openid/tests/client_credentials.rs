@@ -106,8 +106,8 @@ async fn a_service_token_needs_the_secret_and_one_application_with_access(test_i
         };
         assert_eq!(reason(scene.issue(request).await), expected, "{id}");
     }
-    let of_released_gateway = IssueTokensRequest { target: None, ..request.clone() };
-    assert_eq!(violations(scene.issue(of_released_gateway).await), ["grant_type"]);
+    let without_target = IssueTokensRequest { target: None, ..request.clone() };
+    assert_eq!(violations(scene.issue(without_target).await), ["grant_type"]);
 
     let audience = async |resource: &str, audience: &str| {
         let target = Some(TokenTarget {

@@ -1,5 +1,5 @@
 use kernel::Duration;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _, sea_query::Expr};
+use sea_orm::{EntityTrait as _, sea_query::Expr};
 
 use super::*;
 use crate::entity::client_session;
@@ -41,7 +41,7 @@ async fn managing_needs_its_own_consent(test_infra: TestInfra) {
     assert_eq!(forwarded(&scene, &tokens).await.unwrap()["kind"], "managing_application");
     scene.code(managing.clone()).await;
 
-    // After a rollback, 0.4.0 stores such sign-ins without having asked.
+    // 0.4.0 has stored such sign-ins without having asked.
     let unasked = client_session::Entity::update_many()
         .col_expr(client_session::Column::HasManageConsent, Expr::value(false));
     unasked.exec(scene.fixture.database.write()).await.unwrap();
@@ -53,18 +53,6 @@ async fn managing_needs_its_own_consent(test_infra: TestInfra) {
     scene.change(|it| it.access.clear());
     scene.change(|it| it.application.open = true);
     assert_eq!(scene.sign_in(MANAGING).await.scope, "openid");
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn managing_waits_for_the_upgrade_on_postgres() {
-    let scene = scene(TestInfra::postgres().await).await;
-    let released = scene.fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(scene.sign_in(MANAGING).await.scope, "openid");
-    released.commit().await.unwrap();
-    assert_eq!(scene.sign_in(MANAGING).await.scope, MANAGING);
 }
 
 async fn a_refresh_for_less_gives_a_jwt(test_infra: TestInfra) {

@@ -109,18 +109,3 @@ async fn a_rotation_by_0_4_0_can_be_retried(test_infra: TestInfra) {
     scene.fixture.pass(Duration::seconds(65));
     assert_eq!(scene.use_both(&rotate(&scene, &second).await).await, ["OK", "OK"]);
 }
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_late_retry_waits_for_the_upgrade_on_postgres() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    let released = scene.fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    let first = scene.sign_in("openid").await;
-    let second = rotate(&scene, &first).await;
-    scene.fixture.pass(Duration::seconds(65));
-    assert_refused(&scene, &first).await;
-    assert_eq!(scene.use_both(&second).await, ENDED);
-    released.commit().await.unwrap();
-}

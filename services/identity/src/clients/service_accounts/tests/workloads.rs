@@ -267,20 +267,6 @@ async fn a_cancelled_call_still_counts_as_a_request_for_keys(test_infra: TestInf
     assert_eq!(scene.cluster.requests(), before + 2);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_binding_waits_for_the_last_released_process_on_postgres() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    let released = scene.fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    scene.bind(&scene.owner, "", "").await.unwrap();
-    let refused = scene.bind(&scene.owner, "kubernetes", SUBJECT).await;
-    assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
-    released.commit().await.unwrap();
-    scene.bind(&scene.owner, "kubernetes", SUBJECT).await.unwrap();
-}
-
 #[tokio::test]
 async fn an_api_credential_gets_no_workload() {
     let scene = Scene::set(TestInfra::sqlite().await).await;

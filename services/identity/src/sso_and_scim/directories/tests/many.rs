@@ -158,32 +158,6 @@ async fn twins_are_searched_in_turns_after_a_start_and_monthly(test_infra: TestI
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn drafts_and_the_101st_directory_wait_for_the_upgrade_on_postgres() {
-    let fixture = TestService::without_jobs(TestInfra::postgres().await).await;
-    let started_at = fixture.test_infra.infra.clock.now();
-    fixture.add_directories(99, |it| it.twins_searched_at = Some(started_at)).await;
-    let owner = fixture.owner().await;
-    let create_draft = async || {
-        let request =
-            CreateDirectoryDraftRequest { directory: Some(customer("a")), ..Default::default() };
-        reason(owner.directories().create_directory_draft(request).await)
-    };
-    let released = fixture.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(create_draft().await, "UPGRADE_IN_PROGRESS");
-    create(&fixture, customer("b")).await.unwrap();
-    assert_eq!(reason(create(&fixture, customer("c")).await), "UPGRADE_IN_PROGRESS");
-    assert_eq!(search_twins(&fixture, started_at).await, 0);
-
-    released.commit().await.unwrap();
-    assert_eq!(search_twins(&fixture, started_at).await, 100);
-    assert_eq!(create_draft().await, "OK");
-    create(&fixture, customer("c")).await.unwrap();
-}
-
-#[tokio::test]
 #[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
 async fn ten_thousand_directories_are_the_limit_and_fit_one_list_on_postgres() {
     let fixture = TestService::without_jobs(TestInfra::postgres().await).await;

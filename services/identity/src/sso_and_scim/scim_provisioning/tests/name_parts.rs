@@ -1,6 +1,6 @@
 use api::identity::v1::{UpdateUserRequest, User};
 use prost_types::FieldMask;
-use sea_orm::{ConnectionTrait as _, sea_query::Expr};
+use sea_orm::sea_query::Expr;
 use serde_json::{Value, json};
 use testkit::{TestInfra, eventually};
 
@@ -104,19 +104,4 @@ async fn sso_adds_parts_but_keeps_edited_ones(test_infra: TestInfra) {
             ["Bob de Ray", given_name, family_name]
         );
     }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn refilling_waits_for_the_upgrade_on_postgres() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    let database = &scene.fixture.database;
-    let identity = Identity::open(&scene.fixture.test_infra.infra, database.clone()).unwrap();
-    let id = scene.create(bob()).await;
-    let released = database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    scene.store(&id, Column::DisplayName, Expr::value("Dr Bob de Ray")).await;
-    assert!(!fill_name_parts(&identity).await.unwrap());
-    assert_eq!(names(&scene.user(&id).await), ["Dr Bob de Ray", "", ""]);
 }
