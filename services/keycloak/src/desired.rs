@@ -215,9 +215,7 @@ fn qualify(page: &mut GetPersonAccessResponse) {
 
 /// Refuses a person whose `sub` is not their identifier. Keycloak would not find the linked user when they sign in.
 fn require_identifier(page: &GetPersonAccessResponse) -> anyhow::Result<()> {
-    // Usher 0.2.0 names no subject.
-    let is_identifier = page.subject.is_empty() || page.subject == page.user_id;
-    ensure!(is_identifier, "keycloak_application must not have a subject_source");
+    ensure!(page.subject == page.user_id, "keycloak_application must not have a subject_source");
     Ok(())
 }
 
@@ -323,7 +321,7 @@ mod tests {
 
     #[test]
     fn a_person_with_a_former_subject_is_not_linked_by_their_identifier() {
-        for (subject, is_linked) in [("", true), ("7", true), ("auth0|1", false)] {
+        for (subject, is_linked) in [("", false), ("7", true), ("auth0|1", false)] {
             let page = GetPersonAccessResponse {
                 user_id: "7".to_owned(),
                 subject: subject.to_owned(),

@@ -12,7 +12,6 @@ use kernel::{EmailAddress, Time};
 use mail::{Blame, Stage};
 use service::{Auth, HandlerError, MailPace, Message};
 use tokio::time::timeout;
-use tonic::Code;
 
 use crate::{
     Mailer, circuit_breaker,
@@ -306,7 +305,7 @@ async fn send(
         link_end: _,
         group,
     } = attempt;
-    let mut request = RenderMailRequest {
+    let request = RenderMailRequest {
         template: delivery.template.clone(),
         locale: delivery.locale.clone(),
         organisation_id: delivery.organisation_id.clone(),
@@ -315,15 +314,7 @@ async fn send(
         organisation_path: organisation_path.clone(),
         application_id: application_id.clone(),
     };
-    let mut answer = mailer.call(auth.clone(), request.clone()).await;
-    // During an upgrade, a notification service of an earlier version refuses the variables that it does not know.
-    if answer.as_ref().is_err_and(|status| status.code() == Code::InvalidArgument) {
-        let newer = ["invited_by", "undecidable", "account_email"];
-        request.variables.retain(|name, _| !newer.contains(&&**name));
-        if request.variables.len() < variables.len() {
-            answer = mailer.call(auth.clone(), request).await;
-        }
-    }
+    let answer = mailer.call(auth.clone(), request).await;
     drop(group.take());
     let answer = match answer {
         Ok(answer) => answer,

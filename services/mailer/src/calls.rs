@@ -1,7 +1,7 @@
 //! The five calls that an email needs. Calls of one kind that wait together become one batch RPC.
 //!
 //! A request without a response in its batch goes alone, and so gets its own error. All requests do if the batch
-//! RPC fails, for example because a service of an earlier version does not have it.
+//! RPC fails.
 
 use anyhow::{Context as _, ensure};
 use api::{

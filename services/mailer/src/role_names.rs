@@ -22,7 +22,7 @@ pub(crate) fn of_application(display_names: &[String], language: &Language) -> S
 
 /// Lists the roles of an invitation. If its email names an application, each list says where it applies.
 ///
-/// Both lists share one variable, because stored templates and earlier notification services know no other.
+/// Both lists share one variable, because stored templates know no other.
 pub(crate) fn of_invitation(
     invitation: &Invitation,
     organisation: &str,

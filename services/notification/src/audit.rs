@@ -52,7 +52,7 @@ pub(crate) async fn record(
             PLATFORM
         }
     };
-    // Usher 0.3.0 declares no queue for it, so a required event would be stuck. The consumer pulls what it has missed.
+    // The event needs no queue, because its consumer pulls what it has missed.
     let event = Event::optional(api::events::MAIL_ACTION_TAKEN, subject, &event);
     service::publish(tx, clock, [event]).await
 }

@@ -1,6 +1,7 @@
 use std::collections::VecDeque;
 
 use testkit::{Reply, eventually};
+use tonic::Code;
 
 use super::*;
 use crate::testing::{TestService, World};

@@ -246,17 +246,6 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn an_earlier_notification_service_gets_only_the_variables_that_it_knows() {
-        let fixture = TestService::set(World::default()).await;
-        fixture.world().request.access_request.as_mut().unwrap().invited_by_display_name =
-            "Grace".to_owned();
-        fixture.world().failures.insert("RenderMail", VecDeque::from([Code::InvalidArgument]));
-        fixture.consume(fixture.request(Asked)).await.unwrap();
-        assert_eq!(fixture.sink.mails().len(), 1);
-        assert!(!fixture.world().filled[0].variables.contains_key("invited_by"));
-    }
-
-    #[tokio::test(flavor = "multi_thread")]
     async fn each_template_gets_exactly_the_variables_that_it_knows() {
         let fixture = TestService::set(World::default()).await;
         for mail in EVERY {

@@ -139,7 +139,7 @@ async fn send_sms(
     let code = mail.variables.get("code").cloned().unwrap_or_default();
     let request = RenderMailRequest {
         template: mail.template,
-        locale: mail.locale.clone(),
+        locale: mail.locale,
         organisation_id: mail.organisation_path.last().cloned().unwrap_or_else(platform),
         variables: mail.variables,
         organisation_path: mail.organisation_path,
@@ -149,7 +149,7 @@ async fn send_sms(
     let mut client = TemplateServiceClient::new(mailer.peers.notification(auth));
     let answer = client.render_mail(request).await;
     let rendered = answer.map_err(|status| call_error("RenderMail", &status))?.into_inner();
-    let text = sms_text(&code, rendered, mailer.languages, &mail.locale, &mail.code_host);
+    let text = sms_text(&code, rendered, mailer.languages, &mail.code_host);
     let outcome = sms.send(message.id, &mail.recipient_phone, &text).await;
     mailer.note_server("sms-gateway", matches!(outcome, Ok(()) | Err(SmsError::Refused(_))));
     // The mark tells the page that waits for the code. A failure of the cache must not repeat the SMS.
@@ -173,25 +173,16 @@ async fn send_sms(
 
 /// Writes an SMS. Its last line binds the code to a site, so that phones offer it only there (WICG, "Origin-bound
 /// one-time codes delivered via SMS").
-fn sms_text(
-    code: &str,
-    email: RenderMailResponse,
-    languages: &Languages,
-    locale: &str,
-    host: &str,
-) -> String {
+fn sms_text(code: &str, email: RenderMailResponse, languages: &Languages, host: &str) -> String {
     let RenderMailResponse { subject, sender, language, .. } = email;
     let sender = sender.unwrap_or_default().display_name;
-    // The warning follows the subject's language. A notification service of an earlier version does not name it.
-    let tag = if language.is_empty() { locale } else { language.as_str() };
+    // The warning follows the subject's language.
     let warning =
-        languages.find_or_english(tag).text("sms-warning", &[("sender", sender.as_str())]);
+        languages.find_or_english(&language).text("sms-warning", &[("sender", sender.as_str())]);
     // One character outside GSM 03.38 cuts an SMS from 160 characters to 70. Typography is not worth that.
     let words =
         format!("{subject}\n{warning}").replace(['\u{a0}', '\u{202f}'], " ").replace('’', "'");
-    // An identity service of an earlier version names no host.
-    let binding = if host.is_empty() { String::new() } else { format!("\n\n@{host} #{code}") };
-    format!("{code}: {words}{binding}")
+    format!("{code}: {words}\n\n@{host} #{code}")
 }
 
 fn decode(message: &Message) -> Result<GetAccountMailRequest, HandlerError> {
@@ -243,7 +234,7 @@ mod tests {
 
     #[test]
     fn an_sms_names_its_sender_warns_and_ends_with_its_site() {
-        let text = |reader: &str, template_language: &str| {
+        let text = |template_language: &str| {
             let email = RenderMailResponse {
                 subject: "Your\u{a0}code".to_owned(),
                 sender: Some(Sender {
@@ -253,14 +244,13 @@ mod tests {
                 language: template_language.to_owned(),
                 ..Default::default()
             };
-            sms_text("482916", email, Languages::built_in(), reader, "id.example")
+            sms_text("482916", email, Languages::built_in(), "id.example")
         };
         let english = "482916: Your code\nDo not share it. Northfield will never ask for it.\n\n\
                        @id.example #482916";
-        assert_eq!(text("it", "it"), english);
-        assert_eq!(text("fr", "en"), english, "an English override applies");
-        assert!(text("de-AT", "de").contains("nicht weiter. Northfield fragt"));
-        assert_eq!(text("de-AT", ""), text("de-AT", "de"));
+        assert_eq!(text("it"), english);
+        assert_eq!(text("en"), english);
+        assert!(text("de").contains("nicht weiter. Northfield fragt"));
     }
 
     #[tokio::test(flavor = "multi_thread")]

@@ -5,10 +5,7 @@ use api::{
     operations::v1::HeldAddress,
     organisation::v1::AccessRequestMailDue,
 };
-use db::{
-    Transaction,
-    migration::{Feature, is_blocked},
-};
+use db::Transaction;
 use kernel::{Fields, Time, parse_id};
 use prost::Message as _;
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
@@ -53,9 +50,6 @@ pub(crate) async fn erase_deliveries(
     }
     let person = ErasedPerson::parse(request)?;
     let database = &notification.database;
-    if is_blocked(database.read(), Feature::DeliveryErasure).await? {
-        return Ok(EraseDeliveriesResponse::default());
-    }
     let mut recipients = BTreeSet::new();
     for held in &person.addresses {
         let texts = std::slice::from_ref(&held.email);

@@ -5,7 +5,7 @@ use api::{
 };
 use kernel::{Duration, SealKey};
 use prost::Message as _;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _, QueryOrder as _};
+use sea_orm::{EntityTrait as _, QueryOrder as _};
 use testkit::TestInfra;
 
 use crate::{
@@ -172,21 +172,6 @@ async fn the_hash_of_an_address_survives_key_rotations(test_infra: TestInfra) {
         assert_eq!(hash_with(key(new).with_earlier(key(old))).await, first);
         assert_eq!(hash_with(key(new)).await, first);
     }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn an_erasure_waits_for_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let sent = send(&fixture, fixture.new_mail()).await;
-    let released = fixture.notification.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-notification 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert!(!erase(&fixture, erasure_of_holder(&fixture)).await);
-    released.commit().await.unwrap();
-    assert_eq!(left(&fixture).await, [sent.id]);
-    assert!(erase(&fixture, erasure_of_holder(&fixture)).await);
-    assert!(left(&fixture).await.is_empty());
 }
 
 async fn the_suppression_of_an_earlier_holder_is_not_hashed(test_infra: TestInfra) {
