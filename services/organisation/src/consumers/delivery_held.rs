@@ -17,7 +17,6 @@ use crate::{
     outbound::mail_queue,
 };
 
-/// Usher 0.3.0 reads the queue of the other delivery events, and would not understand this one.
 const QUEUE: Queue =
     Queue { name: "organisation.resends", bindings: &[api::events::DELIVERY_HELD], concurrency: 4 };
 

@@ -11,7 +11,6 @@ use crate::{
     foundation::audit::write::{RemoteAction, record_remote_action},
 };
 
-/// Usher 0.3.0 reads the queue of the other events for the audit log, and would dead-letter this one.
 const QUEUE: Queue = Queue {
     name: "organisation.mail-actions",
     bindings: &[api::events::MAIL_ACTION_TAKEN],

@@ -119,7 +119,7 @@ pub(super) async fn require_reachable(service: &Organisations, email: &str) -> R
 
 /// Returns those of a page's addresses that [`require_reachable`] would refuse. No transaction may be open.
 ///
-/// It makes one call. Without an answer, as from a release up to 0.4.0, it returns none.
+/// It makes one call. Without an answer, it returns none.
 pub(super) async fn find_unreachable(service: &Organisations, emails: Vec<String>) -> Vec<String> {
     if emails.is_empty() {
         return emails;

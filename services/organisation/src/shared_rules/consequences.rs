@@ -29,8 +29,6 @@
 //! - A deactivation, and the start or end of several memberships, settle requests before all locks of 7 and 8.
 //! - An acceptance, an approval, a restored or moved membership and a new request lock a membership before the person.
 //! - `users import`, and the deletion of an application or of one of its roles, lock the application before 5 to 7.
-//! - A change that has locked trees exclusively locks the platform as in 8, just before its commit.
-//!   Behind a pooler, it does so directly after lock 3.
 //! - An invitation locks its invitee early, but that lock conflicts only with `orphans::mark`, which takes no other.
 //! - Several decisions of an access review repeat 8 and 9 for each member.
 //! - A batch of a root's deletion locks its archived organisation first.

@@ -148,7 +148,7 @@ impl Model {
 
     /// Returns the people who can create an account.
     pub(crate) fn registration(&self) -> proto::ApplicationRegistration {
-        // An organisation service before 0.2.0 closes an application without ending its registration.
+        // An organisation service before 0.2.0 may have closed an application without ending its registration.
         if self.is_open && self.has_registration {
             proto::ApplicationRegistration::Everybody
         } else if self.is_open && self.has_directory_registration {

@@ -104,8 +104,6 @@ pub(crate) fn to_proto(
 }
 
 /// Returns the etag of an access with these sorted role keys.
-///
-/// It is a hash and not a version, so it also changes when an earlier release writes the roles.
 fn etag(roles: &[String]) -> String {
     let hash = kernel::sha256(roles.join(" ").as_bytes());
     hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()

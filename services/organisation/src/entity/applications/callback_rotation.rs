@@ -8,7 +8,7 @@ const GENERATION_EPOCH: i64 = 1_577_836_800;
 
 /// An application's last rotation to a callback secret that the operator has chosen.
 ///
-/// It counts only while the application has this generation. So every other rotation ends both secrets, also one by 0.3.0.
+/// It counts only while the application has this generation. So every other rotation ends both secrets.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "callback_rotations")]
 pub(crate) struct Model {

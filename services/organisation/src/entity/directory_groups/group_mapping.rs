@@ -45,7 +45,7 @@ impl Model {
         self.folded_name.is_empty()
     }
 
-    /// Disables an enabled mapping. It then waits for a name that no group can have, so 0.3.0 gives nothing either.
+    /// Disables an enabled mapping. It then waits for a name that no group can have, so it gives nothing.
     pub(crate) fn into_disabled(self) -> Self {
         let disabled_group_id = self.group_id;
         Self { folded_name: String::new(), group_id: None, disabled_group_id, ..self }

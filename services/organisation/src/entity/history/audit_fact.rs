@@ -7,7 +7,7 @@ use crate::entity::{audit_record, organisation::PLATFORM};
 
 /// A fact from pruned audit records that a rule still needs, with the newest record that showed it.
 ///
-/// Release 0.4.0 reads it, and fails on an unknown kind. New kinds belong in [`crate::foundation::facts`].
+/// A reader fails on an unknown kind. New kinds belong in [`crate::foundation::facts`].
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "audit_facts")]
 pub(crate) struct Model {

@@ -97,7 +97,7 @@ pub(crate) struct Model {
     pub delivery_version: i32,
     /// The event that asked for the email with the link.
     pub mail_event_id: Option<Uuid>,
-    /// The issue of that event. Usher 0.2.0 reissues without storing its event, so it can be an earlier one.
+    /// The issue of that event. Usher 0.2.0 reissued without storing its event, so it can be an earlier one.
     pub mail_event_issue: i32,
     /// The next time to reconcile an email that is still queued. `None` before the first time.
     pub reconcile_at: Option<DateTimeUtc>,
@@ -184,7 +184,7 @@ impl Model {
         Self { platform_callback_hash: None, ..self }
     }
 
-    /// Returns true if the callback is as the platform has set it. Release 0.3.0 lets tenants set and change it.
+    /// Returns true if the callback is as the platform has set it. Release 0.3.0 let tenants set and change it.
     pub(crate) fn has_platform_callback(&self, application: Uuid) -> bool {
         self.platform_callback_hash
             == Some(callback_hash(application, &self.callback_url, &self.source_id))

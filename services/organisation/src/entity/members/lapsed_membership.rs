@@ -21,7 +21,7 @@ pub(crate) struct Model {
     pub is_suspended: bool,
     /// The directly granted roles in applications, separated by spaces: each identifier, then the time of its grant.
     ///
-    /// Release 0.3.0 skips the times, and writes none.
+    /// The rows of release 0.3.0 have no times.
     pub application_roles: String,
     /// The text of [`Attributes::to_stored`].
     pub attributes: String,

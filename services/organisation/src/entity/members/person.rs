@@ -21,7 +21,7 @@ pub(crate) struct Model {
     pub display_name: String,
     pub given_name: String,
     pub family_name: String,
-    /// Rises with each new `display_name`. If it does not, as under 0.4.0, a trigger clears the given and family name.
+    /// Rises with each new `display_name`. If it does not, a trigger clears the given and family name.
     pub name_version: i32,
     /// The folded address as UTF-8. Searches use it.
     pub search_email: Vec<u8>,

@@ -57,8 +57,7 @@ impl ActiveModelBehavior for ActiveModel {}
 
 /// Returns the `owner_id` of a built-in role: the platform, except that `helpdesk` and `auditor` own themselves.
 ///
-/// That hides them from earlier releases during an upgrade. Those would take them for roles without permissions, which
-/// any administrator can grant, change and delete.
+/// The rows of earlier releases have these owners.
 pub(crate) fn owner_of(role: BuiltIn) -> Uuid {
     if matches!(role, BuiltIn::Helpdesk | BuiltIn::Auditor) { role.id() } else { PLATFORM }
 }

@@ -114,7 +114,7 @@ impl Model {
 
 /// Returns when to extend a waiting link next: after a quarter of its lifetime, which is before its reminder.
 ///
-/// So no reader needs to know about the wait, not even an earlier release.
+/// So no reader needs to know about the wait.
 pub(crate) fn extend_at(invitation: &invitation::Model, now: Time) -> Time {
     now + (invitation.expires_at - now) / 4
 }

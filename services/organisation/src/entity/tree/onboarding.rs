@@ -42,7 +42,7 @@ pub(crate) fn is_open() -> Expr {
         .column(organisation::Column::Id)
         .filter(organisation::Column::Id.into_expr().eq(here()))
         .filter(organisation::Column::Depth.eq(1));
-    // An earlier release, or the replacement of a role, makes an owner without noting it.
+    // An earlier release, or the replacement of a role, may have made an owner without noting it.
     let owner = membership_role::Entity::find()
         .filter(membership_role::Column::RoleId.eq(BuiltIn::Owner.id()))
         .filter(membership_role::Column::OrganisationId.into_expr().eq(here()));

@@ -162,7 +162,7 @@ fn exceeds(policy: SignInPolicy) -> Expr {
 
 /// Returns the settings of an organisation.
 pub(crate) fn settings(of: &organisation::Model) -> Settings {
-    // Usher 0.2.0 lowers a level without its minimum.
+    // Usher 0.2.0 may have lowered a level without its minimum.
     let setting = |level: i32, is_exception, minimum: i32| Setting {
         level,
         is_exception,

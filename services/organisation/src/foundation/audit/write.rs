@@ -140,7 +140,7 @@ pub(crate) fn directory_row(
 ) -> audit_record::Model {
     audit_record::Model {
         actor_id: Some(directory),
-        // Earlier releases could not read another kind of actor.
+        // The audit log has no kind of actor for a directory.
         actor_kind: ActorKind::ServiceAccount,
         ..usher_row(service, action, record, now)
     }

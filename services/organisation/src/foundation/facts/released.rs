@@ -1,7 +1,7 @@
 //! Reads facts from the audit records of releases up to 0.4.0, which store none.
 //!
-//! Those releases also run during an upgrade and after a rollback, so no date separates their records from ours. The
-//! column `has_facts` does. `audit_facts` has the remains of all pruned records, because 0.4.0 needs ours too.
+//! Those releases also ran beside later ones, so no date separates their records from ours. The column `has_facts`
+//! does. `audit_facts` has the remains of all pruned records, also of ours.
 
 use std::collections::{BTreeMap, BTreeSet};
 

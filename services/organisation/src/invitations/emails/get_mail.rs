@@ -125,7 +125,7 @@ async fn find_all(
         let chain = chains.get(&at).map_or(&[][..], Vec::as_slice);
         let path = chain.iter().rev().filter(|it| it.id != PLATFORM).map(|it| it.id.to_string());
         let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
-        // Without the name, no template promises access: not a custom one, nor one of an earlier release.
+        // Without the name, no template promises access, not even a custom one.
         let names_roles = !invitation.application_roles.is_empty();
         let promised = application.as_ref().filter(|it| admits_invitee(Some(it), names_roles));
         let application_name = promised.map(|it| it.display_name.clone());

@@ -1,7 +1,7 @@
 //! Finds the emails that are no longer in flight.
 //!
-//! Outcomes are read from the invitations' delivery states, because another instance, an earlier release or the
-//! reconciler may have stored them.
+//! Outcomes are read from the invitations' delivery states, because another instance or the reconciler may have stored
+//! them.
 
 use std::collections::{HashMap, HashSet};
 

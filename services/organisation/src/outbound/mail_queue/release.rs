@@ -60,7 +60,7 @@ pub(super) async fn advance(
     for mut mail in taken {
         let Some(row) = locked.get_mut(&mail.invitation_id) else { continue };
         let is_link = mail.kind == Kind::Link;
-        // The reconciler of Usher 0.3.0 takes held events for lost, so the email may have been sent.
+        // The reconciler of Usher 0.3.0 took held events for lost, so an email of that time may have been sent.
         // For a resend, the stored outcome may be a reminder's.
         let has_outcome =
             row.issue == mail.issue && row.delivery_state != Some(DeliveryState::Queued);

@@ -321,7 +321,7 @@ async fn a_held_event_is_published_once_if_its_invitation_changes(test_infra: Te
     let reissued = InvitationReissued::decode(&**reissued).unwrap();
     assert_eq!((reissued.issue, &reissued.root_id, reissued.superseded), (2, &mail.root, false));
 
-    // Usher 0.3.0 revokes without a look at the queue.
+    // Usher 0.3.0 has revoked this one without a look at the queue.
     let revoked = invitation::Model { state: State::Revoked, ..mail.row(&ids[8]).await };
     let database = mail.fixture.service.database.write();
     revoked.into_active_model().reset_all().update(database).await.unwrap();
@@ -632,7 +632,7 @@ async fn a_queued_notice_is_not_sent_once_a_group_covers_the_invitation(test_inf
         fixture.pass(Duration::hours(24));
         expire(service).await.unwrap();
     }
-    // A mailer of Usher 0.3.0 ignores `superseded` in the event.
+    // The mailer's own call gets the same answer as the event.
     let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
     for (invitation_id, is_covered) in [(covered, true), (other, false)] {
         let request =

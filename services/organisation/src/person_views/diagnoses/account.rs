@@ -150,7 +150,6 @@ pub(super) async fn find_conflicts(
 ) -> Option<Vec<Diagnosis>> {
     let request = GetSignInStatusRequest { email: email.to_owned(), ..Default::default() };
     let mut users = UserServiceClient::new(service.peers.identity(call.auth()));
-    // Usher 0.3.0 refuses a request without an identifier.
     let answer = users.get_sign_in_status(request).await.ok()?;
     Some(answer.into_inner().sign_in_status?.diagnoses)
 }
