@@ -25,7 +25,6 @@ mod settings;
 pub(crate) mod tests;
 pub(crate) mod update;
 
-use db::migration::{Feature, is_blocked};
 use kernel::{Time, Uuid};
 use sea_orm::{DbErr, EntityTrait as _};
 
@@ -39,39 +38,12 @@ use crate::{
     error::Error,
     foundation::{call::Call, change::Change},
     outbound::feed::follower,
-    shared_rules::attribute_upgrade_gate,
 };
 
 /// The scope that only the identity service has.
 const SCOPE: &str = "clients.read";
 
-/// Refuses to enable `organisations_claim` while Usher 0.3.0 runs, which would leave the claim out of some tokens.
-async fn require_claim_support(
-    connection: &db::Connection,
-    was_enabled: bool,
-    row: &application::ActiveModel,
-) -> Result<(), Error> {
-    let enables = !was_enabled && row.has_organisations_claim.try_as_ref() == Some(&true);
-    if enables && is_blocked(connection, Feature::OrganisationsClaim).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
-}
-
-/// Refuses further `attribute_keys` while attributes wait for the upgrade. `before` are the stored ones.
-async fn require_attribute_support(
-    connection: &db::Connection,
-    before: &str,
-    row: &application::ActiveModel,
-) -> Result<(), Error> {
-    let is_new = |key: &str| !before.split_whitespace().any(|it| it == key);
-    if row.attribute_keys.try_as_ref().is_some_and(|keys| keys.split_whitespace().any(is_new)) {
-        attribute_upgrade_gate::require_open(connection).await?;
-    }
-    Ok(())
-}
-
-/// Refuses a new `changes_url` unless the caller may read the owner's whole feed, and no 0.4.0 runs.
+/// Refuses a new `changes_url` unless the caller may read the owner's whole feed.
 ///
 /// The webhook has no data, but reveals when something changes. `before` is the stored URL.
 async fn require_feed_access(
@@ -86,17 +58,6 @@ async fn require_feed_access(
     }
     let rights = change.service.rights(call, change, owner).await?;
     follower::require_all_kinds(&rights)?;
-    if is_blocked(change, Feature::ChangeWebhooks).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
-}
-
-/// Refuses an application of the platform while 0.3.0 runs, which would show its webhooks to every tenant.
-async fn require_upgrade(connection: &db::Connection, owner: Uuid) -> Result<(), Error> {
-    if owner == PLATFORM && is_blocked(connection, Feature::PlatformApplications).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     Ok(())
 }
 

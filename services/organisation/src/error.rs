@@ -57,7 +57,6 @@ pub(crate) enum Error {
         max_depth: i32,
     },
     MovePointless,
-    UpgradeInProgress,
     RoleLeftBehind {
         role: String,
     },
@@ -169,8 +168,6 @@ pub(crate) enum Error {
     InvitationSuperseded,
     AddressSuppressed,
     LogoNotFound,
-    /// A process of 0.3.0 or earlier has started during a change of a tree. A retry takes the lock that it knows.
-    OlderProcessStarted,
     Database(DbErr),
     Peer(Box<Status>),
     /// A status that the caller gets unchanged, and that stays out of the audit log.
@@ -258,7 +255,7 @@ impl Error {
     #[rustfmt::skip]
     fn refusal(&self) -> Option<Refusal> {
         match self {
-            Self::Invalid(_) | Self::Repeated(_) | Self::OlderProcessStarted | Self::Database(_) | Self::Peer(_) | Self::Unaudited(_) | Self::Internal(_) => None,
+            Self::Invalid(_) | Self::Repeated(_) | Self::Database(_) | Self::Peer(_) | Self::Unaudited(_) | Self::Internal(_) => None,
             Self::Denied(denied) => of_denied(denied),
             Self::NotPending(state) => of_state(*state),
             Self::RequestIdReused => plain(AlreadyExists, ErrorReason::RequestIdReused, "this request_id was already used for a different request; choose a new one"),
@@ -287,7 +284,6 @@ impl Error {
             Self::OrganisationNotFound => plain(NotFound, ErrorReason::OrganisationNotFound, "there is no such organisation"),
             Self::DepthExceeded { max_depth } => with(FailedPrecondition, ErrorReason::DepthExceeded, "the tree of organisations would become deeper than the limit", "max_depth", max_depth),
             Self::MovePointless => plain(FailedPrecondition, ErrorReason::MovePointless, "an organisation cannot be moved below itself or to the parent that it already has"),
-            Self::UpgradeInProgress => plain(FailedPrecondition, ErrorReason::UpgradeInProgress, "a running process of an older release would mishandle this; finish the upgrade first"),
             Self::RoleLeftBehind { role } => with(FailedPrecondition, ErrorReason::RoleLeftBehind, "the organisation uses a role that the new root does not have; replace the role first", "role", role),
             Self::ExternalIdExists { external_id, organisation } => with(AlreadyExists, ErrorReason::ExternalIdExists, "another organisation of the same root has this external identifier", "external_id", external_id)?.and("organisation_id", *organisation),
             Self::EtagMismatch => plain(Aborted, ErrorReason::EtagMismatch, "this has changed since you read it; read it again"),

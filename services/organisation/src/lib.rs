@@ -58,8 +58,6 @@ mod outbound {
 
 // The rules that hold on every path that changes rights.
 mod shared_rules {
-    // Attributes wait until no older release runs.
-    pub(crate) mod attribute_upgrade_gate;
     // Opens and settles access requests, and finds their approvers.
     pub(crate) mod approvals;
     // All that follows from a change of rights, and the order of locks.

@@ -88,7 +88,7 @@ impl TestService {
             failing_id: Arc::default(),
             purged: Arc::default(),
             used_applications: Arc::default(),
-            lacks_usage: Arc::default(),
+            is_misrouted: Arc::default(),
         };
         let routes = Routes::new(UserServiceServer::new(accounts.clone()))
             .add_service(copy_service_server::CopyServiceServer::new(accounts.clone()))

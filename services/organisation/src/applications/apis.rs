@@ -1,7 +1,6 @@
 //! The rules for the APIs that an application gets tokens for: its list `apis`, and `api_application_id`.
 
 use api::organisation::v1::ListedApi;
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
@@ -136,21 +135,6 @@ pub(super) fn check_default(
         let expected = Malformed("a list that includes api_application_id");
         fields.reject(format!("{prefix}apis"), expected);
     }
-}
-
-/// Refuses new and changed entries while 0.4.0 runs. `before` is the stored list.
-pub(super) async fn require_support(
-    connection: &db::Connection,
-    before: &str,
-    row: &application::ActiveModel,
-) -> Result<(), Error> {
-    let is_new = |entry: &str| before.lines().all(|it| it != entry);
-    if row.apis.try_as_ref().is_some_and(|list| list.lines().any(is_new))
-        && is_blocked(connection, Feature::ApiLists).await?
-    {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }
 
 /// Refuses to limit an API that takes a client's permissions: customers without a booking would keep using it.

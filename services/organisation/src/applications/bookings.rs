@@ -6,7 +6,6 @@ pub(crate) mod list;
 #[cfg(test)]
 pub(crate) mod tests;
 
-use db::migration::{Feature, is_blocked};
 use kernel::AuditAction;
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
@@ -32,7 +31,6 @@ pub(crate) async fn add(
     if let Some(found) = booking::Entity::find_by_id((id, root)).one(change.connection()).await? {
         return Ok(found);
     }
-    require_support(change).await?;
     let row = booking::Model { application_id: id, organisation_id: root, created_at: change.now };
     consequences::notify(change, writers::bookings::insert(change, application, &row).await?)
         .await?;
@@ -52,14 +50,6 @@ pub(crate) async fn lock_application(
         .lock(LockType::Share)
         .one(change.connection())
         .await
-}
-
-/// Refuses a limit or a booking while 0.4.0 runs, which would let every root use the application.
-pub(super) async fn require_support(connection: &db::Connection) -> Result<(), Error> {
-    if is_blocked(connection, Feature::LimitedApplications).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }
 
 /// Returns true if an application is limited, and these rights include reading the members of all roots.

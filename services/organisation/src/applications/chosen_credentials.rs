@@ -76,7 +76,6 @@ impl Chosen {
         let Err(status) = accounts.reserve_client_id(request).await else { return Ok(()) };
         match status.code() {
             Code::AlreadyExists => fields.reject("client_id", "a service account has this name"),
-            Code::Unimplemented => return Err(Error::UpgradeInProgress),
             _ => return Err(Error::Peer(Box::new(status))),
         }
         Ok(())

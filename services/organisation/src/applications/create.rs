@@ -1,17 +1,16 @@
 use api::organisation::v1::{
     Application, ApplicationChanged, CreateApplicationRequest, CreateApplicationResponse,
 };
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Mask, Sealed, Time, Uuid, parse_id};
 use sea_orm::{ActiveValue::Set, DbErr, TryIntoModel as _};
 use service::Event;
 
 use super::{
-    apis, bookings,
+    apis,
     chosen_credentials::{Chosen, NEVER_USED},
     new_client_secret,
     platform_only_settings::{require_api, require_subject_source, settle_registration},
-    require_attribute_support, require_claim_support, require_feed_access, require_upgrade,
+    require_feed_access,
     settings::{
         FIELDS, Settings, check_confidential, check_limited, check_webhook_hosts, require_callable,
     },
@@ -157,17 +156,10 @@ async fn begin<'a>(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsManage)?;
-    require_upgrade(&change, organisation).await?;
-    if row.is_limited.try_as_ref() == Some(&true) {
-        bookings::require_support(&change).await?;
-    }
     require_api(service, call, &change, "", row.scopes.as_ref()).await?;
     require_subject_source(service, call, &change, "", row).await?;
-    require_claim_support(&change, false, row).await?;
-    require_attribute_support(&change, "", row).await?;
     require_feed_access(&change, call, organisation, "", row).await?;
     settle_registration(service, call, &change, row, None, "registration").await?;
-    apis::require_support(&change, "", row).await?;
     let mut fields = Fields::default();
     apis::lock_named(&change, &mut fields, "", row, id, organisation).await?;
     if !fields.violations().is_empty() {
@@ -177,9 +169,6 @@ async fn begin<'a>(
     resource_keys::claim(&change, call, kind, resource_key, id).await?;
     if !chosen.is_available(&change, call, change.now).await? {
         return Err(Fields::rejected("client_id", NEVER_USED).into());
-    }
-    if chosen.client_id.is_some() && is_blocked(&change, Feature::TextClientIds).await? {
-        return Err(Error::UpgradeInProgress);
     }
     Ok(change)
 }

@@ -1,7 +1,6 @@
 //! The settings of an application that need `applications.manage` at the platform.
 
 use api::organisation::v1::ApplicationRegistration::{Everybody, Nobody};
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed};
 use sea_orm::ActiveValue::Set;
 
@@ -33,9 +32,6 @@ pub(super) async fn require_api(
     let rights = service.rights(call, change, PLATFORM).await?;
     if !rights.allow(Permission::ApplicationsManage) {
         return Err(Error::ApiReserved);
-    }
-    if is_added(client_scope::API_MANAGE) && is_blocked(change, Feature::ManageScope).await? {
-        return Err(Error::UpgradeInProgress);
     }
     Ok(())
 }

@@ -1,8 +1,5 @@
 use api::operations::v1::{RotateResourceSecretsRequest, RotateResourceSecretsResponse};
-use db::{
-    migration::{Feature, is_blocked},
-    resource_keys::raise_secret_version,
-};
+use db::resource_keys::raise_secret_version;
 use kernel::{AuditAction, Duration, Fields, parse_chosen_secret};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
@@ -76,9 +73,6 @@ async fn replace_callback_secret(
     secret: &[u8],
     overlap: Duration,
 ) -> Result<(), Error> {
-    if is_blocked(change, Feature::WebhookSecretVersions).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     let id = earlier.seed.id;
     let update = Update::new(application::Entity, Column::Id.eq(id), change.now)
         .set(Column::SecretGeneration, next_generation(change.now));

@@ -7,7 +7,6 @@ mod client_id;
 mod former_subjects;
 mod gifts;
 pub(crate) mod inherited;
-mod organisations_claim;
 mod platform;
 mod search;
 mod secret_urls;

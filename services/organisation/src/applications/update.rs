@@ -6,9 +6,9 @@ use sea_orm::{ActiveValue::Set, QuerySelect as _, entity::prelude::*, sea_query:
 use service::Event;
 
 use super::{
-    apis, bookings,
+    apis,
     platform_only_settings::{require_api, require_subject_source, settle_registration},
-    require_attribute_support, require_claim_support, require_feed_access, require_upgrade,
+    require_feed_access,
     settings::{
         FIELDS, Settings, check_confidential, check_limited, check_webhook_hosts, require_callable,
     },
@@ -94,17 +94,9 @@ pub(crate) async fn update(
         require_api(service, call, &change, &found.scopes, scopes).await?;
     }
     require_subject_source(service, call, &change, &found.subject_source, &settings.row).await?;
-    require_claim_support(&change, found.has_organisations_claim, &settings.row).await?;
-    require_attribute_support(&change, &found.attribute_keys, &settings.row).await?;
-    apis::require_support(&change, &found.apis, &settings.row).await?;
     require_feed_access(&change, call, found.organisation_id, &found.changes_url, &settings.row)
         .await?;
-    let is_for_below = settings.row.for_organisations_below.try_as_ref() == Some(&true);
-    if is_for_below && !found.for_organisations_below {
-        require_upgrade(&change, found.organisation_id).await?;
-    }
     if settings.row.is_limited.try_as_ref() == Some(&true) && !found.is_limited {
-        bookings::require_support(&change).await?;
         apis::require_own_permissions(&change, &found).await?;
     }
     if mask.has("registration") || mask.has("open") {

@@ -51,13 +51,9 @@ pub(crate) async fn handle(service: &Organisations, message: Message) -> Result<
     let mut event = decode(&message).ok_or_else(HandlerError::unreadable)?;
     let retry = |error: DbErr| HandlerError::Retry(error.to_string());
     if let Some(deleted) = event.directory.take_if(|it| it.domains.is_empty()) {
-        event.directory = match directories::exists(service, deleted.id).await.map_err(retry)? {
-            // A restore has brought it back.
-            Some(true) => None,
-            Some(false) => Some(deleted.with_unchecked_people()),
-            // An identity service that old does not tell which of the people were deactivated either.
-            None => Some(deleted),
-        };
+        // A restore may have brought it back.
+        let exists = directories::exists(service, deleted.id).await.map_err(retry)?;
+        event.directory = (!exists).then(|| deleted.with_unchecked_people());
     }
     service.remote_events.run(event, service).await.map_err(retry)
 }

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use db::{
-    Database,
-    migration::{Feature, is_blocked},
-};
+use db::Database;
 use kernel::sort_key;
 use sea_orm::{QueryOrder as _, QuerySelect as _, Select, entity::prelude::*};
 use service::Timer;
@@ -136,14 +133,13 @@ async fn invitation_keys(database: &Database) -> Result<bool, DbErr> {
     tx.commit().await.map(|()| true)
 }
 
-/// Locks a batch of rows that have a folded name in place of its [`sort_key`]. `None` while an earlier release runs.
+/// Locks a batch of rows that have a folded name in place of its [`sort_key`].
 async fn lock_folded<E: EntityTrait>(
     database: &Database,
     id: E::Column,
 ) -> Result<Option<(db::Transaction, Vec<E::Model>)>, DbErr> {
     let folded = E::find().filter(db::has_folded_name(database)).order_by_asc(id).limit(100);
-    let is_done = folded.clone().one(database.read()).await?.is_none();
-    if is_done || is_blocked(database.read(), Feature::SortKeys).await? {
+    if folded.clone().one(database.read()).await?.is_none() {
         return Ok(None);
     }
     db::lock_batch(database, folded).await

@@ -3,10 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use db::{
-    Database,
-    migration::{Feature, is_blocked},
-};
+use db::Database;
 use kernel::{Time, first_id};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
@@ -34,9 +31,6 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 
 pub(crate) async fn prune(service: &Organisations) -> Result<(), DbErr> {
     let database = &service.database;
-    if is_blocked(database.read(), Feature::Retention).await? {
-        return Ok(());
-    }
     let now = service.clock.now();
     if let Some(retention) = service.invitation_retention {
         prune_invitations(database, now - retention).await?;

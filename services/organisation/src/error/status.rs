@@ -22,9 +22,6 @@ impl From<Error> for Status {
             Error::NotPending(_) => {
                 unavailable("another call changed the invitation at the same time")
             }
-            Error::OlderProcessStarted => {
-                unavailable("a process of 0.3.0 or earlier started during the change")
-            }
             Error::Database(error) if db::is_unavailable(&error) => unavailable(error),
             // Another call deleted a row that this one refers to. The next attempt gets "not found".
             Error::Database(error) if refers_to_nothing(&error) => unavailable(error),

@@ -1,9 +1,6 @@
 use std::ops::Deref;
 
-use db::{
-    Transaction,
-    migration::{Feature, is_blocked},
-};
+use db::Transaction;
 use kernel::{AuditAction, Time, Uuid};
 use prost::Message;
 use sea_orm::DbErr;
@@ -11,7 +8,6 @@ use service::Event;
 
 use crate::{
     Organisations,
-    entity::organisation::{self, PLATFORM},
     error::Error,
     foundation::{
         audit::write::{Record, caller_row, directory_row, insert, usher_row},
@@ -29,8 +25,6 @@ pub(crate) struct Change<'a> {
     /// The directory that the audit log names instead of the actor, and its action.
     directory: Option<(Uuid, AuditAction)>,
     tx: Transaction,
-    /// True if it relies on locks of trees that releases up to 0.3.0 ignore.
-    has_root_locks: bool,
     /// The time of the change, the same for all its rows.
     pub now: Time,
 }
@@ -56,14 +50,7 @@ impl Organisations {
         if let Some(answer) = request_key.claim_encoded(&tx, now).await? {
             return Err(Error::Repeated(answer));
         }
-        Ok(Change {
-            service: self,
-            actor: Actor::Caller(call),
-            directory: None,
-            tx,
-            has_root_locks: false,
-            now,
-        })
+        Ok(Change { service: self, actor: Actor::Caller(call), directory: None, tx, now })
     }
 
     /// Fails as [`Self::begin`] would if the call was carried out before. It keeps no transaction open.
@@ -82,14 +69,7 @@ impl Organisations {
     ) -> Result<Change<'_>, DbErr> {
         let now = self.clock.now();
         let tx = self.database.begin_for(calls).await?;
-        Ok(Change {
-            service: self,
-            actor: Actor::Usher(action),
-            directory: None,
-            tx,
-            has_root_locks: false,
-            now,
-        })
+        Ok(Change { service: self, actor: Actor::Usher(action), directory: None, tx, now })
     }
 
     /// Begins a change that Usher makes by itself.
@@ -102,35 +82,6 @@ impl<'a> Change<'a> {
     /// Returns the transaction as sea-orm takes it.
     pub(crate) fn connection(&self) -> &db::Connection {
         &self.tx
-    }
-
-    /// Locks the trees of these organisations exclusively, for a move, an archive, a restore or a role's deletion.
-    ///
-    /// Check the caller's rights before, so that a stranger holds up nobody, and again afterwards.
-    ///
-    /// All trees are locked while a process of 0.3.0 or earlier runs. If one starts later, [`Self::commit`] fails
-    /// as `UNAVAILABLE`.
-    pub(crate) async fn lock_trees(&mut self, organisations: &[Uuid]) -> Result<(), DbErr> {
-        if is_blocked(&self.tx, Feature::RootLocks).await? {
-            return organisation::lock_all_trees(&self.tx).await;
-        }
-        self.has_root_locks = true;
-        organisation::lock_trees(&self.tx, organisations).await?;
-        if db::migration::may_miss_processes(&self.tx).await? {
-            // An unseen process waits for this lock. Calls of this release that share their tree's lock do not.
-            organisation::lock_organisation(&self.tx, PLATFORM).await?;
-        }
-        Ok(())
-    }
-
-    /// Fails if a process has started that may have changed the locked trees.
-    async fn require_none_older(&self) -> Result<(), Error> {
-        // One that starts after the check waits for this lock, because it takes the platform's row `FOR SHARE`.
-        organisation::lock_organisation(&self.tx, PLATFORM).await?;
-        if is_blocked(&self.tx, Feature::RootLocks).await? {
-            return Err(Error::OlderProcessStarted);
-        }
-        Ok(())
     }
 
     /// Makes the following records name a directory as the actor, with this action. So does the change feed.
@@ -212,9 +163,6 @@ impl<'a> Change<'a> {
 
     /// Commits, and returns the answer. A retry of the call gets the same answer.
     pub(crate) async fn commit<R: Message>(self, answer: R) -> Result<R, Error> {
-        if self.has_root_locks {
-            Box::pin(self.require_none_older()).await?;
-        }
         if let Actor::Caller(call) = self.actor {
             return Ok(call.request_key()?.commit(self.tx, answer).await?);
         }

@@ -12,7 +12,6 @@ use api::operations::v1::{
 };
 use db::{
     DbErr, PageRequest,
-    migration::{Feature, is_blocked},
     resource_keys::{Claim, Column, Entity},
 };
 use kernel::{AuditAction, AuditDetail, Fields, Time, Uuid, parse_id, parse_key};
@@ -87,9 +86,6 @@ pub(crate) async fn release(change: &Change<'_>, id: Uuid) -> Result<Option<Stri
 }
 
 /// Lists the keys.
-///
-/// `usher apply` begins with this call. It is refused while Usher 0.2.0 runs, which would execute the plan's
-/// `validate_only` updates.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -100,9 +96,6 @@ pub(crate) async fn list(
     let page = PageRequest::parse(&mut fields, page_size, &page_token).ok_or(fields)?;
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
-    if is_blocked(database, Feature::Apply).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     Ok(service::list_resource_keys(database, &page).await?)
 }
 
@@ -147,9 +140,6 @@ pub(crate) async fn protect(
         .filter(Column::ResourceId.eq(id))
         .filter(Column::IsProtected.eq(!protected));
     if update.exec(change.connection()).await?.rows_affected > 0 {
-        if protected && is_blocked(&change, Feature::ProtectedResources).await? {
-            return Err(Error::UpgradeInProgress);
-        }
         let action = match kind {
             APPLICATION => AuditAction::ApplicationsUpdate,
             _ => AuditAction::OrganisationsUpdate,

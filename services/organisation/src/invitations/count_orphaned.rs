@@ -1,7 +1,6 @@
 use api::organisation::v1::{
     CountOrphanedInvitationsRequest, CountOrphanedInvitationsResponse, Invitation,
 };
-use db::migration::{Feature, is_blocked};
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
@@ -35,12 +34,6 @@ pub(crate) async fn count_orphaned(
     let database = service.database.read_with_custom_plans();
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::InvitationsRead)?;
-    // The take-over that follows could reach an older process.
-    if !inviter_ids.is_empty()
-        && is_blocked(service.database.read(), Feature::TakeOverByInviter).await?
-    {
-        return Err(Error::UpgradeInProgress);
-    }
 
     let now = service.clock.now();
     let (candidates, has_more) = orphans::find_candidates(database, pending, now).await?;
@@ -58,8 +51,7 @@ pub(crate) async fn count_orphaned(
         }
     }
     answer.privileged = build_protos(service, listed, now).await?;
-    answer.can_skip_privileged = answer.takeable > 0
-        && !is_blocked(service.database.read(), Feature::SelectiveTakeOver).await?;
+    answer.can_skip_privileged = answer.takeable > 0;
     Ok(answer)
 }
 
@@ -100,7 +92,7 @@ mod tests {
     use super::*;
     use crate::{
         invitations::tests::{demote, invite},
-        testing::{TestService, reason},
+        testing::TestService,
     };
 
     testkit::on_both_databases!(a_privileged_orphan_names_its_inviter);
@@ -114,48 +106,8 @@ mod tests {
         let request =
             CountOrphanedInvitationsRequest { organisation_id: root, ..Default::default() };
         let counted = owner.invitations().count_orphaned_invitations(request).await.unwrap();
-        assert_eq!(counted.into_inner().privileged[0].inviter_display_name, "mary");
-    }
-
-    #[tokio::test]
-    #[ignore = "needs PostgreSQL: cargo xtask test"]
-    async fn a_count_by_inviter_waits_for_the_upgrade_on_postgres() {
-        let fixture = TestService::set(TestInfra::postgres().await).await;
-        let (owner, root) = fixture.root("ABC").await;
-        let count = async |inviter_ids| {
-            let organisation_id = root.clone();
-            let request =
-                CountOrphanedInvitationsRequest { organisation_id, recursive: true, inviter_ids };
-            owner.invitations().count_orphaned_invitations(request).await
-        };
-        let released = fixture.service.database.begin().await.unwrap();
-        let rename = "SET LOCAL application_name = 'usher-organisation 0.3.0'";
-        released.execute_unprepared(rename).await.unwrap();
-        assert_eq!(reason(count(vec![owner.id.to_string()]).await), "UPGRADE_IN_PROGRESS");
-        count(Vec::new()).await.unwrap();
-        released.commit().await.unwrap();
-        count(vec![owner.id.to_string()]).await.unwrap();
-    }
-
-    #[tokio::test]
-    #[ignore = "needs PostgreSQL: cargo xtask test"]
-    async fn skipping_privileged_invitations_waits_for_the_upgrade_on_postgres() {
-        let fixture = TestService::set(TestInfra::postgres().await).await;
-        let (owner, root) = fixture.root("ABC").await;
-        let mary = fixture.member("mary@example.com", &root, &["admin", "user"]).await;
-        invite(&mary, &root, "private@example.com", &["admin"]).await.unwrap();
-        demote(&fixture, &mary, &root).await;
-        let request =
-            CountOrphanedInvitationsRequest { organisation_id: root, ..Default::default() };
-        let can_skip = async || {
-            let counted = owner.invitations().count_orphaned_invitations(request.clone()).await;
-            counted.unwrap().into_inner().can_skip_privileged
-        };
-        let released = fixture.service.database.begin().await.unwrap();
-        let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-        released.execute_unprepared(rename).await.unwrap();
-        assert!(!can_skip().await);
-        released.commit().await.unwrap();
-        assert!(can_skip().await);
+        let counted = counted.into_inner();
+        assert_eq!(counted.privileged[0].inviter_display_name, "mary");
+        assert!(counted.can_skip_privileged);
     }
 }

@@ -31,7 +31,7 @@ use crate::{
         call::Call,
         grants::{Grantor, ResolvedOffer},
     },
-    shared_rules::{attribute_upgrade_gate, offers},
+    shared_rules::offers,
 };
 
 /// An invitation that was checked and may be created.
@@ -81,8 +81,6 @@ struct Destination {
     offers: HashMap<OfferKey, (ResolvedOffer, Vec<RoleKey>)>,
     /// The email domains that the policy has allowed.
     domains: HashSet<String>,
-    /// True once an offer with attributes has passed the upgrade gate.
-    takes_attributes: bool,
 }
 
 /// The organisations that one caller, or one batch of an import, invites people into. Each is loaded once.
@@ -115,7 +113,6 @@ impl Destinations {
                     policy,
                     offers: HashMap::new(),
                     domains: HashSet::new(),
-                    takes_attributes: false,
                 }))
             }
         }
@@ -141,7 +138,7 @@ impl Draft {
         let ParsedInvitation { mut fields, organisation, email, display_name, mut offer, life } =
             parse_invitation(service, invitation, life, place);
         let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
-        let Destination { rights, policy, offers, domains, takes_attributes } =
+        let Destination { rights, policy, offers, domains } =
             destinations.of(service, call, organisation).await?;
         rights.require(Permission::InvitationsCreate)?;
         call.require_no_other_application(offer.application)?;
@@ -170,10 +167,6 @@ impl Draft {
             Grantor { kind: call.grantor_kind(), rights, to_self: is_to_self(call, &email) };
         let roles = resolved.clone().authorise(&grantor, offer.validity.expires_at)?.roles;
         grantor.require_to_offer_attributes(&offer.attributes)?;
-        if !offer.attributes.is_empty() && !*takes_attributes {
-            attribute_upgrade_gate::require_open(service.database.read()).await?;
-            *takes_attributes = true;
-        }
         offer.require_registered_urls(&resolved)?;
         if !domains.contains(email.domain()) {
             offers::require_address(service.database.read(), policy, email.as_str()).await?;

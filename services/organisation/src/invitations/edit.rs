@@ -21,7 +21,7 @@ use crate::{
     foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
     invitations,
     outbound::mail_queue,
-    shared_rules::{attribute_upgrade_gate, people},
+    shared_rules::people,
 };
 
 /// A change of an invitation.
@@ -65,9 +65,6 @@ pub(crate) async fn apply(
     // As with roles, the caller needs the right for the offer before and after.
     grantor.require_to_offer_attributes(&found.attributes())?;
     grantor.require_to_offer_attributes(&offer.attributes)?;
-    if !offer.attributes.is_subset_of(&found.attributes()) {
-        attribute_upgrade_gate::require_open(change).await?;
-    }
     offer.require_registered_urls(&resolved)?;
     if found.state_at(now) != State::Pending {
         return Err(Error::NotPending(found.state_at(now)));

@@ -19,7 +19,6 @@ use kernel::parse_id;
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Query,
 };
-use tonic::Code;
 
 use crate::{
     Organisations,
@@ -123,12 +122,8 @@ pub(crate) async fn fetch_exclusive(
     let auth = service.peers.own().await.map_err(of_peer)?;
     let mut identity = CopyServiceClient::new(service.peers.identity(auth));
     let request = ExportAccountUsageRequest { user_ids: ids.iter().map(Uuid::to_string).collect() };
-    let accounts = match identity.export_account_usage(request).await {
-        Err(status) if status.code() == Code::Unimplemented => {
-            return Err(Error::UpgradeInProgress);
-        }
-        answer => answer.map_err(of_peer)?.into_inner().accounts,
-    };
+    let answer = identity.export_account_usage(request).await.map_err(of_peer)?;
+    let accounts = answer.into_inner().accounts;
     let exclusive = ownership.find_exclusive(service.database.read(), &accounts).await?;
     let by_id = accounts.into_iter().filter_map(|it| Some((parse_id(&it.user_id).ok()?, it)));
     Ok(by_id.filter(|(id, _)| exclusive.contains(id)).collect())

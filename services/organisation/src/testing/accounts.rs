@@ -39,8 +39,8 @@ pub(super) struct Accounts {
     pub purged: Arc<Mutex<Vec<String>>>,
     /// The applications that each user has signed in to.
     pub used_applications: Arc<Mutex<HashMap<String, Vec<String>>>>,
-    /// True to lack `ExportAccountUsage`, as release 0.4.0 does.
-    pub lacks_usage: Arc<AtomicBool>,
+    /// True if the RPCs that call [`Self::require_routed`] answer `UNIMPLEMENTED`, as a wrong URL does.
+    pub is_misrouted: Arc<AtomicBool>,
 }
 
 impl Accounts {
@@ -56,6 +56,13 @@ impl Accounts {
     fn account(&self, email: &str) -> User {
         let mut users = self.users.lock().unwrap();
         users.entry(email.to_owned()).or_insert_with(|| self.new_user(email)).clone()
+    }
+
+    fn require_routed(&self) -> Result<(), Status> {
+        if self.is_misrouted.load(Ordering::SeqCst) {
+            return Err(Status::unimplemented("not in this test"));
+        }
+        Ok(())
     }
 
     fn usage(&self) -> Vec<AccountUsage> {
@@ -179,12 +186,18 @@ impl copy_service_server::CopyService for Accounts {
         &self,
         request: Request<ExportAccountUsageRequest>,
     ) -> Result<Response<ExportAccountUsageResponse>, Status> {
-        if self.lacks_usage.load(Ordering::SeqCst) {
-            return Err(Status::unimplemented("not in this test"));
-        }
+        self.require_routed()?;
         let mut accounts = self.usage();
         accounts.retain(|it| request.get_ref().user_ids.contains(&it.user_id));
         Ok(Response::new(ExportAccountUsageResponse { accounts }))
+    }
+
+    async fn claim_erasure(
+        &self,
+        _: Request<ClaimErasureRequest>,
+    ) -> Result<Response<ClaimErasureResponse>, Status> {
+        self.require_routed()?;
+        Ok(Response::new(ClaimErasureResponse::default()))
     }
 
     async fn export_user_ids(
@@ -200,7 +213,7 @@ impl copy_service_server::CopyService for Accounts {
         ids.retain(|id| *id > request.get_ref().after_id);
         ids.sort();
         ids.truncate(100);
-        Ok(Response::new(ExportUserIdsResponse { ids, has_older_process: false }))
+        Ok(Response::new(ExportUserIdsResponse { ids, ..Default::default() }))
     }
 
     async fn export_directories(
@@ -208,8 +221,8 @@ impl copy_service_server::CopyService for Accounts {
         request: Request<ExportDirectoriesRequest>,
     ) -> Result<Response<ExportDirectoriesResponse>, Status> {
         let ExportDirectoriesRequest { after_id, id } = request.into_inner();
-        let all = self.directories.lock().unwrap().clone();
-        let mut directories = all.ok_or_else(|| Status::unimplemented("not in this test"))?;
+        self.require_routed()?;
+        let mut directories = self.directories.lock().unwrap().clone().unwrap_or_default();
         directories.retain(|it| it.id > after_id && (id.is_empty() || it.id == id));
         directories.sort_by(|a, b| a.id.cmp(&b.id));
         // Small pages show that the caller reads all of them.
@@ -266,8 +279,8 @@ impl super::TestService {
         used.entry(user.to_string()).or_default().push(application.to_owned());
     }
 
-    pub(crate) fn set_lacks_usage(&self, lacks_usage: bool) {
-        self.accounts.lacks_usage.store(lacks_usage, Ordering::SeqCst);
+    pub(crate) fn set_misrouted(&self, is_misrouted: bool) {
+        self.accounts.is_misrouted.store(is_misrouted, Ordering::SeqCst);
     }
 
     /// Returns a function that brings back the users and service accounts as they are now.
@@ -284,6 +297,18 @@ impl super::TestService {
     pub(crate) fn tell_originals(&self, directories: Vec<DirectoryState>) {
         self.tell_sign_ins();
         *self.accounts.directories.lock().unwrap() = Some(directories);
+    }
+
+    /// Deletes a directory that the identity service does not list, and reports that.
+    pub(crate) async fn delete_directory(&self, id: Uuid) {
+        for user in self.accounts.users.lock().unwrap().values_mut() {
+            if user.provisioned_by_id == id.to_string() {
+                user.provisioned_by_id.clear();
+            }
+        }
+        // The deletion reads the accounts of the directory's people.
+        self.tell_sign_ins();
+        self.report_directory(id, 2, &[]).await;
     }
 
     /// Marks the address of an account as one that SCIM has given up.
@@ -333,6 +358,7 @@ impl ServiceAccountService for Accounts {
         &self,
         request: Request<ReserveClientIdRequest>,
     ) -> Result<Response<ReserveClientIdResponse>, Status> {
+        self.require_routed()?;
         let ReserveClientIdRequest { client_id: name, validate_only } = request.into_inner();
         if self.services.lock().unwrap().values().any(|it| it.name == name) {
             return Err(Status::already_exists("a service account has this name"));

@@ -5,7 +5,6 @@ use std::{collections::BTreeSet, sync::Arc};
 use api::organisation::v1::*;
 use prost::Message as _;
 use prost_types::FieldMask;
-use sea_orm::ConnectionTrait as _;
 use testkit::{HttpSink, TestInfra, eventually};
 use tonic::Status;
 
@@ -430,23 +429,4 @@ async fn an_onboarding_books_applications(test_infra: TestInfra) {
     let eve = fixture.person("eve@example.com");
     accept(&eve, &invitation.id).await.unwrap();
     assert!(scene.admits(&eve).await);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn limits_and_bookings_wait_for_the_upgrade_on_postgres() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    let Scene { fixture, staff, north, south, id, .. } = &scene;
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    cancel(staff, id, north).await.unwrap();
-    set(staff, id, "limited", false).await.unwrap();
-    let answers = [
-        reason(set(staff, id, "limited", true).await),
-        reason(book(staff, id, south).await),
-        reason(staff.applications().create_application(limited()).await),
-    ];
-    assert_eq!(answers, ["UPGRADE_IN_PROGRESS"; 3]);
-    released.commit().await.unwrap();
 }

@@ -1,11 +1,10 @@
-use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 
 use super::*;
 use crate::{
     applications::bookings::tests::{book, create_limited},
     entity::organisation::PLATFORM,
-    testing::{reason, violations},
+    testing::violations,
     tree::organisations::tests::locks::{behind, hold, release},
 };
 
@@ -203,26 +202,4 @@ async fn limiting_an_api_and_listing_it_wait_for_each_other_on_postgres() {
         limiting.unwrap();
         assert_eq!(violations(listing), ["application.apis"]);
     }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn new_apis_wait_for_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let (owner, root) = fixture.root("ABC").await;
-    let web = create(&owner, &root).await.id;
-    let api = create(&owner, &root).await.id;
-    let both = vec![entry(&web, false), entry(&api, false)];
-    set_apis(&owner, &web, both.clone()).await.unwrap();
-    let released = fixture.service.database.begin().await.unwrap();
-    released
-        .execute_unprepared("SET LOCAL application_name = 'usher-identity 0.4.0'")
-        .await
-        .unwrap();
-    set_apis(&owner, &web, vec![entry(&api, false)]).await.unwrap();
-    assert_eq!(reason(set_apis(&owner, &web, both.clone()).await), "UPGRADE_IN_PROGRESS");
-    let creation = CreateApplicationRequest { apis: both, ..new(&root) };
-    let refused = owner.applications().create_application(creation).await;
-    assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
-    released.commit().await.unwrap();
 }

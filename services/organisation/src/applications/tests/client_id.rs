@@ -1,4 +1,3 @@
-use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 
 use super::*;
@@ -29,6 +28,10 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
     }
     assert_eq!(reason(operator.create_application(keyed("late")).await), "RESOURCE_KEY_TAKEN");
     assert_eq!(fixture.reserved_client_ids(), ["shop-api", "shop-web"]);
+    fixture.set_misrouted(true);
+    let unreserved = operator.create_application(named(&root, "unreserved")).await;
+    assert_eq!(reason(unreserved), "PEER_UNAVAILABLE");
+    fixture.set_misrouted(false);
 
     let request = GetClientRequest { client_id: "shop-web".to_owned(), ..Default::default() };
     let mut identity = fixture.account("identity", "clients.read").applications();
@@ -58,21 +61,4 @@ async fn only_the_operator_chooses_a_text_client_id_and_only_once(test_infra: Te
         let refused = tenant.applications().create_application(named(&root, text)).await;
         assert_eq!(reason(refused), "SCOPE_MISSING", "{text}");
     }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_text_client_id_waits_for_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let (_, root) = fixture.root("ABC").await;
-    let mut operator = fixture.provisioning().applications();
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    let refused = operator.create_application(named(&root, "shop-web")).await;
-    assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
-    let uuid = "7D1F3C9E-52B4-4C8A-9E06-3A5B8F21D470";
-    operator.create_application(named(&root, uuid)).await.unwrap();
-    released.commit().await.unwrap();
-    operator.create_application(named(&root, "shop-web")).await.unwrap();
 }

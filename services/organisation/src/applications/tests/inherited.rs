@@ -348,27 +348,6 @@ async fn marking_is_like_adding_a_permission(test_infra: TestInfra) {
     assert_eq!(reason(refused), "GRANT_CEILING_EXCEEDED");
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn marking_waits_for_the_upgrade_on_postgres() {
-    let scene = Scene::set(TestInfra::postgres().await).await;
-    let Scene { fixture, owner, application, role, .. } = &scene;
-    let mut dry_run = Importer::open(&fixture.test_infra.infra, "other", true).await.unwrap();
-    let line = transfer::Role { key: "deputy".to_owned(), ..scene.export_role().await };
-    let released = fixture.service.database.begin().await.unwrap();
-    let name = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-    released.execute_unprepared(name).await.unwrap();
-    let deputy = CreateRoleRequest { key: "deputy".to_owned(), ..head(application) };
-    assert_eq!(reason(owner.roles().create_role(deputy).await), "UPGRADE_IN_PROGRESS");
-    let refusal = dry_run.role(&line, &mut Vec::new()).await.unwrap_err();
-    assert!(refusal.to_string().contains("finish the upgrade"), "{refusal}");
-    for (is_marked, expected) in [(true, "OK"), (false, "OK"), (true, "UPGRADE_IN_PROGRESS")] {
-        assert_eq!(mark(owner, role, is_marked).await, expected);
-    }
-    released.commit().await.unwrap();
-    assert_eq!(mark(owner, role, true).await, "OK");
-}
-
 async fn approval_is_needed_only_where_it_is_held(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, owner, root, trust, school, application, .. } = &scene;

@@ -346,28 +346,6 @@ async fn staff_have_access_on_behalf_of_the_platform(test_infra: TestInfra) {
     assert!(!scene.fixture.allows(&acting, &platform, "members.read").await);
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_platform_application_waits_for_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let mut client = fixture.platform_owner().await.applications();
-    let request = new(&PLATFORM.to_string());
-    let closed =
-        CreateApplicationRequest { for_organisations_below: Some(false), ..request.clone() };
-    let closed = client.create_application(closed).await.unwrap().into_inner().application.unwrap();
-    let mut opening = renaming(&closed.id, "Payroll");
-    opening.application.as_mut().unwrap().for_organisations_below = Some(true);
-    opening.update_mask.as_mut().unwrap().paths = vec!["for_organisations_below".to_owned()];
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(reason(client.create_application(request.clone()).await), "UPGRADE_IN_PROGRESS");
-    assert_eq!(reason(client.update_application(opening.clone()).await), "UPGRADE_IN_PROGRESS");
-    released.commit().await.unwrap();
-    client.update_application(opening).await.unwrap();
-    client.create_application(request).await.unwrap();
-}
-
 async fn a_callback_from_release_0_3_is_not_signed(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let Scene { fixture, staff, owner, north, application, .. } = &scene;

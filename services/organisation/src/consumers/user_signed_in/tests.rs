@@ -21,8 +21,6 @@ testkit::on_both_databases!(
     nothing_tells_of_the_sign_in_of_a_person_who_has_not_agreed,
     copies_without_an_event_are_unknown_until_the_timer_reads_them,
     #[long_on_postgres]
-    an_identity_service_of_an_earlier_release_is_asked_again,
-    #[long_on_postgres]
     a_member_without_a_known_sign_in_is_inactive_only_after_90_days,
     the_memberships_of_one_person_are_listed_within_the_subtree,
 );
@@ -198,19 +196,6 @@ async fn copies_without_an_event_are_unknown_until_the_timer_reads_them(test_inf
         (shown(&owner, &root, &ada).await == expected).then_some(())
     })
     .await;
-}
-
-async fn an_identity_service_of_an_earlier_release_is_asked_again(test_infra: TestInfra) {
-    let mut fixture = TestService::set(test_infra).await;
-    let (owner, root) = fixture.root("ABC").await;
-    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
-    fixture.tell_sign_ins();
-    users::refresh(&fixture.service, &[ada.id], Trigger::Refresh).await.unwrap();
-    assert_eq!(shown(&owner, &root, &ada).await, (String::new(), None));
-    fixture.change_account(&ada, |user| set_sign_in(user, None, true));
-    fixture.restart_after(Duration::seconds(1)).await;
-    let owner = fixture.renew(&owner);
-    assert!(eventually("the copy is read", async || shown(&owner, &root, &ada).await.1).await);
 }
 
 async fn a_member_without_a_known_sign_in_is_inactive_only_after_90_days(test_infra: TestInfra) {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use api::identity::v1::{ExportDirectoriesRequest, copy_service_client::CopyServiceClient};
 use kernel::AuditAction;
 use sea_orm::entity::prelude::*;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use super::{conflict_error, peer_error, repair_record, require_same_platform};
 use crate::{
@@ -17,13 +17,9 @@ use crate::{
     foundation::change::Change,
 };
 
-/// Returns true if a directory exists. `None` if the identity service is of 0.3.0 or earlier, and cannot tell.
-pub(crate) async fn exists(service: &Organisations, id: Uuid) -> Result<Option<bool>, DbErr> {
-    match read_original(service, id).await {
-        Ok(original) => Ok(Some(original.is_some())),
-        Err(status) if status.code() == Code::Unimplemented => Ok(None),
-        Err(status) => Err(peer_error(status)),
-    }
+/// Returns true if the identity service has this directory.
+pub(crate) async fn exists(service: &Organisations, id: Uuid) -> Result<bool, DbErr> {
+    Ok(read_original(service, id).await.map_err(peer_error)?.is_some())
 }
 
 async fn read_original(service: &Organisations, id: Uuid) -> Result<Option<Model>, Status> {

@@ -20,7 +20,6 @@ use api::{
 use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*};
 use service::Timer;
-use tonic::Code;
 
 use super::{identity, peer_error};
 use crate::{
@@ -50,12 +49,8 @@ pub(crate) fn timer(service: Organisations) -> Timer {
 /// Carries out one erasure. Returns false if none is due, or if it must wait.
 async fn advance(service: &Organisations) -> Result<bool, DbErr> {
     let mut queue = CopyServiceClient::new(identity(service).await?);
-    let claimed = match queue.claim_erasure(ClaimErasureRequest {}).await {
-        // The identity service is not upgraded yet.
-        Err(status) if status.code() == Code::Unimplemented => None,
-        answer => answer.map_err(peer_error)?.into_inner().erasure,
-    };
-    let Some(erasure) = claimed else { return Ok(false) };
+    let claimed = queue.claim_erasure(ClaimErasureRequest {}).await.map_err(peer_error)?;
+    let Some(erasure) = claimed.into_inner().erasure else { return Ok(false) };
     let mut found = clear(service, &erasure).await?;
     if let Some(found) = &mut found
         && !erase_deliveries(service, &erasure, found).await?
@@ -186,7 +181,7 @@ async fn erase_deliveries(
             Ok(answer) if answer.get_ref().is_done => {
                 found.earlier_users.extend(answer.into_inner().other_user_ids);
             }
-            Ok(_) | Err(Code::Unimplemented) => return Ok(false),
+            Ok(_) => return Ok(false),
             Err(code) => {
                 return Err(DbErr::Custom(format!("the notification service answered {code:?}")));
             }

@@ -12,7 +12,6 @@ use sea_orm::{
     sea_query::{Order, Query},
 };
 use service::{Timer, batch::MAX_REQUESTS};
-use tonic::Code;
 
 use super::{
     directories, identity, peer_error,
@@ -45,7 +44,7 @@ pub(crate) fn timer(service: Organisations) -> Timer {
     timer.every(Duration::from_secs(5))
 }
 
-/// Schedules a run at the start of a process: a release without the event log may have run since the last one.
+/// Schedules a run at the start of a process. New tables have none due, and releases without the event log lost events.
 ///
 /// The delay lets waiting events go first, and the instances of a rolling restart share one run.
 pub(crate) async fn schedule_after_start(service: &Organisations) -> Result<(), DbErr> {
@@ -69,15 +68,7 @@ pub(super) async fn compare_page(service: &Organisations) -> Result<bool, DbErr>
     let Some(after_id) = sync.after_id else { return Ok(false) };
     let mut client = CopyServiceClient::new(identity(service).await?);
     let request = ExportUserIdsRequest { after_id: after_id.to_string() };
-    let originals = match client.export_user_ids(request).await {
-        // The run waits for the upgrade of the identity service.
-        Err(status) if status.code() == Code::Unimplemented => return Ok(false),
-        answer => answer.map_err(peer_error)?.into_inner(),
-    };
-    // If the identity service has a database of its own, only it sees its older processes.
-    if originals.has_older_process && !sync.has_older_process {
-        full_sync::request_by(database.write(), now + BACKOFF).await?;
-    }
+    let originals = client.export_user_ids(request).await.map_err(peer_error)?.into_inner();
     let (stale, last_id) = if after_id.is_nil() {
         let stale = directories::compare(service).await?;
         let stale = stale.into_iter().map(|id| (Kind::Directory, id));

@@ -4,7 +4,6 @@ use api::identity::v1::{
     RepeatSuspensionRequest, User, UserStatus, copy_service_client::CopyServiceClient,
 };
 use sea_orm::DbErr;
-use tonic::Code;
 
 use super::{identity, peer_error};
 use crate::{Organisations, entity::person};
@@ -27,9 +26,6 @@ pub(super) async fn repeat(
         user_id: user.id.clone(),
         suspended_at: copied.map(api::timestamp),
     };
-    match CopyServiceClient::new(identity(service).await?).repeat_suspension(request).await {
-        // Releases up to 0.3.0 do not tell the time of a suspension.
-        Err(status) if status.code() == Code::Unimplemented => Ok(user),
-        answer => Ok(answer.map_err(peer_error)?.into_inner().user.unwrap_or(user)),
-    }
+    let answer = CopyServiceClient::new(identity(service).await?).repeat_suspension(request).await;
+    Ok(answer.map_err(peer_error)?.into_inner().user.unwrap_or(user))
 }

@@ -1,5 +1,5 @@
 use api::{
-    identity::v1::{DirectoryState, UserChange, UserChanged, UserStatus},
+    identity::v1::{DirectoryChanged, DirectoryState, UserChange, UserChanged, UserStatus},
     organisation::v1::InvitationState,
 };
 use db::full_sync;
@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     applications::tests as applications,
-    consumers::user_changed,
+    consumers::{remote_audit, user_changed},
     entity::{audit_record, feed_queue, person},
     invitations::tests::{accept, get},
     testing::{Account, TestService, whole_name},
@@ -32,6 +32,10 @@ testkit::on_both_databases!(
     a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page,
     the_state_that_was_read_last_wins_whatever_its_time,
     a_token_from_a_fast_clock_brings_back_no_name,
+    #[long_on_postgres]
+    a_suspension_that_cannot_be_repeated_stays_in_the_copy,
+    #[long_on_postgres]
+    a_misrouted_peer_fails_a_full_sync_and_a_directorys_deletion,
 );
 
 /// The number of the last full sync, and those of the repairs.
@@ -319,20 +323,7 @@ async fn a_run_is_weekly_or_after_a_gap_and_resumes_at_its_page(test_infra: Test
 
     crate::build(&fixture.test_infra.infra).await.unwrap();
     fixture.pass(Duration::minutes(10));
-    assert_eq!(fixture.finish_due_sync().await.run, first + 4, "0.3.0 may have run before a start");
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_run_follows_the_last_released_process_on_postgres() {
-    let (fixture, ..) = start(TestInfra::postgres().await).await;
-    let first = fixture.finish_due_sync().await.run;
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(fixture.finish_due_sync().await.run, first);
-    released.commit().await.unwrap();
-    assert_eq!(fixture.finish_due_sync().await.run, first + 1);
+    assert_eq!(fixture.finish_due_sync().await.run, first + 4, "a start schedules a run");
 }
 
 async fn the_state_that_was_read_last_wins_whatever_its_time(test_infra: TestInfra) {
@@ -395,4 +386,43 @@ async fn an_event_that_a_repair_has_overtaken_sends_no_second_webhook(test_infra
 
     fixture.report_account(&ada, owner.id, UserChange::Suspended).await;
     assert_eq!(published().await, before + 2, "the repair stands for no later event");
+}
+
+async fn a_suspension_that_cannot_be_repeated_stays_in_the_copy(test_infra: TestInfra) {
+    let (fixture, _, root) = start(test_infra).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    fixture.change_account(&ada, |user| {
+        user.set_status(UserStatus::Suspended);
+        user.suspended_at = Some(api::timestamp(fixture.now()));
+    });
+    assert_eq!(fixture.sync_copies().await, (1, 0));
+
+    // The identity service loses the suspension, and answers `RepeatSuspension` with `UNIMPLEMENTED`.
+    fixture.change_account(&ada, |user| {
+        user.set_status(UserStatus::Active);
+        user.suspended_at = None;
+    });
+    assert_eq!(fixture.sync_copies().await, (0, 1));
+    assert!(!fixture.allows(&ada, &root, "members.read").await);
+}
+
+async fn a_misrouted_peer_fails_a_full_sync_and_a_directorys_deletion(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.serve_only_rpcs().await;
+    // Without `tell_originals`, `ExportUserIds` answers `UNIMPLEMENTED`.
+    full_sync::request(fixture.service.database.write()).await.unwrap();
+    Box::pin(compare_page(&fixture.service)).await.unwrap_err();
+
+    let id = fixture.directory().await;
+    let deletion = DirectoryChanged {
+        directory_id: id.to_string(),
+        version: 2,
+        actor_id: id.to_string(),
+        ..Default::default()
+    };
+    let message = fixture.identity_event(api::events::DIRECTORY_CHANGED, id, &deletion);
+    fixture.set_misrouted(true);
+    remote_audit::handle(&fixture.service, message.clone()).await.unwrap_err();
+    fixture.set_misrouted(false);
+    remote_audit::handle(&fixture.service, message).await.unwrap();
 }

@@ -34,7 +34,7 @@ use crate::{
 const READS: usize = 8;
 
 /// The actions that can change the claims of a person. They count even if the copy stays as it is, because an
-/// earlier release may have updated it without a webhook.
+/// earlier release may have updated it without a webhook while the event was queued.
 const CHANGE_CLAIMS: [AuditAction; 7] = [
     AuditAction::UsersProvision,
     AuditAction::UsersUpdate,
@@ -198,16 +198,6 @@ impl<'a> AccountRead<'a> {
         };
         let is_missing = user.status() == UserStatus::Unspecified;
         let copied_at = copy.as_ref().and_then(|it| it.suspension_as_of);
-        // An identity service of 0.4.0 leaves out the given and family name of an unchanged account.
-        if let (Trigger::Refresh, Some(copy)) = (trigger, &copy)
-            && user.updated_at.as_ref().and_then(api::time) == Some(copy.as_of)
-            && user.display_name == copy.display_name
-            && user.given_name.is_empty()
-            && user.family_name.is_empty()
-        {
-            user.given_name.clone_from(&copy.given_name);
-            user.family_name.clone_from(&copy.family_name);
-        }
         let is_older = user.status() != UserStatus::Disposed
             && user.updated_at.as_ref().and_then(api::time).is_some_and(|it| Some(it) < copied_at);
         let is_trusted = match trigger {
@@ -232,7 +222,7 @@ impl<'a> AccountRead<'a> {
         let may_release = match (trigger, copy.as_ref().and_then(|it| it.provisioned_by)) {
             (Trigger::Event(event), _) => event.record.action == AuditAction::UsersProvision,
             (Trigger::FullSync, Some(former)) if user.provisioned_by_id.is_empty() => {
-                directories::exists(service, former).await? == Some(true)
+                directories::exists(service, former).await?
             }
             _ => false,
         };
@@ -311,7 +301,7 @@ impl<'a> AccountRead<'a> {
         } else {
             Revision::new(copy, &self.user, self.may_release, change.now)
         };
-        // Beside 0.3.0, only the event tells that a deactivation's consequences are due.
+        // Release 0.3.0 stored no time of a deactivation. Then only its event tells that the consequences are due.
         if let Trigger::Event(UserEvent { record, .. }) = self.trigger
             && record.action == AuditAction::UsersSuspend
             && self.user.provisioned_by_id == record.actor.0.to_string()

@@ -16,12 +16,11 @@ use crate::{
     foundation::grants::bookkeeping::copy_name,
     invitations::tests::{accept, invite_with, revoke},
     testing::{TestService, whole_name},
-    tree::organisations::tests::locks::{RELEASED, hold},
 };
 
 testkit::on_both_databases!(
     only_old_settled_rows_that_nothing_needs_are_pruned,
-    pruning_waits_for_emails_webhooks_and_released_processes,
+    pruning_waits_for_emails_and_webhooks,
 );
 
 async fn only_old_settled_rows_that_nothing_needs_are_pruned(test_infra: TestInfra) {
@@ -100,7 +99,7 @@ async fn only_old_settled_rows_that_nothing_needs_are_pruned(test_infra: TestInf
     assert_eq!(fixture.history("organisations.create", &root).await, 0);
 }
 
-async fn pruning_waits_for_emails_webhooks_and_released_processes(test_infra: TestInfra) {
+async fn pruning_waits_for_emails_and_webhooks(test_infra: TestInfra) {
     let mut fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("Acme").await;
     revoke(&owner, &fixture.invite(&owner, &root, "ada@example.com").await).await.unwrap();
@@ -121,11 +120,5 @@ async fn pruning_waits_for_emails_webhooks_and_released_processes(test_infra: Te
         (id, application_id, kind, invitation_id, queue, routing_key, payload, attempts, error, created_at, failed_at)
         SELECT id, id, '', id, '', '', search_name, 1, '', created_at, created_at FROM invitations";
     assert!(is_kept_after(webhook).await);
-    let nothing = "DELETE FROM failed_callbacks";
-    if matches!(fixture.test_infra.infra.settings.database_url, db::DatabaseUrl::Postgres(_)) {
-        let released = hold(&fixture, RELEASED).await;
-        assert!(is_kept_after(nothing).await);
-        released.commit().await.unwrap();
-    }
-    assert!(!is_kept_after(nothing).await);
+    assert!(!is_kept_after("DELETE FROM failed_callbacks").await);
 }

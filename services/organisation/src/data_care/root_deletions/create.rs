@@ -1,12 +1,14 @@
 use api::organisation::v1::{CreateRootDeletionRequest, CreateRootDeletionResponse};
-use db::migration::{Feature, is_blocked};
 use kernel::{AuditDetail, DisplayName, Fields, parse_id};
 use sea_orm::IntoActiveModel as _;
 
 use super::{find_archived_root, orphans};
 use crate::{
     Organisations,
-    entity::root_deletion::{DELETED_ROOT_RETENTION, Model},
+    entity::{
+        organisation,
+        root_deletion::{DELETED_ROOT_RETENTION, Model},
+    },
     error::Error,
     foundation::{audit::write::Record, call::Call, resource_keys::require_operator},
 };
@@ -29,13 +31,9 @@ pub(crate) async fn create(
     require_operator(service.database.read(), call, service.clock.now()).await?;
     let accounts =
         if erase_accounts { Some(orphans::find_members(service, id).await?) } else { None };
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     require_operator(&change, call, change.now).await?;
-    let feature = if erase_accounts { Feature::RootErasure } else { Feature::RootDeletion };
-    if is_blocked(&change, feature).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    change.lock_trees(&[id]).await?;
+    organisation::lock_trees(&change, &[id]).await?;
     let root = find_archived_root(&change, id).await?;
     if DisplayName::parse(&display_name).map_or(display_name, String::from) != root.display_name {
         return Err(Fields::rejected("display_name", "is not the name of the root").into());

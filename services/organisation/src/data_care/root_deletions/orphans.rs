@@ -34,7 +34,7 @@ pub(super) fn members(root: Uuid) -> Select<membership::Entity> {
 }
 
 /// Selects the members who have no place in another tree. Their applications and directories are not checked.
-pub(super) fn candidates(root: Uuid) -> Select<person::Entity> {
+fn candidates(root: Uuid) -> Select<person::Entity> {
     let consenting = members(root)
         .filter(Member::IsServiceAccount.eq(false))
         // Adding a stranger does not make their account the tenant's.
@@ -92,8 +92,7 @@ pub(super) async fn store(
 /// Checks the next stored accounts again, and adds the next invitees. Returns true once everybody is checked.
 ///
 /// This precedes the deletion, since only the whole tree tells its directories and invitees. The confirmation may have
-/// had too many people to check, or release 0.4.0 may have handled it. Invitees are stored this late because 0.4.0
-/// would erase them even after they have enrolled.
+/// had too many people to check, or release 0.4.0 may have handled it.
 pub(super) async fn check_batch(
     service: &Organisations,
     deletion: &root_deletion::Model,

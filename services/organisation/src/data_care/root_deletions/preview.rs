@@ -39,14 +39,8 @@ pub(crate) async fn preview(
     let database = service.database.read();
     require_operator(database, call, service.clock.now()).await?;
     let root = find_archived_root(database, id).await?;
-    let checked = async {
-        Ok((orphans::find_members(service, id).await?, orphans::count_invitees(service, id).await?))
-    };
-    let (accounts, invitee_count) = match checked.await {
-        // A deletion that keeps the accounts still needs the etag.
-        Err(Error::UpgradeInProgress) => (orphans::candidates(id), 0),
-        outcome => outcome?,
-    };
+    let accounts = orphans::find_members(service, id).await?;
+    let invitee_count = orphans::count_invitees(service, id).await?;
     let people = page.apply(accounts.clone(), None::<person::Column>, person::Column::UserId);
     let people = page.cut(people.all(database).await?, |it| it.user_id);
     let account = |it: person::Model| OrphanedAccount {

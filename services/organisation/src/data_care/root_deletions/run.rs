@@ -8,7 +8,6 @@ use std::time::Duration;
 use api::operations::v1::{
     PurgeAccountRequest, PurgeOrganisationsRequest, purge_service_client::PurgeServiceClient,
 };
-use db::migration::{Feature, is_blocked};
 use kernel::{AuditAction, Time};
 use sea_orm::{
     Order, QueryOrder as _,
@@ -71,21 +70,14 @@ pub(crate) async fn run(service: &Organisations) -> Result<bool, DbErr> {
     Ok(true)
 }
 
-/// Returns the due deletion whose turn it is, among those that need not wait for an upgrade.
+/// Returns the due deletion whose turn it is.
 async fn find_next(connection: &db::Connection, now: Time) -> Result<Option<Model>, DbErr> {
     let last_turn = Func::coalesce([Column::AttemptedAt, Column::CheckAttemptedAt].map(Expr::col));
     let due = Entity::find()
         .filter(Column::FinishedAt.is_null())
         .filter(Column::DueAt.lte(now))
         .order_by_with_nulls(Expr::from(last_turn), Order::Asc, NullOrdering::First);
-    let Some(next) = due.clone().one(connection).await? else { return Ok(None) };
-    if is_blocked(connection, Feature::RootDeletion).await? {
-        return Ok(None);
-    }
-    if next.erases_accounts && is_blocked(connection, Feature::RootErasure).await? {
-        return due.filter(Column::ErasesAccounts.eq(false)).one(connection).await;
-    }
-    Ok(Some(next))
+    due.one(connection).await
 }
 
 /// Cancels the deletion of a root that release 0.3.0 has restored.
@@ -227,7 +219,7 @@ fn usage_error(error: Error) -> DbErr {
     match error {
         Error::Database(error) => error,
         Error::Peer(status) => peer_error(*status),
-        _ => DbErr::Custom("erasing accounts waits for the identity service's upgrade".to_owned()),
+        error => DbErr::Custom(format!("{error:?}")),
     }
 }
 

@@ -19,11 +19,7 @@ use crate::{
     directory_groups::groups::tests::create_mapping,
     entity::organisation::PLATFORM,
     testing::{Account, TestService, reason, violations},
-    tree::organisations::tests::{
-        self as organisations, archive, get,
-        locks::{RELEASED, hold},
-        restore,
-    },
+    tree::organisations::tests::{self as organisations, archive, get, restore},
 };
 
 testkit::on_both_databases!(
@@ -344,16 +340,4 @@ async fn a_root_that_a_released_process_has_restored_is_kept(test_infra: TestInf
     finish(&fixture).await;
     get(&fixture.operator(), &school).await.unwrap();
     assert_eq!(fixture.history("organisations.cancel_deletion", &root).await, 1);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_deletion_waits_for_released_processes() {
-    let Scene { fixture, root, other, .. } = Scene::set(TestInfra::postgres().await).await;
-    schedule(&fixture, &root).await;
-    let request = confirmation(&fixture, &other).await;
-    let _released = hold(&fixture, RELEASED).await;
-    assert_eq!(reason(create(&fixture.operator(), request).await), "UPGRADE_IN_PROGRESS");
-    finish(&fixture).await;
-    assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
 }

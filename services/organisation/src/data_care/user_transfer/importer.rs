@@ -15,7 +15,7 @@ use crate::{
     entity::{application, application_access, organisation},
     error::Error,
     foundation::writers::Outdated,
-    shared_rules::{attribute_upgrade_gate, consequences},
+    shared_rules::consequences,
 };
 
 /// Imports organisations, roles, and the rights of people. It sends no email.
@@ -32,8 +32,6 @@ pub struct Importer {
 
 impl Importer {
     /// Prepares an import from a source.
-    ///
-    /// Releases before 0.3.0 ignore former subjects, so the first import locks them out.
     pub async fn open(infra: &Infra, source: &str, is_dry_run: bool) -> anyhow::Result<Self> {
         let database = infra.tables(&TABLES).await?;
         Ok(Self {
@@ -67,9 +65,6 @@ impl Importer {
     /// Refuses the people whose memberships or subjects are wrong, before they get an account.
     pub async fn check(&mut self, entries: &mut [Entry]) -> anyhow::Result<()> {
         let database = self.service.database.read();
-        if entries.iter().any(has_attributes) {
-            attribute_upgrade_gate::require_open(database).await.map_err(failure)?;
-        }
         let catalogue = self.catalogue(database, entries).await?;
         let now = self.service.clock.now();
         for entry in entries.iter_mut().filter(|entry| entry.is_accepted()) {
@@ -89,9 +84,6 @@ impl Importer {
     /// Stores the copies, former subjects and rights of the entries that have an account, in one transaction. No
     /// account may occur twice.
     pub async fn grant(&mut self, entries: &mut [Entry]) -> anyhow::Result<()> {
-        if !self.is_dry_run && entries.iter().any(|entry| entry.account.is_some()) {
-            db::migration::lock_out_older(&self.service.database).await?;
-        }
         for entry in entries.iter().filter(|entry| !entry.is_accepted()) {
             subjects::release(&mut self.claims, &entry.person);
         }

@@ -16,7 +16,6 @@ use crate::{
     },
     error::Error,
     foundation::{audit::write::Record, change::Change, resource_keys::ORGANISATION},
-    shared_rules::attribute_upgrade_gate,
     tree::organisations::{depth_limit::require_depth, external_id, platform_attributes, store},
 };
 
@@ -31,9 +30,6 @@ pub(super) async fn import(
     losses: &mut Vec<String>,
 ) -> Result<Outcome, Error> {
     let change = service.begin_as_usher(AuditAction::OrganisationsCreate).await?;
-    if !line.attributes.is_empty() {
-        attribute_upgrade_gate::require_open(&change).await?;
-    }
     let parent = if line.parent.is_empty() { transfer::PLATFORM } else { &line.parent };
     let none = Catalogue::default();
     let earlier = planned.as_deref().unwrap_or(&none);

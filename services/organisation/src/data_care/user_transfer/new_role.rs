@@ -52,12 +52,7 @@ pub(super) async fn import(
         None => Outcome::Created,
     };
     match (planned, &outcome) {
-        (Some(planned), Outcome::Created) => {
-            if described.applies_below {
-                definition::require_inheritance_support(&change).await?;
-            }
-            planned.add_role(described);
-        }
+        (Some(planned), Outcome::Created) => planned.add_role(described),
         (Some(_), _) => {}
         (None, _) => {
             if outcome == Outcome::Created {

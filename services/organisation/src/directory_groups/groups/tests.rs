@@ -67,7 +67,6 @@ impl TestService {
     /// Provisions, deactivates or reactivates a person.
     pub(crate) async fn provision(&self, who: &Account, directory: Uuid, is_active: bool) {
         self.change_account(who, |user| {
-            user.etag = "1".to_owned();
             user.provisioned_by_id = directory.to_string();
             user.set_status(if is_active { UserStatus::Active } else { UserStatus::Suspended });
             user.suspension_causes.clear();

@@ -25,8 +25,7 @@ use crate::{
 
 pub(crate) use inherited_branding::{appearance, fill_time_zones, help_text, help_text_for_person};
 pub(crate) use locks::{
-    lock_all_trees, lock_organisation, lock_roles, lock_roles_of_roots, lock_trees,
-    lock_trees_shared,
+    lock_organisation, lock_roles, lock_roles_of_roots, lock_trees, lock_trees_shared,
 };
 pub(crate) use suspension::{gives_access, is_not_suspended};
 

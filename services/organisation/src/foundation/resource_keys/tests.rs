@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api::{operations::v1::*, organisation::v1::*};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use prost_types::FieldMask;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use sea_orm::EntityTrait as _;
 use testkit::{HttpRequest, HttpSink, TestInfra, eventually};
 use tonic::Status;
 
@@ -357,7 +357,6 @@ async fn a_chosen_webhook_secret_signs_until_it_is_rotated(mut test_infra: TestI
     let rotation = RotateCallbackSecretRequest { id: id.clone(), ..Default::default() };
     let rotated =
         tenant.applications().rotate_callback_secret(rotation).await.unwrap().into_inner();
-    // Usher 0.2.0 knows no chosen secrets. If it rotates one, it shows the derived secret.
     let stored = application::Entity::find_by_id(kernel::parse_id(&id).unwrap());
     let seed = stored.one(fixture.service.database.read()).await.unwrap().unwrap().callback_seed();
     let derived = fixture.service.callback_key.secret(seed);
@@ -387,16 +386,4 @@ async fn an_update_that_is_only_validated_changes_nothing(test_infra: TestInfra)
         tenant.organisations().get_organisation(GetOrganisationRequest { id: root.clone() }).await;
     assert_eq!(stored.unwrap().into_inner().organisation.unwrap().display_name, "Acme");
     assert_eq!(fixture.history("organisations.update", &root).await, 0);
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn apply_cannot_begin_beside_release_0_2_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let released = fixture.service.database.begin().await.unwrap();
-    for (version, expected) in [("", "UPGRADE_IN_PROGRESS"), (" 0.3.0", "OK")] {
-        let rename = format!("SET LOCAL application_name = 'usher-organisation{version}'");
-        released.execute_unprepared(&rename).await.unwrap();
-        assert_eq!(reason(keys(&fixture.provisioning()).await), expected);
-    }
 }

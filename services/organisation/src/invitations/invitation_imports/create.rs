@@ -1,9 +1,9 @@
 use api::organisation::v1::{CreateInvitationImportRequest, CreateInvitationImportResponse};
-use kernel::{Attributes, Country, Duration, Fields, Malformed, parse_id};
+use kernel::{Country, Duration, Fields, Malformed, parse_id};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, PaginatorTrait as _, QueryFilter as _,
 };
-use sheet::{Content, Encoding, Sheet, attribute_key};
+use sheet::{Content, Encoding, Sheet};
 
 use super::{file, known_names, to_proto};
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     error::Error,
     foundation::{audit::write::Record, call::Call},
     invitations::offer::Offer,
-    shared_rules::{attribute_upgrade_gate, people},
+    shared_rules::people,
 };
 
 /// Retention of an invitation import, with the names and email addresses in its rows.
@@ -90,11 +90,6 @@ pub(crate) async fn create(
         rights.require(Permission::OrganisationsRead)?;
     }
     let database = service.database.read();
-    // An earlier release would invite the rows without their attributes.
-    let read = sheet.columns.iter().filter(|(_, header)| !header.is_empty());
-    if read.filter_map(|(name, _)| attribute_key(name)).any(|key| key != Attributes::INSTITUTION) {
-        attribute_upgrade_gate::require_open(database).await?;
-    }
     let application = parse_id(&defaults.application_id).ok();
     sheet.directory =
         known_names::load(database, organisation, application, with_organisations).await?.into();

@@ -1,7 +1,6 @@
 //! The two steps that add a member without an invitation.
 
 use api::organisation::v1::MembershipMailDue;
-use db::migration::{Feature, is_blocked};
 use kernel::{Duration, PersonName, Time, Uuid, parse_id};
 
 use super::{
@@ -127,7 +126,7 @@ impl Admission {
                 added_by_id: call.subject.to_string(),
                 invitation_id: String::new(),
                 root_id: organisation::root(change, organisation).await?.to_string(),
-                moved: is_move && !is_blocked(change, Feature::MoveEmails).await?,
+                moved: is_move,
             });
         }
         consequences::apply(change, difference, Cause::Addition { mail, offered, is_move }).await?;

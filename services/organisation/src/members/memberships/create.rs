@@ -12,7 +12,7 @@ use crate::{
     error::Error,
     foundation::{call::Call, grants::Holding},
     members::roles,
-    shared_rules::{attribute_upgrade_gate, consequences::settlement},
+    shared_rules::consequences::settlement,
 };
 
 /// Adds an existing user or service account to an organisation.
@@ -60,9 +60,6 @@ pub(crate) async fn create(
     else {
         return Err(Error::Invalid(fields));
     };
-    if !attributes.is_empty() {
-        attribute_upgrade_gate::require_open(service.database.read()).await?;
-    }
     let offer = Holding { attributes, ..Holding::new(roles.clone(), validity) };
     let key = (subject, organisation);
     let admission =

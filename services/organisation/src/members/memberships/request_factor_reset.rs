@@ -3,7 +3,6 @@ use api::{
     organisation::v1::{RequestMemberFactorResetRequest, RequestMemberFactorResetResponse},
 };
 use cache::RateLimit;
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed, Uuid, parse_id};
 
 use crate::{
@@ -44,9 +43,6 @@ pub(crate) async fn request_factor_reset(
     if member.ok_or(Error::MembershipNotFound)?.is_service_account || subject == call.subject {
         return Err(Fields::rejected("user_id", Malformed("another person than you")).into());
     }
-    if is_blocked(database, Feature::MemberFactorResets).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     // No limit counts for the person alone, because one tenant would notice the requests of another.
     let limits = [
         (RESET_REQUESTS_PER_CALLER, call.subject.to_string()),
@@ -77,7 +73,6 @@ pub(crate) async fn request_factor_reset(
 
 #[cfg(test)]
 mod tests {
-    use sea_orm::ConnectionTrait as _;
     use testkit::TestInfra;
     use tonic::Status;
 
@@ -118,19 +113,5 @@ mod tests {
         assert_eq!(fixture.history("members.request_factor_reset", &ada.id.to_string()).await, 3);
         fixture.grant(&ada, other.parse().unwrap(), &["user"]).await;
         ask(&eve, &other, &ada, "").await.expect("each tenant has its own limit");
-    }
-
-    #[tokio::test]
-    #[ignore = "needs PostgreSQL: cargo xtask test"]
-    async fn it_waits_for_the_upgrade_on_postgres() {
-        let fixture = TestService::set(TestInfra::postgres().await).await;
-        let (owner, root) = fixture.root("ABC Holdings").await;
-        let ada = fixture.member("ada@example.com", &root, &["user"]).await;
-        let released = fixture.service.database.begin().await.unwrap();
-        let rename = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-        released.execute_unprepared(rename).await.unwrap();
-        assert_eq!(reason(ask(&owner, &root, &ada, "").await), "UPGRADE_IN_PROGRESS");
-        released.commit().await.unwrap();
-        ask(&owner, &root, &ada, "").await.unwrap();
     }
 }

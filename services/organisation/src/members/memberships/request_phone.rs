@@ -3,7 +3,6 @@ use api::{
     organisation::v1::{RequestMemberPhoneUpdateRequest, RequestMemberPhoneUpdateResponse},
 };
 use cache::RateLimit;
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed, parse_id};
 use sea_orm::EntityTrait as _;
 
@@ -40,9 +39,6 @@ pub(crate) async fn request_phone(
     if member.ok_or(Error::MembershipNotFound)?.is_service_account {
         return Err(Fields::rejected("user_id", Malformed("a person")).into());
     }
-    if is_blocked(service.database.read(), Feature::PhoneRequests).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     let limits = [
         (PHONE_REQUESTS_PER_CALLER, call.subject.to_string()),
         (PHONE_REQUESTS_PER_MEMBER, format!("{organisation}:{subject}")),
@@ -68,7 +64,6 @@ pub(crate) async fn request_phone(
 
 #[cfg(test)]
 mod tests {
-    use sea_orm::ConnectionTrait as _;
     use testkit::TestInfra;
 
     use super::*;
@@ -109,19 +104,5 @@ mod tests {
         }
         assert_eq!(reason(ask(&owner, &root, &ada, "").await), "TOO_MANY_PHONE_REQUESTS");
         assert_eq!(fixture.history("members.request_phone", &ada.id.to_string()).await, 3);
-    }
-
-    #[tokio::test]
-    #[ignore = "needs PostgreSQL: cargo xtask test"]
-    async fn a_phone_request_waits_for_the_upgrade_on_postgres() {
-        let fixture = TestService::set(TestInfra::postgres().await).await;
-        let (owner, root) = fixture.root("ABC Holdings").await;
-        let ada = fixture.member("ada@example.com", &root, &["user"]).await;
-        let released = fixture.service.database.begin().await.unwrap();
-        let rename = "SET LOCAL application_name = 'usher-notification 0.3.0'";
-        released.execute_unprepared(rename).await.unwrap();
-        assert_eq!(reason(ask(&owner, &root, &ada, "").await), "UPGRADE_IN_PROGRESS");
-        released.commit().await.unwrap();
-        ask(&owner, &root, &ada, "").await.unwrap();
     }
 }

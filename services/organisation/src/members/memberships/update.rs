@@ -21,7 +21,6 @@ use crate::{
         grants::{Holding, Member, last_owner},
     },
     shared_rules::{
-        attribute_upgrade_gate,
         consequences::{self, Cause, settlement},
         credential_approval,
     },
@@ -94,9 +93,6 @@ pub(crate) async fn update(
     let attributes = Fields::only("membership.attributes", held.merge(&attributes))?;
     let rules = Rules { call, rights: &rights, member, now: change.now };
     let grant = rules.update(&after, validity, attributes)?;
-    if !grant.holding().attributes.is_subset_of(held) {
-        attribute_upgrade_gate::require_open(&change).await?;
-    }
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }

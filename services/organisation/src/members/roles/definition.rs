@@ -1,11 +1,9 @@
 use api::organisation::v1::Role;
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, Malformed, Mask};
 
 use crate::{
     domain::{application_permission, permission::Permissions},
     entity::role,
-    error::Error,
 };
 
 /// Reads what a role allows and who can grant it, for the request that creates it and the one that changes it.
@@ -44,14 +42,6 @@ pub(crate) fn read(
             fields.reject(format!("{prefix}applies_below"), ONLY_OF_APPLICATION);
         }
     }
-}
-
-/// Refuses to mark a role `applies_below` while an older release runs, which would deny the access below.
-pub(crate) async fn require_inheritance_support(connection: &db::Connection) -> Result<(), Error> {
-    if is_blocked(connection, Feature::InheritedRoles).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    Ok(())
 }
 
 /// The error for `given_below` or `applies_below` of another role.

@@ -60,10 +60,10 @@ async fn delete_step(
     id: Uuid,
     replacement: Option<&RoleKey>,
 ) -> Result<Option<DeleteRoleResponse>, Error> {
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     let seen = authorise(call, &change, id).await?;
     // Nobody can make it a default role now, and no organisation can move to or from this root.
-    change.lock_trees(&[seen.organisation]).await?;
+    organisation::lock_trees(&change, &[seen.organisation]).await?;
     // Nobody can grant this role to a member now.
     organisation::lock_roles(&change, seen.role.owner_id, true).await?;
     role::Entity::find_by_id(id).lock(LockType::Update).one(change.connection()).await?;

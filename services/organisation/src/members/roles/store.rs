@@ -5,7 +5,7 @@ use kernel::{AuditDetail, DisplayName, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Event;
 
-use super::{definition, reserved_definitions};
+use super::reserved_definitions;
 use crate::{
     domain::role::{BuiltIn, RoleKey},
     entity::{organisation, role},
@@ -52,9 +52,6 @@ pub(crate) async fn write(
 ) -> Result<(), Error> {
     let replaced = created.replaces().map(BuiltIn::role);
     let replacement = grantor.define(replaced.as_ref(), created.role())?;
-    if created.applies_below {
-        definition::require_inheritance_support(change).await?;
-    }
     reserved_definitions::require_to_define(change, grantor.rights, replaced.as_ref(), created)
         .await?;
     insert(change, created, replacement).await?;

@@ -95,9 +95,6 @@ pub(crate) async fn update(
         let application = requested.owner_id;
         return Err(Denied::ApplicationRoleNotInvitable { key: requested.key, application }.into());
     }
-    if gains_reach {
-        definition::require_inheritance_support(&change).await?;
-    }
     let before = found.role.version;
     if !db::etag_matches(&role.etag, before) {
         return Err(Error::EtagMismatch);

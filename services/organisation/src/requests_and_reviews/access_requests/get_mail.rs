@@ -1,10 +1,7 @@
 use api::organisation::v1::{
     AccessRequestMail, GetAccessRequestMailRequest, GetAccessRequestMailResponse,
 };
-use db::{
-    DbErr,
-    migration::{Feature, is_blocked},
-};
+use db::DbErr;
 use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 
@@ -101,7 +98,7 @@ async fn application_link(
     mail: AccessRequestMail,
 ) -> Result<Option<String>, DbErr> {
     let is_approval = mail == AccessRequestMail::Decided && found.state == State::Approved;
-    if !is_approval || is_blocked(service.database.read(), Feature::ApplicationLinks).await? {
+    if !is_approval {
         return Ok(None);
     }
     let database = service.database.read();

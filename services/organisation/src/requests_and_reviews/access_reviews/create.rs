@@ -1,5 +1,4 @@
 use api::organisation::v1::{CreateAccessReviewRequest, CreateAccessReviewResponse};
-use db::migration::{Feature, is_blocked};
 use kernel::{Duration, Fields, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*};
 
@@ -32,9 +31,6 @@ pub(crate) async fn create(
     let due_at = read_due_date(&mut fields, request.due_at, change.now);
     let months = read_repetition(&mut fields, request.repeat_months);
     let ((application_id, due_at), months) = application.zip(due_at).zip(months).ok_or(fields)?;
-    if is_blocked(&change, Feature::AccessReviews).await? {
-        return Err(Error::UpgradeInProgress);
-    }
     let draft = Model {
         organisation_id: place,
         is_recursive: request.recursive,

@@ -3,7 +3,6 @@
 //! Each step commits with its events, so it happens exactly once, even after a crash.
 
 use api::organisation::v1::{AccessReviewMail as Mail, AccessReviewMailDue};
-use db::migration::{Feature, is_blocked};
 use kernel::{AuditAction, AuditDetail, Duration, Months, Time};
 use sea_orm::{
     ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
@@ -73,9 +72,6 @@ pub(super) async fn run(service: &Organisations) -> Result<bool, DbErr> {
     let due = Entity::find().filter(Column::StepAt.lte(service.clock.now()));
     let due = due.order_by_asc(Column::StepAt).one(service.database.read()).await?;
     let Some(due) = due else { return Ok(false) };
-    if is_blocked(service.database.read(), Feature::AccessReviews).await? {
-        return Ok(false);
-    }
     let taken = Box::pin(try_step(service, &due)).await;
     if !matches!(taken, Ok(true)) {
         // Other reviews go first.
@@ -172,7 +168,7 @@ pub(super) async fn ask_late(
     let Some(first) = people.first().filter(|_| review.state == State::Open) else { return Ok(()) };
     let pending = item::assigned(review.id, Some(first.place)).filter(item::is_pending());
     let pending = pending.limit(scan::BATCH_ITEMS as u64 + 1).all(change.connection()).await?;
-    if pending.len() > scan::BATCH_ITEMS || is_blocked(change, Feature::AccessReviews).await? {
+    if pending.len() > scan::BATCH_ITEMS {
         return Ok(());
     }
     for member in Present::read(change, review, &pending, change.now).await?.members.values() {

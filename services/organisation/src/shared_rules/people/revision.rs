@@ -51,9 +51,7 @@ impl Revision {
         let deactivated_at = user.deactivated_at.as_ref().and_then(api::time);
         let is_missed = deactivated_at > before.suspension_as_of;
         let directory = parse_id(&user.provisioned_by_id).ok();
-        // An identity service that sets no etag knows nothing of provisioning.
-        let is_released = may_release && !user.etag.is_empty();
-        if directory.is_some() || is_released || user.status() == UserStatus::Disposed {
+        if directory.is_some() || may_release || user.status() == UserStatus::Disposed {
             after.provisioned_by = directory;
             after.is_deactivated =
                 user.suspension_causes().any(|it| it == SuspensionCause::Directory);

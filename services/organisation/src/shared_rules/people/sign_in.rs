@@ -19,15 +19,14 @@ pub(super) fn apply(copy: Model, user: &User, now: Time) -> Model {
         observed_since: has_mfa.map(|_| copy.observed_since.unwrap_or(day_of(now))),
         // An identity provider may ask for a factor of its own.
         has_mfa: has_mfa.filter(|has_mfa| *has_mfa || user.directory_id.is_empty()),
-        // An identity service of an earlier release tells nothing of this, so the timer asks again.
-        sign_in_as_of: if is_enrolled(user) && has_mfa.is_none() { UNREAD } else { now },
+        sign_in_as_of: now,
         ..copy
     }
 }
 
-/// Returns whether the address of an account is unverified. `None` if the account does not tell.
+/// Returns whether the address of an account is unverified. `None` unless the account is enrolled.
 pub(super) fn is_unverified(user: &User) -> Option<bool> {
-    (is_enrolled(user) && user.has_mfa.is_some()).then_some(user.email_unverified)
+    is_enrolled(user).then_some(user.email_unverified)
 }
 
 /// Stores the sign-in and the MFA status of an account that was read after its copy.

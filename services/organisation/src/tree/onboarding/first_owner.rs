@@ -13,7 +13,7 @@ use crate::{
     error::Error,
     foundation::{call::Call, change::Change},
     invitations::{draft::Draft, store::create_one},
-    shared_rules::{attribute_upgrade_gate, offers},
+    shared_rules::offers,
 };
 
 const FIELD: &str = "owner.";
@@ -70,9 +70,6 @@ pub(super) async fn invite(
     draft.offer.require(policy.required_fields(), &mut fields, FIELD);
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
-    }
-    if !draft.offer.attributes.is_empty() {
-        attribute_upgrade_gate::require_open(change).await?;
     }
     add_access(change, &mut draft).await?;
     offers::require_address(change, &policy, draft.email.as_str()).await?;

@@ -34,9 +34,9 @@ pub(crate) async fn archive(
     let id = Fields::only("id", parse_id(&id))?;
     organisation::require_not_platform(id)?;
 
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     service.rights(call, &change, id).await?.require(Permission::OrganisationsArchive)?;
-    change.lock_trees(&[id]).await?;
+    organisation::lock_trees(&change, &[id]).await?;
     let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
     let found = Entity::find_by_id(id).one(change.connection()).await?;

@@ -1,6 +1,5 @@
 //! Plans a move of an organisation to another parent. The preview and the move itself use the same plan.
 
-use db::migration::{Feature, is_blocked};
 use kernel::{Uuid, sha256};
 use sea_orm::{
     DbErr, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
@@ -10,7 +9,6 @@ use sea_orm::{
 use super::{depth_limit::require_depth, external_id::taken_by, move_service_accounts::Bindings};
 use crate::{
     Organisations,
-    directory_groups::group_mappings::moved_subtree,
     domain::{
         permission::Permission,
         rights::{Denied, Rights},
@@ -114,7 +112,6 @@ impl MovePlan {
 /// - [`Error::DepthExceeded`] if the tree would become too deep.
 /// - [`Error::RoleLeftBehind`] if a custom role of the old root is in use in the moved organisations.
 /// - [`Error::ExternalIdExists`] if an organisation of the new root has the external identifier of a moved one.
-/// - [`Error::UpgradeInProgress`] if it would disable group mappings while a process of 0.3.0 or earlier runs.
 /// - [`Error::LastOwner`] if it would become a root without a permanent owner who stays.
 /// - [`Denied::Reservation`] if either root has reserved roles, and the caller may not move at the platform.
 /// - [`Denied::AboveCeiling`] if the members would get another `user` or `approver` that the caller cannot
@@ -247,10 +244,6 @@ async fn refuse(
             organisation::find_shared_external_id(connection, moved.id, plan.new_root()).await?;
         if let Some(other) = shared {
             return Err(taken_by(connection, call, other, service.clock.now()).await?);
-        }
-        let has_mappings = !moved_subtree::enabled(connection, moved.id).await?.is_empty();
-        if has_mappings && is_blocked(connection, Feature::DisabledGroupMappings).await? {
-            return Err(Error::UpgradeInProgress);
         }
     }
     let becomes_root = after.is_empty();

@@ -68,12 +68,12 @@ pub(crate) async fn move_to(
 
     let bindings = Bindings::read(service, call, id).await?;
 
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     move_plan::authorise(service, call, &change, id, new_parent).await?;
     moved_subtree::lock_directories(&change, id).await?;
     // A new root needs no lock: until the commit, others find the old one.
     let trees = [id, new_parent.unwrap_or(id)];
-    change.lock_trees(&trees).await?;
+    organisation::lock_trees(&change, &trees).await?;
     for tree in trees {
         organisation::lock_roles(&change, tree, true).await?;
     }

@@ -1,9 +1,6 @@
 //! Only the platform changes which roles are reserved in a root, or which organisations that covers.
 
-use db::{
-    DbErr,
-    migration::{Feature, is_blocked},
-};
+use db::DbErr;
 use kernel::{Fields, Uuid};
 
 use super::move_plan::MovePlan;
@@ -11,7 +8,7 @@ use crate::{
     directory_groups::group_mappings::moved_subtree,
     domain::{
         permission::Permission,
-        rights::{Denied, ReservedRoles, Rights},
+        rights::{Denied, Rights},
         role::RoleKey,
     },
     entity::{organisation, role},
@@ -51,11 +48,6 @@ pub(super) async fn plan(
         let why =
             "changing reserved_roles needs the permission organisations.update at the platform";
         return Err(Denied::Reservation(why).into());
-    }
-    let before = ReservedRoles(found.reserved_roles.clone());
-    let reserves_more = roles.iter().any(|role| !before.contains(role));
-    if reserves_more && is_blocked(change, Feature::ReservedRoles).await? {
-        return Err(Error::UpgradeInProgress);
     }
     Ok(stored)
 }

@@ -30,10 +30,10 @@ pub(crate) async fn restore(
     let id = Fields::only("id", parse_id(&id))?;
     organisation::require_not_platform(id)?;
 
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     service.rights(call, &change, id).await?.require(Permission::OrganisationsArchive)?;
     moved_subtree::lock_directories(&change, id).await?;
-    change.lock_trees(&[id]).await?;
+    organisation::lock_trees(&change, &[id]).await?;
     let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
     if root_deletion::covers(&change, id).await? {

@@ -26,7 +26,7 @@ use crate::{
         facts::{self, Kind},
         writers::{self, Outdated, Update},
     },
-    shared_rules::{attribute_upgrade_gate, consequences},
+    shared_rules::consequences,
 };
 
 pub(super) const POLICY: &str = "invitation_policy";
@@ -82,9 +82,6 @@ impl NewOrganisation {
         rights: &Rights,
     ) -> Result<(), Error> {
         let Self { display_name, external_id, policy, sign_in, attributes } = self;
-        if !attributes.is_empty() {
-            attribute_upgrade_gate::require_open(change).await?;
-        }
         let is_root = parent == PLATFORM;
         let above = organisation::Entity::find_by_id(parent).one(change.connection()).await?;
         let above = above.ok_or(Error::OrganisationNotFound)?;

@@ -21,7 +21,7 @@ use crate::{
     entity::organisation::{self, Column, PLATFORM},
     error::Error,
     foundation::{audit::write::Record, call::Call, change::Change, writers::Update},
-    shared_rules::{attribute_upgrade_gate, consequences},
+    shared_rules::consequences,
 };
 
 const POLICY: &str = "organisation.invitation_policy";
@@ -158,7 +158,7 @@ pub(crate) async fn update(
         }
     }
     if mask.has("attributes") {
-        columns.push(plan_attributes(&change, &rights, &found, &attributes, is_billing).await?);
+        columns.push(plan_attributes(&rights, &found, &attributes, is_billing)?);
     }
     if let Some(keys) = &reserved {
         let stored = reservation::plan(&change, &rights, &found, keys).await?;
@@ -191,8 +191,7 @@ pub(crate) async fn update(
 }
 
 /// Checks a change of a locked organisation's attributes, and returns their column.
-async fn plan_attributes(
-    change: &Change<'_>,
+fn plan_attributes(
     rights: &Rights,
     found: &organisation::Model,
     changes: &BTreeMap<String, String>,
@@ -203,9 +202,6 @@ async fn plan_attributes(
     let after = Fields::only("organisation.attributes", after)?;
     if !is_billing {
         platform_attributes::require(rights, &before, &after)?;
-    }
-    if !after.is_subset_of(&before) {
-        attribute_upgrade_gate::require_open(change).await?;
     }
     Ok((Column::Attributes, after.to_stored().into()))
 }

@@ -8,6 +8,7 @@ use super::authorise;
 use crate::{
     Organisations,
     directory_groups::group_mappings::moved_subtree,
+    entity::organisation,
     error::Error,
     foundation::{audit::write::Record, call::Call, writers},
     shared_rules::consequences,
@@ -26,10 +27,10 @@ pub(crate) async fn resume(
     let ResumeOrganisationRequest { id, request_id: _ } = request;
     let id = Fields::only("id", parse_id(&id))?;
 
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     authorise(&change, call, id).await?;
     moved_subtree::lock_directories(&change, id).await?;
-    change.lock_trees(&[id]).await?;
+    organisation::lock_trees(&change, &[id]).await?;
     let rights = authorise(&change, call, id).await?;
     let outdated = writers::organisations::set_suspended(&change, id, false, change.now).await?;
     if let Some(outdated) = outdated {

@@ -1,7 +1,6 @@
 use api::organisation::v1::{
     OrganisationChanged, SuspendOrganisationRequest, SuspendOrganisationResponse,
 };
-use db::migration::{Feature, is_blocked};
 use kernel::{Fields, parse_id};
 use sea_orm::ColumnTrait as _;
 use service::Event;
@@ -10,7 +9,7 @@ use super::authorise;
 use crate::{
     Organisations,
     domain::note::Note,
-    entity::organisation::{Column, Entity},
+    entity::organisation::{self, Column, Entity},
     error::Error,
     foundation::{
         audit::write::Record,
@@ -36,12 +35,9 @@ pub(crate) async fn suspend(
     let message = fields.read("message", Note::parse(&message)).map(String::from);
     let (Some(id), Some(message)) = (id, message) else { return Err(Error::Invalid(fields)) };
 
-    let mut change = service.begin(call).await?;
+    let change = service.begin(call).await?;
     authorise(&change, call, id).await?;
-    if is_blocked(&change, Feature::RootSuspension).await? {
-        return Err(Error::UpgradeInProgress);
-    }
-    change.lock_trees(&[id]).await?;
+    organisation::lock_trees(&change, &[id]).await?;
     let rights = authorise(&change, call, id).await?;
     if message_only {
         let found = find_proto_for_billing(&change, id, &rights).await?;

@@ -1,6 +1,5 @@
 use api::organisation::v1::*;
 use prost_types::FieldMask;
-use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 use tonic::Status;
 
@@ -343,18 +342,6 @@ async fn a_suspended_root_narrows_roles_and_widens_none(test_infra: TestInfra) {
         };
         assert_eq!(reason(owner.roles().update_role(request).await), expected, "{permission}");
     }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn suspending_waits_for_the_upgrade_on_postgres() {
-    let (fixture, platform, north, south) = &deep(TestInfra::postgres().await).await;
-    suspend(platform, north, "").await.unwrap();
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(reason(suspend(platform, south, "").await), "UPGRADE_IN_PROGRESS");
-    resume(platform, north).await.unwrap();
 }
 
 async fn a_demotion_keeps_attributes_and_gives_no_reserved_role(test_infra: TestInfra) {

@@ -226,12 +226,6 @@ async fn a_copy_of_the_verification_is_repaired_but_never_by_an_older_one(test_i
         ..Default::default()
     };
     owner.memberships().create_membership(request).await.unwrap();
-    // An earlier release does not know the field.
-    fixture.change_account(&ada, |user| {
-        user.has_mfa = None;
-        user.email_unverified = false;
-    });
-    report(&fixture, changed(&ada, UserChange::SignedOut, &[])).await;
     assert!(person::is_unverified(database, ada.id).await.unwrap());
 
     let earlier = fixture.now() - Duration::seconds(1);

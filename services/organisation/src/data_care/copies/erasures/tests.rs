@@ -18,7 +18,7 @@ use service::Module;
 use testkit::TestInfra;
 use tonic::{Request, Response, Status, service::Routes};
 
-use super::{FoundInvitations, clear, erase_deliveries, was_erased};
+use super::{FoundInvitations, advance, clear, erase_deliveries, was_erased};
 use crate::{
     data_care::copies::users::{self, Trigger},
     entity::{
@@ -45,6 +45,8 @@ testkit::on_both_databases!(
     an_erasure_is_known_after_its_audit_record_was_pruned,
     #[long_on_postgres]
     an_erasure_waits_until_its_deliveries_are_gone,
+    #[long_on_postgres]
+    a_misrouted_peer_fails_the_erasures,
     an_erasure_reaches_the_invitations_before_a_correction,
     an_erasure_clears_the_name_that_a_release_left_at_a_wrong_address,
     a_full_sync_clears_the_corrected_invitation_that_a_release_left,
@@ -396,4 +398,15 @@ async fn an_erasure_waits_until_its_deliveries_are_gone(test_infra: TestInfra) {
     fixture.halt().await;
     let mut found = FoundInvitations::default();
     assert!(!erase_deliveries(&fixture.service, &Erasure::default(), &mut found).await.unwrap());
+}
+
+async fn a_misrouted_peer_fails_the_erasures(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    assert!(!advance(&fixture.service).await.unwrap());
+    fixture.set_misrouted(true);
+    advance(&fixture.service).await.unwrap_err();
+
+    // The fixture's notification service has no `EraseDeliveries`.
+    let mut found = FoundInvitations::default();
+    erase_deliveries(&fixture.service, &Erasure::default(), &mut found).await.unwrap_err();
 }

@@ -7,7 +7,7 @@ use testkit::TestInfra;
 use transfer::{Person, Secret};
 
 use super::{
-    Scene, applications, archive, cancel, confirmation, create, finish, hold, map_staff, preview,
+    Scene, applications, archive, cancel, confirmation, create, finish, map_staff, preview,
     remains::schedule_with_erasure, run, schedule, state,
 };
 use crate::{
@@ -136,7 +136,7 @@ async fn invitees_who_never_enrolled_go_without_an_email(test_infra: TestInfra) 
     let shown = preview(&fixture.operator(), &root).await.unwrap();
     assert_eq!([shown.account_count, shown.invitee_count], [1, 3]);
     let stored = orphaned_account::Entity::find().count(fixture.service.database.read());
-    assert_eq!(stored.await.unwrap(), 1, "0.4.0 would erase a stored invitee who enrols");
+    assert_eq!(stored.await.unwrap(), 1, "invitees are stored only when the deletion is due");
 
     let request = FindUnusedUsersRequest { user_ids: vec![revoked.invitee_id.clone()] };
     let mut identity = fixture.account("identity", "users.dispose").memberships();
@@ -203,7 +203,7 @@ async fn a_deletion_that_cannot_check_its_accounts_holds_up_no_other(test_infra:
     let Scene { fixture, root, other, .. } = Scene::set(test_infra).await;
     schedule_with_erasure(&fixture, &root).await;
     schedule(&fixture, &other).await;
-    fixture.set_lacks_usage(true);
+    fixture.set_misrouted(true);
     fixture.pass(Duration::days(7));
     let mut failures = 0;
     for _ in 0..6 {
@@ -272,41 +272,27 @@ async fn a_postponed_check_begins_again(test_infra: TestInfra) {
     assert_eq!(invitees.map(|id| fixture.purges(&id)), [1, 1]);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn only_a_deletion_that_erases_accounts_waits_for_release_0_4() {
-    let Scene { fixture, root, other, .. } = Scene::set(TestInfra::postgres().await).await;
-    schedule_with_erasure(&fixture, &root).await;
-    let _released = hold(&fixture, "SET LOCAL application_name = 'usher-organisation 0.4.0'").await;
-    let request = confirmation(&fixture, &other).await;
-    let erasing = CreateRootDeletionRequest { erase_accounts: true, ..request.clone() };
-    assert_eq!(reason(create(&fixture.operator(), erasing).await), "UPGRADE_IN_PROGRESS");
-    create(&fixture.operator(), request).await.unwrap();
-    finish(&fixture).await;
-    assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
-    assert_eq!(state(&fixture, &other).await, RootDeletionState::Done);
-}
-
 async fn nobody_is_erased_while_the_identity_service_cannot_tell_their_usage(
     test_infra: TestInfra,
 ) {
     let Scene { fixture, owner, root, other, .. } = Scene::set(test_infra).await;
     schedule_with_erasure(&fixture, &root).await;
-    fixture.set_lacks_usage(true);
     let request = confirmation(&fixture, &other).await;
+    fixture.set_misrouted(true);
+    assert_eq!(reason(preview(&fixture.operator(), &other).await), "PEER_UNAVAILABLE");
     let request = CreateRootDeletionRequest { erase_accounts: true, ..request };
-    assert_eq!(reason(create(&fixture.operator(), request).await), "UPGRADE_IN_PROGRESS");
+    assert_eq!(reason(create(&fixture.operator(), request).await), "PEER_UNAVAILABLE");
     fixture.pass(Duration::days(7));
     run(&fixture.service).await.unwrap_err();
     assert_eq!(state(&fixture, &root).await, RootDeletionState::Scheduled);
 
-    // The identity service is rolled back after the start.
-    fixture.set_lacks_usage(false);
+    // The identity service is misrouted after the start.
+    fixture.set_misrouted(false);
     assert!(run(&fixture.service).await.unwrap());
-    fixture.set_lacks_usage(true);
+    fixture.set_misrouted(true);
     while let Ok(true) = run(&fixture.service).await {}
     assert_eq!(fixture.purges(&owner.id.to_string()), 0);
-    fixture.set_lacks_usage(false);
+    fixture.set_misrouted(false);
     finish(&fixture).await;
     assert_eq!(fixture.purges(&owner.id.to_string()), 1);
 }

@@ -158,7 +158,7 @@ async fn a_mapping_takes_over_the_roles_of_a_deleted_directory(test_infra: TestI
     trust.grant(&bob, &["approver"]).await;
     trust.group("Heads", &[&ada, &bob, &eve]).await;
     trust.store(with_access(trust.mapping("Heads", &["admin"]), &application, &[])).await;
-    trust.fixture.report_directory(trust.directory, 2, &[]).await;
+    trust.fixture.delete_directory(trust.directory).await;
     trust.directory = trust.fixture.directory().await;
     for who in [&ada, &bob, &eve] {
         trust.set_active(who, true).await;

@@ -24,8 +24,6 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_deactivation_ends_invitations_and_requests_but_no_direct_role,
     #[long_on_postgres]
-    an_answer_of_an_earlier_release_takes_no_role_away,
-    #[long_on_postgres]
     a_deleted_user_leaves_all_groups,
     an_erased_account_leaves_its_groups_and_no_trace,
     #[long_on_postgres]
@@ -142,18 +140,6 @@ async fn a_deactivation_ends_invitations_and_requests_but_no_direct_role(test_in
     assert!(!fixture.allows(&ada, &trust.root, "organisations.read").await);
 }
 
-async fn an_answer_of_an_earlier_release_takes_no_role_away(test_infra: TestInfra) {
-    let trust = Trust::new(test_infra).await;
-    let (ada, _) = teacher(&trust).await;
-
-    trust.fixture.change_account(&ada, |user| {
-        user.etag.clear();
-        user.provisioned_by_id.clear();
-    });
-    trust.fixture.report_account(&ada, ada.id, UserChange::SignedOut).await;
-    assert_eq!(trust.held(&ada).await, "user*");
-}
-
 async fn a_deleted_user_leaves_all_groups(test_infra: TestInfra) {
     let trust = Trust::new(test_infra).await;
     let (ada, _) = teacher(&trust).await;
@@ -196,8 +182,7 @@ async fn the_roles_of_a_deleted_directory_stay_as_direct_ones(test_infra: TestIn
     let mapping = super::with_access(trust.mapping("Teachers", &["user"]), &application, &[]);
     let id = trust.store(mapping).await.id;
 
-    fixture.report_directory(trust.directory, 2, &[]).await;
-    fixture.change_account(&ada, |user| user.provisioned_by_id.clear());
+    fixture.delete_directory(trust.directory).await;
     fixture.report_account(&ada, trust.directory, UserChange::Updated).await;
     assert_eq!(trust.held(&ada).await, "user app:user");
     assert!(sizes(&trust).await.is_empty());
@@ -299,7 +284,7 @@ async fn the_deletion_of_another_directory_makes_no_role_direct(test_infra: Test
     let other = fixture.service.clock.new_id();
     fixture.report_directory(other, 1, &["other.example"]).await;
     fixture.provision(&fixture.person("bob@other.example"), other, true).await;
-    fixture.report_directory(other, 2, &[]).await;
+    fixture.delete_directory(other).await;
     assert_eq!(trust.held(&ada).await, "user* app:user*");
 }
 

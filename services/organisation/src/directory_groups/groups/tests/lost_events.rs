@@ -45,7 +45,6 @@ async fn teachers(test_infra: TestInfra) -> (Trust, [Account; 2]) {
 fn set_active_silently(trust: &Trust, who: &Account, is_active: bool) {
     trust.fixture.pass(Duration::seconds(1));
     trust.fixture.change_account(who, |user| {
-        user.etag = "1".to_owned();
         user.provisioned_by_id = trust.directory.to_string();
         user.updated_at = Some(api::timestamp(trust.fixture.now()));
         user.set_status(if is_active { UserStatus::Active } else { UserStatus::Suspended });

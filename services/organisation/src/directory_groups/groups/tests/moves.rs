@@ -1,18 +1,15 @@
 //! What a former tenant keeps in an organisation that has moved to another root.
 
 use api::organisation::v1::*;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 use tonic::Status;
 
 use super::{Trust, create_mapping, delete_mapping, get_mapping, texts, undo, update_mapping};
 use crate::{
-    entity::{group_mapping, group_mapping_change::possibly_below},
+    entity::group_mapping_change::possibly_below,
     testing::{Account, reason},
-    tree::organisations::tests::{
-        locks::{RELEASED, hold},
-        move_organisation, preview,
-    },
+    tree::organisations::tests::{locks::hold, move_organisation, preview},
 };
 
 testkit::on_both_databases!(
@@ -65,10 +62,6 @@ async fn t10_a_move_to_another_root_disables_mappings_until_confirmed(test_infra
     assert_eq!(seen.disabled_group_mappings, std::slice::from_ref(&mapping));
     let stored = get_mapping(&operator, &mapping.id).await.unwrap();
     assert_eq!((stored.disabled, &stored.group_id), (true, &group));
-    // Release 0.3.0 knows only these two columns.
-    let row = group_mapping::Entity::find().one(trust.fixture.service.database.read()).await;
-    let row = row.unwrap().unwrap();
-    assert_eq!((row.group_id, row.folded_name.as_str()), (None, ""));
 
     // The calls of `usher apply`.
     let again = create_mapping(&provisioning, trust.mapping("Heads", &["admin"]), false).await;
@@ -168,32 +161,6 @@ async fn an_owner_through_a_group_is_not_enough_for_a_new_root(test_infra: TestI
     assert_eq!(reason(preview(&operator, &trust.root, "").await), "LAST_OWNER");
     trust.grant(&trust.owner, &["owner"]).await;
     assert_eq!(reason(preview(&operator, &trust.root, "").await), "OK");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn t10_no_move_disables_a_mapping_while_a_released_process_runs() {
-    let (trust, school, elsewhere) = school(TestInfra::postgres().await).await;
-    let operator = trust.fixture.operator();
-    let mapping = trust.map("Heads", &["admin"]).await;
-    let unmapped = trust.fixture.organisation(&operator, "Unmapped", &school).await;
-    let etag = preview(&operator, &school, &elsewhere).await.unwrap().etag;
-    let released = hold(&trust.fixture, RELEASED).await;
-
-    for parent in [&*elsewhere, ""] {
-        assert_eq!(reason(preview(&operator, &school, parent).await), "UPGRADE_IN_PROGRESS");
-    }
-    let moved = move_organisation(&operator, &school, &elsewhere, &etag).await;
-    assert_eq!(reason(moved), "UPGRADE_IN_PROGRESS");
-    move_to(&trust, &unmapped, &elsewhere).await;
-    released.commit().await.unwrap();
-
-    move_to(&trust, &school, &elsewhere).await;
-    assert!(get_mapping(&operator, &mapping.id).await.unwrap().disabled);
-    confirm(&operator, &mapping.id, false).await.unwrap();
-    // Within a root, mappings stay enabled.
-    let _released = hold(&trust.fixture, RELEASED).await;
-    move_to(&trust, &trust.root, &unmapped).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -67,14 +67,11 @@ pub(crate) async fn lock_trees_shared(
     lock_roots(tx, organisations, LockType::Share).await
 }
 
-/// Locks the trees of these organisations exclusively. Use it through `Change::lock_trees`.
+/// Locks the trees of these organisations exclusively, for a move, an archive, a restore or a role's deletion.
+///
+/// Check the caller's rights before, so that a stranger holds up nobody, and again afterwards.
 pub(crate) async fn lock_trees(tx: &db::Transaction, organisations: &[Uuid]) -> Result<(), DbErr> {
     lock_roots(tx, organisations, LockType::NoKeyUpdate).await
-}
-
-/// Locks all trees exclusively, by the platform's row. Releases up to 0.3.0 know no other lock of a tree.
-pub(crate) async fn lock_all_trees(tx: &db::Transaction) -> Result<(), DbErr> {
-    Entity::find_by_id(PLATFORM).lock(LockType::Update).one(&**tx).await.map(drop)
 }
 
 /// Locks the rows that make the platform the parent of these organisations' roots, in the order of the roots.
@@ -83,7 +80,8 @@ async fn lock_roots(
     organisations: &[Uuid],
     lock: LockType,
 ) -> Result<(), DbErr> {
-    // The weakest lock, which conflicts only with `lock_all_trees`.
+    // The previous release locks all trees by this row alone while it sees a much older process, even one that
+    // refuses to start. This weakest lock conflicts with nothing else.
     Entity::find_by_id(PLATFORM).lock(LockType::KeyShare).one(&**tx).await?;
     if organisations.iter().all(|id| *id == PLATFORM) {
         return Ok(());

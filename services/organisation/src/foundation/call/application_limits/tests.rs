@@ -5,7 +5,6 @@ mod reading;
 
 use api::organisation::v1::*;
 use kernel::Strength;
-use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 use tonic::Status;
 
@@ -15,6 +14,11 @@ use crate::{
     invitations::tests::{accept, invite_with, policy, reissue, revoke},
     testing::{Account, TestService, metadata, reason},
 };
+
+testkit::on_both_databases!(
+    #[long_on_postgres]
+    only_the_platform_enables_it
+);
 
 /// A trust with two applications, and a school with one teacher.
 struct Trust {
@@ -84,10 +88,8 @@ async fn approve(by: &Account, id: &str) -> String {
     reason(by.access_requests().approve_access_request(request).await)
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn the_platform_enables_it_after_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
+async fn only_the_platform_enables_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("Trust").await;
     let staff = fixture.platform_owner().await;
     let creation = CreateApplicationRequest { scopes: vec!["api".to_owned()], ..new(&root) };
@@ -101,12 +103,5 @@ async fn the_platform_enables_it_after_the_upgrade_on_postgres() {
     let enable =
         async |by: &Account| reason(by.applications().update_application(request.clone()).await);
     assert_eq!(enable(&owner).await, "API_RESERVED");
-    let released = fixture.service.database.begin().await.unwrap();
-    released
-        .execute_unprepared("SET LOCAL application_name = 'usher-identity 0.4.0'")
-        .await
-        .unwrap();
-    assert_eq!(enable(&staff).await, "UPGRADE_IN_PROGRESS");
-    released.commit().await.unwrap();
     assert_eq!(enable(&staff).await, "OK");
 }

@@ -15,10 +15,7 @@ use crate::{
     entity::{application, callback_rotation, organisation::PLATFORM, removed_application},
     outbound::webhooks::signed_delivery::sign,
     testing::{Account, TestService, reason, violations},
-    tree::organisations::tests::{
-        locks::{RELEASED, hold},
-        move_organisation, preview,
-    },
+    tree::organisations::tests::{move_organisation, preview},
 };
 
 testkit::on_both_databases!(
@@ -239,17 +236,4 @@ async fn both_webhook_secrets_sign_during_an_overlap(mut test_infra: TestInfra) 
         format!("{}.{}.{}", got.header("webhook-id"), got.header("webhook-timestamp"), got.body);
     let expected = [1_u8, 0].map(|number| sign(&[number; 32], &signed));
     assert_eq!(got.header("webhook-signature"), expected.join(" "));
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn protection_and_webhook_secrets_wait_for_released_processes() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let (_, root) = fixture.root("Acme").await;
-    let pipeline = fixture.provisioning();
-    let id = create(&pipeline, keyed_shop(&root)).await.unwrap();
-    let _released = hold(&fixture, RELEASED).await;
-
-    assert_eq!(protect(&pipeline, "application", &id, true).await, "UPGRADE_IN_PROGRESS");
-    assert_eq!(reason(rotate(&pipeline, rotation(&id, 1, 0)).await), "UPGRADE_IN_PROGRESS");
 }

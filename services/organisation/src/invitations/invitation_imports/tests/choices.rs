@@ -1,7 +1,5 @@
 //! Files of other systems, and the choices that say how to read them.
 
-use sea_orm::ConnectionTrait as _;
-
 use super::*;
 use crate::invitations::tests::{application, policy};
 
@@ -320,17 +318,4 @@ async fn a_chosen_column_becomes_an_attribute(test_infra: TestInfra) {
     let import = checked(&owner, upload).await;
     assert_eq!(invite(&owner, &import.id, false).await[0].attributes["room"], "7");
     assert_eq!(rows(&owner, &import.id, &[RowState::Refused]).await[0].column, "attributes");
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn an_attribute_column_waits_for_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
-    let (owner, root) = fixture.root("ABC").await;
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    let upload = request(&root, b"Email,Room\na@example.com,7", &[("attributes.room", "Room")]);
-    let refused = owner.invitation_imports().create_invitation_import(upload).await;
-    assert_eq!(reason(refused), "UPGRADE_IN_PROGRESS");
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use api::organisation::v1::*;
 use prost::Message as _;
-use sea_orm::{ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use testkit::TestInfra;
 
 use super::*;
@@ -17,6 +17,8 @@ testkit::on_both_databases!(
     the_mail_is_superseded_unless_the_membership_is_active,
     #[long_on_postgres]
     mails_about_additions_count_towards_the_limits_of_invitations,
+    #[long_on_postgres]
+    the_mail_about_a_move_says_so,
 );
 
 async fn due(fixture: &TestService) -> Vec<MembershipMailDue> {
@@ -47,30 +49,20 @@ async fn an_added_person_gets_a_mail_and_a_service_account_does_not(test_infra: 
     assert_eq!(due(&fixture).await, [expected]);
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn naming_a_move_waits_for_the_upgrade() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
+async fn the_mail_about_a_move_says_so(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC").await;
     let hill = fixture.organisation(&owner, "Hill", &root).await;
     let oak = fixture.organisation(&owner, "Oakwood", &root).await;
-    let is_move_named = async |email: &str| {
-        let user_id = fixture.member(email, &hill, &["user"]).await.id.to_string();
-        let request = MoveMembershipRequest {
-            organisation_id: hill.clone(),
-            user_id: user_id.clone(),
-            new_organisation_id: oak.clone(),
-            ..Default::default()
-        };
-        owner.memberships().move_membership(request).await.unwrap();
-        due(&fixture).await.into_iter().find(|it| it.user_id == user_id).unwrap().moved
+    let user_id = fixture.member("ada@example.com", &hill, &["user"]).await.id.to_string();
+    let request = MoveMembershipRequest {
+        organisation_id: hill,
+        user_id: user_id.clone(),
+        new_organisation_id: oak,
+        ..Default::default()
     };
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-notification 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert!(!is_move_named("ada@example.com").await);
-    released.commit().await.unwrap();
-    assert!(is_move_named("eve@example.com").await);
+    owner.memberships().move_membership(request).await.unwrap();
+    assert!(due(&fixture).await.into_iter().find(|mail| mail.user_id == user_id).unwrap().moved);
 }
 
 async fn the_mail_is_superseded_unless_the_membership_is_active(test_infra: TestInfra) {

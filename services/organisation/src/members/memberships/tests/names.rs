@@ -18,8 +18,6 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_proposed_name_is_for_members_and_within_limits,
     the_parts_of_a_name_follow_the_account,
-    #[long_on_postgres]
-    a_sign_in_beside_an_earlier_release_keeps_the_parts,
     an_earlier_release_leaves_no_outdated_parts
 );
 
@@ -111,16 +109,5 @@ async fn an_earlier_release_leaves_no_outdated_parts(test_infra: TestInfra) {
             .unwrap();
         let copy = person::Entity::find_by_id(maria.id).one(database).await.unwrap().unwrap();
         assert_eq!([copy.given_name, copy.family_name], expected, "{name}");
-    }
-}
-
-async fn a_sign_in_beside_an_earlier_release_keeps_the_parts(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
-    let maria = fixture.person("maria@example.com");
-    fixture.change_account(&maria, |user| user.updated_at = Some(api::timestamp(fixture.now())));
-    rename(&fixture, &maria, ["Maria", "Maria", ""]).await;
-    fixture.change_account(&maria, |user| user.given_name.clear());
-    for (trigger, differs) in [(Trigger::Refresh, false), (Trigger::FullSync, true)] {
-        assert_eq!(follow(&fixture.service, maria.id, trigger).await.unwrap(), differs);
     }
 }

@@ -168,15 +168,6 @@ async fn sort_keys_are_rebuilt_after_the_upgrade(test_infra: TestInfra) {
         let folded = format!("UPDATE {table} SET search_name = CAST('bjørn muller' AS {binary})");
         database.write().execute_unprepared(&folded).await.unwrap();
     }
-    if is_postgres {
-        let released = database.begin().await.unwrap();
-        let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-        released.execute_unprepared(rename).await.unwrap();
-        while reindex(database.clone()).await.unwrap() {}
-        let rows = invitation::Entity::find().all(database.read()).await.unwrap();
-        assert!(rows.iter().all(|it| it.search_name == "bjørn muller".as_bytes()));
-        released.commit().await.unwrap();
-    }
     // As after pruning, only the members' keys know their last names.
     let pruned = "UPDATE invitations SET last_name = '' WHERE state = 'accepted'";
     database.write().execute_unprepared(pruned).await.unwrap();

@@ -1,7 +1,6 @@
 //! The built-in roles `helpdesk` and `auditor`, and what they must not take from roots.
 
 use api::organisation::v1::{ListOrganisationsRequest, ListPermittedOrganisationsRequest};
-use sea_orm::entity::prelude::*;
 use testkit::TestInfra;
 
 use super::{create, delete, keys};
@@ -10,7 +9,7 @@ use crate::{
         permission::{Permission, Permissions},
         role::BuiltIn,
     },
-    entity::{organisation::PLATFORM, role},
+    entity::organisation::PLATFORM,
     invitations::tests::{accept, invite},
     testing::{TestService, reason, violations},
 };
@@ -24,7 +23,6 @@ testkit::on_both_databases!(
     the_platforms_auditor_only_reads_and_a_root_keeps_its_own,
     #[long_on_postgres]
     a_role_with_all_earlier_permissions_still_makes_owners,
-    the_last_release_does_not_see_newer_built_in_roles,
 );
 
 async fn only_an_owner_grants_helpdesk_and_only_at_the_platform(test_infra: TestInfra) {
@@ -109,14 +107,4 @@ async fn a_role_with_all_earlier_permissions_still_makes_owners(test_infra: Test
     let request = ListOrganisationsRequest { permission, recursive: true, ..Default::default() };
     let listed = ada.organisations().list_organisations(request).await.unwrap().into_inner();
     assert_eq!(listed.organisations.len(), 1);
-}
-
-/// Usher 0.2.0 offers every role of the platform, and lets any administrator grant one that it does not know.
-async fn the_last_release_does_not_see_newer_built_in_roles(test_infra: TestInfra) {
-    let fixture = TestService::set(test_infra).await;
-    let rows = role::Entity::find().filter(role::Column::OwnerId.eq(PLATFORM));
-    let rows = rows.all(fixture.service.database.read()).await.unwrap();
-    let mut known: Vec<_> = rows.iter().map(|row| row.key.as_str()).collect();
-    known.sort_unstable();
-    assert_eq!(known, ["admin", "approver", "owner", "support", "user"]);
 }

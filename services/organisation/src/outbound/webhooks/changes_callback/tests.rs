@@ -7,7 +7,7 @@ use api::organisation::v1::{
 };
 use kernel::{Duration, Strength, Uuid};
 use prost_types::FieldMask;
-use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use sea_orm::EntityTrait as _;
 use serde_json::{Value, json};
 use service::{HandlerError, Message, RootSlots};
 use testkit::{HttpRequest, HttpSink, TestInfra};
@@ -264,18 +264,6 @@ async fn turning_it_on_needs_the_permissions_of_the_feed_and_a_callback_host(
         scene.set(&manager, "changes_url", "").await.unwrap();
         scene.set(&scene.owner, "changes_url", &scene.url).await.unwrap();
     }
-}
-
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn turning_it_on_waits_for_the_upgrade_on_postgres() {
-    let scene = Scene::answering(TestInfra::postgres().await, &[]).await;
-    let released = scene.fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(reason(create(&scene.owner, &scene.root, &scene.url).await), "UPGRADE_IN_PROGRESS");
-    scene.set(&scene.owner, "changes_url", "").await.unwrap();
-    released.commit().await.unwrap();
 }
 
 async fn a_manager_sends_a_few_test_webhooks_and_sees_their_results(test_infra: TestInfra) {

@@ -1,7 +1,6 @@
 use std::collections::HashSet;
 
 use api::organisation::v1::{AccessRequestMail::*, *};
-use sea_orm::ConnectionTrait as _;
 use testkit::TestInfra;
 
 use super::*;
@@ -19,6 +18,8 @@ testkit::on_both_databases!(
     only_the_mailer_can_read_mails,
     #[long_on_postgres]
     the_mails_of_one_request_do_not_delay_each_other,
+    #[long_on_postgres]
+    the_mail_about_an_approval_links_to_the_application,
 );
 
 fn mail_of(request: &str, to: &Account, mail: AccessRequestMail) -> GetAccessRequestMailRequest {
@@ -158,10 +159,8 @@ async fn the_mails_of_one_request_do_not_delay_each_other(test_infra: TestInfra)
     assert_eq!((rows.len(), subjects.len()), (2, 2));
 }
 
-#[tokio::test]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn the_application_link_waits_for_the_upgrade_on_postgres() {
-    let fixture = TestService::set(TestInfra::postgres().await).await;
+async fn the_mail_about_an_approval_links_to_the_application(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let (owner, root) = root_of(&fixture, "ABC Holdings").await;
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let application_id = application(&fixture, &root, "Payroll", false).await;
@@ -169,16 +168,7 @@ async fn the_application_link_waits_for_the_upgrade_on_postgres() {
     let created = ada.access_requests().create_access_request(request).await.unwrap();
     let approved = approve(&owner, &created.into_inner().access_request.unwrap().id).await.unwrap();
     let mailer = fixture.account("mailer", "access_requests.mail");
-    let read = async || {
-        let request = mail_of(&approved.id, &ada, Decided);
-        mailer.access_requests().get_access_request_mail(request).await.unwrap().into_inner()
-    };
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-notification 0.3.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    let mail = read().await;
-    assert_eq!(mail.application_link, "");
-    assert!(mail.link.ends_with(&approved.id), "{mail:?}");
-    released.commit().await.unwrap();
-    assert_eq!(read().await.application_link, "https://payroll.example.com");
+    let request = mail_of(&approved.id, &ada, Decided);
+    let mail = mailer.access_requests().get_access_request_mail(request).await.unwrap();
+    assert_eq!(mail.into_inner().application_link, "https://payroll.example.com");
 }

@@ -19,11 +19,7 @@ use crate::{
     entity::access_review_item,
     requests_and_reviews::access_reviews::schedule,
     testing::{Account, reason},
-    tree::organisations::tests::{
-        archive,
-        locks::{RELEASED, hold},
-        move_organisation, preview, restore,
-    },
+    tree::organisations::tests::{archive, move_organisation, preview, restore},
 };
 
 testkit::on_both_databases!(
@@ -36,7 +32,7 @@ testkit::on_both_databases!(
     a_passed_on_address_inherits_neither_a_row_nor_an_email,
     a_review_repeats_without_its_starter_until_it_is_stopped,
     a_review_stops_repeating_when_its_application_is_removed,
-    emails_wait_for_a_restore_and_for_released_processes,
+    emails_wait_for_a_restore,
     after_a_move_the_old_tenant_sees_and_decides_nothing_new,
     retention_prunes_only_old_closed_reviews_that_do_not_repeat,
 );
@@ -287,15 +283,9 @@ async fn a_review_stops_repeating_when_its_application_is_removed(test_infra: Te
     assert_eq!((item.decision(), member(&item).applications.len()), (Gone, 1));
 }
 
-async fn emails_wait_for_a_restore_and_for_released_processes(test_infra: TestInfra) {
+async fn emails_wait_for_a_restore(test_infra: TestInfra) {
     let mut scene = Scene::without_timers(test_infra).await;
     let id = scene.start_at(&scene.school, 0).await;
-    if matches!(scene.fixture.test_infra.infra.settings.database_url, db::DatabaseUrl::Postgres(_))
-    {
-        let released = hold(&scene.fixture, RELEASED).await;
-        assert!(scene.mails_to(&scene.head).await.is_empty());
-        released.commit().await.unwrap();
-    }
     let item = item_of(&scene.head, &id, &scene.ada).await;
     archive(&scene.owner, &scene.school).await.unwrap();
     assert!(scene.mails_to(&scene.head).await.is_empty());

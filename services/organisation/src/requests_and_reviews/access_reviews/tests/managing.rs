@@ -10,7 +10,6 @@ use crate::{
     domain::role::BuiltIn,
     entity::{membership, membership_role},
     testing::{reason, violations},
-    tree::organisations::tests::locks::{RELEASED, hold},
 };
 
 testkit::on_both_databases!(
@@ -150,12 +149,4 @@ async fn review_many(test_infra: TestInfra, size: i32) {
     let counts = closed.counts.unwrap();
     assert_eq!(counts.undecided + counts.gone, size + 4, "an undone removal is no decision");
     assert!(of_ada().await.is_outdated);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_review_waits_for_released_processes() {
-    let Scene { fixture, owner, root, .. } = Scene::set(TestInfra::postgres().await).await;
-    let _released = hold(&fixture, RELEASED).await;
-    assert_eq!(reason(create(&owner, new(&fixture, &root)).await), "UPGRADE_IN_PROGRESS");
 }

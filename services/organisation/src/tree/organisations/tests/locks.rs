@@ -5,19 +5,15 @@ use db::Transaction;
 use sea_orm::{ConnectionTrait as _, Statement};
 use testkit::{TestInfra, until_waiting};
 
-use super::{archive, create_role, deep, get, move_organisation, preview, restore};
+use super::{archive, create_role, deep, move_organisation, preview, restore};
 use crate::{
     applications::tests as applications,
     entity::organisation::{PLATFORM, lock_roles, lock_trees, lock_trees_shared},
     testing::{Account, TestService, reason},
 };
 
-/// Makes a transaction look like one of release 0.3.0.
-pub(crate) const RELEASED: &str = "SET LOCAL application_name = 'usher-organisation 0.3.0'";
-/// The shared lock of the tree in release 0.3.0.
-const OLD_SHARED: &str = "SELECT FROM organisations WHERE parent_id IS NULL FOR SHARE";
-/// The exclusive lock of the tree in release 0.3.0.
-const OLD_EXCLUSIVE: &str = "SELECT FROM organisations WHERE parent_id IS NULL FOR UPDATE";
+/// The lock of all trees, which the previous release can still take.
+const ALL_TREES: &str = "SELECT FROM organisations WHERE parent_id IS NULL FOR UPDATE";
 
 /// Runs statements in a transaction that stays open.
 pub(crate) async fn hold(fixture: &TestService, statements: &str) -> Transaction {
@@ -118,7 +114,7 @@ async fn a_caller_without_rights_is_refused_before_any_lock() {
         update_mask: Some(prost_types::FieldMask { paths: vec!["external_id".to_owned()] }),
         ..Default::default()
     };
-    let _held = hold(&fixture, OLD_EXCLUSIVE).await;
+    let _held = hold(&fixture, ALL_TREES).await;
 
     assert_eq!(delete_role(&stranger, &role.id).await, "ROLE_NOT_FOUND");
     let answers = [
@@ -208,51 +204,16 @@ async fn deleting_a_role_of_an_application_locks_its_whole_tree() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn the_old_lock_holds_both_ways_while_a_released_process_runs() {
-    let (fixture, owner, north, south) = deep(TestInfra::postgres().await).await;
-    let school = fixture.organisation(&owner, "School", &south).await;
-    let released = hold(&fixture, RELEASED).await;
-    let held = hold_row(&fixture, &north).await;
-    let look = async {
-        assert!(would_wait(&fixture, OLD_SHARED).await);
-        held.commit().await.unwrap();
-    };
-    tokio::join!(archive(&owner, &north), behind(&fixture, 1, look)).0.unwrap();
-
-    released.execute_unprepared(OLD_EXCLUSIVE).await.unwrap();
-    let (created, ()) = tokio::join!(create(&owner, &school), release(&fixture, 1, released));
-    assert_eq!(created, "OK");
-}
-
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn an_archive_is_undone_if_a_released_process_starts_meanwhile() {
+async fn the_previous_releases_lock_of_all_trees_holds_both_ways() {
     let (fixture, owner, north, _) = deep(TestInfra::postgres().await).await;
-    // The process shows its name at the last moment, when the archive is about to commit.
-    let held = hold(&fixture, OLD_SHARED).await;
-    let start = async {
-        let released = hold(&fixture, RELEASED).await;
-        held.commit().await.unwrap();
-        released
-    };
-    let (archived, _released) = tokio::join!(archive(&owner, &north), behind(&fixture, 1, start));
-    assert_eq!(archived.unwrap_err().code(), tonic::Code::Unavailable);
-    assert!(!get(&owner, &north).await.unwrap().archived);
-    assert!(archive(&owner, &north).await.unwrap().archived);
-}
+    let tx = testkit::begin_blocking(&fixture.service.database).await;
+    lock_trees(&tx, &[north.parse().unwrap()]).await.unwrap();
+    assert!(would_wait(&fixture, ALL_TREES).await);
+    tx.commit().await.unwrap();
 
-#[tokio::test(flavor = "multi_thread")]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn behind_a_pooler_an_unseen_released_process_waits() {
-    let (fixture, owner, north, south) = deep(TestInfra::postgres().await).await;
-    let action = kernel::AuditAction::OrganisationsCreate;
-    let mut change = fixture.service.begin_as_usher(action).await.unwrap();
-    // As behind a pooler, the setting then does not come from the client's startup parameters.
-    let pooled = "SET LOCAL default_transaction_isolation = 'read committed'";
-    change.execute_unprepared(pooled).await.unwrap();
-    change.lock_trees(&[north.parse().unwrap()]).await.unwrap();
-    assert!(would_wait(&fixture, OLD_SHARED).await);
-    assert_eq!(create(&owner, &south).await, "OK");
+    let held = hold(&fixture, ALL_TREES).await;
+    let (created, ()) = tokio::join!(create(&owner, &north), release(&fixture, 1, held));
+    assert_eq!(created, "OK");
 }
 
 #[tokio::test(flavor = "multi_thread")]

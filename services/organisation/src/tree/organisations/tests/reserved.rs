@@ -1,4 +1,4 @@
-use sea_orm::{ConnectionTrait as _, EntityTrait as _};
+use sea_orm::EntityTrait as _;
 use testkit::TestInfra;
 
 use super::*;
@@ -40,16 +40,4 @@ async fn only_the_platform_changes_a_reservation(test_infra: TestInfra) {
     let etag = preview(platform, north, south).await.unwrap().etag;
     let moved = move_organisation(platform, north, south, &etag).await.unwrap();
     assert!(moved.reserved_roles.is_empty());
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn reserving_waits_for_the_upgrade_on_postgres() {
-    let (fixture, platform, north, south) = &deep(TestInfra::postgres().await).await;
-    reserve(platform, north, &["approver"]).await.unwrap();
-    let released = fixture.service.database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-organisation 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(reason(reserve(platform, south, &["approver"]).await), "UPGRADE_IN_PROGRESS");
-    reserve(platform, north, &[]).await.unwrap();
 }

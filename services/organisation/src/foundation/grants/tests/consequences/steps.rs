@@ -485,7 +485,7 @@ impl<'a> Scene<'a> {
             }
             ["deactivate"] => fixture.provision(&self.member, directory, false).await,
             ["reactivate"] => fixture.provision(&self.member, directory, true).await,
-            ["delete"] => fixture.report_directory(directory, 2, &[]).await,
+            ["delete"] => fixture.delete_directory(directory).await,
             ["delete", "group"] => {
                 let request = DeleteGroupRequest { directory_id, id: group };
                 fixture.identity().groups().delete_group(request).await?;
