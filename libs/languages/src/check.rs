@@ -6,7 +6,7 @@ use fluent_syntax::{ast::Entry, parser::parse_runtime};
 
 use crate::{
     Problem,
-    english::{ORIGINALS, Original},
+    english::{ORIGINALS, Original, RETIRED},
     folder::LANGUAGE,
     outline::Outline,
 };
@@ -70,8 +70,8 @@ fn entries(text: &str) -> Vec<(usize, String)> {
     for (index, line) in text.lines().enumerate() {
         let line = if line.starts_with('#') || line.trim().is_empty() { "" } else { line };
         // Fluent would append an indented message to the text above it.
-        let is_message =
-            line.split_once('=').is_some_and(|(id, _)| ORIGINALS.contains_key(id.trim()));
+        let id = line.split_once('=').map(|(id, _)| id.trim());
+        let is_message = id.is_some_and(|id| ORIGINALS.contains_key(id) || RETIRED.contains(&id));
         let line = if is_message { line.trim_start() } else { line };
         let continues =
             line.chars().next().is_none_or(|c| c.is_whitespace() || "{}[*.".contains(c));
@@ -102,6 +102,9 @@ fn check_entry(source: &str, seen: &mut BTreeSet<String>) -> Result<(), Fault> {
         return Err(Fault::new("terms are not supported. Write the word in each message"));
     };
     let id = message.id.name;
+    if RETIRED.contains(&id) {
+        return Ok(());
+    }
     let original = ORIGINALS.get(id).ok_or_else(|| Fault::new(format!("unknown message {id}")))?;
     let outline = Outline::of(message);
     check_names(source, &outline, &original.outline)?;
@@ -135,7 +138,9 @@ fn check_names(source: &str, outline: &Outline, english: &Outline) -> Result<(),
             "braces take a variable or a quoted text. Terms and functions are not supported",
         ));
     }
-    if let Some(id) = outline.ids.difference(&english.ids).next() {
+    if let Some(id) =
+        outline.ids.difference(&english.ids).find(|id| !RETIRED.contains(&id.as_str()))
+    {
         let attribute = id.trim_start_matches(|c: char| c != '.');
         return Err(Fault::at(source, attribute, format!("unknown message {id}")));
     }

@@ -50,7 +50,7 @@ pub(crate) fn replace_problem(response: Response) -> Response {
 }
 
 async fn answer(State(at): State<Gateway>, request: Request) -> Response {
-    // Every failure is worth a retry, also `UNIMPLEMENTED` from an identity service that is not upgraded yet.
+    // Every failure is worth a retry.
     forward(&at, request).await.unwrap_or_else(|status| {
         let error = status.message();
         tracing::warn!(code = ?status.code(), error, "a SCIM request was not answered");

@@ -74,6 +74,7 @@ problem-path-unknown = Prüfen Sie die Adresse im Browser auf Tippfehler.
 problem-internal = Bei uns ist etwas schiefgegangen. Versuchen Sie es später noch einmal.
 problem-overloaded = Im Moment gibt es zu viele Anfragen. Versuchen Sie es in einigen Sekunden noch einmal.
 problem-unavailable = Ein Teil dieser Website antwortet gerade nicht. Versuchen Sie es in einigen Sekunden noch einmal.
+problem-upgrade-in-progress = Das geht nicht, während diese Website aktualisiert wird. Versuchen Sie es später noch einmal.
 problem-deadline-exceeded = Das hat zu lange gedauert. Prüfen Sie, ob es trotzdem geklappt hat, bevor Sie es erneut versuchen.
 problem-form-foreign = Dieses Formular kam von einer anderen Website. Öffnen Sie die Seite hier, und füllen Sie das Formular dort aus.
 problem-body-too-large = Das Formular ist zu groß. Kürzen Sie den Text, und senden Sie es noch einmal.
@@ -1006,7 +1007,6 @@ reserved-roles = Reservierte Rollen
     .holder = Solange die Person eine reservierte Rolle hat, kann nur ein Administrator dieser Plattform die Mitgliedschaft entsperren oder verlängern.
     .wrong = Wählen Sie höchstens 20 Rollen, die es noch gibt.
     .changed = Jemand anderes hat die Einstellungen inzwischen geändert. Prüfen Sie die Auswahl, und speichern Sie noch einmal.
-    .upgrade = Rollen lassen sich erst nach dem Upgrade reservieren. Versuchen Sie es später noch einmal.
     .definition = Nur das Team dieser Plattform kann eine reservierte Rolle ändern oder einer anderen Rolle alle ihre Rechte geben.
     .move = Hier oder am Ziel sind Rollen reserviert. Bitten Sie das Team dieser Plattform, die Organisation zu verschieben.
 role-through-group = Ihre Rechte hier stammen aus der Gruppe eines Verzeichnisses, daher können Sie sich selbst keine Rolle und keine weiteren Rechte geben. Bitten Sie einen anderen Administrator.
@@ -1098,7 +1098,6 @@ applies-below = Gilt auch in allen Unterorganisationen
     .default = Die Standardrolle gilt auch in allen Unterorganisationen.
     .hint = Wer diese Rolle hat, hat sie auch in jeder Organisation unter der eigenen, die die Anwendung nutzen kann. Das gilt auch für alle, die sie schon haben, und für später angelegte Organisationen.
     .platform = Das Team der Plattform erhält dadurch keinen Zugang zu anderen Organisationen.
-    .upgrade = Eine Rolle kann erst nach dem Upgrade in Unterorganisationen gelten. Versuchen Sie es später noch einmal.
     .from-above = Auch Personen übergeordneter Organisationen können hier Zugang haben. Diese Personen werden nicht aufgeführt.
 access-offer-expired = Diese Einladung ist abgelaufen. Senden Sie sie erneut, und ändern Sie dann ihre Rollen.
 access-give = Zugang gewähren
@@ -1112,7 +1111,6 @@ access-no-role = Wählen Sie mindestens eine Rolle, oder entziehen Sie den Zugan
 access-no-member = Nur aktive Mitglieder der Organisation können Zugang bekommen.
 access-to-oneself = Sie können sich nicht selbst Zugang gewähren. Beantragen Sie ihn, damit jemand anderes entscheidet.
 access-above-ceiling = Diese Rolle kann nur die Organisation vergeben, der die Anwendung gehört.
-access-approval-required = Hier muss eine zweite Person neuen Rechten zustimmen. Das Mitglied kann den Zugang beantragen, und jemand anderes entscheidet.
 
 ## The platform
 

@@ -74,6 +74,7 @@ problem-path-unknown = Check the address in your browser for typing mistakes.
 problem-internal = Something went wrong on our side. Try again later.
 problem-overloaded = The site is very busy. Try again in a few seconds.
 problem-unavailable = A part of this site is not responding at the moment. Try again in a few seconds.
+problem-upgrade-in-progress = This is not possible while the site is being upgraded. Try again later.
 problem-deadline-exceeded = That took too long. Check whether it worked before you try again.
 problem-form-foreign = This form was sent from another site. Open the page on this site and fill in the form there.
 problem-body-too-large = The form is too large. Shorten the text and send it again.
@@ -1006,7 +1007,6 @@ reserved-roles = Reserved roles
     .holder = While the person has a reserved role, only an administrator of this platform can resume or extend their membership.
     .wrong = Choose at most 20 roles that still exist.
     .changed = Somebody else has changed the settings in the meantime. Check the ticks, and save again.
-    .upgrade = Roles can be reserved once the upgrade has finished. Try again later.
     .definition = Only the staff of this platform can change a reserved role, or give another role all its permissions.
     .move = Roles are reserved here or at the destination. Ask the staff of this platform to move the organisation.
 role-through-group = Your rights here come from a directory group, so you cannot give yourself a role or more permissions. Ask another administrator.
@@ -1098,7 +1098,6 @@ applies-below = Also applies in all sub-organisations
     .default = The default role also applies in all sub-organisations.
     .hint = People with this role also have it in every organisation below theirs that can use the application. That includes its current holders, and organisations that are created later.
     .platform = The platform’s staff get no access to other organisations by it.
-    .upgrade = A role can apply in sub-organisations once the upgrade is finished. Try again later.
     .from-above = People from parent organisations may also have access here. They are not listed.
 access-offer-expired = This invitation has expired. Resend it, and then change its roles.
 access-give = Grant access
@@ -1112,7 +1111,6 @@ access-no-role = Choose at least one role, or remove the access.
 access-no-member = Only active members of the organisation can get access.
 access-to-oneself = You cannot give yourself access. Ask for it instead, so that somebody else decides.
 access-above-ceiling = Only the organisation that runs the application can give this role.
-access-approval-required = Here, a second person must approve new rights. The member can ask for access, and somebody else decides.
 
 ## The platform
 

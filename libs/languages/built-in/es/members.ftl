@@ -74,6 +74,7 @@ problem-path-unknown = Compruebe que la dirección está bien escrita en su nave
 problem-internal = Algo ha fallado por nuestra parte. Inténtelo más tarde.
 problem-overloaded = El sitio está saturado. Vuelva a intentarlo en unos segundos.
 problem-unavailable = Una parte del sitio no responde en este momento. Vuelva a intentarlo en unos segundos.
+problem-upgrade-in-progress = Esto no es posible mientras se actualiza el sitio. Vuelva a intentarlo más tarde.
 problem-deadline-exceeded = La operación ha tardado demasiado. Compruebe si se ha completado antes de volver a intentarlo.
 problem-form-foreign = Este formulario se ha enviado desde otro sitio. Abra la página en este sitio y rellénelo aquí.
 problem-body-too-large = El formulario es demasiado grande. Acorte el texto y envíelo de nuevo.
@@ -1008,7 +1009,6 @@ reserved-roles = Roles reservados
     .holder = Mientras la persona tenga un rol reservado, solo un administrador de esta plataforma puede reactivar o prolongar su membresía.
     .wrong = Elija como máximo 20 roles que aún existan.
     .changed = Otra persona ha cambiado la configuración entretanto. Revise las casillas y guarde de nuevo.
-    .upgrade = Los roles podrán reservarse cuando termine la actualización. Inténtelo más tarde.
     .definition = Solo el personal de esta plataforma puede modificar un rol reservado o dar todos sus permisos a otro rol.
     .move = Hay roles reservados aquí o en el destino. Pida al personal de esta plataforma que mueva la organización.
 role-through-group = Sus permisos aquí proceden de un grupo del directorio, así que no puede asignarse un rol ni más permisos. Pídalo a otro administrador.
@@ -1100,7 +1100,6 @@ applies-below = También se aplica en todas las suborganizaciones
     .default = El rol predeterminado también se aplica en todas las suborganizaciones.
     .hint = Quien tiene este rol lo tiene también en cada una de sus suborganizaciones que pueda usar la aplicación. Esto incluye a sus titulares actuales y las organizaciones que se creen más adelante.
     .platform = No da al personal de la plataforma acceso a otras organizaciones.
-    .upgrade = Un rol podrá aplicarse en las suborganizaciones cuando termine la actualización. Inténtelo más tarde.
     .from-above = También pueden tener acceso personas de organizaciones superiores. No figuran en la lista.
 access-offer-expired = Esta invitación ha caducado. Reenvíela y cambie después sus roles.
 access-give = Conceder acceso
@@ -1114,7 +1113,6 @@ access-no-role = Elija al menos un rol o quite el acceso.
 access-no-member = Solo los miembros activos de la organización pueden obtener acceso.
 access-to-oneself = No puede concederse acceso. Solicítelo para que decida otra persona.
 access-above-ceiling = Solo la organización que gestiona la aplicación puede asignar este rol.
-access-approval-required = Aquí una segunda persona debe aprobar los nuevos permisos. El miembro puede solicitar acceso, y decide otra persona.
 
 ## The platform
 

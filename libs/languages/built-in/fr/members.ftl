@@ -74,6 +74,7 @@ problem-path-unknown = Vérifiez que l’adresse dans votre navigateur ne contie
 problem-internal = Une erreur s’est produite de notre côté. Réessayez plus tard.
 problem-overloaded = Le site est très sollicité. Réessayez dans quelques secondes.
 problem-unavailable = Une partie du site ne répond pas pour le moment. Réessayez dans quelques secondes.
+problem-upgrade-in-progress = Cette opération est impossible pendant la mise à niveau du site. Réessayez plus tard.
 problem-deadline-exceeded = L’opération a pris trop de temps. Vérifiez si elle a abouti avant de réessayer.
 problem-form-foreign = Ce formulaire a été envoyé depuis un autre site. Ouvrez la page sur ce site pour le remplir.
 problem-body-too-large = Le formulaire est trop volumineux. Raccourcissez le texte et renvoyez-le.
@@ -1009,7 +1010,6 @@ reserved-roles = Rôles réservés
     .holder = Tant que la personne a un rôle réservé, seul un administrateur de cette plateforme peut réactiver ou prolonger son adhésion.
     .wrong = Choisissez au maximum 20 rôles qui existent encore.
     .changed = Quelqu’un a modifié les paramètres entre-temps. Vérifiez les cases cochées et enregistrez à nouveau.
-    .upgrade = Les rôles pourront être réservés une fois la mise à niveau terminée. Réessayez plus tard.
     .definition = Seule l’équipe de cette plateforme peut modifier un rôle réservé, ou donner toutes ses autorisations à un autre rôle.
     .move = Des rôles sont réservés ici ou à la destination. Demandez à l’équipe de cette plateforme de déplacer l’organisation.
 role-through-group = Vos droits ici proviennent d’un groupe de l’annuaire : vous ne pouvez donc vous attribuer ni rôle ni autorisation supplémentaire. Contactez un autre administrateur.
@@ -1101,7 +1101,6 @@ applies-below = S’applique aussi dans toutes les sous-organisations
     .default = Le rôle par défaut s’applique aussi dans toutes les sous-organisations.
     .hint = Les personnes ayant ce rôle l’ont aussi dans chacune de leurs sous-organisations qui peut utiliser l’application. Cela inclut ses titulaires actuels et les organisations créées plus tard.
     .platform = Il ne donne à l’équipe de la plateforme aucun accès aux autres organisations.
-    .upgrade = Un rôle pourra s’appliquer dans les sous-organisations une fois la mise à niveau terminée. Réessayez plus tard.
     .from-above = Des personnes d’organisations parentes peuvent aussi avoir accès ici. Elles ne figurent pas dans la liste.
 access-offer-expired = Cette invitation a expiré. Renvoyez-la, puis modifiez ses rôles.
 access-give = Accorder l’accès
@@ -1115,7 +1114,6 @@ access-no-role = Choisissez au moins un rôle, ou retirez l’accès.
 access-no-member = Seuls les membres actifs de l’organisation peuvent obtenir l’accès.
 access-to-oneself = Vous ne pouvez pas vous accorder l’accès. Demandez-le pour qu’une autre personne décide.
 access-above-ceiling = Seule l’organisation qui gère l’application peut attribuer ce rôle.
-access-approval-required = Ici, une seconde personne doit approuver les nouveaux droits. Le membre peut demander l’accès, et quelqu’un d’autre décide.
 
 ## The platform
 

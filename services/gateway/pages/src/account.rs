@@ -82,7 +82,7 @@ struct Account {
     /// A sentence about what the person has just done.
     notice: Option<String>,
     sessions: Vec<Session>,
-    /// `None` during an upgrade, while the identity service has no MFA factors.
+    /// `None` if they could not be read.
     factors: Option<ListFactorsResponse>,
     /// The changes of the addresses that wait.
     changes: Vec<Challenge>,

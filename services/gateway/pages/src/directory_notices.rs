@@ -116,10 +116,7 @@ impl DirectoryNotices {
                 ListDirectoriesRequest { page_size: 3, with_conflicts: true, ..Default::default() };
             let listed = gateway.directories(person.clone()).list_directories(request).await;
             let listed = listed.map(tonic::Response::into_inner).unwrap_or_default();
-            // A service of an earlier release ignores the filter.
-            notices
-                .in_conflict
-                .extend(listed.directories.into_iter().filter(Directory::has_conflicts));
+            notices.in_conflict.extend(listed.directories);
             notices.has_more_in_conflict =
                 !notices.in_conflict.is_empty() && !listed.next_page_token.is_empty();
         }

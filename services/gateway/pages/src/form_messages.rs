@@ -46,7 +46,6 @@ pub(crate) const ATTRIBUTES: &[Row] = &[
     (Reason(OwnAttributes), "attributes", "attributes.own"),
     (Reason(PlatformAttributesReserved), "attributes", "attributes.reserved"),
     (Reason(GrantCeilingExceeded), "attributes", "member-above-ceiling"),
-    (Reason(UpgradeInProgress), "attributes", "attributes.upgrade"),
 ];
 
 /// The rights of all people of a root.
@@ -61,7 +60,6 @@ pub(crate) const COLLEAGUES: &[Row] = &[
 pub(crate) const RESERVED_ROLES: &[Row] = &[
     (Field("organisation.reserved_roles"), "roles", "reserved-roles.wrong"),
     (Reason(EtagMismatch), "roles", "reserved-roles.changed"),
-    (Reason(UpgradeInProgress), "roles", "reserved-roles.upgrade"),
 ];
 
 /// Moving an organisation.
@@ -73,7 +71,6 @@ pub(crate) const MOVE: &[Row] = &[
     (Reason(MovePointless), "query", "move-pointless"),
     (Reason(OrganisationArchived), "query", "move-archived"),
     (Reason(OrganisationSuspended), "query", "problem-organisation-suspended"),
-    (Reason(UpgradeInProgress), "query", "move-upgrade"),
     (Reason(ResourceProtected), "query", "settings-protected"),
     (Reason(RolesReserved), "query", "reserved-roles.move"),
 ];
@@ -116,7 +113,6 @@ pub(crate) const IMPORT_FILE: &[Row] = &[
     (Field("defaults.institution"), "file", "import-wrong-name"),
     // The page has checked everything else about the columns.
     (Field("columns"), "file", "attributes.too-many"),
-    (Reason(UpgradeInProgress), "file", "attributes.upgrade"),
     (Reason(TooManyImports), "file", "import-too-many"),
     (ReasonWith(ImportFileUnusable, "empty"), "file", "import-file-empty"),
     (ReasonWith(ImportFileUnusable, "workbook"), "file", "import-file-workbook"),
@@ -223,7 +219,6 @@ pub(crate) const DECISION: &[Row] = &[
 /// The settings of an application.
 pub(crate) const APPLICATION: &[Row] = &[
     (Field("display_name"), "display_name", "application-wrong-name"),
-    (Reason(UpgradeInProgress), "display_name", "application-upgrade"),
     (Reason(EtagMismatch), "changed", "application-changed"),
     (Reason(RegistrationReserved), "registration", "problem-forbidden"),
     (Field("apis"), "apis", "application-apis.wrong"),
@@ -235,10 +230,8 @@ pub(crate) const APPLICATION: &[Row] = &[
 ];
 
 /// The customers of a platform application.
-pub(crate) const CUSTOMERS: &[Row] = &[
-    (Field("limited"), "customers", "application-customers.not-limitable"),
-    (Reason(UpgradeInProgress), "customers", "application-customers.upgrade"),
-];
+pub(crate) const CUSTOMERS: &[Row] =
+    &[(Field("limited"), "customers", "application-customers.not-limitable")];
 
 /// A role of an application.
 pub(crate) const APPLICATION_ROLE: &[Row] = &[
@@ -251,7 +244,6 @@ pub(crate) const APPLICATION_ROLE: &[Row] = &[
     (Field("replacement"), "replacement", "invite-wrong-role"),
     (Reason(RoleHeld), "replacement", "application-role-held"),
     (Reason(EtagMismatch), "display_name", "application-role-changed"),
-    (Reason(UpgradeInProgress), "applies_below", "applies-below.upgrade"),
 ];
 
 /// Granting access to an application.
@@ -259,8 +251,6 @@ pub(crate) const APPLICATION_ACCESS: &[Row] = &[
     (Reason(OrganisationSuspended), "access", "problem-organisation-suspended"),
     (Reason(GrantCeilingExceeded), "access", "access-above-ceiling"),
     (Reason(ApprovalRequired), "access", "access-propose.one"),
-    // An organisation service of 0.3.0 takes no proposals for applications.
-    (Field("member_id"), "access", "access-approval-required"),
     (Reason(AccessRequestPending), "access", "access-propose.pending"),
     (Reason(ApplicationNotFound), "access", "access-unusable"),
     (Reason(EtagMismatch), "access", "member-changed"),
@@ -323,7 +313,6 @@ pub(crate) const SERVICE_ACCOUNT: &[Row] = &[
     (Field("scopes"), "scopes", "account-wrong-scopes"),
     (Field("workload_issuer"), "workload_issuer", "account-workload-wrong-issuer"),
     (Field("workload_subject"), "workload_subject", "account-workload-wrong-subject"),
-    (Reason(UpgradeInProgress), "workload_issuer", "account-workload-upgrade"),
     (Field("organisation_id"), "organisation", "organisations-not-found"),
     (Reason(ServiceAccountExists), "name", "account-exists"),
     (Reason(ServiceAccountBuiltIn), "actions", "account-built-in-about"),

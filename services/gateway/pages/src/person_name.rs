@@ -2,11 +2,7 @@
 
 use api::identity::v1::{UpdateUserRequest, User};
 use askama::Template;
-use gateway_web::{
-    Form, FormErrors,
-    http::{clients::Gateway, problem::Problem},
-    translate,
-};
+use gateway_web::{Form, FormErrors, http::clients::Gateway, translate};
 use kernel::{Fields, PersonName, full_name};
 use prost_types::FieldMask;
 use service::Auth;
@@ -57,7 +53,7 @@ impl TypedName {
         }
     }
 
-    /// Returns the name for a request. It has a display name, because services of 0.4.0 would not join the parts.
+    /// Returns the name for a request. Without a custom name, its display name is the joined parts.
     pub fn for_request(&self) -> PersonName {
         let Self { given_name, family_name, custom_name } = self.clone();
         let display_name =
@@ -98,26 +94,17 @@ pub(crate) async fn save(
 ) -> Result<(), Status> {
     let PersonName { display_name, given_name, family_name } = TypedName::read(form).for_request();
     let user = User { display_name, given_name, family_name, ..user };
-    let request = |names: &[&str]| UpdateUserRequest {
-        user: Some(user.clone()),
-        update_mask: Some(FieldMask {
-            paths: names.iter().chain(paths).map(|it| (*it).to_owned()).collect(),
-        }),
+    // The form of an earlier version has only the display name, and must not clear the parts.
+    let has_parts = form.texts("given_name").chain(form.texts("family_name")).next().is_some();
+    let names: &[&str] =
+        if has_parts { &["display_name", "given_name", "family_name"] } else { &["display_name"] };
+    let paths = names.iter().chain(paths).map(|it| (*it).to_owned()).collect();
+    let request = UpdateUserRequest {
+        user: Some(user),
+        update_mask: Some(FieldMask { paths }),
         ..Default::default()
     };
-    let is_mask_refused = |status: &Status| {
-        Problem::from(status.clone()).errors.iter().any(|it| it.field.starts_with("update_mask"))
-    };
-    let mut users = gateway.users(person.clone());
-    // The forms and the identity service of 0.4.0 know only the display name.
-    let has_parts = form.texts("given_name").chain(form.texts("family_name")).next().is_some();
-    if has_parts {
-        match users.update_user(request(&["display_name", "given_name", "family_name"])).await {
-            Err(status) if is_mask_refused(&status) => {}
-            answer => return answer.map(drop),
-        }
-    }
-    users.update_user(request(&["display_name"])).await.map(drop)
+    gateway.users(person.clone()).update_user(request).await.map(drop)
 }
 
 #[derive(Template)]

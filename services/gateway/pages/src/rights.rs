@@ -140,11 +140,6 @@ pub(crate) fn is_locked(root: &Organisation, key: &str) -> bool {
     !root.may_reserve_roles && root.reserved_roles.iter().any(|reserved| reserved == key)
 }
 
-/// Returns true if pages ask before they grant a role. They also ask if a service of 0.4.0 does not classify it.
-pub(crate) fn needs_warning(role: &Role) -> bool {
-    role.is_administrative.unwrap_or(true)
-}
-
 /// Returns the message that warns before an administrative role is granted.
 pub(crate) fn grant_warning(role: &Role) -> &'static str {
     if role.key == "owner" { "role-give-owner-about" } else { "role-give-about" }

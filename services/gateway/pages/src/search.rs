@@ -29,7 +29,7 @@ use gateway_web::{
 };
 use kernel::Permission;
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use crate::{rights::role_list, tabs::name_or_address};
 
@@ -197,11 +197,7 @@ async fn search(
         is_staff,
         ..SearchResults::default()
     };
-    // An organisation service of 0.3.0 refuses this search, and would list all requests whatever the query.
-    let is_older = match found.add_applications(&gateway, &person).await {
-        Err(status) if status.code() == Code::InvalidArgument => true,
-        outcome => outcome.map(|()| false)?,
-    };
+    found.add_applications(&gateway, &person).await?;
     if is_staff {
         let of_expired = ListInvitationsRequest {
             organisation_id: kernel::Uuid::nil().to_string(),
@@ -219,7 +215,7 @@ async fn search(
         found.has_more |= !accounts.next_page_token.is_empty();
         found.add_accounts(accounts.users);
         found.add_expired(expired.invitations);
-    } else if !is_older {
+    } else {
         found.add_approvals(&gateway, person).await?;
     }
     Ok(match (&*found.people, &*found.organisations, &*found.approvals, &*found.applications) {

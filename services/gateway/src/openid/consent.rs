@@ -34,9 +34,6 @@ pub(super) struct Consent {
 impl Consent {
     pub(super) fn new(needed: ConfirmationNeeded, reply: &Reply<'_>) -> Self {
         let ConfirmationNeeded { uses_api, scope, permissions, api_display_names } = needed;
-        // An identity service before 0.2.0 names no scopes. During an upgrade, it may still run.
-        let is_unknown = scope.is_empty() && api_display_names.is_empty();
-        let scope = if is_unknown { reply.request.text("scope") } else { scope.as_str() };
         Self {
             application: reply.application.to_owned(),
             reads_profile: uses_api

@@ -109,8 +109,7 @@ pub(super) async fn introspect(
         roles,
         organisation_id,
         kind: is_service_account.then_some("service"),
-        // Usher 0.3.0 does not set `has_organisations`.
-        organisations: (has_organisations || is_service_account)
+        organisations: has_organisations
             .then(|| organisations.into_iter().map(Organisation::from).collect()),
         more_organisations: has_more_organisations.then_some(true),
         act,

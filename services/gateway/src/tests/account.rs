@@ -98,7 +98,6 @@ async fn the_download_of_ones_data_may_ask_for_a_second_factor_first() {
     assert_eq!(file.json()["user"]["email"], "ada@example.com");
     assert_eq!(file.json()["scim_records"][0]["user_name"], "ada");
     assert_eq!(file.json()["linked_identities"][0]["subject"], "s1");
-    // Like an earlier release, the double lacks `GetOwnData`.
     assert!(file.json()["truncated"].as_array().unwrap().contains(&"earlier_invitations".into()));
 
     let about = [("challenge", "c1".to_owned())];
@@ -107,6 +106,14 @@ async fn the_download_of_ones_data_may_ask_for_a_second_factor_first() {
     let answer = submit_signed_in(&double.gateway, "/account/data", "").await;
     assert_eq!(answer.header("location"), "/second-factor?next=/account%3Fdata%3D1");
     browse_signed_in(&double.gateway, "/account?data=1").await.says("within five minutes");
+}
+
+#[tokio::test]
+async fn the_download_fails_rather_than_lack_the_data_of_a_service() {
+    let double = Double::start().await;
+    double.refuse("get_own_data", Status::unimplemented(""));
+    let answer = submit_signed_in(&double.gateway, "/account/data", "").await;
+    assert_eq!(answer.status, StatusCode::SERVICE_UNAVAILABLE);
 }
 
 #[tokio::test]

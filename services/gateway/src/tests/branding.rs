@@ -77,6 +77,6 @@ async fn a_preview_refuses_a_wrong_logo() {
     page.says("Choose a PNG file");
     page.does_not_say("file_base64");
 
-    double.refuse("preview_logo", Status::unimplemented("an earlier release"));
+    double.refuse("preview_logo", Status::unavailable(""));
     upload(&double, &form).await.says("name=\"file_base64\" value=\"anBlZw==\"");
 }

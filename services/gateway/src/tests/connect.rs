@@ -1,7 +1,5 @@
 //! The page with which a developer connects an application.
 
-use tonic::Status;
-
 use super::{double::Double, invite::browse_signed_in, *};
 
 #[tokio::test]
@@ -15,12 +13,8 @@ async fn a_manager_sees_snippets_and_claims() {
     let page = browse_signed_in(&double.gateway, path).await;
     page.is_page(StatusCode::OK);
     page.says("Nobody has signed in yet.");
+    page.says("id=\"snippet-other\"");
     page.says("clientId: &#34;a1&#34;");
     page.says("ends with /auth/callback/usher");
     page.says("&#34;email_verified&#34;: true");
-
-    double.refuse("preview_sign_in", Status::unimplemented("an earlier release"));
-    let page = browse_signed_in(&double.gateway, path).await;
-    page.says("id=\"snippet-other\"");
-    page.does_not_say("Nobody has signed in yet.");
 }

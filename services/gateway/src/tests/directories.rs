@@ -4,7 +4,7 @@ use api::{
     identity::v1::{DirectoryConflictKind as Kind, *},
     organisation::v1::*,
 };
-use tonic::{Code, Status};
+use tonic::Code;
 
 use super::{
     double::Double,
@@ -93,19 +93,6 @@ async fn the_owner_is_warned_of_a_secret_and_changes_its_date() {
 }
 
 #[tokio::test]
-async fn the_form_says_that_a_new_directory_waits_for_the_upgrade() {
-    let double = owner().await;
-    let from_new = refusal(Code::FailedPrecondition, "UPGRADE_IN_PROGRESS", &[]);
-    for status in [from_new, Status::unimplemented("")] {
-        double.refuse("create_directory_draft", status);
-        let page =
-            submit_signed_in(&double.gateway, &format!("{LIST}/new"), "client_id=kept").await;
-        page.says("an older version is still running");
-        page.says("value=\"kept\"");
-    }
-}
-
-#[tokio::test]
 async fn the_list_is_read_in_pages_that_keep_the_search() {
     let double = owner().await;
     let page = open(&double, &format!("{LIST}?query=oil&state=conflicts&page_token=p1")).await;
@@ -188,8 +175,6 @@ async fn conflicts_are_listed_with_both_sides_and_only_the_possible_decisions() 
     double.conflicts_are(Vec::new(), "p2");
     open(&double, PAGE).await.says("Show all conflicts");
     assert_eq!(double.last_request::<ListDirectoryConflictsRequest>().page_token, "p2");
-    double.refuse("list_directory_conflicts", Status::unimplemented(""));
-    open(&double, PAGE).await.does_not_say("Conflicts");
 }
 
 #[tokio::test]
@@ -216,6 +201,7 @@ async fn same_person_first_shows_what_passes_and_what_is_removed() {
     let account = account("jane").map(|it| User {
         email_unverified: true,
         status: UserStatus::Suspended.into(),
+        suspension_causes: vec![SuspensionCause::Administrator.into()],
         ..it
     });
     let page = ask(&double, DirectoryConflict { account, ..conflict(Kind::Unverified) }, "same");

@@ -484,6 +484,11 @@ impl FakeServices {
         self.0.lock().unwrap().asked.insert(TypeId::of::<T>(), Box::new(request));
     }
 
+    /// Returns the last request of this type, for an answer that depends on it.
+    fn kept<T: Clone + 'static>(&self) -> T {
+        self.0.lock().unwrap().asked[&TypeId::of::<T>()].downcast_ref::<T>().unwrap().clone()
+    }
+
     /// Returns as many copies of an entry as a list has.
     fn repeat<T: Clone>(&self, entry: Option<T>) -> Vec<T> {
         entry.into_iter().cycle().take(self.0.lock().unwrap().entries).collect()
@@ -542,7 +547,8 @@ fn is_for_bar(request: &dyn Any) -> bool {
     checks
         .is_some_and(|it| ["organisations.create", "organisations.read"].contains(&&*it.permission))
         || invited.is_some_and(|it| {
-            it.page_size == 1
+            it.only_total
+                && it.inviter_id.is_empty()
                 && it.states == [i32::from(organisation::InvitationState::Pending)]
                 && it.delivery_states.is_empty()
                 && it.order_by.is_empty()

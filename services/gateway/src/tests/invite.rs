@@ -105,9 +105,12 @@ async fn a_visitor_without_a_session_is_redirected_to_the_sign_in_page() {
 }
 
 #[tokio::test]
-async fn a_service_without_the_directory_search_does_not_fail_the_form() {
+async fn an_organisation_without_the_directory_search_does_not_fail_the_form() {
     let double = Double::start().await;
-    double.refuse("search_directories", Status::unimplemented(""));
+    double.refuse(
+        "search_directories",
+        refusal(Code::FailedPrecondition, "DIRECTORY_SEARCH_OFF", &[]),
+    );
     let page = submit_signed_in(&double.gateway, "/invite/o1", "email=ada").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("Choose a role.");

@@ -223,7 +223,7 @@ async fn concurrent_token_calls_share_an_rpc_and_those_left_out_go_alone() {
         "the first is too large"
     );
 
-    // Usher 0.2.0 answers so.
+    // If a batch fails, each call goes alone.
     double.refuse("batch_get_user_info", Status::unimplemented(""));
     assert_eq!(subjects().await, ["u1"; 3]);
 }

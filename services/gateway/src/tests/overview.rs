@@ -136,8 +136,4 @@ async fn home_shows_tasks_or_says_that_it_could_not_check() {
 
     double.refuse("get_own_tasks", tonic::Status::unavailable(""));
     browse_signed_in(&double.gateway, "/").await.says("Not all of your organisations");
-    double.refuse("get_own_tasks", tonic::Status::unimplemented("an earlier release"));
-    let page = browse_signed_in(&double.gateway, "/").await;
-    page.is_page(StatusCode::OK);
-    page.does_not_say("Not all of your organisations");
 }

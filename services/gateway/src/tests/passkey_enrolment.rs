@@ -45,8 +45,8 @@ async fn the_button_leads_to_a_new_passkey_or_back_to_the_password() {
     page.says("Create a passkey");
     page.says("href=\"/invitations/t1/enrol?way=password\"");
 
-    // An earlier release ignores the wish.
-    double.challenge_is(challenge(FactorStep::Done, false));
+    let refused = invite::refusal(tonic::Code::FailedPrecondition, "PASSKEYS_UNSUPPORTED", &[]);
+    double.refuse("begin_link_challenge", refused);
     let page = submit(&double.gateway, "/invitations/t1/passkey", "").await;
     page.is_page(StatusCode::CONFLICT);
     page.says("not possible at the moment");

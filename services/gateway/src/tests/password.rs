@@ -61,6 +61,15 @@ async fn an_invitee_gets_the_link_without_typing_the_address() {
 }
 
 #[tokio::test]
+async fn a_link_shows_no_form_if_the_service_cannot_say_whether_it_needs_mfa() {
+    let double = Double::start().await;
+    double.refuse("begin_link_challenge", tonic::Status::unimplemented(""));
+    let page = browse(&double.gateway, "/new-password/c1").await;
+    page.is_page(StatusCode::SERVICE_UNAVAILABLE);
+    page.does_not_say("name=\"password\"");
+}
+
+#[tokio::test]
 async fn a_new_password_signs_in_and_leads_back() {
     let double = Double::start().await;
     let page = browse(&double.gateway, "/new-password/c1").await;

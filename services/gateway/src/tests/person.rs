@@ -49,6 +49,12 @@ async fn manager() -> Double {
     double
 }
 
+/// Suspends an account as an administrator does.
+pub(super) fn suspend(user: &mut User) {
+    user.set_status(UserStatus::Suspended);
+    user.push_suspension_causes(SuspensionCause::Administrator);
+}
+
 fn change_tom(double: &Double, change: impl FnOnce(&mut User)) {
     double.change_person(|person| change(person.user.as_mut().unwrap()));
 }
@@ -170,7 +176,7 @@ async fn the_help_desk_gets_no_button_that_changes_an_account() {
             offers(&page, value);
         }
         change_tom(&double, |tom| {
-            tom.set_status(UserStatus::Suspended);
+            suspend(tom);
             tom.directory_id = "d1".to_owned();
             let former_email = "tom@old.example".to_owned();
             tom.email_dispute = Some(EmailDispute { former_email, ends_at: None });
@@ -204,23 +210,13 @@ async fn a_missing_factor_and_a_removed_domain_are_diagnosed() {
 #[tokio::test]
 async fn unlocking_and_resuming_need_no_diagnosis() {
     let double = manager().await;
-    double.refuse("explain_access", tonic::Status::unimplemented(""));
+    double.refuse("explain_access", tonic::Status::unavailable(""));
     double.change_person(|person| person.sign_in.locked_until = LONG_AGO);
     account(&double).await.says("value=\"unlock\"");
-    change_tom(&double, |tom| tom.set_status(UserStatus::Suspended));
+    change_tom(&double, suspend);
     for path in [ACCOUNT, MEMBER] {
         browse_signed_in(&double.gateway, path).await.says("value=\"resume\"");
     }
-}
-
-#[tokio::test]
-async fn the_search_works_beside_an_older_organisation_service() {
-    let double = Double::start().await;
-    double.deny_permissions();
-    double.refuse("list_applications", tonic::Status::invalid_argument("organisation_id"));
-    let page = browse_signed_in(&double.gateway, "/search?query=tom").await;
-    page.is_page(StatusCode::OK);
-    page.does_not_say("/access-requests/");
 }
 
 #[tokio::test]
@@ -228,7 +224,7 @@ async fn an_incomplete_diagnosis_never_says_that_all_is_well() {
     let double = help_desk().await;
     give_member_an_address(&double);
     account(&double).await.says("Not everything could be checked");
-    double.refuse("explain_access", tonic::Status::unimplemented("an earlier release"));
+    double.refuse("explain_access", tonic::Status::unavailable(""));
     for path in [ACCOUNT, MEMBER] {
         browse_signed_in(&double.gateway, path).await.says("Not everything could be checked");
     }

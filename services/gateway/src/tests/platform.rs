@@ -36,7 +36,7 @@ async fn staff_see_only_the_tabs_that_they_may_use() {
 #[tokio::test]
 async fn the_help_desk_reads_the_lists_of_the_platform_without_buttons() {
     let double = Double::start().await;
-    double.change_user(|user| user.set_status(UserStatus::Suspended));
+    double.change_user(super::person::suspend);
     double.permissions_are(&["organisations.read", "users.support", "users.manage"]);
     browse_signed_in(&double.gateway, "/platform/users").await.says("value=\"resume");
 

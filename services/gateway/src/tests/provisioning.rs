@@ -159,7 +159,7 @@ async fn the_start_page_warns_only_staff_and_works_without_notices() {
     page.says("Mass removal at Entra");
     page.says("/organisations/o2/members\">Appoint an owner");
     page.does_not_say("/provisioning");
-    double.refuse("get_directory_notices", Status::unimplemented(""));
+    double.refuse("get_directory_notices", Status::unavailable(""));
     open(&double, "/").await.does_not_say("Mass removal");
 
     double.deny_permissions();
@@ -234,7 +234,7 @@ async fn staff_cannot_resume_what_only_the_directory_has_suspended() {
         (UserStatus::Active, &[][..], false),
         (UserStatus::Suspended, &[Directory], false),
         (UserStatus::Suspended, &[Administrator, Directory], true),
-        (UserStatus::Suspended, &[], true),
+        (UserStatus::Suspended, &[Administrator], true),
     ] {
         let user = User {
             id: "u2".to_owned(),
@@ -343,9 +343,6 @@ async fn groups_people_and_refused_requests_are_listed_by_name() {
     assert_eq!(call(&double.gateway, "GET", path, "").await.json()["people"][0]["user_id"], "u3");
     let request = double.last_request::<ListProvisionedPeopleRequest>();
     assert!(request.directory_id == "d1" && request.only_without_group);
-
-    double.refuse("list_provisioned_groups", Status::unimplemented(""));
-    open(&double, PAGE).await.does_not_say("Joan");
 }
 
 #[tokio::test]

@@ -338,12 +338,8 @@ async fn access_is_given_with_the_ticked_roles_and_taken_away() {
     page.says("Choose at least one role");
     submit_signed_in(&double.gateway, &member, "action=take").await;
     assert_eq!(double.last_request::<WithdrawApplicationAccessRequest>().user_id, "u1");
-    // A service of 0.3.0 refuses the proposal.
-    let unknown = kernel::Fields::rejected("member_id", "no");
-    double.refuse("create_access_request", service::invalid(&unknown));
     for (code, reason, told) in [
         (Code::PermissionDenied, "GRANT_CEILING_EXCEEDED", "You cannot give yourself access."),
-        (Code::FailedPrecondition, "APPROVAL_REQUIRED", "a second person must approve"),
         (Code::FailedPrecondition, "INVITER_LOST_RIGHT", "Take it over on the Overview first."),
     ] {
         double.refuse("grant_application_access", refusal(code, reason, &[]));
@@ -409,9 +405,6 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
         assert!(request.update_mask.unwrap().paths.contains(&"applies_below".to_owned()));
         assert_eq!(request.role.unwrap().applies_below, is_marked);
     }
-    double.refuse("update_role", refusal(Code::FailedPrecondition, "UPGRADE_IN_PROGRESS", &[]));
-    let page = submit_signed_in(&double.gateway, &role, &format!("{form}&applies_below=1")).await;
-    page.says("once the upgrade is finished");
     let wrong = kernel::Fields::rejected("role.permissions[0]", "no");
     double.refuse("update_role", service::invalid(&wrong));
     let page = submit_signed_in(&double.gateway, &role, form).await;

@@ -83,7 +83,7 @@ async fn an_incomplete_scim_body_is_not_forwarded() {
 }
 
 #[tokio::test]
-async fn an_identity_service_without_scim_means_try_again() {
+async fn an_unknown_rpc_means_try_again() {
     let double = Double::start().await;
     double.refuse("answer_scim_request", Status::unimplemented("internal.example"));
     is_unavailable(&put(&double.gateway, Body::empty()).await);

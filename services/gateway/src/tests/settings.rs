@@ -346,16 +346,6 @@ async fn the_second_of_two_editors_sees_each_change_of_an_application() {
     page.does_not_say("ticked");
 }
 
-/// An organisation service before 0.2.0 does not say who can use an application. All organisations below can.
-#[tokio::test]
-async fn an_application_without_the_choice_is_for_all_organisations_below() {
-    let double = Double::start().await;
-    double.permissions_are(&["organisations.read", "applications.manage"]);
-    let path = "/organisations/o1/applications/a1/settings";
-    let page = browse_signed_in(&double.gateway, path).await;
-    page.says("name=\"for_organisations_below\" value=\"yes\" checked");
-}
-
 #[tokio::test]
 async fn each_scope_of_an_application_has_its_name() {
     let double = Double::start().await;

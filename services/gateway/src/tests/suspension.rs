@@ -30,8 +30,8 @@ async fn only_the_platform_is_offered_to_suspend_and_resume() {
         service::refusal("organisation.usher", code, "UPGRADE_IN_PROGRESS", "No.", &[], None);
     double.refuse("suspend_organisation", gate);
     let page = submit("action=suspend&message=Pay").await;
-    page.says("An upgrade is in progress");
-    page.says(">Pay</textarea>");
+    page.is_page(StatusCode::CONFLICT);
+    page.says("while the site is being upgraded");
 
     double.suspend("<b>Invoice 7");
     open().await.says("value=\"resume\"");

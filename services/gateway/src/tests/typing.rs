@@ -57,14 +57,17 @@ async fn a_wrong_part_of_a_name_is_marked_and_kept() {
 }
 
 #[tokio::test]
-async fn a_name_is_saved_beside_an_earlier_identity_service() {
+async fn a_form_changes_the_parts_of_a_name_only_if_it_has_them() {
     let double = Double::start().await;
-    let unknown = kernel::Fields::rejected("update_mask[1]", "expected other fields");
-    double.refuse("UpdateUser", service::invalid(&unknown));
-    submit_signed_in(&double.gateway, "/account", "given_name=Ada&family_name=King").await;
-    let request = double.last_request::<UpdateUserRequest>();
-    assert_eq!(request.user.unwrap().display_name, "Ada King");
-    assert_eq!(request.update_mask.unwrap().paths, ["display_name", "locale"]);
+    for (form, fields) in [
+        ("given_name=Ada&family_name=King", "display_name given_name family_name locale"),
+        ("display_name=Ada+King", "display_name locale"),
+    ] {
+        submit_signed_in(&double.gateway, "/account", form).await;
+        let request = double.last_request::<UpdateUserRequest>();
+        assert_eq!(request.user.unwrap().display_name, "Ada King");
+        assert_eq!(request.update_mask.unwrap().paths.join(" "), fields);
+    }
 }
 
 #[tokio::test]

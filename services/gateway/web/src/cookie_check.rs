@@ -14,7 +14,7 @@ use crate::{
     session::{local_path, sign_in_path},
 };
 
-/// The parameter with which the sign-in page answers by [`finish`]. A gateway of 0.4.0 ignores it, and offers to go on.
+/// The parameter with which the sign-in page answers by [`finish`].
 pub const PARAMETER: &str = "check_cookies";
 
 /// Returns true for the form of a browser that has sent none of our cookies.

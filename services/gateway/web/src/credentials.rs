@@ -8,7 +8,7 @@ use api::identity::v1::{
 };
 use kernel::PersonName;
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use crate::{
     http::{clients::Gateway, visitor::Visitor},
@@ -106,12 +106,8 @@ impl Gateway {
             locale: language::tag().to_owned(),
             passwordless: false,
         };
-        match self.factors(Auth::Anonymous).begin_link_challenge(request).await {
-            Ok(answer) => Ok(answer.into_inner().challenge.unwrap_or_default()),
-            // During an upgrade, an earlier release may answer. It wants no second factor.
-            Err(status) if status.code() == Code::Unimplemented => Ok(FactorChallenge::default()),
-            Err(status) => Err(status),
-        }
+        let answer = self.factors(Auth::Anonymous).begin_link_challenge(request).await?;
+        Ok(answer.into_inner().challenge.unwrap_or_default())
     }
 
     /// Asks for an email with a link for a new password. `return_path` is the page to which the person goes

@@ -288,10 +288,7 @@ async fn pending(gateway: Gateway, person: Auth, organisation_id: String, recurs
         recursive,
         exclude_archived: true,
         states: vec![InvitationState::Pending.into()],
-        // Usher 0.2.0 ignores `only_total`, and follows the other two.
         only_total: true,
-        show_total: true,
-        page_size: 1,
         ..Default::default()
     };
     let mut invitations = gateway.invitations(person);

@@ -8,8 +8,8 @@ use api::{
     },
     notification::v1::ListOwnDeliveriesRequest,
     organisation::v1::{
-        GetOwnDataRequest, GetOwnDataResponse, ListOwnAccessRequestsRequest,
-        ListOwnAuditRecordsRequest, ListOwnInvitationsRequest, ListSubjectMembershipsRequest,
+        GetOwnDataRequest, ListOwnAccessRequestsRequest, ListOwnAuditRecordsRequest,
+        ListOwnInvitationsRequest, ListSubjectMembershipsRequest,
     },
 };
 use axum::{
@@ -17,7 +17,7 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use crate::http::{clients::Gateway, problem::Problem};
 
@@ -99,16 +99,7 @@ async fn collect(gateway: &Gateway, person: &Auth) -> Result<PersonalData, Statu
     let request = ListOwnDeliveriesRequest { page_size: 1, ..Default::default() };
     let suppressions =
         gateway.deliveries(auth()).list_own_deliveries(request).await?.into_inner().suppressions;
-    let own = match gateway.audit(auth()).get_own_data(GetOwnDataRequest {}).await {
-        // The organisation service is not upgraded yet.
-        Err(status) if status.code() == Code::Unimplemented => GetOwnDataResponse {
-            truncated: ["earlier_invitations", "scim_groups", "former_subjects"]
-                .map(String::from)
-                .into(),
-            ..Default::default()
-        },
-        answer => answer?.into_inner(),
-    };
+    let own = gateway.audit(auth()).get_own_data(GetOwnDataRequest {}).await?.into_inner();
     truncated.extend(own.truncated);
     Ok(PersonalData {
         exported_at: Some(api::timestamp(gateway.clock.now())),

@@ -83,7 +83,6 @@ pub(crate) const TO_SOCIAL_PROVIDER: &[Row] = &[
     (Field("provider_id"), "methods", "social-gone"),
     (Reason(SocialProviderNotFound), "methods", "social-gone"),
     (Reason(DirectoryUnavailable), "methods", "social-unavailable"),
-    (Reason(UpgradeInProgress), "methods", "social-unavailable"),
     (Reason(DirectoryRequired), "methods", "social-sso-required"),
     (Reason(TooManyAttempts), "methods", "too-many-attempts"),
 ];
@@ -128,7 +127,6 @@ pub(crate) const DIRECTORY: &[Row] = &[
     (Reason(DirectoryExists), "issuer", "directory-issuer.taken"),
     (Reason(TooManyDirectories), "issuer", "directory-too-many"),
     (Reason(DirectoryDomainTaken), "domains", "directory-domains.taken"),
-    (Reason(UpgradeInProgress), "settings", "directory-upgrade"),
     (Reason(TrialRequired), "draft", "directory-activate.untried"),
 ];
 
@@ -147,7 +145,6 @@ pub(crate) const SOCIAL_PROVIDER: &[Row] = &[
     (Reason(EtagMismatch), "settings", "social-setup.changed"),
     (Reason(SocialProviderExists), "settings", "social-setup.taken"),
     (Reason(TooManySocialProviders), "settings", "social-setup.too-many"),
-    (Reason(UpgradeInProgress), "settings", "social-setup.upgrade"),
     (Reason(TrialRequired), "draft", "directory-activate.untried"),
 ];
 

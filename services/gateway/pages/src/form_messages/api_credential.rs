@@ -13,5 +13,4 @@ pub(crate) const API_CREDENTIAL: &[Row] = &[
     (Reason(TooManyApiCredentials), "actions", "api-credentials.full"),
     (Reason(ServiceAccountNotFound), "actions", "api-credentials.gone"),
     (Reason(ApiCredentialsDisabled), "actions", "api-credentials.off"),
-    (Reason(UpgradeInProgress), "actions", "api-credentials.upgrade"),
 ];

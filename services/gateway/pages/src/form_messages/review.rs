@@ -7,7 +7,6 @@ use gateway_web::form_rejection::{Cause::*, Row};
 pub(crate) const REVIEW: &[Row] = &[
     (Field("due_at"), "due", "review-due.wrong"),
     (Reason(TooManyAccessReviews), "review", "review-start.too-many"),
-    (Reason(UpgradeInProgress), "review", "review-start.upgrade"),
     (Reason(AccessReviewNotOpen), "review", "review.not-open"),
     (Reason(EtagMismatch), "review", "review.changed"),
     (Reason(TooManyReminders), "review", "review-remind.too-soon"),

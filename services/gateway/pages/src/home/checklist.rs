@@ -104,7 +104,7 @@ impl Progress {
         let has_first_sign_in = match application.clone() {
             Some(application_id) => {
                 let request = PreviewSignInRequest { application_id };
-                // An identity service of 0.4.0 cannot say.
+                // After an error, the step stays open.
                 let answer = gateway.open_id(person.clone()).preview_sign_in(request).await;
                 answer.is_ok_and(|it| it.get_ref().has_first_sign_in)
             }

@@ -18,7 +18,6 @@ use super::{
     forms,
     join::join_after_sign_in,
     link::{Link, LinkToken},
-    passkey::ask_for_password,
 };
 use crate::{password, person_name::TypedName, second_factor::lead};
 
@@ -75,7 +74,6 @@ pub(super) async fn enrol(
                     sign_in_again(&gateway, &visitor, &link, &form, earlier).await
                 }
                 Reason::DirectoryRequired => Ok(offer_directory(&link)),
-                Reason::UpgradeInProgress => Ok(ask_for_password(link)),
                 _ if let Some(token) = challenge_of(&problem) => {
                     Ok(lead(&gateway, &token, link.return_to("enrol")).await?)
                 }

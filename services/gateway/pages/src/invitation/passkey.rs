@@ -37,13 +37,9 @@ pub(super) async fn begin(
     let return_to = link.return_to("enrol");
     let begun = gateway.factors(Auth::Anonymous).begin_link_challenge(request).await;
     match begun.map(|it| it.into_inner().challenge.unwrap_or_default()).map_err(Problem::from) {
-        Ok(challenge) if challenge.passwordless => {
-            Ok(lead(&gateway, &challenge.token, return_to).await?)
-        }
-        // During an upgrade, an earlier release may answer.
-        Ok(_) => Ok(ask_for_password(link)),
+        Ok(challenge) => Ok(lead(&gateway, &challenge.token, return_to).await?),
         Err(problem) => match problem.reason() {
-            Reason::UpgradeInProgress | Reason::PasskeysUnsupported => Ok(ask_for_password(link)),
+            Reason::PasskeysUnsupported => Ok(ask_for_password(link)),
             Reason::AlreadyEnrolled | Reason::DirectoryRequired => {
                 Ok(Redirect::to(&return_to.next).into_response())
             }
@@ -53,7 +49,7 @@ pub(super) async fn begin(
 }
 
 /// Shows the enrolment form, and says that a passkey alone is not enough at present.
-pub(super) fn ask_for_password(link: Link) -> Response {
+fn ask_for_password(link: Link) -> Response {
     let mut errors = FormErrors::default();
     errors.add("password", translate("join-passkey.unavailable"));
     forms::enrolment(StatusCode::CONFLICT, &Link { has_passkeys: false, ..link }, errors)

@@ -178,8 +178,7 @@ impl ApplicationForm {
             open: application.open,
             limited: application.limited,
             organisation_needed: application.organisation_needed,
-            // An organisation service before 0.2.0 leaves this out: all organisations below can use it.
-            for_organisations_below: Some(application.for_organisations_below.unwrap_or(true)),
+            for_organisations_below: application.for_organisations_below,
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),

@@ -8,7 +8,6 @@ use api::organisation::v1::{GetOwnTasksRequest, Organisation, OrganisationTasks}
 use askama::Template;
 use gateway_web::http::clients::Gateway;
 use service::{Auth, deadline};
-use tonic::Code;
 
 use super::task::Task;
 
@@ -35,8 +34,6 @@ impl Attention {
         let call = organisations.get_own_tasks(GetOwnTasksRequest { organisation_ids });
         let found = match deadline::within(ATTENTION_TIMEOUT, call).await {
             Some(Ok(found)) => found.into_inner(),
-            // An organisation service of 0.4.0 cannot say.
-            Some(Err(status)) if status.code() == Code::Unimplemented => return Self::default(),
             _ => return Self { is_partial: true, ..Self::default() },
         };
         let mut tasks = Vec::from_iter(found.overdue_reviews.iter().map(Task::overdue_review));

@@ -82,11 +82,6 @@ impl OneInvitation {
         self.is_pending() || self.invitation.state() == InvitationState::Expired
     }
 
-    /// Returns true if the person may revoke the invitation. A release up to 0.4.0 does not say so.
-    fn may_revoke(&self) -> bool {
-        self.invitation.may_revoke || self.tabs.may(Permission::InvitationsRevoke)
-    }
-
     /// Returns true if the invitation has ended, and the person may invite the same address again.
     fn may_invite_again(&self) -> bool {
         let state = self.invitation.state();
@@ -115,7 +110,7 @@ impl OneInvitation {
         begin.into_iter().chain(end).collect()
     }
 
-    /// Says why the link does not work, and what to do. A release up to 0.3.0 gives no diagnosis.
+    /// Says why the link does not work, and what to do. An unknown diagnosis gets a general sentence.
     fn obstacle(&self) -> String {
         let Invitation { inviter_id, invitee_id, .. } = &self.invitation;
         match obstacle(self.invitation.diagnosis()) {

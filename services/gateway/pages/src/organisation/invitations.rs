@@ -112,7 +112,6 @@ impl Invitations {
         let groups = try_join_all(GROUPS.iter().map(|group| async {
             let is_chosen = group.word == filter.group.word;
             let request = ListInvitationsRequest {
-                page_size: if is_chosen { 0 } else { 1 },
                 page_token: if is_chosen { filter.list.page_token.clone() } else { String::new() },
                 show_total: true,
                 only_total: !is_chosen,

@@ -19,7 +19,7 @@ use kernel::parse_id;
 
 /// `POST /organisations/{id}/members/{user_id}/phone`: sends the request. The answer is the same for every member.
 ///
-/// Errors: 429 after too many requests; 409 during an upgrade.
+/// Errors: 429 after too many requests.
 pub(super) async fn request_phone(
     State(gateway): State<Gateway>,
     Path((organisation_id, user_id)): Path<(String, String)>,
@@ -37,7 +37,7 @@ pub(super) async fn request_phone(
 /// `POST /organisations/{id}/members/{user_id}/factor-reset`: asks the platform for the member's MFA reset. The answer
 /// is the same for every member.
 ///
-/// Errors: 429 after too many requests; 409 during an upgrade.
+/// Errors: 429 after too many requests.
 pub(super) async fn request_reset(
     State(gateway): State<Gateway>,
     Path((organisation_id, user_id)): Path<(String, String)>,
@@ -60,8 +60,6 @@ fn member_path(organisation_id: &str, user_id: &str) -> Result<String, Problem> 
 fn refused(rejection: FormRejection, member: &str) -> Result<Response, Problem> {
     if rejection.is(Reason::TooManyPhoneRequests) || rejection.is(Reason::TooManyResetRequests) {
         Ok(notice(StatusCode::TOO_MANY_REQUESTS, "mfa-request-too-many", Some(member)))
-    } else if rejection.is(Reason::UpgradeInProgress) {
-        Ok(notice(StatusCode::CONFLICT, "mfa-request-upgrade", Some(member)))
     } else {
         rejection.fail_unless_kept().map(|()| Redirect::to(member).into_response())
     }

@@ -26,7 +26,7 @@ use gateway_web::{
 };
 use kernel::Permission;
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use super::members;
 use crate::{
@@ -224,12 +224,8 @@ async fn find_obstacles(
     person: &Auth,
     request: PreviewMembershipMoveRequest,
 ) -> Result<Vec<String>, Status> {
-    let count = request.new_organisation_ids.len();
-    match gateway.memberships(person.clone()).preview_membership_move(request).await {
-        // A release up to 0.4.0 has no preview.
-        Err(status) if status.code() == Code::Unimplemented => Ok(vec![String::new(); count]),
-        answer => Ok(answer?.into_inner().obstacles),
-    }
+    let preview = gateway.memberships(person.clone()).preview_membership_move(request).await?;
+    Ok(preview.into_inner().obstacles)
 }
 
 fn obstacle_in_words(obstacle: &str) -> String {

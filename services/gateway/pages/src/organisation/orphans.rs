@@ -106,7 +106,6 @@ mod tests {
             takeable: 1,
             privileged_count: 1,
             privileged: vec![invitation],
-            can_skip_privileged: true,
             ..Default::default()
         };
         let banner = Orphans { counted, ..Default::default() }.render().unwrap();

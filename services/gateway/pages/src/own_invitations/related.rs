@@ -51,7 +51,7 @@ impl RelatedInvitations {
         let mut invitations = gateway.invitations(person.clone());
         let mut answer = invitations.list_own_invitations(request).await?.into_inner();
         if answer.redirect_url.is_empty() {
-            // Release 0.4.0 ignores the filter.
+            // The page leads on to the application, which the person cannot enter yet.
             answer.invitations.clear();
         }
         let now = gateway.clock.now();

@@ -82,7 +82,7 @@ impl Banner {
 impl Profile {
     /// Asks for the diagnosis, in the subtree of an organisation or, without one, everywhere.
     ///
-    /// The page is useful without it, and a release up to 0.3.0 has none. So an error only shows in [`Self::verdict`].
+    /// The page is useful without it, so an error only shows in [`Self::verdict`].
     pub async fn explain(&mut self, gateway: &Gateway, person: &Auth, organisation: &str) {
         let request = ExplainAccessRequest {
             user_id: self.id.clone(),

@@ -20,7 +20,7 @@ use gateway_web::{
     page, translate,
 };
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use super::{provisioning::Place, users::status_in_words};
 use crate::tabs::name_or_address;
@@ -68,11 +68,7 @@ impl Conflicts {
                 page_token,
                 ..Default::default()
             };
-            let listed = match service.list_directory_conflicts(request).await {
-                // A service of an earlier release keeps no conflicts.
-                Err(status) if status.code() == Code::Unimplemented => Default::default(),
-                listed => listed?.into_inner(),
-            };
+            let listed = service.list_directory_conflicts(request).await?.into_inner();
             open = listed.conflicts;
             page_token = listed.next_page_token;
             if !open.is_empty() || page_token.is_empty() {

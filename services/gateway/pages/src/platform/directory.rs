@@ -10,7 +10,6 @@ use api::{
 use askama::Template;
 use axum::{
     extract::{Path, State},
-    http::StatusCode,
     response::{IntoResponse, Redirect, Response},
 };
 use futures::future::join_all;
@@ -23,7 +22,6 @@ use gateway_web::{
 };
 use prost_types::FieldMask;
 use service::Auth;
-use tonic::Code;
 
 use super::{
     conflicts::Conflicts,
@@ -240,23 +238,14 @@ async fn save(
     let mut directories = gateway.directories(person.clone());
     let saved = if id == NEW {
         let request = CreateDirectoryDraftRequest { directory: Some(typed), ..Default::default() };
-        match directories.create_directory_draft(request).await {
-            // The call has reached a process of 0.3.0 or earlier.
-            Err(status) if status.code() == Code::Unimplemented => {
-                let detail = "Finish the upgrade first.";
-                return Err(
-                    Problem::new(StatusCode::CONFLICT, Reason::UpgradeInProgress, detail).into()
-                );
-            }
-            created => created?.into_inner().directory,
-        }
+        directories.create_directory_draft(request).await?.into_inner().directory
     } else {
         let secrets = ["client_secret", "ldap_password"]
             .into_iter()
             .filter(|name| !form.text(name).is_empty());
         // Only the form of a draft has this field.
         let issuer = form.texts("issuer").next().map(|_| "issuer");
-        // A service of 0.4.0 refuses this field, so the mask names it only after a change.
+        // The mask names this field only after a change, so that a form without it clears nothing.
         let expiry = (typed.client_secret_expires_on != form.text("stored_expiry"))
             .then_some("client_secret_expires_on");
         let paths = FIELDS.into_iter().chain(secrets).chain(issuer).chain(expiry);

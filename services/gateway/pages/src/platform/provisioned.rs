@@ -7,7 +7,7 @@ use api::organisation::v1::{
 use askama::Template;
 use gateway_web::http::{clients::Gateway, input::Query};
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use super::provisioning::Place;
 use crate::tabs::name_or_address;
@@ -49,13 +49,13 @@ pub(super) struct Provisioned {
 }
 
 impl Provisioned {
-    /// Reads both lists. `None` if the service is of an earlier release, which does not have them.
+    /// Reads both lists.
     pub async fn read(
         gateway: &Gateway,
         person: &Auth,
         place: &Place,
         selection: Selection,
-    ) -> Result<Option<Self>, Status> {
+    ) -> Result<Self, Status> {
         let groups = async |only_unmapped, page_size, page_token| {
             let directory_id = place.directory.id.clone();
             let request =
@@ -71,24 +71,20 @@ impl Provisioned {
             };
             gateway.groups(person.clone()).list_provisioned_people(request).await
         };
-        let listed = tokio::try_join!(
+        let (groups, other_groups, people, other_people) = tokio::try_join!(
             groups(selection.only_unmapped, PAGE_SIZE, selection.groups_page.clone()),
             groups(!selection.only_unmapped, 1, String::new()),
             people(selection.only_without_group, PAGE_SIZE, selection.people_page.clone()),
             people(!selection.only_without_group, 1, String::new()),
-        );
-        let (groups, other_groups, people, other_people) = match listed {
-            Err(status) if status.code() == Code::Unimplemented => return Ok(None),
-            listed => listed?,
-        };
-        Ok(Some(Self {
+        )?;
+        Ok(Self {
             path: place.path(""),
             selection,
             groups: groups.into_inner(),
             other_groups: other_groups.into_inner().total_size,
             people: people.into_inner(),
             other_people: other_people.into_inner().total_size,
-        }))
+        })
     }
 }
 

@@ -86,7 +86,7 @@ struct Provisioning {
     mappings: ListGroupMappingsResponse,
     notices: DirectoryNotices,
     conflicts: Conflicts,
-    provisioned: Option<Provisioned>,
+    provisioned: Provisioned,
     /// True if an undo has led to this page.
     is_undone: bool,
     errors: FormErrors,

@@ -79,10 +79,9 @@ pub(super) fn is_deactivated(user: &User) -> bool {
     user.suspension_causes().any(|it| it == SuspensionCause::Directory)
 }
 
-/// Returns true if an administrator has suspended the account. A service of an earlier release names no cause.
+/// Returns true if an administrator has suspended the account.
 pub(super) fn is_resumable(user: &User) -> bool {
-    let by_staff = user.suspension_causes().any(|it| it == SuspensionCause::Administrator);
-    user.status() == UserStatus::Suspended && (by_staff || !is_deactivated(user))
+    user.suspension_causes().any(|it| it == SuspensionCause::Administrator)
 }
 
 /// Returns true if a suspension changes something. That of a deactivated account outlasts its reactivation.

@@ -20,11 +20,11 @@ answering!(DirectoryService as services {
         DeleteDirectoryResponse::default();
     search_directories(SearchDirectoriesRequest) -> SearchDirectoriesResponse =
         SearchDirectoriesResponse::default();
-    list_directories(ListDirectoriesRequest) -> ListDirectoriesResponse =
-        ListDirectoriesResponse {
-            directories: Vec::from_iter(services.directory()),
-            next_page_token: "p2".to_owned(),
-        };
+    list_directories(ListDirectoriesRequest) -> ListDirectoriesResponse = {
+        let with_conflicts = services.kept::<ListDirectoriesRequest>().with_conflicts;
+        let listed = services.directory().filter(|it| !with_conflicts || it.has_conflicts());
+        ListDirectoriesResponse { directories: Vec::from_iter(listed), next_page_token: "p2".to_owned() }
+    };
     activate_directory(ActivateDirectoryRequest) -> ActivateDirectoryResponse =
         ActivateDirectoryResponse { directory: services.directory() };
     list_directory_conflicts(ListDirectoryConflictsRequest) -> ListDirectoryConflictsResponse =

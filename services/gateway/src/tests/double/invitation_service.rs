@@ -37,7 +37,10 @@ impl InvitationService for FakeServices {
         request: Request<organisation::GetInvitationRequest>,
     ) -> Answer<organisation::GetInvitationResponse> {
         self.keep("GetInvitation", request)?;
-        let invitation = self.invitation();
+        let may_revoke = self.0.lock().unwrap().permissions.contains(&"invitations.revoke");
+        let invitation = self
+            .invitation()
+            .map(|it| organisation::Invitation { may_revoke: it.may_revoke || may_revoke, ..it });
         Ok(Response::new(organisation::GetInvitationResponse { invitation }))
     }
 

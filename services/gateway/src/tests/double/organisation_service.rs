@@ -77,6 +77,7 @@ fn application() -> Option<Application> {
         access_url: "https://payroll.example/access".to_owned(),
         default_role: "teacher".to_owned(),
         open: true,
+        for_organisations_below: Some(true),
         scopes: ["profile", "email"].map(str::to_owned).to_vec(),
         etag: "3".to_owned(),
         ..Application::default()
@@ -400,7 +401,6 @@ answering!(ApplicationService as services {
     list_applications(ListApplicationsRequest) -> ListApplicationsResponse =
         ListApplicationsResponse {
             applications: application().into_iter().collect(),
-            // As an organisation service of 0.3.0 answers.
             offers: Vec::new(),
             organisations: Vec::new(),
             next_page_token: next(),
@@ -479,6 +479,15 @@ impl AuditService for FakeServices {
     ) -> Result<Response<ListOwnAuditRecordsResponse>, Status> {
         self.keep("list_own_audit_records", request)?;
         Ok(Response::new(ListOwnAuditRecordsResponse::default()))
+    }
+
+    async fn get_own_data(
+        &self,
+        request: Request<GetOwnDataRequest>,
+    ) -> Result<Response<GetOwnDataResponse>, Status> {
+        self.keep("get_own_data", request)?;
+        let truncated = vec!["earlier_invitations".to_owned()];
+        Ok(Response::new(GetOwnDataResponse { truncated, ..Default::default() }))
     }
 
     async fn export_audit_records(

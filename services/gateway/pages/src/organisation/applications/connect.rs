@@ -16,7 +16,7 @@ use gateway_web::{
 };
 use kernel::Permission;
 use service::Auth;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use super::{ApplicationTabs, audience, list_possible_apis, snippets::snippets};
 
@@ -60,7 +60,7 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, Connection { place, others, issuer, preview, entrance_url }))
 }
 
-/// Returns `None` for an application that signs nobody in, and if an identity service up to 0.4.0 answers.
+/// Returns `None` for an application that signs nobody in.
 async fn read_preview(
     gateway: &Gateway,
     person: &Auth,
@@ -70,10 +70,7 @@ async fn read_preview(
         return Ok(None);
     }
     let request = PreviewSignInRequest { application_id: application.id.clone() };
-    match gateway.open_id(person.clone()).preview_sign_in(request).await {
-        Err(status) if status.code() == Code::Unimplemented => Ok(None),
-        answer => Ok(Some(answer?.into_inner())),
-    }
+    Ok(Some(gateway.open_id(person.clone()).preview_sign_in(request).await?.into_inner()))
 }
 
 /// Returns the claims as userinfo sends them.

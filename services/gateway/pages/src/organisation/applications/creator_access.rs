@@ -41,7 +41,6 @@ impl CreatorAccess {
             SelfGrant::Inactive => (false, "creator-access-no-member"),
             SelfGrant::Forbidden => (false, "creator-access-forbidden"),
             SelfGrant::NeedsApproval => (true, "creator-access-approval"),
-            // A service of 0.4.0 does not say. The next page then tells what became of the access.
             SelfGrant::Allowed | SelfGrant::Unspecified => (true, "creator-access-hint"),
         };
         Ok(Self { is_offered, is_ticked, hint: translate(hint) })

@@ -87,18 +87,12 @@ fn others_request((organisation, application): &Ids, list: &List) -> ListMembers
     ListMembershipsRequest {
         organisation_id: organisation.clone(),
         without_application_id: application.clone(),
-        show_applications: true,
         query: list.get("query").to_owned(),
         order_by: list.order().to_owned(),
         recursive: true,
         page_token: list.page_token.clone(),
         ..Default::default()
     }
-}
-
-/// Repeats the filter of [`others_request`], which an organisation service of 0.3.0 ignores.
-fn lacks_access(member: &Membership, application: &str) -> bool {
-    member.invitation_id.is_empty() && member.applications.iter().all(|it| it.id != application)
 }
 
 /// Says in which state an access is. Empty for one that is granted.
@@ -199,7 +193,6 @@ impl People {
                 content.others_list.found(found.total_size, found.next_page_token);
             content.others_list.people = found.people;
             content.others = found.memberships;
-            content.others.retain(|it| lacks_access(it, application));
         }
         if content.shows_only_others() {
             content.access.clear();

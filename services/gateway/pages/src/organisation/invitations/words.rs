@@ -46,7 +46,7 @@ pub(crate) fn mail_in_words(invitation: &Invitation) -> String {
     }
     let is_pending = invitation.state() == InvitationState::Pending;
     let state = match invitation.delivery_state() {
-        // An organisation service of 0.3.0 gives an obstacle, but no diagnosis.
+        // A later release may give an obstacle with a diagnosis that this one does not know.
         _ if is_pending && !invitation.obstacle.is_empty() => return translate("obstacle-other"),
         _ if invitation.diagnosis() == Reason::EmailDelayed => "mail-delayed",
         InvitationDeliveryState::Unspecified | InvitationDeliveryState::Queued => "mail-queued",

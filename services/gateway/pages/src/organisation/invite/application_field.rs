@@ -144,7 +144,7 @@ mod tests {
             default_role_applies_below: false,
             may_grant_to_self: false,
         };
-        let access = Vec::from_iter((setting != "unknown").then_some(offer));
+        let access = vec![offer];
         let offers = Offers { roles: Vec::new(), applications: vec![application], access };
         let entries =
             ApplicationField::new(&offers, &parse(chosen), &FormErrors::default()).entries;
@@ -179,10 +179,5 @@ mod tests {
             entries("assigned", true, "a1 editor"),
             [IMPLIED, "a1 editor: Wiki (role: editor)"]
         );
-    }
-
-    #[test]
-    fn an_entry_promises_nothing_if_the_service_is_of_an_earlier_release() {
-        assert_eq!(entries("unknown", true, ""), ["a1: Wiki"]);
     }
 }

@@ -52,7 +52,7 @@ impl Offers {
         Ok(Self { roles: Vec::new(), applications: listed.applications, access: listed.offers })
     }
 
-    /// Returns the access that the person can offer in an application. An organisation service of 0.3.0 does not say.
+    /// Returns the access that the person can offer in an application. `None` if it is not listed.
     pub fn access_to(&self, application: &str) -> Option<&ApplicationOffer> {
         self.access.iter().find(|it| it.application_id == application)
     }

@@ -116,15 +116,8 @@ pub(super) async fn run(
     let is_answered = !typed.chosen.is_empty() && !has_address && text == form.text("searched");
     if is_pressed || !is_answered && !has_address && !text.is_empty() {
         let query = if text.is_empty() { " " } else { &text };
-        let search = async {
-            match Search::ask(gateway, person, organisation, query).await {
-                Err(status) if status.code() == tonic::Code::Unimplemented => Ok(None),
-                outcome => outcome.map(Some),
-            }
-        };
-        if let Some(outcome) = form.submit(search).await.transpose()
-            && !outcome.as_ref().is_err_and(|rejection| rejection.is(Reason::DirectorySearchOff))
-        {
+        let outcome = form.submit(Search::ask(gateway, person, organisation, query)).await;
+        if !outcome.as_ref().is_err_and(|rejection| rejection.is(Reason::DirectorySearchOff)) {
             return Some(outcome);
         }
     }

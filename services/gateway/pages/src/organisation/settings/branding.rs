@@ -98,7 +98,7 @@ impl Branding {
             Err(status) if status.code() == Code::InvalidArgument => {
                 self.errors.add("logo", translate("look-logo-wrong"));
             }
-            // Releases up to 0.4.0 lack this call. Saving checks the file in any case.
+            // The person keeps their file if the service is unavailable. Saving checks it in any case.
             Err(_) => self.logo = file,
         }
     }

@@ -16,7 +16,7 @@ use gateway_web::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Ids, People, lacks_access, others_request, read_list, request};
+use super::{Ids, People, others_request, read_list, request};
 use crate::{
     answers::{self, Answer, BATCH_SIZE, FormResults, for_each_match},
     lists::{List, encode},
@@ -90,7 +90,7 @@ async fn answer_all(
         // The reader gets access only by a tick in their own row.
         let has_tick = |it: &Membership| {
             let is_ticked = || form.texts("shown").any(|key| key == key_of(it, organisation));
-            lacks_access(it, application) && (is_changeable(it) || is_ticked())
+            is_changeable(it) || is_ticked()
         };
         let matches = |token| keys(gateway, person, &filter, token, has_tick);
         let grant = RoleGrant { gateway, person, organisation, application, role };

@@ -39,7 +39,7 @@ pub(super) fn update(
     if typed.registration != ApplicationRegistration::Unspecified {
         fields.push("registration");
     }
-    // An organisation service that is not upgraded yet would refuse the whole form for these fields.
+    // The mask names these fields only after a change, so that a form without them clears nothing.
     if typed.changes_url != form.text("shown_changes_url") {
         fields.push("changes_url");
     }
