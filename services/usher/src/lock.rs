@@ -54,13 +54,6 @@ pub(crate) fn was_abandoned(data_dir: &Path) -> bool {
         && file.try_lock_shared().is_ok()
 }
 
-/// Returns true if Usher 0.2.0 has the lock. It writes no third line.
-pub(crate) fn is_held_by_older(data_dir: &Path) -> bool {
-    let Ok(file) = File::open(data_dir.join(NAME)) else { return false };
-    io::read_to_string(&file).is_ok_and(|text| !text.ends_with(RUNNING))
-        && matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock))
-}
-
 /// Keeps `usher up` from starting on a data folder while the returned file is open. Writes nothing.
 pub(crate) fn lock_to_read(data_dir: &Path) -> anyhow::Result<Option<File>> {
     let Ok(file) = File::open(data_dir.join(NAME)) else { return Ok(None) };
@@ -168,21 +161,5 @@ mod tests {
         assert_eq!(last_holder(folder.path()), Some(management));
         drop(first);
         lock(folder.path(), free, free).unwrap();
-    }
-
-    #[test]
-    fn only_a_running_release_counts_as_older() {
-        let folder = tempfile::tempdir().unwrap();
-        let free = "127.0.0.1:0".parse().unwrap();
-        let held = lock(folder.path(), free, free).unwrap();
-        assert!(!is_held_by_older(folder.path()));
-        std::fs::write(
-            folder.path().join(NAME),
-            "http://127.0.0.1:8080, process 1\n127.0.0.1:9464",
-        )
-        .unwrap();
-        assert!(is_held_by_older(folder.path()));
-        drop(held);
-        assert!(!is_held_by_older(folder.path()));
     }
 }

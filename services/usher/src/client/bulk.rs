@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context as _, anyhow};
+use anyhow::Context as _;
 use api::notification::v1::{
     BulkResult, LiftSuppressionsRequest, ResendFailedDeliveriesRequest, SuppressionReason,
     delivery_service_client::DeliveryServiceClient,
@@ -10,11 +10,10 @@ use api::notification::v1::{
 };
 use clap::Args;
 use kernel::{Clock, Time, parse_duration};
-use tonic::{Code, Status};
 
 use super::{
     output::{Out, Output, Table, json_list, plain},
-    refusal::to_error,
+    refusal::response,
     session::Session,
 };
 
@@ -69,7 +68,7 @@ impl LiftOptions {
                 page_token,
             };
             let mut client = SuppressionServiceClient::new(session.notification().await?);
-            let page = client.lift_suppressions(request).await.map_err(explain)?.into_inner();
+            let page = response(client.lift_suppressions(request).await)?;
             Ok((page.results, page.next_page_token))
         })
         .await
@@ -92,8 +91,7 @@ impl ResendOptions {
                 request_id: String::new(),
             };
             let mut client = DeliveryServiceClient::new(session.notification().await?);
-            let page =
-                client.resend_failed_deliveries(request).await.map_err(explain)?.into_inner();
+            let page = response(client.resend_failed_deliveries(request).await)?;
             Ok((page.results, page.next_page_token))
         })
         .await
@@ -164,15 +162,6 @@ fn meaning(skip_reason: &str) -> Option<&'static str> {
     })
 }
 
-fn explain(status: Status) -> anyhow::Error {
-    match status.code() {
-        Code::Unimplemented => {
-            anyhow!("this command needs a notification service of version 0.4.0 or later")
-        }
-        _ => to_error(&status),
-    }
-}
-
 fn parse_time(text: &str) -> Result<Time, &'static str> {
     let time = match parse_duration(text) {
         Some(ago) => Clock::System.now().checked_sub_signed(ago),
@@ -186,16 +175,16 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_run_that_meets_an_old_service_reports_its_earlier_pages() {
+    async fn a_run_that_fails_reports_its_earlier_pages() {
         let mut out = Vec::new();
         let run = run_pages("lifted", false, Output::Table, &mut out, async |token: String| {
             if token == "++" {
-                return Err(explain(Status::unimplemented("")));
+                anyhow::bail!("unavailable");
             }
             Ok((vec![BulkResult::default()], token + "+"))
         });
         let error = format!("{:#}", run.await.unwrap_err());
-        assert!(error.contains("run it again") && error.contains("0.4.0"), "{error}");
+        assert!(error.contains("run it again") && error.contains("unavailable"), "{error}");
         assert!(out.ends_with(b"\n2 lifted\n"));
     }
 }

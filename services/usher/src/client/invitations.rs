@@ -242,7 +242,7 @@ async fn acts_as_help_desk(session: &mut Session, invitation: &str) -> anyhow::R
     });
     let request = BatchCheckPermissionsRequest { checks: checks.into() };
     let mut client = PermissionServiceClient::new(session.organisation().await?);
-    // An earlier release may not know the permission.
+    // After an error, the caller tries an ordinary resend, which reports what is wrong.
     let answer = client.batch_check_permissions(request).await;
     if !answer.is_ok_and(|it| it.into_inner().allowed == [true, false]) {
         return Ok(false);

@@ -4,14 +4,13 @@ use std::{collections::HashSet, mem, ops::ControlFlow, path::PathBuf};
 
 use anyhow::{anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
-use db::DatabaseUrl;
 use kernel::{EmailAddress, parse_key};
 use service::Infra;
 use tokio::sync::mpsc;
 use transfer::{Entry, Input, Outcome, Record, Row};
 
 use super::{password_trial::PasswordTrial, report::Report};
-use crate::{direct::Databases, lock};
+use crate::direct::Databases;
 
 /// Internal: people, or memberships, that `usher users import` stores in one transaction.
 const MAX_BATCH: usize = 500;
@@ -149,11 +148,6 @@ struct Import {
 
 impl Import {
     async fn open(infra: &Infra, options: &ImportOptions) -> anyhow::Result<Self> {
-        if let DatabaseUrl::Sqlite(folder) = &infra.settings.database_url {
-            let mut folders = options.databases.data_dir.iter().chain([folder]);
-            let is_older = folders.any(|it| lock::is_held_by_older(it));
-            ensure!(!is_older, "Usher 0.2.0 is running on these data: upgrade it first");
-        }
         let ImportOptions { source, dry_run, allow_lost_factors, .. } = options;
         Ok(Self {
             accounts: identity::Importer::open(infra, source, *dry_run, *allow_lost_factors)

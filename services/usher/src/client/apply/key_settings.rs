@@ -7,7 +7,6 @@
 use api::operations::v1::{ProtectResourceRequest, RotateResourceSecretsRequest};
 use prost_reflect::{DynamicMessage, FieldDescriptor, Value};
 use serde_json::json;
-use tonic::Code;
 
 use super::{
     file::{Entry, Given, Problems, Setting},
@@ -196,14 +195,8 @@ impl Remote {
             validate_only,
             ..given
         };
-        let response = match self.keys(entry.kind).await?.rotate_resource_secrets(request).await {
-            Ok(response) => response.into_inner(),
-            // Release 0.3.0 cannot compare secrets, but a file without versions works with it.
-            Err(status) if status.code() == Code::Unimplemented && entry.secret_version() == 0 => {
-                return Ok(SecretComparison::default());
-            }
-            Err(status) => return Err(status.into()),
-        };
+        let response =
+            self.keys(entry.kind).await?.rotate_resource_secrets(request).await?.into_inner();
         let differing =
             response.differing_secrets.iter().filter_map(|it| entry.setting(it)).collect();
         Ok(SecretComparison { stored_version: response.previous_version, differing })

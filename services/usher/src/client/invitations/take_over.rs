@@ -45,10 +45,6 @@ impl TakeOver {
         let counted = response(client.count_orphaned_invitations(request).await);
         // A plain take-over does not need the permission to count.
         let mut counted = if skip_privileged { counted? } else { counted.unwrap_or_default() };
-        anyhow::ensure!(
-            !skip_privileged || counted.takeable == 0 || counted.can_skip_privileged,
-            "Usher 0.4.0 or earlier is running, and would ignore --skip-privileged: finish the upgrade first"
-        );
         counted.privileged.retain(|it| !include.contains(&it.id));
 
         let request = TakeOverInvitationsRequest {
