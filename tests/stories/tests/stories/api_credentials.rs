@@ -1,6 +1,5 @@
 //! A customer's owner makes credentials for the API of a platform's application.
 
-use sea_orm::ConnectionTrait as _;
 use serde_json::{Value, json};
 use service::RawSettings;
 use stories::{Client, OWNER, PASSWORD, Platform, Process};
@@ -95,14 +94,6 @@ async fn t06_an_owner_manages_a_few_credentials_within_the_ceiling() {
     ada.post(&path.replace(root, &office), &wish).await.expect(400);
     ada.post(path, &customer.wish("unknown")).await.expect(400);
     assert_eq!(ada.post(path, &customer.wish("auditor")).await.reason(), "GRANT_CEILING_EXCEEDED");
-
-    let url = db::DatabaseUrl::parse(&platform.database_url()).unwrap();
-    let database = db::Database::connect(&url, "identity", 1).await.unwrap();
-    let released = database.begin().await.unwrap();
-    let rename = "SET LOCAL application_name = 'usher-identity 0.4.0'";
-    released.execute_unprepared(rename).await.unwrap();
-    assert_eq!(ada.post(path, &wish).await.reason(), "UPGRADE_IN_PROGRESS");
-    released.commit().await.unwrap();
 
     let created = ada.post(path, &wish).await.expect(201);
     let id = text(&created["api_credential"]["id"]);

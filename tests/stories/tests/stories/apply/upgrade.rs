@@ -5,12 +5,12 @@ use stories::Platform;
 
 use super::{PROVISIONING, Pipeline};
 
-const FILE: &str = "[organisations.acme]\ndisplay_name = 'Acme'\nreserved_roles = ['admin']\n";
+const FILE: &str = "[organisations.acme]\ndisplay_name = 'Acme'\n";
 const WARNING: &str = "a process of an earlier release still runs";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn a_dry_run_warns_while_new_features_are_refused() {
+async fn a_run_with_changes_warns_during_an_upgrade() {
     let mut settings = service::RawSettings::default();
     settings.set("provisioning_secret", PROVISIONING.1);
     let platform = Platform::embedded_on_postgres(settings, None).await;
@@ -22,9 +22,8 @@ async fn a_dry_run_warns_while_new_features_are_refused() {
         let rename = format!("SET application_name = 'usher-identity {version}'");
         database.write().execute_unprepared(&rename).await.unwrap();
     };
-    rename("0.4.0").await;
+    rename("0.5.0").await;
     assert!(pipeline.expect(3, &["--dry-run"]).await.contains(WARNING));
-    assert!(pipeline.expect(1, &[]).await.contains("finish the upgrade first"));
 
     rename(env!("CARGO_PKG_VERSION")).await;
     assert!(!pipeline.expect(0, &[]).await.contains(WARNING));

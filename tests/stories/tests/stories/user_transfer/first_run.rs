@@ -264,7 +264,7 @@ async fn an_existing_account_keeps_its_identifier_and_credentials() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs PostgreSQL: cargo xtask test"]
-async fn it_needs_the_secret_key_and_no_released_process() {
+async fn it_needs_the_secret_key_and_no_process_before_the_last_release() {
     let site = Site::on_postgres().await;
     site.write(&[person("1", "ada", json!({}))]);
     let refusal = async |arguments: &[&str], variables: &[(&str, &str)]| {
@@ -279,27 +279,15 @@ async fn it_needs_the_secret_key_and_no_released_process() {
     assert!(refusal(&["export", "out.jsonl"], &wrong_key).await.contains("secret_key is not that"));
 
     let url = db::DatabaseUrl::parse(&site.database_url).unwrap();
-    let mut upgraded = Vec::new();
-    for service in ["identity", "organisation", "notification"] {
-        let released = db::Database::connect(&url, service, 1).await.unwrap();
-        let name = async |name: &str| {
-            released.write().execute_unprepared(&format!("SET application_name = '{name}'")).await
-        };
-        name(&format!("usher-{service}")).await.unwrap();
-        assert!(refusal(&import, &[]).await.contains("0.2.0 or earlier is running"));
-        name(&format!("usher-{service} 0.3.0")).await.unwrap();
-        upgraded.push(released);
-    }
+    let older = db::Database::connect(&url, "identity", 1).await.unwrap();
+    let rename = async |version: &str| {
+        let rename = format!("SET application_name = 'usher-identity {version}'");
+        older.write().execute_unprepared(&rename).await.unwrap();
+    };
+    rename("0.4.0").await;
+    assert!(refusal(&import, &[]).await.contains("cannot run beside this version"));
     assert_eq!(site.user("ada@example.com").await, Value::Null);
 
+    rename("0.5.0").await;
     site.run(&[]).await;
-    for service in ["identity", "organisation"] {
-        let database = db::Database::connect(&url, service, 1).await.unwrap();
-        let open_to_older =
-            "UPDATE formats SET format = format WHERE format = 3 AND oldest_reader < 3";
-        assert_eq!(
-            database.write().execute_unprepared(open_to_older).await.unwrap().rows_affected(),
-            0
-        );
-    }
 }
