@@ -45,6 +45,11 @@ impl TakeOver {
         let counted = response(client.count_orphaned_invitations(request).await);
         // A plain take-over does not need the permission to count.
         let mut counted = if skip_privileged { counted? } else { counted.unwrap_or_default() };
+        // The command line can be newer than the server, and no migration notices that.
+        anyhow::ensure!(
+            !skip_privileged || counted.takeable == 0 || counted.can_skip_privileged,
+            "the server is older than Usher 0.5.0, and would ignore --skip-privileged: upgrade it first"
+        );
         counted.privileged.retain(|it| !include.contains(&it.id));
 
         let request = TakeOverInvitationsRequest {
