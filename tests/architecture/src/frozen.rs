@@ -6,7 +6,7 @@ use std::{fmt::Write as _, fs, path::Path};
 use ring::digest::{SHA256, digest};
 
 /// The files with released SQL, and their SHA-256 hashes. Add the steps of a release when it is made.
-const FROZEN: [(&str, &str); 13] = [
+const FROZEN: [(&str, &str); 27] = [
     (
         "libs/db/src/migration/shared.sql",
         "1b26bf33c5c16428bab18e0b701cd58389c81393f1f1649862bf59a4e4925dde",
@@ -58,6 +58,62 @@ const FROZEN: [(&str, &str); 13] = [
     (
         "services/organisation/src/migration/format_3_sqlite.sql",
         "298167ee146378fedae9e92d1bd7b1fbaa21dcb4fdbc7f965b285a6f3207c062",
+    ),
+    (
+        "libs/db/src/migration/format_4.sql",
+        "450252511cbf771ac4192dbdb032d0dc66c0ea5fe2e7db04ea0fbd66a31de74e",
+    ),
+    (
+        "libs/db/src/migration/format_4_postgres.sql",
+        "4233abac6749a7527f8722bb3fe3ee7a241b818a525ea0b80ffdca88040ecd4f",
+    ),
+    (
+        "services/identity/src/migration/format_4.sql",
+        "76a69b19bf601f2c71d00f61bdfbc93a451c0494aab6aa2a65a97361fb287c71",
+    ),
+    (
+        "services/notification/src/migration/format_4.sql",
+        "bd19862e5af7825362793f41a70c002c94a068e7eacd677a0d62897113ed3157",
+    ),
+    (
+        "services/organisation/src/migration/format_4.sql",
+        "6bc20296f36dc989636dbbd7f8b59a7d59e59c7cee045b8fef585e689a726bee",
+    ),
+    (
+        "services/organisation/src/migration/format_4_postgres.sql",
+        "eb35c3bea20f337ceec42ccaabdc8d3cc9c4d9f1069e4ea38b7e966efa399bb4",
+    ),
+    (
+        "libs/db/src/migration/format_5.sql",
+        "d39ac9ac6c544efa7e78d389ef5620fca1a71b91113ea94642d927996dbbf84c",
+    ),
+    (
+        "libs/db/src/migration/format_5_postgres.sql",
+        "60b4816ecd18b0afba8039771ab85581d9b9b0873c832b16df3de1a7dc329715",
+    ),
+    (
+        "services/identity/src/migration/format_5.sql",
+        "be1f886330047fd2b5166e8930beda4da4fac8f5b66ed020275c705f92f3db9b",
+    ),
+    (
+        "services/identity/src/migration/format_5_postgres.sql",
+        "bef041a79407466c0d4892ef3b9a63eda3e56702ad71be0d39fdb46aaba989a2",
+    ),
+    (
+        "services/identity/src/migration/format_5_sqlite.sql",
+        "3dd56b87bb0db1f8489201e41684889a24d1e059ddbcbb457c9ccd9f5a7665be",
+    ),
+    (
+        "services/organisation/src/migration/format_5.sql",
+        "f5e810923617dcdcf8ad62ca45f0a17bce072cbf952e38c6d99462511ceea80a",
+    ),
+    (
+        "services/organisation/src/migration/format_5_postgres.sql",
+        "d18bad0195df398633366b147563a10f555b4956e65487805b0c8b56b6349cbc",
+    ),
+    (
+        "services/organisation/src/migration/format_5_sqlite.sql",
+        "6bbf8d841c323bec7642a757ee338607e2782c277801f6991a567063760d19ab",
     ),
 ];
 

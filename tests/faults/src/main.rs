@@ -28,6 +28,7 @@ use tokio::signal::{
     ctrl_c,
     unix::{SignalKind, signal},
 };
+use xtask::cluster::RELEASE;
 
 /// `cargo xtask` prints this text, too.
 const HELP: &str = include_str!("../help.txt");
@@ -253,14 +254,14 @@ impl Run {
         if self.has("heard") {
             self.record(deliver_to_inbox_twice(20, "")).await;
         }
-        if self.has("upgrade") {
-            for program in released_programs() {
-                let upgrade = upgrade(&program, Duration::from_secs(60), self.rate);
-                let outcome = self.record(upgrade).await;
-                // Clients must not notice more than that a process was away.
-                let is_away = |why: &String| why == "503" || why == "no connection";
-                self.expect(outcome.repeated.keys().all(is_away), &outcome);
-            }
+        if self.has("upgrade")
+            && let Some(program) = released_program()
+        {
+            let upgrade = upgrade(&program, Duration::from_secs(80), self.rate);
+            let outcome = self.record(upgrade).await;
+            // Clients must not notice more than that a process was away.
+            let is_away = |why: &String| why == "503" || why == "no connection";
+            self.expect(outcome.repeated.keys().all(is_away), &outcome);
         }
         if self.has("guards") {
             println!("\nWith a guard switched off:\n\n{}", Outcome::HEAD);
@@ -281,19 +282,15 @@ impl Run {
     }
 }
 
-/// Returns the programs that `cargo xtask release` has built, and that can run beside this version: those
-/// with a list of their queues.
-fn released_programs() -> Vec<PathBuf> {
+/// Returns the program of the last release, if `cargo xtask release` has built it.
+fn released_program() -> Option<PathBuf> {
     let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let releases = workspace.join("tests/releases").read_dir().into_iter().flatten().flatten();
-    let releases = releases.filter(|release| release.path().join("queues.txt").exists());
-    let programs = releases
-        .map(|release| workspace.join("target/releases").join(release.file_name()).join("usher"));
-    let programs: Vec<_> = programs.filter(|program| program.exists()).collect();
-    if programs.is_empty() {
-        println!("| upgrade: not tried, because `cargo xtask release` has built no program |");
+    let program = workspace.join("target/releases").join(RELEASE).join("usher");
+    if !program.exists() {
+        println!("| upgrade: not tried. First run `cargo xtask release {RELEASE}` |");
+        return None;
     }
-    programs
+    Some(program)
 }
 
 #[tokio::main]

@@ -14,6 +14,7 @@ mod people;
 mod postgres;
 mod school;
 mod sqlite;
+pub mod trust;
 
 use std::{
     fs,
@@ -29,7 +30,7 @@ pub use company::{
     IMPORTED_PASSWORD, MIA, MIA_SUBJECT, NOAH, follow_feed, import, send_webhooks_to,
 };
 pub use factors::{JUDY, answer_with_passkey};
-pub use notes::{Company, Customer, Factors, Notes, OpenId, School};
+pub use notes::{Company, Customer, Factors, Notes, OpenId, School, Trust};
 pub use people::{invite_and_revoke, invite_grace};
 pub use school::{KEN, LENA, LOGO, sign_in_at_directory};
 

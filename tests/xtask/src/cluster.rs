@@ -14,8 +14,8 @@ use crate::{
     release,
 };
 
-/// The commit of the last release, from whose chart and image the trial upgrades.
-pub const RELEASE: &str = "701281a";
+/// The commit of the last release, from which the cluster trial and the fault `upgrade` upgrade.
+pub const RELEASE: &str = "cb3d498";
 
 /// Makes the images, starts the cluster, and runs the trial in its network. `program` replaces the optimised build.
 ///

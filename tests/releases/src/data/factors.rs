@@ -49,19 +49,21 @@ pub(super) async fn add_all(platform: &Platform, judy: &Client) -> anyhow::Resul
 }
 
 /// Answers the next step of a challenge as a browser does. `credential` gets the options of WebAuthn.
+///
+/// Returns the challenge's token. Without one, a sign-in with the passkey alone begins.
 pub async fn answer_with_passkey(
     platform: &Platform,
     token: &str,
     credential: impl FnOnce(&Value) -> String,
-) -> anyhow::Result<()> {
+) -> anyhow::Result<String> {
     let mut factors = FactorServiceClient::new(platform.identity());
     let request = PreparePasskeyRequest { challenge_token: token.to_owned(), device: None };
     let prepared = factors.prepare_passkey(request).await?.into_inner();
     let request = AnswerFactorChallengeRequest {
-        challenge_token: prepared.challenge_token,
+        challenge_token: prepared.challenge_token.clone(),
         answer: Some(Answer::Passkey(credential(&serde_json::from_str(&prepared.options)?))),
         ..Default::default()
     };
     factors.answer_factor_challenge(request).await?;
-    Ok(())
+    Ok(prepared.challenge_token)
 }

@@ -31,6 +31,8 @@ pub struct Notes {
     pub company: Option<Company>,
     /// The organisation that uses a platform application. `None` for releases before 0.4.0.
     pub customer: Option<Customer>,
+    /// The organisation that has booked an application. `None` for releases before 0.5.0.
+    pub trust: Option<Trust>,
     /// The secret of the service account [`super::PORTAL`].
     pub portal_secret: String,
     /// The head of the history, as `usher audit verify` shows it.
@@ -41,14 +43,14 @@ pub struct Notes {
     pub outputs: BTreeMap<String, Value>,
 }
 
-/// Ada's sign-in to the application, and the session of her browser.
+/// A person's sign-in to an application, and the session of their browser.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct OpenId {
     /// The secret with which the application authenticates.
     pub client_secret: String,
     /// The refresh token of the application.
     pub refresh_token: String,
-    /// The session cookie of Ada's browser.
+    /// The session cookie of the browser.
     pub cookie: String,
 }
 
@@ -113,6 +115,37 @@ pub struct Customer {
     pub open_review: String,
     /// The path of another root's scheduled deletion.
     pub deletion: String,
+}
+
+/// A root that has booked an application, and what else the features of 0.5.0 have left.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Trust {
+    /// The identifier of the root. It has attributes, and the role `approver` is reserved there.
+    pub id: String,
+    /// The identifier of the organisation below it.
+    pub school: String,
+    /// The limited application that the root has booked. Its role `head` applies below.
+    pub ledger: String,
+    /// The application that lists the ledger as its API.
+    pub desk: String,
+    /// Yara's sign-in to the desk.
+    pub open_id: OpenId,
+    /// The name of the root's API credential for the ledger.
+    pub credential_name: String,
+    /// The secret of that credential.
+    pub credential_secret: String,
+    /// The identifier of the social provider.
+    pub provider: String,
+    /// The issuer of that provider. Its port was free then.
+    pub issuer: String,
+    /// The identifier of Zoe's account.
+    pub zoe: String,
+    /// The private key of Quinn's passkey: PKCS #8, in Base64.
+    pub passkey: String,
+    /// The user handle that the passkey was created for.
+    pub user_handle: Value,
+    /// The identifier of another root, which is suspended.
+    pub suspended: String,
 }
 
 /// The secrets of a person's second factors.

@@ -16,18 +16,18 @@ use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform, faketime_library};
 use testkit::{HttpSink, Kubernetes, Reply, eventually, with_token};
 
-use super::{Notes, OpenId, PORTAL, company, customer, run_command, school, text};
+use super::{Notes, OpenId, PORTAL, company, customer, run_command, school, text, trust};
 
 const ADA: &str = "ada@example.com";
 /// He wants no mails.
 const IVAN: &str = "ivan@example.com";
-const APPLICATION_URL: &str = "https://payroll.example/signed-in";
+pub(super) const APPLICATION_URL: &str = "https://payroll.example/signed-in";
 /// The text of invitations, which the organisation has changed.
 const WORDS: &str = "Subject: Welcome to {{ organisation_name }}\n\n[Your first day]({{ link }})\n";
 
 /// Returns the stopped platform, and what the people know.
 ///
-/// The owner has six organisations, which have all kinds of data. Six invitations are pending:
+/// The owner has nine organisations, which have all kinds of data. Six invitations are pending:
 ///
 /// - The mails to Eve, Lena and Rita were sent.
 /// - The mail to Wim is held since a restore.
@@ -50,6 +50,7 @@ pub(super) async fn use_program(
         ("USHER_RETRY_STEPS", "5m"),
         // The application runs on this machine.
         ("USHER_CALLBACK_PRIVATE_NETWORKS", "true"),
+        ("USHER_API_CREDENTIALS_PER_ROOT", "1"),
     ];
     let variables = [&usual[..], &customer::workload_settings(&cluster), settings].concat();
     let mut platform = Platform::up_with_program(program, &variables).await;
@@ -84,7 +85,7 @@ pub(super) async fn use_program(
     owner.put(&format!("{access}/{ada_id}"), &json!({})).await.expect(200);
     // c31d241 has no sign-in to applications, and its session cookie ends after ten minutes.
     let open_id = match payroll["client_secret"].as_str() {
-        Some(secret) => Some(sign_in_to_application(&ada, &application, secret).await?),
+        Some(secret) => Some(sign_in_to_application(&ada, ADA, &application, secret).await?),
         None => None,
     };
     // The application wants no calls, so the event becomes a dead letter.
@@ -98,6 +99,7 @@ pub(super) async fn use_program(
     let company = company::create(program, &platform, &owner, &school.directory, settings).await?;
     let customer_paths =
         customer::complete(&mut customer, &platform, &owner, &company.scim_token).await;
+    let (trust, trust_paths) = trust::create(&platform, &owner).await?;
     let portal_secret = create_portal(&platform, &owner).await?;
     let credentials = ("USHER_TOKEN", owner.token());
     fs::write(platform.folder().join("words.md"), WORDS)?;
@@ -154,7 +156,7 @@ pub(super) async fn use_program(
         format!("/api/applications/{}/failed-callbacks", company.wiki),
         format!("/api/directories/{}/conflicts", school.directory),
     ];
-    for path in paths.into_iter().chain(customer_paths) {
+    for path in paths.into_iter().chain(customer_paths).chain(trust_paths) {
         responses.insert(path.clone(), owner.get(&path).await.expect(200));
     }
     let mut outputs = BTreeMap::new();
@@ -186,6 +188,7 @@ pub(super) async fn use_program(
         school: Some(school),
         company: Some(company),
         customer: Some(customer),
+        trust: Some(trust),
         portal_secret,
         history_head,
         responses,
@@ -238,13 +241,14 @@ pub async fn invite_grace(owner: &Client, organisation: &str) -> reqwest::Result
     Ok(answer.status().as_u16())
 }
 
-/// Signs Ada in to the application.
-async fn sign_in_to_application(
-    ada: &Client,
+/// Signs a person in to an application.
+pub(super) async fn sign_in_to_application(
+    person: &Client,
+    email: &str,
     application: &str,
     client_secret: &str,
 ) -> anyhow::Result<OpenId> {
-    let cookie = ada.sign_in_at_the_page(ADA, PASSWORD).await;
+    let cookie = person.sign_in_at_the_page(email, PASSWORD).await;
     let request = [
         ("response_type", "code"),
         ("scope", "openid"),
@@ -252,7 +256,8 @@ async fn sign_in_to_application(
         ("redirect_uri", APPLICATION_URL),
         ("confirmed", "yes"),
     ];
-    let answer = ada.submit_with_cookie(&ada.url("/oauth2/authorize"), &request, &cookie).await;
+    let answer =
+        person.submit_with_cookie(&person.url("/oauth2/authorize"), &request, &cookie).await;
     let location = answer.location.context(answer.page)?;
     let code = location.split("code=").nth(1).and_then(|it| it.split('&').next());
     let exchange = [
@@ -262,7 +267,7 @@ async fn sign_in_to_application(
         ("redirect_uri", APPLICATION_URL),
         ("code", code.context(location.clone())?),
     ];
-    let (_, tokens) = ada.submit(&ada.url("/oauth2/token"), &exchange).await;
+    let (_, tokens) = person.submit(&person.url("/oauth2/token"), &exchange).await;
     let tokens: Value = serde_json::from_str(&tokens)?;
     let refresh_token = text(&tokens["refresh_token"]);
     Ok(OpenId { client_secret: client_secret.to_owned(), refresh_token, cookie })

@@ -20,7 +20,18 @@ use testkit::{
     servers::{PostgresDatabase, Servers},
 };
 
-use crate::{company, customer, school};
+use crate::{backfills, company, customer, school, trust};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_go_on_with_sqlite_data_of_cb3d498() {
+    people_go_on("cb3d498/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn people_go_on_with_postgres_data_of_cb3d498() {
+    people_go_on("cb3d498/postgres").await;
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_go_on_with_sqlite_data_of_701281a() {
@@ -79,8 +90,8 @@ async fn people_go_on_with_postgres_data_of_c31d241() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long, needs PostgreSQL: cargo xtask test --all"]
-async fn people_go_on_after_a_copy_of_701281a_to_postgres() {
-    people_go_on_after_a_copy("701281a/sqlite").await;
+async fn people_go_on_after_a_copy_of_cb3d498_to_postgres() {
+    people_go_on_after_a_copy("cb3d498/sqlite").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -111,11 +122,13 @@ async fn people_go_on(data: &str) {
 async fn people_go_on_with(data: &str, loaded: Data) {
     let is_copy = data.ends_with("sqlite") && loaded.database.is_some();
     let issuer = loaded.issuer.clone();
+    let social_issuer = loaded.social_issuer.clone();
     let database_url = loaded.url.clone();
     let cluster = Kubernetes::start(Clock::Manual(loaded.clock.clone())).await;
     let (platform, notes) = loaded.open(&workload_settings(&cluster)).await;
     let owner = platform.owner().await;
     everything_is_as_it_was(&platform, &owner, &notes).await;
+    backfills::are_done(&database_url).await;
     ada_is_still_signed_in(&platform, &notes).await;
     if let Some(open_id) = &notes.open_id {
         ada_is_still_signed_in_to_the_application(&platform, &notes.application, open_id).await;
@@ -135,6 +148,14 @@ async fn people_go_on_with(data: &str, loaded: Data) {
         school::judy_signs_in_with_each_factor(&platform, &school.factors).await;
         school::ken_signs_in_at_his_directory(&platform, &issuer, &notes, school).await;
         school::lena_gets_the_offered_application_role(&platform, &owner, &notes, school).await;
+    }
+    if let Some(trust) = &notes.trust {
+        trust::yara_gets_a_token_for_the_listed_api(&platform, trust).await;
+        trust::the_api_credential_gets_a_token(&platform, trust).await;
+        trust::the_role_stays_reserved(&platform, trust).await;
+        trust::the_root_stays_suspended(&platform, trust).await;
+        trust::zoe_signs_in_with_her_linked_identity(&platform, &social_issuer, trust).await;
+        trust::quinn_signs_in_with_his_passkey_alone(&platform, trust).await;
     }
     calls_to_the_application_have_the_old_signature(&platform, &owner, &notes).await;
     eve_enrols_with_her_old_link(&platform, &notes).await;
@@ -169,6 +190,7 @@ struct Data {
     clock: ManualClock,
     /// The identity provider of the directory.
     issuer: Issuer,
+    social_issuer: Issuer,
 }
 
 impl Data {
@@ -179,10 +201,17 @@ impl Data {
         let notes: Notes = serde_json::from_str(&read("notes.json")).expect("notes");
         let clock = ManualClock::running_from(notes.ended_at + Duration::seconds(1));
         let issuer = Issuer::start(Issuer::ENTRA, Clock::Manual(clock.clone())).await;
-        // The identity provider has another port than it had then.
-        let read = |file: &str| match &notes.school {
-            Some(school) => read(file).replace(&school.issuer, &issuer.url),
-            None => read(file),
+        let social_issuer = Issuer::start("", Clock::Manual(clock.clone())).await;
+        // The providers have other ports than they had then.
+        let read = |file: &str| {
+            let mut text = read(file);
+            if let Some(trust) = &notes.trust {
+                text = text.replace(&trust.issuer, &social_issuer.url);
+            }
+            if let Some(school) = &notes.school {
+                text = text.replace(&school.issuer, &issuer.url);
+            }
+            text
         };
         let folder = tempfile::tempdir().expect("a folder");
         fs::copy(data.join("secret.key"), folder.path().join("secret.key")).expect("a key");
@@ -204,7 +233,7 @@ impl Data {
             tables.close().await;
         }
         let notes = serde_json::from_str(&read("notes.json")).expect("notes");
-        Self { folder, database, url, notes, clock, issuer }
+        Self { folder, database, url, notes, clock, issuer, social_issuer }
     }
 
     /// Starts the present version on the data, with the settings of these environment variables.
@@ -212,6 +241,7 @@ impl Data {
         let Self { folder, database, notes, clock, .. } = self;
         let mut raw = RawSettings::default();
         raw.set("callback_private_networks", "true");
+        raw.set("api_credentials_per_root", "1");
         for (name, value) in variables {
             raw.set(&name.trim_start_matches("USHER_").to_lowercase(), *value);
         }
@@ -255,6 +285,26 @@ async fn kill_and_repeat_upgrade(name: &str) {
     assert!(rest.starts_with("identity: up to date"), "{rest}");
     let (platform, notes) = data.open(&[]).await;
     everything_is_as_it_was(&platform, &platform.owner().await, &notes).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn sqlite_files_are_migrated_only_under_the_last_release() {
+    for (name, is_migrated) in [("701281a/sqlite", false), ("cb3d498/sqlite", true)] {
+        let data = Data::load(name).await;
+        // `usher up` of every release holds this lock.
+        let lock = fs::File::create(data.folder.path().join("usher.lock")).expect("a file");
+        lock.lock().expect("the lock");
+        let arguments = ["migrate", "--data-dir", data.folder.path().to_str().expect("a path")];
+        let output = Process::run(&arguments, &[], "").await;
+        assert_eq!(output.status.success(), is_migrated, "{output:?}");
+        assert_eq!(
+            String::from_utf8_lossy(&output.stderr).contains("stop `usher up`"),
+            !is_migrated
+        );
+        drop(lock);
+        let plan = data.migrate(&["--dry-run"], "").await;
+        assert_eq!(plan.contains("up to date"), is_migrated, "{plan}");
+    }
 }
 
 async fn everything_is_as_it_was(platform: &Platform, owner: &Client, notes: &Notes) {
