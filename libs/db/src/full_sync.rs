@@ -1,12 +1,12 @@
 //! The schedule and the progress of a service's full sync, which compares its data with the originals of another one.
 //!
-//! A run is due weekly, on [request], after a gap in the other service's event log, and when the last process without
-//! that log has gone. It walks rows by their identifiers. Several instances may compare the same page.
+//! A run is due weekly, on [request], and after a gap in the other service's event log. It walks rows by their
+//! identifiers. Several instances may compare the same page.
 
 use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, IntoActiveModel as _, QuerySelect as _, entity::prelude::*};
 
-use crate::{Connection, Database, catch_up, migration};
+use crate::{Connection, Database, catch_up};
 
 /// Time between two full syncs, which compare a service's data with the originals of another service.
 pub const MAX_SYNC_INTERVAL: Duration = Duration::days(7);
@@ -22,8 +22,8 @@ pub struct Model {
     pub due_at: Option<DateTimeUtc>,
     /// The gaps in the event log at the last look.
     pub gaps: i64,
-    /// True if a process of 0.3.0 or earlier was running at the last look.
-    pub has_older_process: bool,
+    /// True if 0.4.0 or 0.5.0 has last seen a process without an event log. One run makes up for its lost events.
+    has_older_process: bool,
     /// The number of the current or last run.
     pub run: i64,
     /// The number of the run that follows a restore.
@@ -66,10 +66,8 @@ pub async fn read(connection: &Connection) -> Result<Model, DbErr> {
 /// Begins a run if one is due, and returns the row. `source` is the service with the originals.
 pub async fn begin_if_due(database: &Database, source: &str, now: Time) -> Result<Model, DbErr> {
     let gaps = catch_up::gaps(database.read(), source).await?;
-    let has_older_process =
-        migration::is_blocked(database.read(), migration::Feature::EventLog).await?;
     let schedule = |mut row: Model| {
-        if row.gaps != gaps || row.has_older_process && !has_older_process {
+        if row.gaps != gaps || row.has_older_process {
             row.due_at = Some(Time::UNIX_EPOCH);
         }
         if row.after_id.is_none() && row.due_at.is_some_and(|it| it <= now) {
@@ -77,7 +75,7 @@ pub async fn begin_if_due(database: &Database, source: &str, now: Time) -> Resul
             row.run += 1;
             row.after_id = Some(Uuid::nil());
         }
-        Model { gaps, has_older_process, ..row }
+        Model { gaps, has_older_process: false, ..row }
     };
     let stored = read(database.read()).await?;
     if schedule(stored.clone()) == stored {

@@ -12,7 +12,8 @@
 //! During a rolling upgrade, processes of the last release work on the new tables. So a step only adds: a column with a
 //! default, a table, an index. It may also relax a rule, or drop an index that only made things faster. What the last
 //! release cannot read, such as a new state or a new kind of event, belongs in a new column or table. The old column
-//! keeps the nearest old value. Remove what nothing uses one release later, and set [`Step::oldest_reader`].
+//! keeps the nearest old value. Remove what nothing uses one release later. The shared step sets
+//! [`Step::oldest_reader`] to the last release's format, so that earlier releases refuse to start.
 //!
 //! The SQL is written for PostgreSQL, and SQLite understands it too: it accepts any name for a type. On
 //! PostgreSQL, create indexes without `CONCURRENTLY`, which cannot run in a transaction.
@@ -36,9 +37,7 @@ use crate::Engine;
 pub use copy::copy;
 pub use encoding::encoding_warning;
 pub use in_use::is_in_use;
-pub use older::{
-    Feature, heartbeat, is_blocked, is_upgrade_in_progress, lock_out_older, may_miss_processes,
-};
+pub use older::{Feature, heartbeat, is_blocked, is_upgrade_in_progress};
 pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 
@@ -59,6 +58,13 @@ const SHARED_STEPS: &[Step] = &[
         oldest_reader: 1,
         sql: include_str!("migration/format_5.sql"),
         postgres: include_str!("migration/format_5_postgres.sql"),
+        sqlite: "",
+    },
+    Step {
+        format: 6,
+        oldest_reader: 5,
+        sql: "",
+        postgres: include_str!("migration/format_6_postgres.sql"),
         sqlite: "",
     },
 ];
@@ -117,6 +123,12 @@ impl Tables {
     /// Returns the newest format that this version knows.
     pub fn newest(&self) -> i32 {
         self.shared_steps.iter().chain(self.steps).map(|step| step.format).max().unwrap_or(1)
+    }
+
+    /// Returns the oldest format whose releases can work on the tables of the newest.
+    pub fn oldest_reader(&self) -> i32 {
+        let steps = self.shared_steps.iter().chain(self.steps);
+        steps.map(|step| step.oldest_reader).max().unwrap_or(1)
     }
 
     /// Returns the name of the schema from which [`Fill`] reads.

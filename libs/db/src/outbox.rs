@@ -83,7 +83,7 @@ pub struct Event {
 
 /// The column with the time of an event's next attempt. Unlike `available_at`, a claim leaves it unchanged.
 ///
-/// It is null until the event is rescheduled. Usher 0.4.0 does not write it.
+/// It is null until the event is rescheduled, and in events that a release before 0.5.0 has rescheduled.
 const PLANNED_AT: &str = "planned_at";
 
 /// The backlog that an event with priority overtakes.

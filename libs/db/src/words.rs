@@ -1,7 +1,7 @@
 //! The index for prefix search: tables that find rows by the beginnings of the words in their names.
 //!
-//! Releases up to 0.2.0 store fewer spellings of a name. They do not know the column `is_stale`, so their words get its
-//! default, true, also during a rolling upgrade. Each service has a timer that replaces these words.
+//! Releases up to 0.2.0 store fewer spellings of a name. Their words have `is_stale`, and each service has a timer
+//! that replaces them.
 
 use std::collections::HashMap;
 

@@ -2,7 +2,11 @@
 
 pub(crate) mod copy;
 
-use std::{fs, path::Path, time::Duration};
+use std::{
+    fs::{self, File},
+    path::Path,
+    time::Duration,
+};
 
 use anyhow::ensure;
 use db::{
@@ -12,7 +16,7 @@ use db::{
 use kernel::Clock;
 use service::{Infra, ProcessKind, RawSettings, Settings};
 
-use crate::{VERSION, up::DEFAULT_DATA_DIR};
+use crate::{VERSION, lock, up::DEFAULT_DATA_DIR};
 
 /// The tables of every service.
 pub(crate) const TABLES: [Tables; 3] =
@@ -21,7 +25,7 @@ pub(crate) const TABLES: [Tables; 3] =
 /// Brings the tables of every service to the newest format. After each service, it prints what it did.
 ///
 /// With `is_dry_run`, it only prints what it would do. With `data_dir`, it works on the data of `usher up`, also
-/// while that runs: it has brought the tables to its own format, and each version also works on the next format.
+/// while the last release runs on them: each version also works on the next format.
 pub async fn migrate(
     is_dry_run: bool,
     data_dir: Option<&Path>,
@@ -43,6 +47,7 @@ pub async fn migrate(
     let url = settings.database_url.clone();
     url.warnings().iter().for_each(|warning| eprintln!("usher: {warning}"));
     copy::warn_of_unused_data(Path::new(DEFAULT_DATA_DIR), &url).await;
+    let _lock = lock_out_unsupported(&url).await?;
     if is_dry_run {
         for tables in TABLES {
             println!("{}", plan(&url, &tables).await?);
@@ -58,6 +63,17 @@ pub async fn migrate(
         eprintln!("usher: {warning}");
     }
     Ok(())
+}
+
+/// Fails if `usher up` runs on SQLite files from before the last release, and otherwise keeps it from starting.
+///
+/// It migrates at its start, so it would be too old for the new tables.
+async fn lock_out_unsupported(url: &DatabaseUrl) -> anyhow::Result<Option<File>> {
+    let DatabaseUrl::Sqlite(folder) = url else { return Ok(None) };
+    match plan(url, &identity::TABLES).await?.from {
+        Some(format) if format < identity::TABLES.oldest_reader() => lock::lock_to_read(folder),
+        _ => Ok(None),
+    }
 }
 
 /// Returns a warning if the database cannot store every name.

@@ -16,5 +16,6 @@ pub mod sizes;
 pub mod sleeps;
 pub mod slices;
 pub mod source;
+pub mod upgrade_gate;
 pub mod workspace;
 pub mod writers;

@@ -6,7 +6,7 @@ use std::{sync::LazyLock, thread};
 
 use architecture::{
     dependencies, domain, engines, features, frozen, languages, layers, log_fields, names, sizes,
-    sleeps, slices,
+    sleeps, slices, upgrade_gate,
     workspace::{Member, Workspace},
     writers,
 };
@@ -31,6 +31,7 @@ fn the_workspace_follows_every_rule() {
         files_can_be_read_in_one_go,
         folders_fit_on_a_screen,
         released_tables_stay_as_they_are,
+        the_upgrade_gate_waits_only_for_the_last_release,
         names_are_spelled_once,
         a_language_is_one_folder,
         log_lines_have_each_key_once,
@@ -155,6 +156,16 @@ fn released_tables_stay_as_they_are() {
         "People have data in tables that this SQL has created. Undo the change, and add a step \
          (`libs/db/src/migration.rs` explains how).",
         &frozen::changed(&WORKSPACE.root),
+    );
+}
+
+fn the_upgrade_gate_waits_only_for_the_last_release() {
+    let major = env!("CARGO_PKG_VERSION_MAJOR").parse().unwrap();
+    let minor = env!("CARGO_PKG_VERSION_MINOR").parse().unwrap();
+    assert_rule(
+        "The last release handles this feature, and no earlier one runs beside this version. Delete the row, its \
+         checks and their tests. Keep any backfill that waited for it.",
+        &upgrade_gate::expired_rows(&WORKSPACE.sources, (major, minor)),
     );
 }
 

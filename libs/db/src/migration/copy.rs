@@ -49,7 +49,7 @@ pub async fn copy(
         let list = list_tables(source.read(), tx, service).await?;
         let is_empty = format.is_none() || lock_if_empty(tx, &list, seeded).await?;
         if is_empty {
-            fill(source.read(), tx, &list).await?;
+            fill(tx, &list).await?;
         }
         let mut count = 0;
         for table in &list {
@@ -98,11 +98,7 @@ async fn list_tables<'a>(
     Ok(tables)
 }
 
-async fn fill(
-    source: &Connection,
-    target: &Connection,
-    tables: &[Table<'_>],
-) -> Result<(), MigrationError> {
+async fn fill(target: &Connection, tables: &[Table<'_>]) -> Result<(), MigrationError> {
     // No order of rows satisfies all foreign keys, and only a superuser may switch them off. They return in their
     // first order, which is the order of their cascades.
     let keys = "SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname),
@@ -117,13 +113,6 @@ async fn fill(
     }
     for key in &keys {
         target.execute_unprepared(&key.try_get_by_index::<String>(1)?).await?;
-    }
-    // Releases that were locked out of these data stay locked out.
-    for row in select(source, "SELECT format, oldest_reader FROM formats").await? {
-        let format: i32 = row.try_get_by_index(0)?;
-        let oldest: i32 = row.try_get_by_index(1)?;
-        let update = format!("UPDATE formats SET oldest_reader = {oldest} WHERE format = {format}");
-        target.execute_unprepared(&update).await?;
     }
     Ok(())
 }

@@ -1,11 +1,12 @@
-//! The upgrade gate: a feature that an older release would mishandle waits until no process of that release runs.
+//! The upgrade gate: a feature that the last release would mishandle waits until no process of that release runs.
+//! Earlier releases never run beside this version: [`refuse_unsupported`] stops a migration or a start.
 //!
 //! A new feature adds a row to [`Feature`], and asks [`is_blocked`]. Only PostgreSQL is shared by several processes.
 //! There, the gate sees the identity, organisation and notification services by these signals:
 //!
 //! | Signal | Releases | Counts |
 //! |---|---|---|
-//! | The name of a connection | All | While it is open. A pooler hides it between transactions |
+//! | The name of a connection | All | While it is open. A pooler hides it once another client uses the connection |
 //! | A trigger notes each use of the outbox | Up to 0.4 | For a minute, behind a pooler |
 //! | [`heartbeat`] | From 0.5 | For a minute |
 //!
@@ -13,143 +14,38 @@
 
 use sea_orm::{ConnectionTrait as _, DbBackend, DbErr, Statement};
 
+use super::MigrationError;
 use crate::{Connection, Database};
 
-/// A feature that older releases would mishandle. Each says what they would do.
+/// A feature that the last release would mishandle. Each row says what that release would do.
 #[derive(Clone, Copy, Debug)]
-pub enum Feature {
-    /// They ignore `etag`, `request_id`, `validate_only` and `recursive`, on which `usher apply` relies.
-    Apply,
-    /// They take every imported address for verified.
-    UserImport,
-    /// They know neither the RPCs nor the emails of a review.
-    AccessReviews,
-    /// They give a person a second account without listing a conflict.
-    AccountConflicts,
-    /// They give an API credential tokens for Usher's own API, and roles without an approver.
-    ApiCredentials,
-    /// They ignore a user's `resource`, and refresh a narrowed token with all permissions.
-    ApiLists,
-    /// They refuse an email with the variable `application_link`.
-    ApplicationLinks,
-    /// They leave attributes out of claims, and drop them when an invitation is accepted or a member is moved.
-    Attributes,
-    /// They extend the change feed without announcing it.
-    ChangeWebhooks,
-    /// They send emails to an erased address, of which the suppression list keeps only a hash.
-    DeliveryErasure,
-    /// They enable a disabled group mapping when they save it.
-    DisabledGroupMappings,
-    /// They activate a draft when they save it.
-    DraftDirectories,
-    /// Their lost events cannot be fetched again.
-    EventLog,
-    /// They ignore `applies_below`, and end the sign-ins that rely on it.
-    InheritedRoles,
-    /// They let every root use a limited application.
-    LimitedApplications,
-    /// They know neither the scope `api.manage` nor its consent.
-    ManageScope,
-    /// They hide all directories after the 100th.
-    ManyDirectories,
-    /// They neither show nor count an organisation's request, and drop its email.
-    MemberFactorResets,
-    /// They refuse an email with the variable `moved`.
-    MoveEmails,
-    /// They do not copy the given and family names that existing accounts get from their SCIM records.
-    NameParts,
-    /// They leave the claim out of some tokens.
-    OrganisationsClaim,
-    /// They take an account without a password for one of SSO, and let it remove its only passkey.
-    PasskeyEnrolment,
-    /// They drop the email, and lack its template.
-    PhoneRequests,
-    /// They show the application's webhooks to every tenant.
-    PlatformApplications,
-    /// They cannot read `$wp$` and `$bcrypt-sha256$` hashes.
-    PrehashedBcrypt,
-    /// They ignore `protected` of `usher apply`.
-    ProtectedResources,
-    /// They end the grant when an application retries a refresh after more than a minute.
-    RefreshRetries,
-    /// They let a tenant grant a role that the platform has reserved.
-    ReservedRoles,
-    /// They rely on old rows, and do not read what pruning keeps of them.
-    Retention,
-    /// They let the tenant restore the root.
-    RootDeletion,
-    /// With a deleted root, they erase accounts that another tenant's application or directory uses.
-    RootErasure,
-    /// They do not take the lock of a single tree.
-    RootLocks,
-    /// They let a suspended root's people in.
-    RootSuspension,
-    /// They ignore `skip_privileged`, and also take over the invitations that nobody has chosen.
-    SelectiveTakeOver,
-    /// They keep the linked identities that a password reset or SSO must remove.
-    SocialProviders,
-    /// They read the sort key of a name as its folded text, and write that text back.
-    SortKeys,
-    /// They ignore the chosen inviters, and take over everybody's invitations.
-    TakeOverByInviter,
-    /// They do not know the client, and write the application's UUID into its tokens.
-    TextClientIds,
-    /// After a rotation by `secret_version`, they sign with a derived secret that nobody knows.
-    WebhookSecretVersions,
-    /// They refuse the workload, and do not audit the binding.
-    WorkloadBindings,
-}
+pub enum Feature {}
 
 impl Feature {
-    /// Returns the first version that handles the feature.
+    /// Returns the first version that handles the feature, written out as `Version(MAJOR, MINOR)`.
+    ///
+    /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
-        match self {
-            Self::Apply | Self::UserImport => Version(0, 3),
-            Self::AccessReviews
-            | Self::AccountConflicts
-            | Self::ApplicationLinks
-            | Self::DeliveryErasure
-            | Self::DisabledGroupMappings
-            | Self::DraftDirectories
-            | Self::EventLog
-            | Self::ManyDirectories
-            | Self::OrganisationsClaim
-            | Self::PhoneRequests
-            | Self::PlatformApplications
-            | Self::PrehashedBcrypt
-            | Self::ProtectedResources
-            | Self::Retention
-            | Self::RootDeletion
-            | Self::RootLocks
-            | Self::TakeOverByInviter
-            | Self::TextClientIds
-            | Self::WebhookSecretVersions
-            | Self::WorkloadBindings => Version(0, 4),
-            Self::ApiCredentials
-            | Self::ApiLists
-            | Self::Attributes
-            | Self::ChangeWebhooks
-            | Self::InheritedRoles
-            | Self::LimitedApplications
-            | Self::ManageScope
-            | Self::MemberFactorResets
-            | Self::MoveEmails
-            | Self::NameParts
-            | Self::PasskeyEnrolment
-            | Self::RefreshRetries
-            | Self::ReservedRoles
-            | Self::RootErasure
-            | Self::RootSuspension
-            | Self::SelectiveTakeOver
-            | Self::SocialProviders
-            | Self::SortKeys => Version(0, 5),
-        }
+        match self {}
     }
 }
 
 /// A major and a minor version. A patch release adds no feature.
 #[derive(Clone, Copy)]
 struct Version(u16, u16);
+
+const THIS_VERSION: Version =
+    Version(number(env!("CARGO_PKG_VERSION_MAJOR")), number(env!("CARGO_PKG_VERSION_MINOR")));
+
+/// The only earlier version that may run beside this one.
+const LAST_RELEASE: Version = Version(THIS_VERSION.0, THIS_VERSION.1 - 1);
+
+const fn number(digits: &str) -> u16 {
+    match u16::from_str_radix(digits, 10) {
+        Ok(number) => number,
+        Err(_) => panic!("a part of the version is not a number"),
+    }
+}
 
 /// Selects a row behind a pooler, which does not pass on this startup parameter.
 const POOLED: &str =
@@ -174,10 +70,20 @@ pub async fn is_blocked(connection: &Connection, feature: Feature) -> Result<boo
 
 /// Returns true while a process of any earlier minor version runs.
 pub async fn is_upgrade_in_progress(connection: &Connection) -> Result<bool, DbErr> {
-    let number = |digits: &str| digits.parse().unwrap_or_default();
-    let major = number(env!("CARGO_PKG_VERSION_MAJOR"));
-    let minor = number(env!("CARGO_PKG_VERSION_MINOR"));
-    has_process_before(connection, Version(major, minor)).await
+    has_process_before(connection, THIS_VERSION).await
+}
+
+/// Fails while a process runs that is older than the last release.
+pub(super) async fn refuse_unsupported(connection: &Connection) -> Result<(), MigrationError> {
+    if !has_process_before(connection, LAST_RELEASE).await? {
+        return Ok(());
+    }
+    let Version(major, minor) = LAST_RELEASE;
+    Err(MigrationError::Refused(format!(
+        "a process older than Usher {major}.{minor}.0 uses the database, and cannot run beside this version: stop \
+         all processes of Usher and try again, or upgrade to {major}.{minor}.0 first. If PgBouncer keeps the \
+         connections of stopped processes, run RECONNECT in its console and wait a minute"
+    )))
 }
 
 async fn has_process_before(connection: &Connection, version: Version) -> Result<bool, DbErr> {
@@ -213,25 +119,6 @@ pub async fn heartbeat(database: &Database) -> Result<(), DbErr> {
         return Ok(());
     }
     database.write().execute_unprepared(SET).await.map(drop)
-}
-
-/// Returns true behind a pooler. There, a process without a heartbeat is unseen before its first poll, and while it
-/// waits for the broker.
-pub async fn may_miss_processes(connection: &Connection) -> Result<bool, DbErr> {
-    if connection.get_database_backend() != DbBackend::Postgres {
-        return Ok(false);
-    }
-    let select = Statement::from_string(DbBackend::Postgres, POOLED);
-    Ok(connection.query_one_raw(select).await?.is_some())
-}
-
-/// Makes 0.2.0 refuse to start on these tables, from now on. Later releases are unaffected.
-///
-/// 0.1.0 still starts, and would treat the unverified addresses of imported people as verified.
-pub async fn lock_out_older(database: &Database) -> Result<(), DbErr> {
-    // Not the newest format: every release from format 3 on knows imported people.
-    let update = "UPDATE formats SET oldest_reader = 3 WHERE format = 3";
-    database.write().execute_unprepared(update).await.map(drop)
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use sea_orm::{ConnectionTrait, DbErr, Statement};
 
-use super::{MigrationError, Tables, encoding, login};
+use super::{MigrationError, Tables, encoding, login, older};
 use crate::Engine;
 
 /// The format of the tables in a database.
@@ -20,7 +20,8 @@ struct AppliedStep {
 }
 
 impl Stored {
-    /// Reads the format of a service's tables, and refuses those that this version cannot work on.
+    /// Reads the format of a service's tables. Refuses those that this version cannot work on, and those that it
+    /// would share with a release before the last.
     pub(super) async fn read(
         connection: &crate::Connection,
         engine: Engine,
@@ -28,6 +29,7 @@ impl Stored {
     ) -> Result<Self, MigrationError> {
         if engine == Engine::Postgres {
             login::check(connection, tables.service).await?;
+            older::refuse_unsupported(connection).await?;
         }
         let names = names(connection, engine, tables.service).await?;
         let unreleased = |version: &str| {

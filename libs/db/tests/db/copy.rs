@@ -2,7 +2,7 @@
 
 use db::{
     Database, DatabaseUrl,
-    migration::{MigrationError, Step, Tables, copy, lock_out_older, migrate, plan},
+    migration::{MigrationError, Step, Tables, copy, migrate, plan},
 };
 use sea_orm::{ConnectionTrait as _, DbBackend, Statement};
 use testkit::{TestInfra, servers::Servers};
@@ -40,7 +40,6 @@ async fn a_copy_is_exact_or_leaves_nothing() {
     let source = Database::connect_to_migrate(folder, "test").await.unwrap();
     let change = async |sql: &str| source.write().execute_unprepared(sql).await.unwrap();
     change(ROWS).await;
-    lock_out_older(&source).await.unwrap();
     let server = Servers::of_this_run().empty_postgres().await;
     let url = DatabaseUrl::parse(&server.url()).unwrap();
     let target = Database::connect_to_migrate(&url, "test").await.unwrap();
@@ -83,7 +82,6 @@ async fn a_copy_is_exact_or_leaves_nothing() {
         "count(*) = 601 FROM notes",
         "count(*) = 2 AND max(id) = 42 AND max(position) = 42 FROM queue",
         "last_number = 7 FROM event_log_bounds",
-        "oldest_reader = 3 FROM formats WHERE format = 3",
     ] {
         let select = Statement::from_string(DbBackend::Postgres, format!("SELECT {fact}"));
         let row = target.read().query_one_raw(select).await.unwrap().unwrap();

@@ -5,8 +5,7 @@ use std::collections::BTreeSet;
 use db::{
     Database, DatabaseUrl,
     migration::{
-        BackupLocation, Fill, Format0, MigrationError, Step, Tables, check, has_rows,
-        lock_out_older, migrate, plan,
+        BackupLocation, Fill, Format0, MigrationError, Step, Tables, check, has_rows, migrate, plan,
     },
 };
 use sea_orm::{ConnectionTrait as _, DbBackend, Statement};
@@ -19,7 +18,6 @@ testkit::on_both_databases!(
     a_program_refuses_tables_that_it_cannot_read,
     tables_of_an_unreleased_version_are_refused_and_kept,
     a_step_that_fails_after_any_statement_changes_nothing,
-    an_import_locks_out_only_programs_before_format_3,
     a_dry_run_changes_nothing,
     a_table_without_rows_is_empty,
 );
@@ -208,20 +206,6 @@ async fn a_step_that_fails_after_any_statement_changes_nothing(test_infra: TestI
         assert_eq!(count(&database, "lines").await, 2);
         applied += statement;
     }
-}
-
-async fn an_import_locks_out_only_programs_before_format_3(test_infra: TestInfra) {
-    const COMPATIBLE: Step = Step { oldest_reader: 1, sql: "", ..THIRD };
-    const FORMAT_3: Tables = Tables { steps: &[SECOND, COMPATIBLE], ..OLD };
-    const FORMAT_4: Tables =
-        Tables { steps: &[SECOND, COMPATIBLE, Step { format: 4, ..COMPATIBLE }], ..OLD };
-    test_infra.infra.migrate(&FORMAT_4).await.unwrap();
-    let database = test_infra.infra.tables(&FORMAT_4).await.unwrap();
-    check(&database, &NEW).await.unwrap();
-
-    lock_out_older(&database).await.unwrap();
-    check(&database, &FORMAT_3).await.unwrap();
-    assert!(matches!(check(&database, &NEW).await, Err(MigrationError::Newer { .. })));
 }
 
 async fn a_dry_run_changes_nothing(test_infra: TestInfra) {

@@ -3,7 +3,7 @@ use testkit::servers::{PostgresDatabase, postgres};
 use super::*;
 use crate::{
     DatabaseUrl,
-    migration::{Tables, migrate},
+    migration::{Tables, check, migrate, plan},
 };
 
 /// Returns one connection to the tables of a service.
@@ -85,8 +85,38 @@ async fn the_next_version_sees_a_heartbeat_for_a_minute_without_any_connection()
     assert_eq!(first_blocked(&database).await, None);
     heartbeat(&other).await.unwrap();
     other.close().await;
-    let minor: u16 = env!("CARGO_PKG_VERSION_MINOR").parse().unwrap();
-    assert_eq!(first_blocked(&database).await, Some(minor + 1));
+    assert_eq!(first_blocked(&database).await, Some(THIS_VERSION.1 + 1));
     age_signals(&database, 61).await;
     assert_eq!(first_blocked(&database).await, None);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn migrating_and_starting_refuse_beside_any_release_but_the_last() {
+    let server = postgres().await;
+    let url = DatabaseUrl::parse(&server.url()).unwrap();
+    let other = connect(&server, "other").await;
+    let database = connect(&server, "test").await;
+    let existing = Tables::new("test", "");
+    let new = Tables::new("new", "");
+    let name = |minor: u16| format!("usher-organisation 0.{minor}.0");
+    for name in ["usher-identity".to_owned(), name(LAST_RELEASE.1 - 1)] {
+        execute(&other, &format!("SET application_name = '{name}'")).await;
+        for error in [
+            migrate(&url, &new, "0.0.0").await.unwrap_err(),
+            plan(&url, &new).await.unwrap_err(),
+            check(&database, &existing).await.unwrap_err(),
+        ] {
+            assert!(error.to_string().contains("stop all processes"), "{name}: {error}");
+        }
+    }
+    execute(&other, &format!("SET application_name = '{}'", name(LAST_RELEASE.1))).await;
+    check(&database, &existing).await.unwrap();
+    assert_eq!(migrate(&url, &new, "0.0.0").await.unwrap().from, None, "a refusal changes nothing");
+}
+
+#[test]
+fn the_tables_lock_out_all_releases_but_the_last() {
+    let tables = Tables::new("test", "");
+    assert_eq!(tables.oldest_reader(), tables.newest() - 1);
 }

@@ -77,17 +77,6 @@ async fn a_wrong_login_at_pgbouncer_ends_migrate_and_serve() {
 
 #[tokio::test]
 #[ignore = "long, needs PostgreSQL, PgBouncer: cargo xtask test --all"]
-async fn usher_knows_that_pgbouncer_can_hide_older_processes() {
-    let server = postgres().await;
-    let pooler = PgBouncer::before(&server.url(), "").await;
-    for (url, expected) in [(server.url(), false), (pooler.url(), true)] {
-        let database = connect(&url, "test").await;
-        assert_eq!(db::migration::may_miss_processes(database.read()).await.unwrap(), expected);
-    }
-}
-
-#[tokio::test]
-#[ignore = "long, needs PostgreSQL, PgBouncer: cargo xtask test --all"]
 async fn migrate_waits_while_pgbouncer_has_no_server() {
     let server = postgres().await;
     let (proxy, url) = Proxy::before(&server.url()).await;
