@@ -148,7 +148,7 @@ impl identity::v1::User {
 }
 
 impl organisation::v1::Application {
-    /// Returns the client ID, also in an answer of Usher 0.3.0, which lacks that field.
+    /// Returns the client ID, or the application's ID if that field is empty.
     pub fn effective_client_id(&self) -> &str {
         if self.client_id.is_empty() { &self.id } else { &self.client_id }
     }

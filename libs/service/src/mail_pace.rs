@@ -12,7 +12,7 @@ const DEFERRED: &str = "usher:mail:deferred";
 /// Mailers report every second.
 const LIFETIME: Duration = Duration::from_secs(10);
 
-/// The mailers' report. It is empty while the cache is down, and with mailers of 0.3.0 or earlier.
+/// The mailers' report. It is empty while the cache is down.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MailPace {
     /// The time between two emails. `None` without a send rate.

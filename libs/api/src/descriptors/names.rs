@@ -200,7 +200,7 @@ pub enum Form {
     Only(&'static str),
     /// Its list also appears under this name, as one text with spaces.
     AlsoJoined(&'static str),
-    /// A service of an earlier version does not send it, and behaves as if it were true.
+    /// It is true if unset, as in a response that an earlier release has stored for a retry.
     TrueIfMissing,
 }
 

@@ -66,7 +66,7 @@ pub struct Actor {
 pub struct Access {
     /// The organisation.
     pub id: String,
-    /// The root of the organisation. Empty from Usher 0.3.0.
+    /// The root of the organisation. Empty in a token that Usher 0.3.0 has issued.
     #[serde(default)]
     pub root_id: String,
     /// The tenant's own reference, or empty. It is unique only together with `root_id`.

@@ -30,7 +30,7 @@ pub fn search_terms(query: &str) -> Vec<SearchTerm> {
 
 /// Returns the words by which a search finds a name, each once.
 ///
-/// They include the name's [`fold`]ed words, which release 0.2.0 searches for.
+/// The name's [`fold`]ed words come first, so that the limit never drops them.
 pub fn words(name: &str) -> Vec<String> {
     let all = spellings(name);
     let folded = all.iter().filter_map(|it| it.first()).cloned();

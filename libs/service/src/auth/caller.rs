@@ -179,8 +179,6 @@ impl Caller {
     }
 
     /// Returns true for one of Usher's own services. People and all other service accounts have sessions.
-    ///
-    /// A scope would not do: the identity service of an earlier release resets the scopes when it starts.
     pub fn is_own_service(&self) -> bool {
         matches!(self.kind, CallerKind::Service { .. })
             && self.session.is_none()

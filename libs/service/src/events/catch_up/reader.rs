@@ -12,7 +12,7 @@ use bus::Queue;
 use db::{Database, DbErr, catch_up, event_log::Cursor};
 use kernel::Clock;
 use prost::Message as _;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use super::{GRACE, Stopwatch, message};
 use crate::{
@@ -55,8 +55,6 @@ impl Reader {
                 self.store(from, &page).await?;
                 page.has_more
             }
-            // Releases up to 0.3.0 have no log.
-            Err(Code::Unimplemented) => false,
             // The lag reports this, so the timer need not fail too.
             Err(code) => {
                 if !self.is_failing.swap(true, Ordering::Relaxed) {

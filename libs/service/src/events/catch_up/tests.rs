@@ -304,15 +304,13 @@ async fn a_hanging_handler_holds_up_no_others_and_runs_once() {
 }
 
 #[tokio::test]
-async fn an_unreadable_log_causes_lag_but_a_release_without_one_does_not() {
-    let scene = Scene::set(TestInfra::sqlite().await, false).await;
-    let refused = scene.replica();
-    // Its token expires.
-    scene.pass(3_600);
-    for (replica, lags) in [(refused, true), (scene.replica(), false)] {
+async fn a_peer_that_does_not_serve_the_log_causes_lag() {
+    for has_log in [true, false] {
+        let scene = Scene::set(TestInfra::sqlite().await, has_log).await;
+        let replica = scene.replica();
         rewind(&replica.reader.since_complete);
         replica.read().await;
-        assert_eq!(replica.worker.lag(None) >= MINUTE, lags);
+        assert_eq!(replica.worker.lag(None) >= MINUTE, !has_log);
     }
 }
 
