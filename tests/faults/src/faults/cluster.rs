@@ -169,6 +169,9 @@ impl Cluster {
             Disturbance::RollBack => Some(rollback::prepare(&self.scene).await),
             _ => None,
         };
+        if matches!(what, Disturbance::UpgradeRelease) {
+            checks::refuse_earlier_release().await;
+        }
         let load = self.scene.load(per_second);
         load.continue_for(Duration::from_secs(3)).await;
         match what {

@@ -38,6 +38,20 @@ pub async fn operate(platform: &Platform) {
     println!("| `helm test`, `usher status`, `usher login` in a pod and the status page work |");
 }
 
+/// Labels the installed gateway as a release before the last. The upgrade must then fail, and change nothing.
+pub async fn refuse_earlier_release() {
+    let history = run("helm history usher").await;
+    let deployment = "deployment/usher-gateway";
+    let label = r"jsonpath={.metadata.labels.helm\.sh/chart}";
+    let chart = run(&format!("kubectl get {deployment} -o {label}")).await;
+    run(&format!("kubectl label --overwrite {deployment} helm.sh/chart=usher-0.4.0")).await;
+    let output =
+        run_with_input("bash", format!("! helm upgrade usher {CHART} --reuse-values 2>&1")).await;
+    assert!(output.contains("usher-gateway runs Usher 0.4.0"), "{output}");
+    assert_eq!(run("helm history usher").await, history);
+    run(&format!("kubectl label --overwrite {deployment} helm.sh/chart={chart}")).await;
+}
+
 async fn status_page(platform: &Platform, cookie: &str) -> reqwest::Result<String> {
     let request = testkit::http::client().get(format!("{}/platform/status", platform.http));
     let request = request.header("cookie", cookie).header("accept", "text/html");
