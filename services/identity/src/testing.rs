@@ -25,14 +25,15 @@ use testkit::{Connection, Served, TestInfra};
 use tonic::{Status, transport::Channel};
 use tonic_types::StatusExt as _;
 
+mod clients;
 mod directories;
 mod groups;
 mod organisations;
 mod sign_in_methods;
 mod social_providers;
 
+pub(crate) use clients::FakeClient;
 pub(crate) use directories::{STAFF, staff};
-pub(crate) use organisations::FakeClient;
 
 /// The running service, and everything that a test needs around it.
 pub(crate) struct TestService {

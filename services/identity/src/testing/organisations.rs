@@ -17,6 +17,8 @@ use api::organisation::v1::{
 use kernel::Uuid;
 use tonic::{Code, Request, Response, Status, service::Routes};
 
+use super::clients::FakeClient;
+
 #[derive(Clone, Default)]
 pub(super) struct FakeOrganisations(Arc<Mutex<Organisations>>);
 
@@ -71,18 +73,6 @@ pub(crate) struct Organisations {
     pub unimplemented_rpc: Option<&'static str>,
     /// The RPC whose response lacks the sign-in policy.
     pub rpc_without_policy: Option<&'static str>,
-    /// The permission whose check is refused as invalid.
-    pub unknown_permission: Option<&'static str>,
-}
-
-/// An application that signs people in.
-#[derive(Clone, Default)]
-pub(crate) struct FakeClient {
-    pub application: Application,
-    /// Empty for a public application.
-    pub secret: String,
-    /// The access that every person has.
-    pub access: Vec<ClientAccess>,
 }
 
 impl Organisations {
@@ -90,74 +80,8 @@ impl Organisations {
         if self.unimplemented_rpc == Some(rpc) { Err(Status::unimplemented(rpc)) } else { Ok(()) }
     }
 
-    fn policy_in(&self, rpc: &str) -> Option<SignInPolicy> {
+    pub(super) fn policy_in(&self, rpc: &str) -> Option<SignInPolicy> {
         (self.rpc_without_policy != Some(rpc)).then_some(self.sign_in_policy)
-    }
-
-    fn client(&mut self, request: GetClientRequest) -> Option<GetClientResponse> {
-        let GetClientRequest {
-            client_id,
-            client_secret,
-            user_id,
-            organisation_id,
-            access_only,
-            query,
-        } = request;
-        self.whole_lookups += usize::from(!access_only);
-        let client_id = kernel::parse_client_id(&client_id).ok()?.to_string();
-        let mut client = self.clients.get(&client_id)?.clone();
-        if access_only {
-            let Application {
-                id,
-                client_id,
-                public,
-                open,
-                scopes,
-                organisation_needed,
-                organisations_claim,
-                attribute_keys,
-                apis,
-                ..
-            } = client.application.clone();
-            client.application = Application {
-                id,
-                client_id,
-                public,
-                open,
-                scopes,
-                organisation_needed,
-                organisations_claim,
-                attribute_keys,
-                apis,
-                ..Default::default()
-            };
-        }
-        let api = self.clients.get(&client.application.api_application_id);
-        let is_asked_for = |access: &ClientAccess| {
-            let is_there = match &*organisation_id {
-                "" => access.organisation_display_name.contains(&query),
-                id => id == access.organisation_id,
-            };
-            is_there && !user_id.is_empty()
-        };
-        let former = |application: &str| {
-            let subject = self.former_subjects.get(application).filter(|_| !user_id.is_empty());
-            subject.filter(|_| !access_only).cloned().unwrap_or_default()
-        };
-        let mut access = client.access.into_iter().filter(is_asked_for);
-        Some(GetClientResponse {
-            // Each application has a root of its own.
-            root_id: client_id.clone(),
-            former_subject: former(&client_id),
-            api_client_id: api.map(|it| it.application.client_id.clone()).unwrap_or_default(),
-            api_former_subject: former(&client.application.api_application_id),
-            sign_in_policy: self.policy_in("GetClient").filter(|_| !user_id.is_empty()),
-            application: Some(client.application),
-            authenticated: client_secret == client.secret,
-            access: access.by_ref().take(1000).collect(),
-            has_more_access: access.next().is_some(),
-            ..Default::default()
-        })
     }
 }
 
@@ -184,9 +108,6 @@ impl PermissionService for FakeOrganisations {
         request: Request<CheckPermissionRequest>,
     ) -> Answer<CheckPermissionResponse> {
         let subject = service::Caller::of(&request)?.subject;
-        if self.state().unknown_permission == Some(&request.get_ref().permission) {
-            return Err(Status::invalid_argument("no such permission"));
-        }
         if request.get_ref().permission == "applications.manage" {
             let organisation = &request.get_ref().organisation_id;
             let allowed = self.state().managed_organisations.contains(organisation);

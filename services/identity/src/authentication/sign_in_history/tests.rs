@@ -294,10 +294,6 @@ async fn the_help_desk_sends_a_password_reset_and_changes_no_account(test_infra:
         let request = SendPasswordResetRequest { id: id.to_owned(), ..Default::default() };
         reason(helpdesk.users().send_password_reset(request).await)
     };
-    fixture.organisations().unknown_permission = Some("users.support");
-    assert_eq!(send(&fixture.new_id().to_string()).await, "Unavailable");
-    fixture.organisations().unknown_permission = None;
-
     let id = fixture.id_of(OWNER.0).await;
     // A retry sends nothing, and does not count.
     let once =

@@ -20,8 +20,8 @@ use crate::{
 pub(super) struct Client {
     pub id: Uuid,
     pub application: Application,
-    /// The root of the application's organisation.
-    pub root: Uuid,
+    /// The root of the application's organisation. `None` if the client was read with `access_only`.
+    pub root: Option<Uuid>,
     pub access: Vec<ClientAccess>,
     /// True if `access` leaves organisations out.
     pub has_more_access: bool,
@@ -69,15 +69,13 @@ pub(super) async fn find(
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
-    let root = parse_id(&root_id)
-        .map_err(|_| Error::Internal("an application without a root".to_owned()))?;
     let audience = match (&*api_client_id, &*application.api_application_id) {
         ("", "") => application.effective_client_id().to_owned(),
         ("", api) | (api, _) => api.to_owned(),
     };
     Ok(Some(Client {
         id,
-        root,
+        root: parse_id(&root_id).ok(),
         application,
         access,
         has_more_access,

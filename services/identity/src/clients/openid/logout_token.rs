@@ -29,10 +29,12 @@ pub(crate) async fn find_target(
 ) -> Result<Option<LogoutTarget>, Error> {
     let request = GetClientRequest { client_id: application.to_string(), ..Default::default() };
     let Some(client) = client::find(identity, request).await? else { return Ok(None) };
+    let root =
+        client.root.ok_or_else(|| Error::Internal("an application without a root".to_owned()))?;
     let url = Url::parse(&client.application.backchannel_logout_url).ok();
     Ok(url.map(|url| LogoutTarget {
         url,
-        root: client.root,
+        root,
         client_id: client.effective_client_id().to_owned(),
         algorithm: client.algorithm(),
     }))
