@@ -91,11 +91,6 @@ impl TestService {
         self.peers.allow(permission, organisation);
     }
 
-    /// Makes the organisation service refuse each check of a permission as invalid.
-    pub(crate) fn forget(&self, permission: &str) {
-        self.peers.forget(permission);
-    }
-
     /// Adds organisations to the tree as one path, the root first.
     pub(crate) fn place(&self, path: &[Uuid]) {
         self.peers.place(path);

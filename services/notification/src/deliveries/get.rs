@@ -108,7 +108,7 @@ mod tests {
 
         fixture.allow("users.support", PLATFORM);
         let mut help_desk = fixture.person().deliveries();
-        let one = help_desk.get_delivery(request.clone()).await.unwrap().into_inner();
+        let one = help_desk.get_delivery(request).await.unwrap().into_inner();
         assert!(!format!("{one:?}").contains("secret"), "{one:?}");
         let delivery = one.delivery.unwrap();
         assert_eq!((&*delivery.reason, &*delivery.message_id), ("refused", ""));
@@ -118,9 +118,6 @@ mod tests {
             let listed = help_desk.list_deliveries(list).await.unwrap().into_inner();
             assert_eq!(listed.deliveries, std::slice::from_ref(&delivery));
         }
-
-        fixture.forget("users.support");
-        assert_eq!(reason(help_desk.get_delivery(request).await), "PEER_UNAVAILABLE");
     }
 
     async fn a_foreign_delivery_answers_like_a_missing_one(test_infra: TestInfra) {

@@ -60,8 +60,10 @@ pub(crate) async fn list_own_deliveries(
     let held = checked.addresses;
     let emails = BTreeSet::from_iter(held.iter().map(|it| it.email.as_str()).chain(present));
     let since = user.created_at.as_ref().and_then(api::time).unwrap_or_default();
-    // Emails about access requests name no account, nor do invitations that 0.3.0 has sent.
-    let was_held = held.iter().fold(Condition::any(), |any, it| {
+    // Emails about access requests name no account, nor do invitations that 0.3.0 has sent. An unverified
+    // address has no period, so it counts since the account's creation.
+    let unverified = held.is_empty().then(|| Column::Recipient.eq(&user.email));
+    let was_held = held.iter().fold(Condition::any().add_option(unverified), |any, it| {
         let (start, end) = it.period().into_inner();
         any.add(
             Condition::all()

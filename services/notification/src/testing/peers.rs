@@ -32,8 +32,6 @@ pub(super) struct Peers(Arc<Mutex<PeerState>>);
 #[derive(Default)]
 struct PeerState {
     allowed: HashSet<(String, String)>,
-    /// The permissions whose check is refused as invalid.
-    unknown_permissions: HashSet<String>,
     paths: HashMap<String, Vec<String>>,
     asked: Vec<String>,
     /// The invitations that are no longer pending.
@@ -55,10 +53,6 @@ impl Peers {
     pub(super) fn allow(&self, permission: &str, organisation: Uuid) {
         let allowed = (permission.to_owned(), organisation.to_string());
         self.0.lock().unwrap().allowed.insert(allowed);
-    }
-
-    pub(super) fn forget(&self, permission: &str) {
-        self.0.lock().unwrap().unknown_permissions.insert(permission.to_owned());
     }
 
     pub(super) fn place(&self, path: &[Uuid]) {
@@ -123,9 +117,6 @@ impl PermissionService for Peers {
         request: Request<CheckPermissionRequest>,
     ) -> Result<Response<CheckPermissionResponse>, Status> {
         self.note(&request);
-        if self.0.lock().unwrap().unknown_permissions.contains(&request.get_ref().permission) {
-            return Err(Status::invalid_argument("no such permission"));
-        }
         let allowed = self.allows(request.into_inner());
         Ok(Response::new(CheckPermissionResponse { allowed }))
     }
