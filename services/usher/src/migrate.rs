@@ -47,7 +47,6 @@ pub async fn migrate(
     let url = settings.database_url.clone();
     url.warnings().iter().for_each(|warning| eprintln!("usher: {warning}"));
     copy::warn_of_unused_data(Path::new(DEFAULT_DATA_DIR), &url).await;
-    let _lock = lock_out_unsupported(&url).await?;
     if is_dry_run {
         for tables in TABLES {
             println!("{}", plan(&url, &tables).await?);
@@ -63,17 +62,6 @@ pub async fn migrate(
         eprintln!("usher: {warning}");
     }
     Ok(())
-}
-
-/// Fails if `usher up` runs on SQLite files from before the last release, and otherwise keeps it from starting.
-///
-/// It migrates at its start, so it would be too old for the new tables.
-async fn lock_out_unsupported(url: &DatabaseUrl) -> anyhow::Result<Option<File>> {
-    let DatabaseUrl::Sqlite(folder) = url else { return Ok(None) };
-    match plan(url, &identity::TABLES).await?.from {
-        Some(format) if format < identity::TABLES.oldest_reader() => lock::lock_to_read(folder),
-        _ => Ok(None),
-    }
 }
 
 /// Returns a warning if the database cannot store every name.
@@ -114,9 +102,29 @@ fn is_in(database_url: &str, folder: &Path) -> bool {
 /// Brings the tables of every service to the newest format. `report` gets each outcome at once, because the next
 /// service may fail.
 pub(crate) async fn all(infra: &Infra, report: fn(&Migration)) -> anyhow::Result<()> {
+    refuse_old_files_in_use(&infra.settings.database_url).await?;
     report(&identity::migrate(infra).await?);
     report(&organisation::migrate(infra).await?);
     report(&notification::migrate(infra).await?);
+    Ok(())
+}
+
+/// Fails if another process has an SQLite file open that is older than the last release's format.
+///
+/// A release works only on its own format or a later one, so that process could not work on the new tables.
+async fn refuse_old_files_in_use(url: &DatabaseUrl) -> anyhow::Result<()> {
+    let DatabaseUrl::Sqlite(folder) = url else { return Ok(()) };
+    for tables in TABLES {
+        let path = folder.join(format!("{}.db", tables.service));
+        if plan(url, &tables).await?.from.is_some_and(|format| format < tables.oldest_reader()) {
+            ensure!(
+                !lock::is_database_open(&File::open(&path)?),
+                "{} is in use by a release that cannot run beside this version: stop all processes of Usher \
+                 and try again",
+                path.display()
+            );
+        }
+    }
     Ok(())
 }
 

@@ -291,17 +291,16 @@ async fn kill_and_repeat_upgrade(name: &str) {
 async fn sqlite_files_are_migrated_only_under_the_last_release() {
     for (name, is_migrated) in [("701281a/sqlite", false), ("cb3d498/sqlite", true)] {
         let data = Data::load(name).await;
-        // `usher up` of every release holds this lock.
-        let lock = fs::File::create(data.folder.path().join("usher.lock")).expect("a file");
-        lock.lock().expect("the lock");
+        // The last of the services' files is open, as in a running release.
+        let url = DatabaseUrl::parse(&data.url).expect("a URL");
+        let running = Database::connect(&url, "notification", 1).await.expect("a connection");
+        running.read().execute_unprepared("SELECT 1 FROM outbox").await.expect("a query");
         let arguments = ["migrate", "--data-dir", data.folder.path().to_str().expect("a path")];
         let output = Process::run(&arguments, &[], "").await;
         assert_eq!(output.status.success(), is_migrated, "{output:?}");
-        assert_eq!(
-            String::from_utf8_lossy(&output.stderr).contains("stop `usher up`"),
-            !is_migrated
-        );
-        drop(lock);
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(error.contains("stop all processes"), !is_migrated, "{error}");
+        running.close().await;
         let plan = data.migrate(&["--dry-run"], "").await;
         assert_eq!(plan.contains("up to date"), is_migrated, "{plan}");
     }
