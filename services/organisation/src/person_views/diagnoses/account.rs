@@ -71,7 +71,7 @@ impl Account {
             email: user.email,
             directory_id: user.provisioned_by_id,
             diagnoses: status.diagnoses,
-            is_complete: status.is_diagnosed,
+            is_complete: true,
             lacks_mfa: status.lacks_mfa,
         })
     }
