@@ -95,6 +95,7 @@ async fn the_owner_is_warned_of_a_secret_and_changes_its_date() {
 #[tokio::test]
 async fn the_list_is_read_in_pages_that_keep_the_search() {
     let double = owner().await;
+    double.change_directory(|directory| directory.has_conflicts = Some(true));
     let page = open(&double, &format!("{LIST}?query=oil&state=conflicts&page_token=p1")).await;
     page.says("?query=oil&#38;state=conflicts&#38;order=&#38;page_token=p2");
     let expected = ListDirectoriesRequest {
