@@ -1,6 +1,6 @@
 {{- /* Only the last release can run beside this one. Helm renders all templates before it applies any, so this failure
 changes nothing. An upgrade that stops all services passes. Without a cluster, `lookup` finds nothing: then the migration
-refuses, and new pods stay unready. */}}
+refuses, and new pods stay unready. The chart's version counts, because an image's tag can be any number. */}}
 {{- if include "usher.running" . | fromYamlArray }}
 {{- $version := semver .Chart.Version }}
 {{- $last := printf "%d.%d.0" $version.Major (sub $version.Minor 1) }}
