@@ -84,6 +84,8 @@ pub async fn quinn_signs_in_with_his_passkey_alone(platform: &Platform, trust: &
     authenticator.user = trust.user_handle.clone();
     let answered = answer_with_passkey(platform, "", |options| authenticator.get(options)).await;
     let challenge = json!({ "challenge_token": answered.expect("the passkey is accepted") });
-    let signed_in = platform.anonymous().post("/api/factor-challenges/complete", &challenge).await;
-    assert_eq!(signed_in.expect(200)["user"]["email"], QUINN);
+    let visitor = platform.anonymous();
+    let signed_in = visitor.post("/api/factor-challenges/complete", &challenge).await.expect(200);
+    let quinn = visitor.with_token(signed_in["tokens"]["access_token"].as_str().expect("a token"));
+    assert_eq!(quinn.get("/api/me").await.expect(200)["email"], QUINN);
 }
