@@ -101,6 +101,10 @@ pub(crate) enum Error {
         hint: &'static str,
     },
     DirectoryRequired,
+    /// The account has signed in only with SSO, and is no longer linked.
+    NoOwnWayIn,
+    /// An organisation of the person requires SSO, and their new address is outside their directory's domains.
+    DirectoryAddressRequired,
     DirectoryIsDraft,
     TrialRequired,
     ConflictNotFound,
@@ -200,6 +204,8 @@ impl From<Error> for Status {
             Error::DirectoryUnavailable => plain(FailedPrecondition, ErrorReason::DirectoryUnavailable, "the identity provider or LDAP server is unavailable; try again later"),
             Error::LdapSearchFailed { cause, hint } => with(FailedPrecondition, ErrorReason::DirectoryUnavailable, &format!("the LDAP search has failed; the platform owner must {hint}"), "cause", cause.to_owned()),
             Error::DirectoryRequired => plain(FailedPrecondition, ErrorReason::DirectoryRequired, "this person signs in with SSO, and has no password here"),
+            Error::NoOwnWayIn => plain(FailedPrecondition, ErrorReason::DirectoryRequired, "this sign-in method is not enough for this account; sign in with SSO, or reset the password"),
+            Error::DirectoryAddressRequired => plain(FailedPrecondition, ErrorReason::DirectoryRequired, "your organisation requires SSO; choose an address at a domain of your identity provider, or ask your administrator"),
             Error::DirectoryIsDraft => plain(FailedPrecondition, ErrorReason::DirectoryIsDraft, "the directory is a draft; activate it first"),
             Error::TrialRequired => plain(FailedPrecondition, ErrorReason::TrialRequired, "no trial sign-in has passed with these settings; run one on the page of the directory or social provider"),
             Error::ConflictNotFound => plain(NotFound, ErrorReason::ConflictNotFound, "the conflict is decided, or its cause has gone"),

@@ -3,6 +3,7 @@
 pub(crate) mod cancel;
 pub(crate) mod confirm;
 pub(crate) mod decide_dispute;
+mod directory_reach;
 pub(crate) mod disputes;
 pub(crate) mod end_due_disputes;
 pub(crate) mod list;

@@ -154,6 +154,7 @@ impl MembershipService for FakeOrganisations {
                 factor_demanded_by: "School A".to_owned(),
                 phone_demanded_by: "School B".to_owned(),
                 help_text: String::new(),
+                may_leave_directory: !state.sign_in_policy.refuses_password_accounts(),
             })),
         }
     }

@@ -4,6 +4,7 @@ use kernel::{EmailAddress, Fields, Time};
 use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
 use service::Caller;
 
+use super::directory_reach::AddressPolicy;
 use crate::{
     Identity,
     entity::ticket::{self, Column, Purpose},
@@ -41,16 +42,14 @@ pub(crate) async fn confirm(
     let now = identity.clock.now();
     require_pending(&found, now)?;
     let email = EmailAddress::parse(&found.address).map_err(|_| Error::LinkInvalid)?;
+    let policy = AddressPolicy::fetch(identity, caller.subject).await?;
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
     let mut after = user.clone();
     let mut is_back = false;
     if found.purpose == Purpose::Email {
-        // At another domain, the directory could no longer deactivate the account.
-        if user.provisioned_by.is_some() {
-            return Err(Error::ProvisionedByDirectory);
-        }
+        policy.require(&tx, &user, &email).await?;
         free_address(identity, &tx, &email, user.id).await?;
         is_back = end_undo_links_since(&tx, user.id, &email, now).await?;
         if after.recovery_email == email.as_str() {

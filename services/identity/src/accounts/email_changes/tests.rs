@@ -1,6 +1,6 @@
 //! Tests of changed addresses.
 
-use api::identity::v1::*;
+use api::{identity::v1::*, organisation::v1::PasswordAccountPolicy};
 use kernel::Duration;
 use prost::Message as _;
 use sea_orm::{EntityTrait as _, QueryFilter as _, QueryOrder as _, entity::prelude::*};
@@ -12,10 +12,14 @@ use crate::{
         ticket::{self, Purpose},
         user,
     },
-    testing::{Caller, OWNER, TestService, reason, violations},
+    testing::{Caller, OWNER, STAFF, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
+    #[long_on_postgres]
+    require_sso_does_not_stop_an_undo,
+    #[long_on_postgres]
+    require_sso_keeps_an_own_address_at_its_directory,
     #[long_on_postgres]
     a_new_address_counts_after_its_confirmation,
     the_earliest_undo_link_wins,
@@ -294,4 +298,51 @@ async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(test_infra: 
     );
     challenges.cancel_email_change(cancel).await.unwrap();
     assert_eq!(reason(confirm(&person, &link).await), "LINK_USED");
+}
+
+async fn with_directory(mut test_infra: TestInfra) -> TestService {
+    // A directory on this machine needs a public URL on this machine.
+    std::sync::Arc::make_mut(&mut test_infra.infra.settings).public_url =
+        "http://localhost:8080".to_owned();
+    let fixture = TestService::set(test_infra).await;
+    fixture.with_directory(false).await;
+    fixture
+}
+
+fn require_sso(fixture: &TestService) {
+    fixture.organisations().sign_in_policy.set_password_accounts(PasswordAccountPolicy::Refused);
+}
+
+async fn require_sso_keeps_an_own_address_at_its_directory(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    let ada = sign_in(&fixture, STAFF.0).await;
+    request(&ada, NEW, false).await.unwrap();
+    let earlier = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
+    fixture.organisations().policy_failure = Some(tonic::Code::Internal);
+    confirm(&ada, &earlier).await.unwrap_err();
+    fixture.organisations().policy_failure = None;
+
+    require_sso(&fixture);
+    assert_eq!(reason(confirm(&ada, &earlier).await), "DIRECTORY_REQUIRED");
+    assert_eq!(reason(request(&ada, "ada@home.example", false).await), "DIRECTORY_REQUIRED");
+    change_of(&fixture, STAFF.0, "recovery@home.example", true).await;
+    change_of(&fixture, STAFF.0, "lovelace@staff.example", false).await;
+
+    let replacement = ReplaceEmailRequest {
+        user_id: fixture.id_of("lovelace@staff.example").await,
+        email: NEW.to_owned(),
+        password: OWNER.1.to_owned(),
+    };
+    owner(&fixture).await.links().replace_email(replacement).await.unwrap();
+    change(&fixture, "owner@staff.example", false).await;
+    change_of(&fixture, "owner@staff.example", "owner@home.example", false).await;
+}
+
+async fn require_sso_does_not_stop_an_undo(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    change_of(&fixture, STAFF.0, NEW, false).await;
+    require_sso(&fixture);
+    let link = change_of(&fixture, NEW, "thief@staff.example", false).await;
+    undo(&fixture, &link).await.unwrap();
+    assert_eq!(reason(fixture.sign_in(("thief@staff.example", OWNER.1)).await), "EMAIL_DISPUTED");
 }

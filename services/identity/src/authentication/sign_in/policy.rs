@@ -52,7 +52,7 @@ impl Policy {
         let request = GetSignInPolicyRequest {
             user_id: user.to_string(),
             organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
-            show_help_text: false,
+            ..Default::default()
         };
         Self::require(Self::fetch_with_origins(identity, request).await?.sign_in_policy)
     }

@@ -98,8 +98,8 @@ async fn fetch_demands(
     }
     let request = GetSignInPolicyRequest {
         user_id: challenge.user.id.to_string(),
-        organisation_id: String::new(),
         show_help_text: matches!(step, Step::Code(_) | Step::Strong),
+        ..Default::default()
     };
     Policy::fetch_with_origins(identity, request).await.ok()
 }

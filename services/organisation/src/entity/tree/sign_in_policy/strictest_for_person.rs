@@ -62,16 +62,25 @@ pub(crate) async fn of_person(
     Ok(of_rows(connection, rows, now).await?.remove(&user).unwrap_or_default())
 }
 
+/// Returns true if one of a person's organisations requires SSO.
+///
+/// A membership that is suspended or begins later counts too, because nothing checks the address when it becomes active.
+pub(crate) async fn is_sso_required_of(
+    connection: &db::Connection,
+    user: Uuid,
+    now: Time,
+) -> Result<bool, DbErr> {
+    use membership::Column::{ExpiresAt, SubjectId};
+    let rows = membership_demand_rows()
+        .filter(SubjectId.eq(user))
+        .filter(ExpiresAt.is_null().or(ExpiresAt.gt(now)));
+    let people = collect(connection, rows.into_model().all(connection).await?, now).await?;
+    Ok(people.values().any(|demands| demands.any(SignInPolicy::refuses_password_accounts)))
+}
+
 /// Selects the rows for [`of_rows`]. The first column of `keys` has the people.
 pub(crate) fn select_demands(keys: TableRef, now: Time) -> SelectStatement {
-    let to_membership = ancestor::Entity::belongs_to(membership::Entity)
-        .from(ancestor::Column::OrganisationId)
-        .to(membership::Column::OrganisationId);
-    let mut rows = demand_rows()
-        .join(JoinType::InnerJoin, to_membership.into())
-        .filter(sets_anything())
-        .filter(membership::is_active(now))
-        .into_query();
+    let mut rows = membership_demand_rows().filter(membership::is_active(now)).into_query();
     let subject = membership::Column::SubjectId.as_column_ref();
     rows.clear_order_by().inner_join(keys, Expr::col(("keys", "column1")).equals(subject));
     rows
@@ -141,6 +150,14 @@ pub(crate) async fn strictest_of(
         // Exceptions can loosen what these demand. Then growing steps keep the queries few.
         limit *= 4;
     }
+}
+
+/// Selects a [`DemandRow`] for each membership, and each organisation at or above it that has a policy.
+fn membership_demand_rows() -> Select<organisation::Entity> {
+    let to_membership = ancestor::Entity::belongs_to(membership::Entity)
+        .from(ancestor::Column::OrganisationId)
+        .to(membership::Column::OrganisationId);
+    demand_rows().join(JoinType::InnerJoin, to_membership.into()).filter(sets_anything())
 }
 
 /// Selects a [`DemandRow`] for each row of [`ancestor`]. The caller joins `memberships`.
