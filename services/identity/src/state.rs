@@ -43,6 +43,8 @@ pub(crate) struct Identity {
     pub code_key: SealKey,
     /// Seals the tokens of MFA challenges.
     pub challenge_key: SealKey,
+    /// Encrypts the invitation's link in the challenge of an enrolment.
+    pub enrolment_key: SealKey,
     /// Seals the tokens of remembered browsers.
     pub remembered_key: SealKey,
     /// Derives the secrets of new authenticator apps.
@@ -99,6 +101,7 @@ impl Identity {
             link_key: infra.seal_key("challenge"),
             code_key: infra.seal_key("verification-code"),
             challenge_key: infra.seal_key("factor-challenge"),
+            enrolment_key: infra.seal_key("enrolment-link"),
             remembered_key: infra.seal_key("remembered-browser"),
             new_totp_key: infra.seal_key("new-authenticator-app"),
             totp_key: infra.seal_key("authenticator-app"),

@@ -13,6 +13,7 @@ pub(crate) mod check_recent;
 pub(crate) mod complete_challenge;
 pub(crate) mod create_session;
 pub(crate) mod get_challenge;
+mod grounds;
 pub(crate) mod invitee;
 pub(crate) mod metrics;
 mod mfa_check;
@@ -38,6 +39,7 @@ mod view;
 
 pub(crate) use self::{
     challenge::Challenge,
+    grounds::EnrolmentLink,
     mfa_check::{Authenticated, Proof, UpstreamSession, authenticate, authenticate_device},
     policy::{PHONE_REQUIRED, Policy},
     progress::ChallengeProgress,

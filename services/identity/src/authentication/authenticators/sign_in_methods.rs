@@ -37,6 +37,9 @@ pub(crate) async fn usable(
     user: &user::Model,
 ) -> Result<Vec<Uuid>, DbErr> {
     let mut usable = Vec::new();
+    if !user.has_own_way_in() {
+        return Ok(usable);
+    }
     if identity.webauthn.is_some() {
         let factors = factor::of_user(connection, user.id).await?;
         let passkeys = factors.iter().filter(|it| it.kind == factor::Kind::Passkey);

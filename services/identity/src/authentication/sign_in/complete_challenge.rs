@@ -3,7 +3,7 @@ use api::identity::v1::{
 };
 
 use super::{
-    Authenticated, Challenge, authenticate,
+    Authenticated, Challenge, authenticate, grounds,
     new_session::admit,
     only_active_users::{may_email_link, require_usable},
     recent_factor_step_up, remembered_browsers,
@@ -33,6 +33,7 @@ pub(crate) async fn complete_challenge(
     if found.step(identity) != Step::Done {
         return Err(Error::StepWrong);
     }
+    grounds::require_link(identity, &found).await?;
     // A person who comes from their directory needs no password.
     let needs_password = found.progress.federated_login.is_none();
     let may_email = needs_password && may_email_link(identity, &found.user, &device).await;

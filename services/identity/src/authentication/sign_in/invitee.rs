@@ -17,6 +17,7 @@ use crate::{
 /// The person whom a pending invitation is for.
 pub(crate) struct Invitee {
     pub id: Uuid,
+    pub link_token: String,
     pub email: String,
     /// The name in this invitation. May be empty.
     pub display_name: String,
@@ -31,7 +32,8 @@ pub(crate) struct Invitee {
 /// Returns the invitee of a link whose invitation is still pending.
 pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invitee, Error> {
     let mut client = InvitationServiceClient::new(identity.peers.organisation(Auth::Anonymous));
-    let answer = client.inspect_invitation_link(InspectInvitationLinkRequest { link_token }).await;
+    let request = InspectInvitationLinkRequest { link_token: link_token.clone() };
+    let answer = client.inspect_invitation_link(request).await;
     let answer = match answer {
         Ok(answer) => answer.into_inner(),
         Err(status) if status.code() == Code::NotFound => return Err(Error::LinkInvalid),
@@ -51,6 +53,7 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
                 Policy::fetch(identity, id, parse_id(&invitation.organisation_id).ok()).await?;
             Ok(Invitee {
                 id,
+                link_token,
                 email: invitation.email,
                 display_name: invitation.display_name,
                 phone: invitation.phone,
@@ -62,6 +65,23 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
         InvitationState::Accepted => Err(Error::LinkUsed),
         InvitationState::Revoked | InvitationState::Declined => Err(Error::LinkRevoked),
         InvitationState::Unspecified => Err(Error::LinkInvalid),
+    }
+}
+
+/// Returns the invitee as [`find`] does, or `None` if the link does not work.
+pub(crate) async fn find_pending(
+    identity: &Identity,
+    link_token: String,
+) -> Result<Option<Invitee>, Error> {
+    match find(identity, link_token).await {
+        Err(
+            Error::LinkInvalid
+            | Error::LinkExpired
+            | Error::LinkRevoked
+            | Error::LinkUsed
+            | Error::OrganisationSuspended,
+        ) => Ok(None),
+        found => found.map(Some),
     }
 }
 

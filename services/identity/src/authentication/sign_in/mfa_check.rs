@@ -5,7 +5,7 @@ use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, ChallengeProgress, Policy, unverified_addresses};
+use super::{Challenge, ChallengeProgress, Policy, grounds, unverified_addresses};
 use crate::{
     Identity,
     authentication::{
@@ -73,18 +73,14 @@ pub(crate) struct Authenticated {
 /// That also verifies an unverified address. The user's row must be locked.
 ///
 /// Errors: [`Error::SecondFactorRequired`], after the transaction was committed with the challenge. So call this before
-/// any change that must wait for the factor. [`Error::DirectoryRequired`] for any other way into a directory's account.
+/// any change that must wait for the factor. For a new session, also those of [`grounds::require_way_in`].
 pub(crate) async fn authenticate(
     identity: &Identity,
     tx: Transaction,
     mut challenge: Challenge,
 ) -> Result<Authenticated, Error> {
-    let begins_session = challenge.row.session_id.is_none();
-    if begins_session
-        && challenge.user.needs_directory()
-        && challenge.progress.federated_login.is_none()
-    {
-        return Err(Error::DirectoryRequired);
+    if challenge.row.session_id.is_none() {
+        grounds::require_way_in(&tx, &challenge).await?;
     }
     if challenge.step(identity) != Step::Done {
         challenge.save(&tx).await?;

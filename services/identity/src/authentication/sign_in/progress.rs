@@ -3,7 +3,7 @@
 use kernel::{Strength, Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Policy, social_linking::SocialLogin, sso_linking::FederatedLogin};
+use super::{EnrolmentLink, Policy, social_linking::SocialLogin, sso_linking::FederatedLogin};
 use crate::{
     Identity,
     authentication::{
@@ -57,6 +57,9 @@ pub(crate) struct ChallengeProgress {
     /// Likewise for a social provider.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub social_login: Option<SocialLogin>,
+    /// Set for every SSO sign-in, and for an enrolment through a social provider.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub enrolment_link: Option<EnrolmentLink>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -91,6 +94,15 @@ impl ChallengeProgress {
         self.proved_at = Some(now);
         self.codes.clear();
         self.ceremony = None;
+    }
+
+    /// Returns true if the challenge links the account to a provider, and an invitation's link may be its only proof.
+    pub(super) fn may_rest_on_link(&self) -> bool {
+        self.social_login.as_ref().is_some_and(|login| login.enrolment.is_some())
+            || self
+                .federated_login
+                .as_ref()
+                .is_some_and(|login| !login.was_linked && !login.needs_code)
     }
 
     /// Returns the facts that decide the next step.

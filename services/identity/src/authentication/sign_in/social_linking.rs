@@ -54,8 +54,7 @@ impl SocialLogin {
             let stored = linked_identity::Entity::find_by_id(self.link.id).one(&**tx).await?;
             return stored.map(drop).ok_or(Error::ChallengeInvalid);
         };
-        // An invitation's link must never add a credential to an account in use.
-        if user.status != user::Status::Invited || user.email != enrolment.account_email {
+        if user.email != enrolment.account_email {
             return Err(Error::ChallengeInvalid);
         }
         let SocialEnrolment { display_name, given_name, family_name, locale, .. } = enrolment;

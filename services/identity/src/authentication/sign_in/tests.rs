@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use api::{
     identity::v1::{answer_factor_challenge_request::Answer, *},
-    organisation::v1::{PhoneNumberPolicy, SignInFactor, SignInPolicy},
+    organisation::v1::{
+        Invitation, InvitationState, PhoneNumberPolicy, SignInFactor, SignInPolicy,
+    },
 };
 use kernel::Duration;
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder};
@@ -14,6 +16,7 @@ use tonic_types::StatusExt;
 use totp_rs::Totp;
 
 use crate::{
+    accounts::users::activation,
     entity::ticket::{self, Purpose},
     testing::{Caller, OWNER, TestService, reason},
 };
@@ -80,6 +83,46 @@ impl TestService {
 
     fn want_factor(&self, factor: SignInFactor) {
         self.want(factor, PhoneNumberPolicy::Optional);
+    }
+
+    /// Makes every link lead to an invitation of this address. Returns the invitee.
+    async fn invite_by_link(&self, email: &str) -> String {
+        let now = self.test_infra.infra.clock.now();
+        let tx = self.database.begin().await.unwrap();
+        let id = activation::lock_or_create(&tx, email, now).await.unwrap().id.to_string();
+        tx.commit().await.unwrap();
+        self.organisations().invitation = Some(Invitation {
+            invitee_id: id.clone(),
+            email: email.to_owned(),
+            state: InvitationState::Pending.into(),
+            ..Default::default()
+        });
+        id
+    }
+
+    /// Sets up an authenticator app as the next step of a challenge.
+    async fn set_up_app(&self, token: &str) {
+        let app = Totp::from_url(self.read(token).await.unwrap().app_url).unwrap();
+        self.answer(token, self.shown_by(&app)).await.unwrap();
+    }
+
+    /// Checks that only an enrolment whose link is known and still works finishes. `begin` returns a new challenge.
+    async fn assert_link_is_rechecked(&self, begin: impl AsyncFn() -> String) {
+        self.want_factor(SignInFactor::Strong);
+        let released = begin().await;
+        self.set_up_app(&released).await;
+        // Releases up to 0.5.0 store no link.
+        let state = sea_orm::sea_query::Expr::cust("replace(state, 'enrolment_link', 'unknown')");
+        let forget = ticket::Entity::update_many().col_expr(ticket::Column::State, state);
+        forget.exec(self.database.write()).await.unwrap();
+        assert_eq!(reason(self.complete(&released).await), "CHALLENGE_INVALID");
+
+        let token = begin().await;
+        self.set_up_app(&token).await;
+        let invitation = self.organisations().invitation.take();
+        assert_eq!(reason(self.complete(&token).await), "CHALLENGE_INVALID");
+        self.organisations().invitation = invitation;
+        assert!(self.complete(&token).await.unwrap().tokens.is_some());
     }
 
     /// Enters the password, and returns the challenge that follows.

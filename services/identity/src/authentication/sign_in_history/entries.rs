@@ -23,7 +23,7 @@ pub(crate) fn outcome_of(error: &Error, user: &user::Model) -> Option<SignInOutc
         Error::AccountSuspended => SignInOutcome::Suspended,
         Error::PasswordChangeRequired => SignInOutcome::PasswordChangeRequired,
         Error::EmailDisputed => SignInOutcome::EmailDisputed,
-        Error::DirectoryRequired => SignInOutcome::SsoRequired,
+        Error::DirectoryRequired | Error::NoOwnWayIn => SignInOutcome::SsoRequired,
         _ => return None,
     })
 }

@@ -21,7 +21,7 @@ use crate::{
     authentication::{
         sessions::{lifetimes::SSO_SESSION_LIFETIME, methods::Method},
         sign_in::{
-            self, Challenge, ChallengeProgress, UpstreamSession,
+            self, Challenge, ChallengeProgress, EnrolmentLink, UpstreamSession,
             new_session::admit,
             remembered_browsers,
             sso_linking::{FederatedLogin, or_invited_name},
@@ -183,6 +183,10 @@ async fn sign_in(
     });
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale.clone_from(&pending.locale);
+    challenge.progress.enrolment_link = Some(match has_link {
+        true => EnrolmentLink::new(identity, challenge.row.id, &pending.link_token)?,
+        false => EnrolmentLink::Unneeded,
+    });
     remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
     admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
 }

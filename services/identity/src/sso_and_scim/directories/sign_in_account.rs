@@ -285,16 +285,7 @@ async fn find_invitee(
     if pending.link_token.is_empty() {
         return Ok(None);
     }
-    match invitee::find(identity, pending.link_token.clone()).await {
-        Err(
-            Error::LinkInvalid
-            | Error::LinkExpired
-            | Error::LinkRevoked
-            | Error::LinkUsed
-            | Error::OrganisationSuspended,
-        ) => Ok(None),
-        found => found.map(Some),
-    }
+    invitee::find_pending(identity, pending.link_token.clone()).await
 }
 
 /// Returns true if an account is in use, or an invitation waits for it.

@@ -10,6 +10,7 @@ use crate::{
     authentication::{
         authenticators::sign_in_methods,
         sign_in::{
+            EnrolmentLink,
             invitee::{self, Invitee},
             social_linking::{SocialLogin, add_link, require_no_directory},
         },
@@ -71,8 +72,11 @@ pub(super) async fn link(
     let tx = identity.database.begin().await?;
     match origin {
         LinkOrigin::Invitation(invitee) => {
+            let link_token = invitee.link_token.clone();
             let mut challenge = invitee.lock(identity, &tx, None).await?;
             challenge.progress.goal = Goal::SignIn;
+            challenge.progress.enrolment_link =
+                Some(EnrolmentLink::new(identity, challenge.row.id, &link_token)?);
             if let Some(enrolment) = &login.enrolment {
                 challenge.row.locale.clone_from(&enrolment.locale);
             }

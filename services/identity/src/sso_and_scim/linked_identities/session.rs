@@ -13,11 +13,8 @@ use crate::{
     authentication::{
         sessions::methods::Method,
         sign_in::{
-            Challenge, ChallengeProgress, Policy, authenticate,
-            new_session::admit,
-            only_active_users::require_usable,
-            remembered_browsers,
-            social_linking::{SocialLogin, require_no_directory},
+            Challenge, ChallengeProgress, Policy, authenticate, new_session::admit,
+            only_active_users::require_usable, remembered_browsers, social_linking::SocialLogin,
         },
         sign_in_history::entries::outcome_of,
     },
@@ -43,7 +40,7 @@ pub(super) async fn sign_in(
     let Some(outcome) = outcome_of(&error, &user) else { return Err(error) };
     identity.record_failure(user.id, device, Some(Method::Social), outcome);
     Ok(failed(match error {
-        Error::DirectoryRequired => SsoRequired,
+        Error::DirectoryRequired | Error::NoOwnWayIn => SsoRequired,
         _ => AccountUnusable,
     }))
 }
@@ -59,7 +56,6 @@ async fn admit_if_usable(
     if user.status != user::Status::Active {
         return Err(Error::AccountSuspended);
     }
-    require_no_directory(&tx, &user).await?;
     let tx = require_usable(identity, tx, &user, false).await?;
     let progress = ChallengeProgress::new(Goal::SignIn, policy, &[], identity.clock.now());
     let mut challenge = Challenge::new(identity, user, progress);

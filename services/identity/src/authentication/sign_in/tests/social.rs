@@ -1,17 +1,17 @@
 //! Sign-in through a social provider, with the mistakes that other products have made in linking accounts.
 
-use api::organisation::v1::{Invitation, InvitationState};
 use sea_orm::sea_query::Expr;
 use serde_json::{Value, json};
 use testkit::{Issuer, Signature};
 
 use super::*;
-use crate::{
-    accounts::users::activation,
-    entity::{linked_identity, session, user},
-};
+use crate::entity::{linked_identity, session, user};
 
 testkit::on_both_databases!(
+    #[long_on_postgres]
+    a_social_enrolment_ends_with_its_link,
+    #[long_on_postgres]
+    a_social_sign_in_needs_its_grounds_until_the_challenge_ends,
     an_invitee_cancels_then_enrols_and_returns_by_subject,
     no_address_finds_an_account_verified_or_not,
     #[long_on_postgres]
@@ -60,19 +60,8 @@ impl SocialScene {
         Self { fixture, issuer, provider_id: provider.id }
     }
 
-    /// Makes every link lead to an invitation of this address. Returns the invitee.
     async fn invite(&self, email: &str) -> String {
-        let now = self.fixture.test_infra.infra.clock.now();
-        let tx = self.fixture.database.begin().await.unwrap();
-        let id = activation::lock_or_create(&tx, email, now).await.unwrap().id.to_string();
-        tx.commit().await.unwrap();
-        self.fixture.organisations().invitation = Some(Invitation {
-            invitee_id: id.clone(),
-            email: email.to_owned(),
-            state: InvitationState::Pending.into(),
-            ..Default::default()
-        });
-        id
+        self.fixture.invite_by_link(email).await
     }
 
     /// Sends a new browser to the provider. Returns the request with which it comes back.
@@ -378,4 +367,34 @@ async fn an_enrolment_waits_for_a_suspended_root_and_keeps_the_profile(test_infr
     scene.fixture.organisations().invitation.as_mut().unwrap().obstacle.clear();
     let user = scene.finish(scene.callback(request, ida).await).await.unwrap().user.unwrap();
     assert_eq!([user.given_name, user.family_name, user.locale], ["Ida", "Berg", "fr"]);
+}
+
+async fn a_social_enrolment_ends_with_its_link(test_infra: TestInfra) {
+    let scene = SocialScene::set(test_infra).await;
+    scene.invite(INVITEE).await;
+    let begin = async || scene.enrol(claims("ida", INVITEE)).await.challenge_token;
+    scene.fixture.assert_link_is_rechecked(begin).await;
+}
+
+async fn a_social_sign_in_needs_its_grounds_until_the_challenge_ends(test_infra: TestInfra) {
+    let scene = SocialScene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let begin = async |email: &str| {
+        scene.invite(email).await;
+        scene.enrol(claims(email, email)).await.tokens.unwrap();
+        fixture.want_factor(SignInFactor::Code);
+        let token = scene.sign_in(claims(email, email)).await.challenge_token;
+        fixture.enter_code(&token).await;
+        fixture.want_factor(SignInFactor::None);
+        token
+    };
+    let token = begin("early@staff.example").await;
+    let _directory = fixture.with_directory(false).await;
+    assert_eq!(reason(fixture.complete(&token).await), "DIRECTORY_REQUIRED");
+
+    let token = begin(INVITEE).await;
+    let end_own_way = user::Entity::update_many()
+        .col_expr(user::Column::PasswordlessSince, Expr::value(None::<kernel::Time>));
+    end_own_way.exec(fixture.database.write()).await.unwrap();
+    assert_eq!(reason(fixture.complete(&token).await), "DIRECTORY_REQUIRED");
 }

@@ -2,12 +2,18 @@
 
 use serde_json::{Value, json};
 
-use testkit::Authenticator;
+use testkit::{Authenticator, Issuer, Signature};
 
 use super::*;
 use crate::testing::{STAFF, staff, violations};
 
 testkit::on_both_databases!(
+    #[long_on_postgres]
+    an_sso_enrolment_ends_with_its_link,
+    #[long_on_postgres]
+    an_sso_enrolment_gets_no_account_that_has_enrolled_meanwhile,
+    #[long_on_postgres]
+    a_second_factor_does_not_sign_in_alone_once_the_link_to_sso_ends,
     #[long_on_postgres]
     t24_an_sso_sign_in_still_needs_mfa,
     #[long_on_postgres]
@@ -24,6 +30,7 @@ testkit::on_both_databases!(
 
 /// A directory on this machine needs a public URL on this machine.
 const LOCAL: &str = "http://localhost:8080";
+const INVITEE: &str = "ida@staff.example";
 
 pub(super) async fn local_fixture(mut test_infra: TestInfra) -> TestService {
     Arc::make_mut(&mut test_infra.infra.settings).public_url = LOCAL.to_owned();
@@ -44,6 +51,13 @@ impl TestService {
         let passkey = answer(&serde_json::from_str(&prepared.options).unwrap());
         self.answer(&prepared.challenge_token, Answer::Passkey(passkey)).await.unwrap();
         prepared.challenge_token
+    }
+
+    /// Follows an invitation's link to a directory that does not vouch for the address. Returns the challenge.
+    async fn enrol_at(&self, issuer: &Issuer) -> String {
+        issuer.answer_with(json!({"sub": "ida", "email": INVITEE}), Signature::Genuine);
+        let link = begin_directory_sign_in_request::Person::LinkToken("link".to_owned());
+        self.come_back(self.sso_callback_of(issuer, link).await).await.unwrap().challenge_token
     }
 
     async fn add_passkey(&self, tokens: &SessionTokens) -> Authenticator {
@@ -159,4 +173,57 @@ async fn a_person_without_a_password_is_asked_for_a_code_instead(test_infra: Tes
         fixture.step(&fixture.begin(&tokens, FactorGoal::ChangePhone).await).await,
         FactorStep::Code
     );
+}
+
+async fn a_second_factor_does_not_sign_in_alone_once_the_link_to_sso_ends(test_infra: TestInfra) {
+    let fixture = local_fixture(test_infra).await;
+    let (issuer, stored) = fixture.with_directory(true).await;
+    let browser =
+        fixture.add_passkey(&fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap()).await;
+    let by_passkey = async || {
+        let token = fixture.use_passkey("", |options| browser.get(options)).await;
+        reason(fixture.complete(&token).await)
+    };
+    let id = fixture.id_of(STAFF.0).await;
+    let request = RemoveDirectoryIdentityRequest { user_id: id.clone() };
+    fixture.manager().directories().remove_directory_identity(request).await.unwrap();
+    assert_eq!(by_passkey().await, "DIRECTORY_REQUIRED");
+
+    let token = fixture.sign_in_at(&issuer, staff()).await.challenge_token;
+    fixture.use_passkey(&token, |options| browser.get(options)).await;
+    fixture.complete(&token).await.unwrap();
+    let request = DeleteDirectoryRequest { id: stored.id };
+    fixture.owner().await.directories().delete_directory(request).await.unwrap();
+    assert_eq!(by_passkey().await, "DIRECTORY_REQUIRED");
+
+    let request = GetSignInStatusRequest { id, ..Default::default() };
+    let answer = fixture.helpdesk().users().get_sign_in_status(request).await.unwrap().into_inner();
+    let diagnoses = answer.sign_in_status.unwrap().diagnoses;
+    assert_eq!(diagnoses[0].reason(), api::organisation::v1::DiagnosisReason::PasswordRequired);
+}
+
+async fn an_sso_enrolment_ends_with_its_link(test_infra: TestInfra) {
+    let fixture = local_fixture(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    fixture.invite_by_link(INVITEE).await;
+    fixture.assert_link_is_rechecked(async || fixture.enrol_at(&issuer).await).await;
+}
+
+async fn an_sso_enrolment_gets_no_account_that_has_enrolled_meanwhile(test_infra: TestInfra) {
+    let fixture = local_fixture(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    fixture.invite_by_link(INVITEE).await;
+    fixture.want_factor(SignInFactor::Strong);
+    let token = fixture.enrol_at(&issuer).await;
+    fixture.set_up_app(&token).await;
+
+    fixture.want_factor(SignInFactor::None);
+    let request = EnrolUserRequest {
+        link_token: "link".to_owned(),
+        display_name: "Ida".to_owned(),
+        password: "an old grey mare".to_owned(),
+        ..Default::default()
+    };
+    fixture.person().users().enrol_user(request).await.unwrap();
+    assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_INVALID");
 }
