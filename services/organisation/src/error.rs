@@ -310,7 +310,7 @@ impl Error {
             Self::PrivilegedOrphan => plain(FailedPrecondition, ErrorReason::InviterLostRight, "the inviter may no longer offer these roles; check the address, then take the invitation over, or confirm its roles by updating them too"),
             Self::PersonRequired => plain(PermissionDenied, ErrorReason::PersonRequired, "only a person can do this"),
             Self::InviteeRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "only the invitee can do this"),
-            Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to your former address; use the link in its email"),
+            Self::LinkRequired => plain(PermissionDenied, ErrorReason::InviteeRequired, "this invitation went to an address that may no longer be yours; use the link in its email, or ask for a new invitation"),
             Self::SignInPolicyLooser { field } => with(PermissionDenied, ErrorReason::SignInPolicyLooser, "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),
             Self::LinkInvalid => plain(NotFound, ErrorReason::LinkInvalid, "this link is not valid"),
             Self::LinkReplaced { help_text } => with(NotFound, ErrorReason::LinkInvalid, "this link is not valid", "help_text", help_text),

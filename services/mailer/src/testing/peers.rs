@@ -95,7 +95,7 @@ impl UserService for FakePeers {
         assert_eq!(request.metadata().get("authorization").unwrap(), "Bearer token");
         assert_eq!(request.into_inner().id, Uuid::from_u128(3).to_string());
         let user = self.answer("GetUser")?.user.clone();
-        Ok(Response::new(identity::GetUserResponse { user: Some(user) }))
+        Ok(Response::new(identity::GetUserResponse { user: Some(user), ..Default::default() }))
     }
 
     /// Answers the requests that have an identifier, with that identifier.
@@ -107,7 +107,7 @@ impl UserService for FakePeers {
         let requests = (0..).zip(request.into_inner().requests);
         let responses = requests.filter(|(_, it)| !it.id.is_empty()).map(|(index, request)| {
             let user = Some(identity::User { id: request.id, ..user.clone() });
-            (index, identity::GetUserResponse { user })
+            (index, identity::GetUserResponse { user, ..Default::default() })
         });
         Ok(Response::new(identity::BatchGetUsersResponse { responses: responses.collect() }))
     }

@@ -408,6 +408,7 @@ mod tests {
             replaced_by_id: ada.id.to_string(),
             ..Default::default()
         };
+        fixture.change_address(&ada, "new@example.com");
         report(&fixture, event).await;
         accept().await.unwrap();
     }

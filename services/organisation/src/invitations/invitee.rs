@@ -1,12 +1,10 @@
 //! The invitee's account at the identity service.
 
-use api::identity::v1::{
-    CreateInvitedUserRequest, GetUserRequest, UserStatus, user_service_client::UserServiceClient,
-};
+use api::identity::v1::{CreateInvitedUserRequest, user_service_client::UserServiceClient};
 use kernel::{Uuid, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Peer;
-use tonic::{Code, Status};
+use tonic::Status;
 
 use crate::{
     Organisations,
@@ -22,27 +20,14 @@ pub(crate) struct Invitee {
     pub needs_link: bool,
 }
 
-/// Returns the invitee of an earlier invitation.
+/// Returns the account that has the address of an earlier invitation now. The identity service creates it if necessary.
 ///
-/// A person with an account stays the invitee, even if they have another address now. An account that has
-/// never been used may have been removed since, and an unverified one may have lost the address. Then the invitee is
-/// the account that has the address now, which the identity service creates if necessary.
+/// The new link goes to that mailbox, which the earlier invitee may have left to somebody else.
 pub(crate) async fn find_or_create_invitee(
     service: &Organisations,
     earlier: &invitation::Model,
 ) -> Result<Invitee, Error> {
     let mut users = identity_client(service).await?;
-    let request = GetUserRequest { id: earlier.invitee_id.to_string() };
-    let user = match users.get_user(request).await {
-        Ok(answer) => answer.into_inner().user,
-        Err(status) if status.code() == Code::NotFound => None,
-        Err(status) => return Err(peer_error(status)),
-    };
-    let user = user.filter(|user| !user.email_unverified);
-    if user.is_some_and(|user| [UserStatus::Active, UserStatus::Suspended].contains(&user.status()))
-    {
-        return Ok(Invitee { id: earlier.invitee_id, needs_link: earlier.needs_link });
-    }
     let request = CreateInvitedUserRequest {
         email: earlier.email.clone(),
         display_name: earlier.display_name.clone(),

@@ -21,7 +21,7 @@ pub(crate) fn require_domain(policy: &InvitationPolicy, email: &str) -> Result<(
 
 /// Checks the address of a new offer or member: its domain, and the policy on password accounts.
 ///
-/// An acceptance needs only [`require_domain`].
+/// An acceptance at the invited address needs only [`require_domain`].
 pub(crate) async fn require_address(
     connection: &db::Connection,
     policy: &InvitationPolicy,

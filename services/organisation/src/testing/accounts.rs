@@ -41,6 +41,7 @@ pub(super) struct Accounts {
     pub used_applications: Arc<Mutex<HashMap<String, Vec<String>>>>,
     /// True if the RPCs that call [`Self::require_routed`] answer `UNIMPLEMENTED`, as a wrong URL does.
     pub is_misrouted: Arc<AtomicBool>,
+    pub omits_doubts: Arc<AtomicBool>,
 }
 
 impl Accounts {
@@ -101,7 +102,9 @@ impl UserService for Accounts {
         let users = self.users.lock().unwrap();
         let user = users.values().find(|user| user.id == id).cloned();
         let user = user.ok_or_else(|| Status::not_found("no such user"))?;
-        Ok(Response::new(GetUserResponse { user: Some(user) }))
+        let is_email_in_doubt =
+            (!self.omits_doubts.load(Ordering::SeqCst)).then_some(user.email_given_up);
+        Ok(Response::new(GetUserResponse { user: Some(user), is_email_in_doubt }))
     }
 
     async fn get_sign_in_status(
@@ -121,7 +124,7 @@ impl UserService for Accounts {
         let users = self.users.lock().unwrap();
         let responses = (0..).zip(request.into_inner().requests).filter_map(|(index, asked)| {
             let user = users.values().find(|user| user.id == asked.id)?.clone();
-            Some((index, GetUserResponse { user: Some(user) }))
+            Some((index, GetUserResponse { user: Some(user), is_email_in_doubt: None }))
         });
         Ok(Response::new(BatchGetUsersResponse { responses: responses.collect() }))
     }
@@ -314,6 +317,11 @@ impl super::TestService {
     /// Marks the address of an account as one that SCIM has given up.
     pub(crate) fn give_up_address(&self, email: &str) {
         self.accounts.users.lock().unwrap().get_mut(email).unwrap().email_given_up = true;
+    }
+
+    /// Makes `GetUser` leave out `is_email_in_doubt`, as releases up to 0.5.0 do.
+    pub(crate) fn omit_doubts(&self) {
+        self.accounts.omits_doubts.store(true, Ordering::SeqCst);
     }
 
     /// Makes `GetUser` fail for this user alone.

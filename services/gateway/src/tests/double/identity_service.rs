@@ -23,7 +23,8 @@ impl UserService for FakeServices {
         request: Request<identity::GetUserRequest>,
     ) -> Answer<identity::GetUserResponse> {
         self.note("GetUser", &request.get_ref().id, &request)?;
-        Ok(Response::new(identity::GetUserResponse { user: self.person().user.or(self.user()) }))
+        let user = self.person().user.or(self.user());
+        Ok(Response::new(identity::GetUserResponse { user, ..Default::default() }))
     }
 
     async fn get_current_user(

@@ -9,7 +9,7 @@ use service::{Caller, batch};
 
 use crate::{
     Identity,
-    entity::{former_user, user},
+    entity::{directory_conflict, former_user, scim_user::given_up_addresses, user},
     error::Error,
     foundation::permissions::{require_scope_or, require_support},
 };
@@ -26,8 +26,14 @@ pub(crate) async fn get(
     if id != caller.subject {
         require_scope_or(caller, "users.read", require_support(identity, caller)).await?;
     }
-    let user = find_all(identity, &[id]).await?.remove(&id).ok_or(Error::UserNotFound)?;
-    Ok(GetUserResponse { user: Some(user) })
+    let database = identity.database.read();
+    let Some(user) = user::Entity::find_by_id(id).one(database).await? else {
+        let former = former_user::Entity::find_by_id(id).one(database).await?;
+        let user = Some(former.ok_or(Error::UserNotFound)?.into());
+        return Ok(GetUserResponse { user, is_email_in_doubt: None });
+    };
+    let is_email_in_doubt = Some(is_email_in_doubt(database, &user).await?);
+    Ok(GetUserResponse { user: Some(user.into()), is_email_in_doubt })
 }
 
 /// Returns up to 100 users, each as [`get`] does. Needs the scope `users.read`.
@@ -43,10 +49,23 @@ pub(crate) async fn get_many(
     let users = find_all(identity, &ids).await?;
     let response = |id| {
         let user = users.get(id).ok_or(Error::UserNotFound)?;
-        Ok::<_, Error>(GetUserResponse { user: Some(user.clone()) })
+        Ok::<_, Error>(GetUserResponse { user: Some(user.clone()), is_email_in_doubt: None })
     };
     let responses = batch::responses(indices, ids.iter().map(response).collect());
     Ok(BatchGetUsersResponse { responses })
+}
+
+/// Returns true if the mailbox of an account's address may be somebody else's.
+async fn is_email_in_doubt(connection: &db::Connection, user: &user::Model) -> Result<bool, DbErr> {
+    let conflicts = directory_conflict::Entity::find()
+        .filter(directory_conflict::Column::AccountId.eq(user.id))
+        .filter(directory_conflict::is_about_matching());
+    for conflict in conflicts.all(connection).await? {
+        if conflict.is_open(connection, user).await? {
+            return Ok(true);
+        }
+    }
+    given_up_addresses::is_address_given_up(connection, user).await
 }
 
 /// Finds users, also those whose accounts were removed.

@@ -15,6 +15,7 @@ use crate::{
 mod accounts;
 mod conflicts;
 mod domains;
+mod doubtful_addresses;
 mod groups;
 mod name_parts;
 mod open_conflicts;

@@ -1,12 +1,12 @@
 use api::organisation::v1::{AcceptInvitationRequest, AcceptInvitationResponse};
-use kernel::{EmailAddress, Fields, Sealed, parse_id};
+use kernel::{Fields, Sealed, parse_id};
 use sea_orm::entity::prelude::*;
 use service::CallerKind;
 
 use super::{
     acceptance::{self, Acceptance, InviterRights, for_invitee, inviter_recheck::grantor_of},
     approval_required,
-    invitee_only::require_invitee,
+    invitee_only::{require_invitee, require_mailbox},
     redirect_url,
 };
 use crate::{
@@ -19,7 +19,7 @@ use crate::{
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::Grantor},
-    members::memberships::accounts::account_of,
+    members::memberships::accounts::{Account, account_of},
     shared_rules::{
         consequences::settlement::{self, Settlement, lock_offered},
         offers::{self, recipient::fulfil_invitation},
@@ -37,6 +37,8 @@ use crate::{
 /// in. The session must have proved the second factor that the organisation wants. If that refuses password accounts,
 /// the account may have to be linked to a directory ([`needs_directory`]).
 ///
+/// Without the link, the invited address must still be theirs ([`require_mailbox`]).
+///
 /// Events: `organisation.invitation.settled.v1`, and those of joining.
 pub(crate) async fn accept(
     service: &Organisations,
@@ -51,11 +53,14 @@ pub(crate) async fn accept(
     let offered = invitation::Entity::find_by_id(id).one(database).await?;
     let offered = offered.ok_or(Error::InvitationNotFound)?;
     let sign_in = sign_in_policy::at(database, offered.organisation_id).await?;
-    // This can call the identity service, so it comes before the transaction.
-    let needs_directory = sign_in.refuses_password_accounts()
-        && offered.invitee_id == call.subject
-        && offered.state == State::Pending
-        && needs_directory(service, &offered).await?;
+    let link = service.link_key.open(&link_token);
+    let has_link = |row: &invitation::Model| link == Some(Sealed { id, generation: row.issue });
+    let needs_account = sign_in.refuses_password_accounts() || !has_link(&offered);
+    // The token's address may be out of date. Asking the identity service must come before the transaction.
+    let account = match needs_account && offered.state == State::Pending {
+        true => Some(account_of(service, call.subject, false).await?),
+        false => None,
+    };
 
     let change = service.begin(call).await?;
     let locked = lock_offered(&change, call.subject, offered.organisation_id).await?;
@@ -72,9 +77,8 @@ pub(crate) async fn accept(
         return finish(service, change, found).await;
     };
     call.set_organisation(found.organisation_id);
-    let link = Sealed { id, generation: found.issue };
-    if found.needs_link && service.link_key.open(&link_token) != Some(link) {
-        return Err(Error::LinkRequired);
+    if !has_link(&found) {
+        require_mailbox(&change, &found, account.as_ref()).await?;
     }
     // A demotion of the inviter happens before this transaction or after it.
     let inviter =
@@ -82,9 +86,17 @@ pub(crate) async fn accept(
             .await?;
     let Acceptance { offer, policy, is_first_owner, .. } =
         evaluate(&change, &found, &inviter).await?;
-    // The person's address may have changed since the invitation.
-    offers::require_domain(&policy, email.as_str())?;
-    if needs_directory {
+    // The invited address was checked with the invitation, but the person may have another one by now.
+    let email = account.as_ref().map_or(email.as_str(), |account| &account.email);
+    if email != found.email {
+        // The offer's policy leaves out whether SSO is required.
+        let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
+        offers::require_address(&change, &policy, email).await?;
+    }
+    if sign_in.refuses_password_accounts()
+        && let Some(account) = &account
+        && needs_directory(&change, &found, account).await?
+    {
         return Err(Error::DirectoryRequired);
     }
     call.require_strength(sign_in.strength())?;
@@ -126,20 +138,15 @@ async fn finish(
 /// Only a password from before the invitation is enough. A later one may come from a sign-up, or from the invitation
 /// of another organisation.
 async fn needs_directory(
-    service: &Organisations,
+    connection: &db::Connection,
     offered: &invitation::Model,
+    account: &Account,
 ) -> Result<bool, Error> {
-    let account = account_of(service, offered.invitee_id, false).await?;
     if account.is_linked || account.password_since.is_none_or(|since| since < offered.created_at) {
         return Ok(false);
     }
-    let addresses = [&offered.email, &account.email].map(|it| EmailAddress::parse(it).ok());
-    for email in addresses.iter().flatten() {
-        if directory::has_domain(service.database.read(), email.domain()).await? {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+    let domain = account.email.rsplit('@').next().unwrap_or_default();
+    Ok(directory::has_domain(connection, domain).await?)
 }
 
 /// Evaluates the offer as if it were still pending, for an inviter with these rights.

@@ -2,18 +2,23 @@ use api::organisation::v1::{DeclineInvitationRequest, DeclineInvitationResponse}
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{acceptance::for_invitee, invitee_only::require_invitee};
+use super::{
+    acceptance::for_invitee,
+    invitee_only::{require_invitee, require_mailbox},
+};
 use crate::{
     Organisations,
     entity::invitation::{self, State},
     error::Error,
     foundation::call::Call,
+    members::memberships::accounts::account_of,
     shared_rules::consequences::settlement::{self, Settlement},
 };
 
 /// Declines an invitation, and its link stops working. Declining twice has the same effect as declining once.
 ///
-/// Only the invitee can decline, signed in. Event: `organisation.invitation.settled.v1`.
+/// Only the invitee can decline, signed in, and while the invited address is theirs ([`require_mailbox`]).
+/// Event: `organisation.invitation.settled.v1`.
 pub(crate) async fn decline(
     service: &Organisations,
     call: &Call,
@@ -24,6 +29,7 @@ pub(crate) async fn decline(
     if !call.is_person() {
         return Err(Error::InviteeRequired);
     }
+    let account = account_of(service, call.subject, false).await?;
 
     let change = service.begin(call).await?;
     let now = change.now;
@@ -36,9 +42,8 @@ pub(crate) async fn decline(
         if state != State::Declined {
             return Err(Error::NotPending(state));
         }
-    } else if found.needs_link {
-        return Err(Error::LinkRequired);
     } else {
+        require_mailbox(&change, &found, Some(&account)).await?;
         call.set_organisation(found.organisation_id);
     }
     change

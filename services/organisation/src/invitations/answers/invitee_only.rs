@@ -1,11 +1,12 @@
-//! Only the invitee may accept or decline an invitation.
+//! Only the invitee may accept or decline an invitation, and only as the reader of the invited mailbox.
 
 use crate::{
     Organisations,
     domain::permission::Permission,
-    entity::invitation,
+    entity::{directory, invitation},
     error::Error,
     foundation::{call::Call, change::Change},
+    members::memberships::accounts::Account,
 };
 
 /// Refuses everybody but the invitee.
@@ -23,4 +24,27 @@ pub(crate) async fn require_invitee(
     let rights = service.rights(call, change, found.organisation_id).await?;
     let can_read = rights.allow(Permission::InvitationsRead);
     Err(if can_read { Error::InviteeRequired } else { Error::InvitationNotFound })
+}
+
+/// Refuses an answer without the invitation's link, unless the invited mailbox is known to be the account's.
+///
+/// `account` is `None` if the invitation did not wait for an answer when the call began.
+pub(super) async fn require_mailbox(
+    connection: &db::Connection,
+    found: &invitation::Model,
+    account: Option<&Account>,
+) -> Result<(), Error> {
+    let account = account.filter(|account| account.email == found.email && !found.needs_link);
+    let account = account.ok_or(Error::LinkRequired)?;
+    let is_in_doubt = match account.is_email_in_doubt {
+        Some(is_in_doubt) => is_in_doubt,
+        // An older identity service does not say. Every doubt comes from a directory, so all their people need the link.
+        None => {
+            let domain = account.email.rsplit('@').next().unwrap_or_default();
+            account.is_linked
+                || account.is_provisioned
+                || directory::has_domain(connection, domain).await?
+        }
+    };
+    if is_in_doubt { Err(Error::LinkRequired) } else { Ok(()) }
 }

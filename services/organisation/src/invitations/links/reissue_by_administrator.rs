@@ -176,17 +176,18 @@ mod tests {
         #[long_on_postgres]
         a_removed_account_is_created_anew,
         #[long_on_postgres]
-        a_person_stays_the_invitee_with_another_address,
+        a_new_link_is_for_the_present_holder_of_the_address,
     );
 
-    async fn a_person_stays_the_invitee_with_another_address(test_infra: TestInfra) {
+    async fn a_new_link_is_for_the_present_holder_of_the_address(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let (owner, root) = fixture.root("ABC Holdings").await;
         let ada = fixture.person("ada@example.com");
         let offered = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
         fixture.change_address(&ada, "ada@new.example");
         reissue(&owner, &offered.id).await.unwrap();
-        accept(&ada, &offered.id).await.unwrap();
+        assert_eq!(reason(accept(&ada, &offered.id).await), "INVITATION_NOT_FOUND");
+        accept(&fixture.person("ada@example.com"), &offered.id).await.unwrap();
         assert_eq!(reason(reissue(&owner, &offered.id).await), "INVITATION_ACCEPTED");
     }
 

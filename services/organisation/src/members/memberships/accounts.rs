@@ -1,7 +1,7 @@
-//! The accounts of people and service accounts that become members without an invitation.
+//! The accounts of people and service accounts that become members.
 
 use api::identity::v1::{
-    GetServiceAccountRequest, GetUserRequest, SignUp, UserStatus,
+    GetServiceAccountRequest, GetUserRequest, GetUserResponse, SignUp, UserStatus,
     service_account_service_client::ServiceAccountServiceClient,
     user_service_client::UserServiceClient,
 };
@@ -18,6 +18,9 @@ pub(crate) struct Account {
     pub given_name: String,
     pub family_name: String,
     pub is_email_unverified: bool,
+    /// True if the mailbox may be somebody else's. `None` if the identity service does not say.
+    pub is_email_in_doubt: Option<bool>,
+    pub is_provisioned: bool,
     /// The organisation that a service account was made for.
     pub made_for: String,
     /// True for a service account that a root's owner has made.
@@ -58,7 +61,8 @@ pub(crate) async fn account_of(
         return Ok(Account { display_name, made_for, is_api_credential, ..Account::default() });
     }
     let answer = UserServiceClient::new(channel).get_user(GetUserRequest { id }).await;
-    let user = answer.map_err(of_peer)?.into_inner().user.unwrap_or_default();
+    let GetUserResponse { user, is_email_in_doubt } = answer.map_err(of_peer)?.into_inner();
+    let user = user.unwrap_or_default();
     match user.status() {
         UserStatus::Active => Ok(Account {
             as_of: user.updated_at.as_ref().and_then(api::time),
@@ -66,6 +70,8 @@ pub(crate) async fn account_of(
             password_since: user.password_since.as_ref().and_then(api::time),
             email: user.email,
             is_email_unverified: user.email_unverified,
+            is_email_in_doubt,
+            is_provisioned: !user.provisioned_by_id.is_empty(),
             display_name: user.display_name,
             given_name: user.given_name,
             family_name: user.family_name,

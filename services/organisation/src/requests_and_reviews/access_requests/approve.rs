@@ -8,15 +8,19 @@ use crate::{
     domain::{access_request::Reason, rights::Rights},
     entity::{
         access_request::{Model, State},
-        application, invitation, membership,
+        application, invitation, membership, organisation, sign_in_policy,
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::Holding},
+    members::memberships::accounts::account_of,
     requests_and_reviews::access_requests,
     shared_rules::{
         approvals::lifecycle::{self, Decision},
         consequences::{Cause, requests, settlement},
-        offers::recipient::{Recipient, fulfil_invitation},
+        offers::{
+            self,
+            recipient::{Recipient, fulfil_invitation},
+        },
     },
 };
 
@@ -43,13 +47,19 @@ pub(crate) async fn approve(
         return Err(Error::Invalid(fields));
     };
 
+    let database = service.database.read();
+    let visible = access_requests::find_visible_to(database, id, call, service.clock.now()).await?;
+    let present_email = match &visible {
+        Some(found) => fetch_email_for_sso(service, found).await?,
+        None => None,
+    };
+
     let change = service.begin(call).await?;
-    let visible = access_requests::find_visible_to(&change, id, call, change.now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let offered =
         settlement::lock_offered(&change, found.requester_id, found.organisation_id).await?;
     let rights = lock_both(&change, call, &found).await?;
-    let offer = authorise(&change, call, &found, &rights).await?;
+    let offer = authorise(&change, call, &found, &rights, present_email).await?;
     rights.require_not_suspended()?;
     let grantor = call.grantor(&rights, found.requester_id);
     let decision =
@@ -69,6 +79,26 @@ pub(crate) async fn approve(
     }
     let access_request = Some(reload(&change, &found).await?);
     change.commit(ApproveAccessRequestResponse { access_request }).await
+}
+
+/// Asks the identity service for the address of an invitee who would join an organisation that requires SSO.
+///
+/// They are free to change it while they wait, and this service's copy may be late.
+async fn fetch_email_for_sso(
+    service: &Organisations,
+    found: &Model,
+) -> Result<Option<String>, Error> {
+    let Model { requester_id, organisation_id, .. } = *found;
+    let database = service.database.read();
+    let now = service.clock.now();
+    if found.invitation_id.is_none()
+        || found.state_at(now) != State::Pending
+        || !sign_in_policy::at(database, organisation_id).await?.refuses_password_accounts()
+        || membership::find_not_ended(database, requester_id, organisation_id, now).await?.is_some()
+    {
+        return Ok(None);
+    }
+    Ok(Some(account_of(service, requester_id, false).await?.email))
 }
 
 /// Locks the memberships of the caller and the requester, and returns the caller's rights.
@@ -94,6 +124,7 @@ async fn authorise(
     call: &Call,
     found: &Model,
     rights: &Rights,
+    present_email: Option<String>,
 ) -> Result<Holding, Error> {
     let Model { requester_id, organisation_id, .. } = *found;
     let offer = require_to_decide(change, call, found, rights, call.grantor_kind()).await?;
@@ -103,6 +134,9 @@ async fn authorise(
         if usable.is_none() || !application::lock_against_removal(change, application).await? {
             return Err(Error::ApplicationNotFound);
         }
+    } else if let Some(email) = present_email {
+        let policy = organisation::invitation_policy(change, organisation_id).await?;
+        offers::require_address(change, &policy, &email).await?;
     } else {
         require_domain(change, requester_id, organisation_id).await?;
     }

@@ -17,6 +17,8 @@ use crate::{
     testing::{Account, TestService, reason},
 };
 
+mod addresses;
+
 testkit::on_both_databases!(
     #[long_on_postgres]
     a_password_from_after_the_invitation_does_not_replace_the_directory,

@@ -1,0 +1,129 @@
+//! Invitees whose address has changed, or may be somebody else's.
+
+use api::organisation::v1::{ApproveAccessRequestRequest, GetSignInPolicyRequest};
+use kernel::Sealed;
+
+use super::*;
+use crate::entity::directory;
+
+testkit::on_both_databases!(
+    #[long_on_postgres]
+    only_the_link_answers_for_a_former_or_doubtful_address,
+    #[long_on_postgres]
+    an_identity_service_that_does_not_say_admits_nobody_of_a_directory,
+    #[long_on_postgres]
+    require_sso_checks_the_present_address_at_acceptance_and_approval,
+    require_sso_binds_the_address_from_the_acceptance_until_the_membership_ends,
+);
+
+const WORK: &str = "ada@staff.example";
+const HOME: &str = "ada@home.example";
+
+/// Accepts an invitation with its first link, and returns the reason of the answer.
+async fn accept_with_link(fixture: &TestService, by: &Account, id: &str) -> String {
+    let link_token =
+        fixture.service.link_key.seal(Sealed { id: id.parse().unwrap(), generation: 1 });
+    let request = AcceptInvitationRequest { id: id.to_owned(), link_token, ..Default::default() };
+    reason(by.invitations().accept_invitation(request).await)
+}
+
+async fn with_directory(test_infra: TestInfra) -> TestService {
+    let fixture = TestService::set(test_infra).await;
+    let domains = "staff.example".to_owned();
+    let staff = directory::Model { id: Uuid::max(), version: 1, domains, ..Default::default() };
+    directory::remember(fixture.service.database.write(), staff).await.unwrap();
+    fixture
+}
+
+async fn only_the_link_answers_for_a_former_or_doubtful_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    for (email, is_renamed) in [(WORK, true), ("bob@staff.example", false)] {
+        let invitee = fixture.person(email);
+        let id = invite(&owner, &root, email, &["admin"]).await.unwrap().id;
+        match is_renamed {
+            true => fixture.change_address(&invitee, HOME),
+            false => fixture.give_up_address(email),
+        }
+        assert_eq!(reason(accept(&invitee, &id).await), "INVITEE_REQUIRED");
+        assert_eq!(reason(decline(&invitee, &id).await), "INVITEE_REQUIRED");
+        assert_eq!(accept_with_link(&fixture, &invitee, &id).await, "OK");
+    }
+}
+
+async fn an_identity_service_that_does_not_say_admits_nobody_of_a_directory(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    fixture.omit_doubts();
+    let linked = fixture.person("linked@old.example");
+    fixture.change_account(&linked, |user| user.directory_id = Uuid::max().to_string());
+    let provisioned = fixture.person("provisioned@old.example");
+    fixture.change_account(&provisioned, |user| user.provisioned_by_id = Uuid::max().to_string());
+    for invitee in [fixture.person(WORK), linked, provisioned] {
+        let id = invite(&owner, &root, &invitee.email, &[]).await.unwrap().id;
+        assert_eq!(reason(accept(&invitee, &id).await), "INVITEE_REQUIRED");
+    }
+
+    let outsider = fixture.person(HOME);
+    let id = invite(&owner, &root, HOME, &[]).await.unwrap().id;
+    fixture.fail_reading(outsider.id);
+    accept(&outsider, &id).await.unwrap_err();
+    fixture.fail_reading(Uuid::nil());
+    accept(&outsider, &id).await.unwrap();
+}
+
+async fn require_sso_checks_the_present_address_at_acceptance_and_approval(test_infra: TestInfra) {
+    let fixture = with_directory(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let approver = fixture.member("head@staff.example", &root, &["owner"]).await;
+    policy(&fixture, &root, |row| {
+        row.password_accounts = 2;
+        row.approval_required = true;
+    })
+    .await;
+    // Her token and this service's copy keep the work address.
+    let ada = fixture.person(WORK);
+    let id = invite(&owner, &root, WORK, &[]).await.unwrap().id;
+    fixture.change_address(&ada, HOME);
+    assert_eq!(accept_with_link(&fixture, &ada, &id).await, "PASSWORD_ACCOUNTS_REFUSED");
+    fixture.change_address(&ada, WORK);
+    let id = accept(&ada, &id).await.unwrap().access_request_id;
+
+    for (email, expected) in [(HOME, "PASSWORD_ACCOUNTS_REFUSED"), (WORK, "OK")] {
+        fixture.change_address(&ada, email);
+        let request = ApproveAccessRequestRequest { id: id.clone(), ..Default::default() };
+        assert_eq!(
+            reason(approver.access_requests().approve_access_request(request).await),
+            expected
+        );
+    }
+}
+
+async fn require_sso_binds_the_address_from_the_acceptance_until_the_membership_ends(
+    test_infra: TestInfra,
+) {
+    let fixture = with_directory(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    policy(&fixture, &root, |row| row.password_accounts = 2).await;
+    let ada = fixture.person(WORK);
+    let may_leave = async || {
+        let request = GetSignInPolicyRequest {
+            user_id: ada.id.to_string(),
+            show_may_leave_directory: true,
+            ..Default::default()
+        };
+        let mut client = fixture.account("identity", "clients.read").memberships();
+        client.get_sign_in_policy(request).await.unwrap().into_inner().may_leave_directory
+    };
+    let offered = invite_with(&owner, &child, WORK, |request| {
+        request.membership_valid_from = Some(api::timestamp(fixture.now() + Duration::minutes(1)));
+        request.membership_expires_at = Some(api::timestamp(fixture.now() + Duration::minutes(2)));
+    });
+    let id = offered.await.unwrap().id;
+    assert!(may_leave().await);
+    accept(&ada, &id).await.unwrap();
+    assert!(!may_leave().await, "the membership begins later");
+    fixture.pass(Duration::minutes(2));
+    assert!(may_leave().await);
+}
