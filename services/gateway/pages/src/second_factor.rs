@@ -210,6 +210,9 @@ fn over(problem: Problem, return_to: &ReturnTo) -> Result<Response, Problem> {
         Reason::ChallengeInvalid => {
             Ok(notice(StatusCode::GONE, "factor-over", Some(&return_to.next)))
         }
+        Reason::DirectoryRequired => {
+            Ok(notice(StatusCode::CONFLICT, "factor-other-way", Some("/sign-in")))
+        }
         _ => Err(problem),
     }
 }

@@ -66,7 +66,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[AccessRequestSettled, MemberRequired])
             .refuses(409, &[OrganisationArchived, OrganisationSuspended])
             .refuses(409, &[RoleFromGroup, LastOwner, DomainNotAllowed])
-            .refuses(409, &[PasswordAccountsRefused])
+            .refuses(409, &[PasswordAccountsRefused, AccountUnusable])
             .handle(update),
         Operation::get("/api/me/access-requests", 200)
             .named("listOwnAccessRequests", "List the caller's own access requests")

@@ -82,7 +82,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["challenge_token"])
             .answers_as::<CompletedFactorChallenge>(JSON)
             .refuses(409, &[ChallengeInvalid, ChallengeStepWrong])
-            .refuses(409, &[PasswordChangeRequired, EmailDisputed])
+            .refuses(409, &[PasswordChangeRequired, EmailDisputed, DirectoryRequired])
             .handle(complete),
         Operation::get("/api/me/factors", 200)
             .named("listOwnFactors", "List the caller's MFA factors and linked identities")

@@ -99,6 +99,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .refuses(409, &[DomainNotAllowed, ApplicationWithoutRedirect])
             .refuses(409, &[MembershipSuspended, SecondFactorRequired])
             .refuses(409, &[DirectoryRequired, RoleFromGroup, LastOwner])
+            .refuses(409, &[PasswordAccountsRefused, AccountUnusable])
             .handle(update),
         Operation::post("/api/organisation-invitations/{id}/reissue", 200)
             .named("reissueInvitation", "Resend an invitation with a new link")

@@ -40,7 +40,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .body(Field::all::<RequestEmailChangeRequest>(&[]))
             .required(&["email"])
             .refuses(401, &[CredentialsInvalid])
-            .refuses(409, &[SecondFactorRequired, ProvisionedByDirectory])
+            .refuses(409, &[SecondFactorRequired, ProvisionedByDirectory, DirectoryRequired])
             .refuses(429, &[TooManyAttempts])
             .forward::<RequestEmailChangeRequest>(),
         Operation::post("/api/me/erase", 204)

@@ -315,3 +315,24 @@ async fn pages_continue_in_the_language_of_a_mail() {
     page.says("<html lang=\"de\">");
     assert_eq!(page.header("set-cookie"), "");
 }
+
+#[tokio::test]
+async fn a_member_who_needs_sso_is_told_to_keep_a_work_address() {
+    let double = Double::start().await;
+    for (rpc, path) in
+        [("RequestEmailChange", "/account/address"), ("ConfirmEmail", "/confirm-address/email")]
+    {
+        double.refuse(rpc, refusal(Code::FailedPrecondition, "DIRECTORY_REQUIRED", &[]));
+        let form = "new_email=ada%40home.example&email_password=secret";
+        submit_signed_in(&double.gateway, path, form).await.says("Choose another work address");
+    }
+}
+
+#[tokio::test]
+async fn an_invitation_to_a_former_address_asks_for_its_link() {
+    let double = Double::start().await;
+    double.refuse("AcceptInvitation", refusal(Code::PermissionDenied, "INVITEE_REQUIRED", &[]));
+    let page = submit_signed_in(&double.gateway, "/own-invitations/i1", "decision=accept").await;
+    page.is_page(StatusCode::FORBIDDEN);
+    page.says("Open the link in its email.");
+}

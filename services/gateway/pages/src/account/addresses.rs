@@ -241,6 +241,9 @@ async fn undo(
 fn refused(problem: Problem) -> Result<Response, Problem> {
     match problem.reason() {
         Reason::EmailTaken => Ok(notice(StatusCode::CONFLICT, "address-taken", Some("/sign-in"))),
+        Reason::DirectoryRequired => {
+            Ok(notice_with_help(StatusCode::CONFLICT, "address-sso-required"))
+        }
         reason => challenge::dead_end_for(reason, ACCOUNT).ok_or(problem),
     }
 }

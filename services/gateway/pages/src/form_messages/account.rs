@@ -205,8 +205,11 @@ pub(crate) fn password(field: &'static str) -> [Row; 4] {
 }
 
 /// A new address of the account, in this field.
-pub(crate) fn new_address(field: &'static str) -> [Row; 1] {
-    [(Field("email"), field, "account-wrong-address")]
+pub(crate) fn new_address(field: &'static str) -> [Row; 2] {
+    [
+        (Field("email"), field, "account-wrong-address"),
+        (Reason(DirectoryRequired), field, "address-sso-required.about"),
+    ]
 }
 
 /// Resending the link for a new address.

@@ -39,6 +39,8 @@ pub(crate) enum DeadEnd {
     Paused,
     /// The organisation refuses password accounts, and the invitee's account is not linked to their identity provider.
     NeedsDirectory,
+    /// The invitee has answered without the link, and the invited address may no longer be theirs.
+    NeedsLink,
     /// The invitee's account is suspended or disposed.
     AccountUnusable,
     /// The invitee is a member whose membership is suspended.
@@ -64,6 +66,7 @@ impl DeadEnd {
             | Reason::PasswordAccountsRefused => Self::Closed,
             Reason::OrganisationSuspended => Self::Paused,
             Reason::DirectoryRequired => Self::NeedsDirectory,
+            Reason::InviteeRequired => Self::NeedsLink,
             Reason::AccountUnusable => Self::AccountUnusable,
             Reason::MembershipSuspended => Self::Suspended,
             Reason::RoleFromGroup => Self::TooEarly,
@@ -77,6 +80,7 @@ impl DeadEnd {
         match self {
             Self::Invalid => StatusCode::NOT_FOUND,
             Self::NeedsDirectory
+            | Self::NeedsLink
             | Self::AccountUnusable
             | Self::Suspended
             | Self::Paused
@@ -111,6 +115,7 @@ impl DeadEnd {
             Self::Closed => "end-closed",
             Self::Paused => "end-paused",
             Self::NeedsDirectory => "end-needs-directory",
+            Self::NeedsLink => "end-needs-link",
             Self::AccountUnusable => "end-account-unusable",
             Self::Suspended => "end-suspended",
             Self::TooEarly => "end-too-early",
