@@ -319,12 +319,13 @@ async fn pages_continue_in_the_language_of_a_mail() {
 #[tokio::test]
 async fn a_member_who_needs_sso_is_told_to_keep_a_work_address() {
     let double = Double::start().await;
-    for (rpc, path) in
-        [("RequestEmailChange", "/account/address"), ("ConfirmEmail", "/confirm-address/email")]
-    {
+    for (rpc, path, advice) in [
+        ("RequestEmailChange", "/account/address", "another work address"),
+        ("ConfirmEmail", "/confirm-address/email", "eine andere Arbeitsadresse"),
+    ] {
         double.refuse(rpc, refusal(Code::FailedPrecondition, "DIRECTORY_REQUIRED", &[]));
         let form = "new_email=ada%40home.example&email_password=secret";
-        submit_signed_in(&double.gateway, path, form).await.says("Choose another work address");
+        submit_signed_in(&double.gateway, path, form).await.says(advice);
     }
 }
 
