@@ -55,6 +55,11 @@ impl TestService {
         Self::set_with(test_infra, |module| module.timers.retain(|it| !it.is_hourly())).await
     }
 
+    /// A service without any timer, for tests that run one step by step.
+    pub(crate) async fn without_timers(test_infra: TestInfra) -> Self {
+        Self::set_with(test_infra, |module| module.timers.clear()).await
+    }
+
     async fn set_with(mut test_infra: TestInfra, change: impl FnOnce(&mut Module)) -> Self {
         let organisations = FakeOrganisations::default();
         let routes = organisations.routes();

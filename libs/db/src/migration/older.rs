@@ -19,14 +19,20 @@ use crate::{Connection, Database};
 
 /// A feature that the last release would mishandle. Each row says what that release would do.
 #[derive(Clone, Copy, Debug)]
-pub enum Feature {}
+pub enum Feature {
+    /// A conflict's decision about a whole directory, which 0.5.0 would ignore. Also one that moves a SCIM record:
+    /// 0.5.0 would answer 404 to a deactivation under the record's earlier `id`.
+    ConflictDecisions,
+}
 
 impl Feature {
     /// Returns the first version that handles the feature, written out as `Version(MAJOR, MINOR)`.
     ///
     /// Once that version is released, an architecture test asks for the row's removal.
     fn first_version(self) -> Version {
-        match self {}
+        match self {
+            Self::ConflictDecisions => Version(0, 6),
+        }
     }
 }
 

@@ -73,7 +73,7 @@ pub(super) fn endpoints() -> Vec<Endpoint> {
             .required(&["decision"])
             .body_example(json!({"decision": "different_person"}))
             .refuses(404, &[ConflictNotFound])
-            .refuses(409, &[ConflictNotResolved, EmailTaken])
+            .refuses(409, &[ConflictNotResolved, EmailTaken, UpgradeInProgress])
             .forward::<ResolveDirectoryConflictRequest>(),
         Operation::delete("/api/directories/{id}", 204)
             .named("deleteDirectory", "Delete a directory (SSO or LDAP)")

@@ -233,7 +233,7 @@ impl Replay {
 
     /// Deletes a directory.
     pub async fn delete_directory(&self, id: Uuid) -> Result<bool, Status> {
-        let is_due = self.find::<directory::Entity>(id).await?.is_some();
+        let is_due = self.find::<directory::Entity>(id).await?.is_some_and(|row| !row.is_deleted);
         let request = DeleteDirectoryRequest { id: id.to_string() };
         self.run(is_due, directories::delete::delete(&self.identity, &self.caller, request)).await
     }

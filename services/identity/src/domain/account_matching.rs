@@ -1,6 +1,6 @@
 //! Account matching: who a person from SCIM, SSO or an import is. Stable identifiers come before addresses.
 
-use kernel::{Uuid, parse_id};
+use kernel::Uuid;
 
 /// The way by which a person arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -173,75 +173,6 @@ fn judge(source: Source, candidate: &Candidate) -> Option<Result<Evidence, Doubt
         (_, _, Main, Disputed) => Err(Doubt::Disputed),
         (_, _, Main, _) => Ok(Evidence::Address),
     })
-}
-
-/// Returns true for an `externalId` that no provider gives to a second person: a UUID, or a user ID of Okta.
-pub(crate) fn is_stable(external_id: &str) -> bool {
-    matches!(format_of(external_id), Format::Okta | Format::Uuid)
-}
-
-/// An SSO subject and a SCIM `externalId` of one directory.
-pub(crate) struct IdentifierPair {
-    pub subject: String,
-    pub external_id: String,
-}
-
-impl IdentifierPair {
-    /// Returns true if the two have one format, but are not equal.
-    pub(crate) fn differs(&self) -> bool {
-        match self.format() {
-            Some(Format::Okta) => self.subject != self.external_id,
-            Some(_) => !self.subject.eq_ignore_ascii_case(&self.external_id),
-            None => false,
-        }
-    }
-
-    /// Returns true if the two are known to be equal for one person. `sample` has the pairs of the directory's accounts.
-    ///
-    /// The format alone proves nothing: Keycloak as a broker has UUIDs of its own, while SCIM sends those of Entra ID.
-    pub(crate) fn is_of_one_kind(&self, is_entra: bool, sample: &[Self]) -> bool {
-        /// Fewer accounts with two identifiers may be mix-ups from an earlier release.
-        const PROOF_OF_BROKER: usize = 3;
-
-        let Some(format) = self.format() else { return false };
-        let alike = Vec::from_iter(sample.iter().filter(|it| it.format() == Some(format)));
-        let is_native = format == Format::Okta || format == Format::Uuid && is_entra;
-        alike.iter().any(|it| !it.differs()) || is_native && alike.len() < PROOF_OF_BROKER
-    }
-
-    /// Returns the format that both have, unless they are names.
-    fn format(&self) -> Option<Format> {
-        let format = format_of(&self.subject);
-        (format != Format::Name && format == format_of(&self.external_id)).then_some(format)
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Format {
-    Okta,
-    Uuid,
-    Number,
-    /// Any other long identifier, with its length.
-    Opaque(usize),
-    /// A nickname or an address. It can change, and equal a subject by chance.
-    Name,
-}
-
-fn format_of(identifier: &str) -> Format {
-    let is_okta = identifier
-        .strip_prefix("00u")
-        .is_some_and(|rest| rest.len() == 17 && rest.bytes().all(|it| it.is_ascii_alphanumeric()));
-    if is_okta {
-        Format::Okta
-    } else if parse_id(&identifier.to_ascii_lowercase()).is_ok() {
-        Format::Uuid
-    } else if !identifier.is_empty() && identifier.bytes().all(|it| it.is_ascii_digit()) {
-        Format::Number
-    } else if identifier.len() >= 20 && !identifier.contains(['@', '.']) {
-        Format::Opaque(identifier.len())
-    } else {
-        Format::Name
-    }
 }
 
 #[cfg(test)]

@@ -1,8 +1,9 @@
+use api::identity::v1::IdentifierRelation;
 use db::{Database, Transaction};
 use kernel::{EmailAddress, Time};
 use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
 
-use crate::entity::directory_domain;
+use crate::{domain::identifiers, entity::directory_domain};
 
 /// A provider of OpenID Connect at which people sign in. `Directory` in the proto describes the fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -47,6 +48,18 @@ pub(crate) struct Model {
     pub is_secret_refused: bool,
     /// The last account that was checked since a domain was removed. `None` once all of its people are signed out.
     pub sign_out_after_id: Option<Uuid>,
+    /// The number of an `IdentifierRelation`.
+    pub identifier_relation: i32,
+    /// The number of times that all subjects have changed.
+    pub subject_generation: i32,
+    /// The number of times that all `externalId`s have changed.
+    pub external_id_generation: i32,
+    /// True from the deletion until the clean-up removes the row. Meanwhile it is a draft that nobody can see.
+    pub is_deleted: bool,
+    /// The domains whose clean-up is not finished, separated by spaces.
+    pub removed_domains: String,
+    /// The sort key of the last SCIM record that the clean-up has checked. `None` if it is finished.
+    pub clean_up_after: Option<Uuid>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -59,6 +72,19 @@ impl Model {
         !self.draft_domains.is_empty()
     }
 
+    pub(crate) fn relation(&self) -> identifiers::Relation {
+        match IdentifierRelation::try_from(self.identifier_relation) {
+            Ok(IdentifierRelation::Unknown) => identifiers::Relation::Unknown,
+            Ok(IdentifierRelation::Same) => identifiers::Relation::Same,
+            Ok(IdentifierRelation::Separate) => identifiers::Relation::Separate,
+            Ok(IdentifierRelation::Unspecified) | Err(_) => identifiers::Relation::Unscanned,
+        }
+    }
+
+    pub(crate) fn removed_domains(&self) -> impl Iterator<Item = String> {
+        self.removed_domains.split_whitespace().map(str::to_owned)
+    }
+
     /// Returns the domains, also of a draft.
     pub(crate) async fn domains(&self, connection: &db::Connection) -> Result<Vec<String>, DbErr> {
         match self.is_draft() {
@@ -66,6 +92,11 @@ impl Model {
             false => directory_domain::of(connection, self.id).await,
         }
     }
+}
+
+/// Selects a directory, unless it is deleted.
+pub(crate) fn by_id(id: Uuid) -> Select<Entity> {
+    Entity::find_by_id(id).filter(Column::IsDeleted.eq(false))
 }
 
 /// Selects the directories that are no drafts.
@@ -111,7 +142,20 @@ pub(crate) async fn of_address(
 
 /// Returns a directory, and locks it. Until the end of the transaction, no account is linked to it.
 pub(crate) async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Model>, DbErr> {
-    Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await
+    by_id(id).lock(LockType::Update).one(&**tx).await
+}
+
+/// Stores the relation that accounts have shown, unless it is known by now.
+pub(crate) async fn learn_relation(
+    connection: &db::Connection,
+    id: Uuid,
+    relation: IdentifierRelation,
+) -> Result<(), DbErr> {
+    let open = [IdentifierRelation::Unspecified, IdentifierRelation::Unknown].map(i32::from);
+    let update = Entity::update_many()
+        .col_expr(Column::IdentifierRelation, Expr::value(i32::from(relation)))
+        .filter(Column::IdentifierRelation.is_in(open));
+    update.filter(Column::Id.eq(id)).exec(connection).await.map(drop)
 }
 
 /// Stores the reason of a failed sign-in, for the operator.

@@ -7,12 +7,13 @@ use sea_orm::{
 };
 
 use crate::{
-    domain::account_matching::Doubt,
+    domain::{
+        account_matching::{Doubt, Identifier},
+        identifiers::Identifiers,
+    },
     entity::{
-        directory_domain,
-        scim_user::{
-            self, exact_hash, given_up_addresses::is_address_given_up, is_linked_to_other,
-        },
+        directory, directory_binding, domain_claim,
+        scim_user::{exact_hash, given_up_addresses::is_address_given_up},
         user::{self, Cause, Status},
     },
 };
@@ -157,13 +158,16 @@ impl Model {
         let has_cause = match self.kind() {
             Kind::Successor => {
                 account.status == Status::Suspended
-                    || self.has_other_identifier(connection, account).await?
+                    || self.is_other_than(&self.read_identifiers(connection, account).await?)
             }
             Kind::FormerAddress => {
                 account.has_cause(Cause::Directory)
                     || is_address_given_up(connection, account).await?
             }
-            Kind::Renamed => account.directory_id != Some(self.directory_id),
+            Kind::Renamed => {
+                let subject = self.read_identifiers(connection, account).await?.subject;
+                subject.is_none_or(|subject| subject.is_outdated)
+            }
             Kind::Unverified => account.is_email_unverified,
             Kind::Disputed => account.is_disputed(),
             Kind::LateDelete => {
@@ -179,23 +183,28 @@ impl Model {
             && !self.has_changed_hands(connection, account).await?)
     }
 
-    /// Returns true if the account's subject or `externalId` is not the person's.
-    async fn has_other_identifier(
+    /// Reads the identifiers that the account has at the conflict's directory.
+    pub(crate) async fn read_identifiers(
         &self,
         connection: &db::Connection,
         account: &user::Model,
-    ) -> Result<bool, DbErr> {
-        let directory = self.directory_id;
-        if !self.is_sso {
-            return is_linked_to_other(connection, account, directory, &self.claimant_id).await;
+    ) -> Result<Identifiers, DbErr> {
+        match directory::by_id(self.directory_id).one(connection).await? {
+            Some(directory) => {
+                directory_binding::read_identifiers(connection, &directory, account).await
+            }
+            None => Ok(Identifiers::default()),
         }
-        if account.directory_id == Some(directory) {
-            return Ok(true);
-        }
-        match scim_user::Entity::find_by_id((account.id, directory)).one(connection).await? {
-            Some(record) => record.is_of_other(connection, &self.claimant_id).await,
-            None => Ok(false),
-        }
+    }
+
+    /// Returns true if these identifiers are known not to be the person's.
+    pub(crate) fn is_other_than(&self, known: &Identifiers) -> bool {
+        let compare = if self.is_sso {
+            Identifiers::compare_subject
+        } else {
+            Identifiers::compare_external_id
+        };
+        compare(known, &self.claimant_id) == Identifier::Other
     }
 
     /// Returns true if the account is another directory's by now, so that no decision here may move or suspend it.
@@ -209,38 +218,12 @@ impl Model {
         if has_left && account.provisioned_by == Some(self.directory_id) {
             return Ok(false);
         }
-        let holder = directory_domain::holder(connection, account).await?;
-        Ok(holder.is_some_and(|it| it != self.directory_id))
+        Ok(!domain_claim::may_act(connection, self.directory_id, account).await?)
     }
 
     /// Returns true if the person is inactive and the account is no leaver's. The account then keeps the address.
     pub(crate) fn is_predecessor(&self, account: &user::Model) -> bool {
         self.kind() == Kind::Successor && !self.is_claimant_active && !account.is_leaver()
-    }
-
-    /// Returns true if that decision ends the conflict. Two accounts are never merged.
-    pub(crate) fn can_be_same(&self, account: &user::Model) -> bool {
-        let is_open = match self.kind() {
-            Kind::Successor | Kind::Renamed | Kind::Alias | Kind::Unverified | Kind::LateDelete => {
-                true
-            }
-            Kind::FormerAddress => self.is_sso || account.provisioned_by.is_none(),
-            _ => false,
-        };
-        is_open && self.own_account_id.is_none() && !account.is_platform_owner
-    }
-
-    /// Returns true if that decision ends the conflict.
-    pub(crate) fn can_be_different(&self, account: &user::Model) -> bool {
-        match self.kind() {
-            Kind::Alias | Kind::LateDelete => true,
-            // Retiring the directory's own user would let nobody in.
-            Kind::Twins if account.provisioned_by == Some(self.directory_id) => false,
-            Kind::Successor | Kind::FormerAddress | Kind::Unverified | Kind::Twins => {
-                !account.is_platform_owner
-            }
-            _ => false,
-        }
     }
 }
 
@@ -278,7 +261,12 @@ pub(crate) async fn store(tx: &Transaction, row: Model) -> Result<(), DbErr> {
     Entity::delete_many().filter(older).exec(&**tx).await.map(drop)
 }
 
-/// Deletes the conflicts of a person who has got their account, except the one about `except`.
+/// Returns true if the platform owner has said that an account is the person's, and false for the opposite.
+pub(crate) fn decision(of_person: &[Model], account: Uuid) -> Option<bool> {
+    of_person.iter().find(|conflict| conflict.account_id == account)?.is_same_person
+}
+
+/// Deletes and returns the conflicts of a person who has got their account, except the one about `except`.
 ///
 /// The decision that an account is somebody else's stays.
 pub(crate) async fn settle(
@@ -286,15 +274,14 @@ pub(crate) async fn settle(
     directory: Uuid,
     claimant_hash: Vec<u8>,
     except: Option<Uuid>,
-) -> Result<(), DbErr> {
+) -> Result<Vec<Model>, DbErr> {
     Entity::delete_many()
         .filter(Column::DirectoryId.eq(directory))
         .filter(Column::ClaimantHash.eq(claimant_hash))
         .filter(Column::AccountId.ne(except.unwrap_or_default()))
         .filter(is_temporary())
-        .exec(&**tx)
+        .exec_with_returning(&**tx)
         .await
-        .map(drop)
 }
 
 /// Deletes the open SCIM conflicts that the person of `own` has met under another `userName` or `externalId`.

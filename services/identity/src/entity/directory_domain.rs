@@ -27,18 +27,5 @@ pub(crate) async fn holder(
     connection: &db::Connection,
     account: &user::Model,
 ) -> Result<Option<Uuid>, DbErr> {
-    let domain = account.email.rsplit('@').next().unwrap_or_default();
-    Ok(Entity::find_by_id(domain).one(connection).await?.map(|it| it.directory_id))
-}
-
-/// Returns true if no directory has an account's domain, and no other one provisions it.
-///
-/// Only then may `directory` move the account into its own domains, as a company does that renames its domain.
-pub(crate) async fn is_unclaimed(
-    connection: &db::Connection,
-    account: &user::Model,
-    directory: Uuid,
-) -> Result<bool, DbErr> {
-    Ok(account.provisioned_by.is_none_or(|it| it == directory)
-        && holder(connection, account).await?.is_none())
+    Ok(Entity::find_by_id(account.domain()).one(connection).await?.map(|it| it.directory_id))
 }

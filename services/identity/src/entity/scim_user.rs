@@ -5,12 +5,12 @@ use api::identity::v1::{ScimContact, ScimName, ScimRecord};
 use kernel::{Clock, DisplayName, PersonName};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use crate::{
-    domain::{account_matching::IdentifierPair, issuer::IssuerKind, name_parts},
-    entity::{directory, user},
-};
+use crate::domain::name_parts;
 
 pub(crate) use account_address::{address_of, addresses_at, main_addresses, new_address};
+
+/// The records that [`batch_after`] returns, unless they are the last.
+pub(crate) const BATCH: usize = 200;
 
 /// A user as a directory has sent them with SCIM. Their SCIM `id` is that of their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -26,6 +26,10 @@ pub(crate) struct Model {
     pub user_name_hash: Vec<u8>,
     /// See [`exact_hash`].
     pub external_id_hash: Option<Vec<u8>>,
+    /// The first stable `externalId`. While it is `None`, that of the record counts.
+    pub bound_external_id: Option<String>,
+    /// The directory's generation of `externalId`s when that was bound.
+    pub external_id_generation: i32,
     /// See [`caseless_hash`].
     pub email_hash: Option<Vec<u8>>,
     pub is_active: bool,
@@ -60,7 +64,7 @@ impl Model {
     pub(crate) fn with_record(self, record: &scim::User) -> Result<Self, DbErr> {
         Ok(Self {
             user_name_hash: caseless_hash(&record.user_name),
-            external_id_hash: external_id_hash(record),
+            external_id_hash: record.external_id.as_deref().map(exact_hash),
             email_hash: record.email().map(caseless_hash),
             is_active: record.active,
             record: serde_json::to_string(record).map_err(|_| unreadable())?,
@@ -70,20 +74,6 @@ impl Model {
 
     pub(crate) fn parse_record(&self) -> Result<scim::User, DbErr> {
         serde_json::from_str(&self.record).map_err(|_| unreadable())
-    }
-
-    /// Returns true if this record is known to be another person's than the one with this SSO subject.
-    pub(crate) async fn is_of_other(
-        &self,
-        connection: &db::Connection,
-        subject: &str,
-    ) -> Result<bool, DbErr> {
-        are_two_people(connection, self.directory_id, self.pair_with(subject)?).await
-    }
-
-    fn pair_with(&self, subject: &str) -> Result<IdentifierPair, DbErr> {
-        let external_id = self.parse_record()?.external_id.unwrap_or_default();
-        Ok(IdentifierPair { subject: subject.to_owned(), external_id })
     }
 
     fn to_proto(&self) -> Result<ScimRecord, DbErr> {
@@ -139,55 +129,14 @@ pub(crate) fn name_of(record: &scim::User) -> Option<PersonName> {
     Some(name_parts::from_directory(name, given_name, family_name))
 }
 
-/// Returns true if an account is known to be linked to another person than the one with this `externalId`.
-pub(crate) async fn is_linked_to_other(
-    connection: &db::Connection,
-    account: &user::Model,
-    directory: Uuid,
-    external_id: &str,
-) -> Result<bool, DbErr> {
-    let subject = account.directory_subject.clone();
-    let pair = IdentifierPair { subject, external_id: external_id.to_owned() };
-    Ok(account.directory_id == Some(directory)
-        && are_two_people(connection, directory, pair).await?)
-}
-
-/// Returns true if a subject and an `externalId` differ, although they are of one kind at this directory.
-async fn are_two_people(
-    connection: &db::Connection,
-    directory: Uuid,
-    pair: IdentifierPair,
-) -> Result<bool, DbErr> {
-    const SAMPLE: u64 = 20;
-    if !pair.differs() {
-        return Ok(false);
-    }
-    let accounts = user::Entity::find()
-        .filter(user::Column::DirectoryId.eq(directory))
-        .filter(user::Column::ProvisionedBy.eq(directory))
-        .order_by_asc(user::Column::DirectorySubject);
-    let accounts = accounts.limit(SAMPLE).all(connection).await?;
-    let keys = Vec::from_iter(accounts.iter().map(|it| (it.id, directory)));
-    let mut sample = Vec::new();
-    for record in by_keys(connection, keys).await? {
-        if let Some(account) = accounts.iter().find(|it| it.id == record.user_id) {
-            sample.push(record.pair_with(&account.directory_subject)?);
-        }
-    }
-    let row = directory::Entity::find_by_id(directory).one(connection).await?;
-    let is_entra = row.is_some_and(|it| IssuerKind::of(&it.issuer) == Ok(IssuerKind::Entra));
-    Ok(pair.is_of_one_kind(is_entra, &sample))
-}
-
 /// Returns the next records of a directory, in the order of their sort keys.
 pub(crate) async fn batch_after(
     connection: &db::Connection,
     directory: Uuid,
     after: Uuid,
 ) -> Result<Vec<Model>, DbErr> {
-    const BATCH: u64 = 200;
     let later = of(directory).filter(Column::SortKey.gt(after));
-    later.order_by_asc(Column::SortKey).limit(BATCH).all(connection).await
+    later.order_by_asc(Column::SortKey).limit(BATCH as u64).all(connection).await
 }
 
 /// Returns records by the identifiers of their account and their directory.
@@ -206,11 +155,6 @@ pub(crate) async fn by_keys(
 /// Returns the hash by which `externalId` is found.
 pub(crate) fn exact_hash(text: &str) -> Vec<u8> {
     kernel::sha256(text.as_bytes()).to_vec()
-}
-
-/// Returns the hash of a record's `externalId`, if it has one.
-pub(crate) fn external_id_hash(record: &scim::User) -> Option<Vec<u8>> {
-    record.external_id.as_deref().map(exact_hash)
 }
 
 /// Returns the hash by which `userName` and the email address are found, regardless of case.

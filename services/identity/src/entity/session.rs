@@ -6,7 +6,7 @@ use sea_orm::{
     sea_query::{Expr, LockType, SelectStatement},
 };
 
-use crate::entity::{client_session, linked_identity, user};
+use crate::entity::{client_session, linked_identity};
 
 /// Internal: retention of an ended session.
 const ENDED_SESSION_RETENTION: Duration = Duration::days(1);
@@ -76,16 +76,6 @@ impl Model {
 /// Selects the sessions that have not ended.
 pub(crate) fn open(now: Time) -> Select<Entity> {
     Entity::find().filter(Column::RevokedAt.is_null()).filter(Column::ExpiresAt.gt(now))
-}
-
-/// Selects the open SSO sessions of a directory's people.
-pub(crate) fn of_directory(directory: Uuid, now: Time) -> Select<Entity> {
-    let people = user::Entity::find()
-        .filter(user::Column::DirectoryId.eq(directory))
-        .select_only()
-        .column(user::Column::Id)
-        .into_query();
-    open(now).filter(Column::UserId.in_subquery(people)).filter(Column::EndsAt.is_not_null())
 }
 
 /// Selects the open social sessions of a provider's people.

@@ -75,8 +75,10 @@ pub(crate) struct Model {
     pub reset_due_at: Option<DateTimeUtc>,
     /// The directory at which the person signs in.
     pub directory_id: Option<Uuid>,
-    /// The person's identifier there. It counts only while `directory_id` is set.
+    /// The person's identifier there. Read it with [`Model::subject`].
     pub directory_subject: String,
+    /// The directory's generation of subjects at the last SSO sign-in.
+    pub subject_generation: i32,
     /// The name as SSO last set it. While `display_name` equals it, the name is unedited and follows the directory.
     pub directory_name: String,
     /// False if `password_hash` is random, because the person has none or a directory has replaced it.
@@ -151,6 +153,10 @@ impl Model {
     /// Returns true if SCIM keeps the name and the address up to date, so that SSO must leave them alone.
     pub(crate) fn follows_scim(&self) -> bool {
         self.provisioned_by.is_some_and(|by| self.directory_id.is_none_or(|linked| linked == by))
+    }
+
+    pub(crate) fn domain(&self) -> &str {
+        self.email.rsplit('@').next().unwrap_or_default()
     }
 
     /// Returns true if the account's address is at one of these domains.
@@ -246,24 +252,6 @@ pub(crate) fn of_subject(directory: Uuid, subject: &str) -> Select<Entity> {
     Entity::find()
         .filter(Column::DirectoryId.eq(directory))
         .filter(Column::DirectorySubject.eq(subject))
-}
-
-/// Separates the accounts with this property from their directory, and returns them. It locks their rows.
-pub(crate) async fn separate(
-    tx: &Transaction,
-    property: Expr,
-    now: Time,
-) -> Result<Vec<Model>, DbErr> {
-    Entity::update_many()
-        .col_expr(Column::DirectoryId, Expr::value(None::<Uuid>))
-        .col_expr(Column::DirectorySubject, Expr::value(""))
-        .col_expr(Column::DirectoryName, Expr::value(""))
-        .col_expr(Column::PasswordlessSince, Expr::value(None::<Time>))
-        .col_expr(Column::UpdatedAt, updated_at(now))
-        .filter(property)
-        .filter(Column::DirectoryId.is_not_null())
-        .exec_with_returning(&**tx)
-        .await
 }
 
 /// Selects the account that has this email address.

@@ -8,7 +8,7 @@ use sea_orm::{ColumnTrait as _, QuerySelect as _, sea_query::LockType};
 use crate::{
     Identity,
     entity::{
-        former_address,
+        directory_binding, former_address,
         former_user::{RemovalReason, remove_user},
         user,
     },
@@ -57,7 +57,7 @@ pub(crate) async fn set_addresses(
     }
     changed?;
     if after.must_change_password {
-        user::separate(tx, user::Column::Id.eq(after.id), now).await?;
+        directory_binding::unlink(tx, user::Column::Id.eq(after.id), now).await?;
     }
     Ok(())
 }

@@ -7,23 +7,28 @@ use std::collections::BTreeSet;
 use db::{Connection, DbErr, by_keys};
 use kernel::{Clock, EmailAddress, Uuid};
 use sea_orm::{
-    ConnectionTrait as _, EntityTrait as _, QuerySelect as _, QueryTrait as _, Select,
-    sea_query::{Asterisk, LockType, Query, SelectStatement, UnionType},
+    ConnectionTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _, QuerySelect as _,
+    QueryTrait as _, Select, Value,
+    sea_query::{Asterisk, Expr, LockType, Query, SelectStatement, UnionType},
 };
 
 use crate::{
-    domain::account_matching::{
-        self, Address, Candidate, Identifier, Match, Source, State, is_stable,
+    domain::{
+        account_matching::{self, Address, Candidate, Identifier, Match, Source, State},
+        identifiers::{is_globally_unique, spellings},
     },
     entity::{
-        directory_conflict::{self, Claimant},
+        directory,
+        directory_binding::{hashes, identifiers},
+        directory_conflict::{self, Claimant, decision},
         scim_user::{
             self,
-            Column::{DirectoryId, EmailHash, ExternalIdHash, UserNameHash},
-            caseless_hash, exact_hash, given_up_addresses, is_linked_to_other,
+            Column::{BoundExternalId, DirectoryId, EmailHash, ExternalIdHash, UserNameHash},
+            caseless_hash, given_up_addresses,
         },
         user::{self, Column, Status},
     },
+    foundation::email_addresses::is_placeholder,
 };
 
 /// The most SCIM records that are read for one identifier or address. Two already mean a conflict.
@@ -62,17 +67,20 @@ impl Account {
 /// The values of a SCIM record by which the rows of accounts are found.
 pub(crate) struct Keys {
     addresses: Vec<String>,
-    subject: Option<(Uuid, String)>,
-    /// The hash of a stable `externalId`.
-    stable_hash: Option<Vec<u8>>,
+    subjects: Vec<(Uuid, String)>,
+    /// The hashes of an `externalId` that is globally unique.
+    hashes: Vec<Vec<u8>>,
 }
 
 impl Keys {
     pub(crate) fn new(directory: Uuid, domains: &[String], record: &scim::User) -> Self {
+        let external_id = record.external_id.as_deref();
+        let subjects = external_id.into_iter().flat_map(spellings);
+        let unique = external_id.filter(|external_id| is_globally_unique(external_id));
         Self {
             addresses: scim_user::addresses_at(record, domains).map(String::from).collect(),
-            subject: record.external_id.clone().map(|it| (directory, it)),
-            stable_hash: record.external_id.as_deref().filter(|it| is_stable(it)).map(exact_hash),
+            subjects: subjects.map(|subject| (directory, subject)).collect(),
+            hashes: unique.into_iter().flat_map(hashes).collect(),
         }
     }
 
@@ -90,8 +98,8 @@ impl Keys {
 
     fn select_holders(connection: &Connection, keys: &[Self]) -> [Select<user::Entity>; 3] {
         let addresses = Vec::from_iter(keys.iter().flat_map(|it| it.addresses.clone()));
-        let subjects = Vec::from_iter(keys.iter().filter_map(|it| it.subject.clone()));
-        let hashes = Vec::from_iter(keys.iter().filter_map(|it| it.stable_hash.clone()));
+        let subjects = Vec::from_iter(keys.iter().flat_map(|keys| keys.subjects.clone()));
+        let hashes = Vec::from_iter(keys.iter().flat_map(|keys| keys.hashes.clone()));
         [
             by_keys(connection, &[Column::Email], addresses),
             by_keys(connection, &[Column::DirectoryId, Column::DirectorySubject], subjects),
@@ -101,14 +109,11 @@ impl Keys {
 
     pub(crate) fn is_held_by(&self, user: &user::Model) -> bool {
         self.addresses.contains(&user.email)
-            || self.is_subject_of(user)
-            || self.stable_hash.is_some() && self.stable_hash == user.leaver_external_id_hash
-    }
-
-    fn is_subject_of(&self, user: &user::Model) -> bool {
-        self.subject.as_ref().is_some_and(|(directory, subject)| {
-            user.directory_id == Some(*directory) && user.directory_subject == *subject
-        })
+            || self
+                .subjects
+                .iter()
+                .any(|(directory, subject)| user.subject_at(*directory) == Some(subject))
+            || user.leaver_external_id_hash.as_ref().is_some_and(|hash| self.hashes.contains(hash))
     }
 }
 
@@ -116,20 +121,25 @@ impl Candidates {
     /// Reads the candidates for a SCIM record. With `lock`, it locks their rows.
     pub(crate) async fn of_record(
         connection: &Connection,
-        directory: Uuid,
+        row: &directory::Model,
         domains: &[String],
         record: &scim::User,
         lock: bool,
     ) -> Result<Self, DbErr> {
+        let directory = row.id;
         let main = scim_user::main_addresses(record, domains);
         let keys = Keys::new(directory, domains, record);
         let external_id = record.external_id.as_deref();
-        let hash = external_id.map(exact_hash);
+        let stable = external_id.filter(|external_id| row.relation().is_stable(external_id));
+        let is_unique = external_id.is_some_and(is_globally_unique);
         let user_name_hash = caseless_hash(&record.user_name);
 
-        let mut lookup = owners(connection, directory, UserNameHash, &user_name_hash);
-        if let Some(hash) = &keys.stable_hash {
-            lookup.union(UnionType::All, owners(connection, directory, ExternalIdHash, hash));
+        let mut lookup = owners(connection, directory, UserNameHash, vec![user_name_hash.clone()]);
+        if let Some(stable) = stable {
+            add_owners_of(connection, &mut lookup, directory, stable);
+            if !is_unique {
+                lookup.union(UnionType::All, own_leavers(connection, directory, stable));
+            }
         }
         let holders = Keys::select_holders(connection, std::slice::from_ref(&keys));
         lookup.unions(
@@ -147,31 +157,27 @@ impl Candidates {
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
         let mut found = Self::read(connection, claimant, domains, ids, decisions, lock).await?;
         for Account { candidate, user, record } in &mut found.accounts {
-            let known_hash = match (candidate.state, &record) {
-                (State::Leaver, _) => Some(&user.leaver_external_id_hash),
-                (_, record) => record.as_ref().map(|it| &it.external_id_hash),
-            };
-            let is_subject = keys.is_subject_of(user);
-            candidate.identifier = match known_hash {
-                _ if decision(&found.decisions, user.id) == Some(true) || is_subject => {
+            let known = identifiers(row, user, record.as_ref())?;
+            let sent = &found.claimant.id;
+            let is_own = user.provisioned_by == Some(directory);
+            candidate.identifier = match candidate.state {
+                _ if decision(&found.decisions, user.id) == Some(true)
+                    || known.has_subject(sent) =>
+                {
                     Identifier::Same
                 }
-                None if is_linked_to_other(connection, user, directory, &found.claimant.id)
-                    .await? =>
-                {
-                    Identifier::Other
-                }
-                None => Identifier::Unknown,
-                Some(known) if *known != hash => Identifier::Other,
-                Some(_) if keys.stable_hash.is_some() => Identifier::Same,
-                Some(_) if keys.addresses.contains(&user.email) => Identifier::Alike,
-                Some(_) => Identifier::Unknown,
+                State::Leaver if !user.has_left_as(external_id) => Identifier::Other,
+                // Another directory's leaver may have had the same number.
+                State::Leaver if is_unique || is_own && stable.is_some() => Identifier::Same,
+                State::Leaver if keys.addresses.contains(&user.email) => Identifier::Alike,
+                State::Leaver => Identifier::Unknown,
+                _ => known.compare_external_id(sent),
             };
             let is_different = decision(&found.decisions, user.id) == Some(false);
             // An inactive person needs no address, so their successor keeps it.
             let keeps_address = is_different && !found.claimant.is_active;
             candidate.address = if main.contains(&user.email) && !keeps_address {
-                main_or_given_up(user, record.as_ref(), domains)?
+                main_or_given_up(connection, user, record.as_ref(), domains).await?
             } else if record.as_ref().is_some_and(|it| it.user_name_hash == user_name_hash) {
                 Address::Main
             } else if keys.addresses.contains(&user.email) && !is_different {
@@ -188,58 +194,65 @@ impl Candidates {
     /// `email` is the address that the provider vouches for, or that an invitation proves.
     pub(crate) async fn of_sign_in(
         connection: &Connection,
+        row: &directory::Model,
         claimant: Claimant,
         domains: &[String],
         email: Option<&EmailAddress>,
     ) -> Result<Self, DbErr> {
         let directory = claimant.directory;
         let subject = claimant.id.clone();
-        let lookup = owners(connection, directory, ExternalIdHash, &exact_hash(&subject));
-        let mut by_subject = read_ids(connection, lookup).await?;
-        // An `externalId` that two users have names neither.
-        if by_subject.len() > 1 {
-            by_subject.clear();
-        }
-        let linked = user::of_subject(directory, &subject).one(connection).await?.map(|it| it.id);
-        let mut ids = by_subject.clone();
-        ids.extend(linked);
+        let id_of =
+            |accounts: Select<user::Entity>| accounts.select_only().column(Column::Id).into_query();
+        let mut lookup = id_of(user::of_subject(directory, &subject));
+        add_owners_of(connection, &mut lookup, directory, &subject);
         if let Some(email) = email {
-            let hash = caseless_hash(email.as_str());
-            let mut lookup = owners(connection, directory, EmailHash, &hash);
-            lookup.union(UnionType::All, owners(connection, directory, UserNameHash, &hash));
-            ids.extend(read_ids(connection, lookup).await?);
-            ids.extend(user::of_email(email).one(connection).await?.map(|it| it.id));
+            for column in [EmailHash, UserNameHash] {
+                let hash = caseless_hash(email.as_str());
+                lookup.union(UnionType::All, owners(connection, directory, column, vec![hash]));
+            }
+            lookup.union(UnionType::All, id_of(user::of_email(email)));
         }
+        let mut ids = read_ids(connection, lookup).await?;
         let decisions = directory_conflict::of(directory, claimant.hash()).all(connection).await?;
         ids.extend(decisions.iter().map(|it| it.account_id));
         let mut found = Self::read(connection, claimant, domains, ids, decisions, false).await?;
+        let mut equal_records = 0;
         for Account { candidate, user, record } in &mut found.accounts {
-            let is_reached = user.provisioned_by == Some(directory) && user.is_at(domains);
-            candidate.identifier = match is_reached && by_subject.contains(&user.id) {
-                _ if linked == Some(user.id) => Identifier::Same,
-                _ if user.directory_id == Some(directory) => Identifier::Other,
-                _ if decision(&found.decisions, user.id) == Some(true) => Identifier::Same,
-                true if is_stable(&subject) => Identifier::Same,
-                true => Identifier::Alike,
-                false => Identifier::Unknown,
-            };
+            let mut known = identifiers(row, user, record.as_ref())?;
+            candidate.identifier = known.compare_subject(&subject);
+            known.subject = None;
+            if matches!(known.compare_subject(&subject), Identifier::Same | Identifier::Alike) {
+                equal_records += 1;
+            }
+        }
+        for Account { candidate, user, record } in &mut found.accounts {
+            let is_own = user.provisioned_by == Some(directory);
+            let is_reached = is_own && user.is_at(domains);
             let recorded = match record.as_ref().filter(|it| is_reached && it.is_active) {
                 Some(record) => scim_user::main_addresses(&record.parse_record()?, domains),
                 None => Vec::new(),
             };
             candidate.address = match email.map(EmailAddress::as_str) {
                 Some(email) if email == user.email => {
-                    main_or_given_up(user, record.as_ref(), domains)?
+                    main_or_given_up(connection, user, record.as_ref(), domains).await?
                 }
                 Some(email) if recorded.iter().any(|it| it == email) => Address::Recorded,
                 _ => Address::Unrelated,
             };
-            if (candidate.identifier, candidate.address) == (Identifier::Unknown, Address::Main)
-                && let Some(record) = record
-                && record.is_of_other(connection, &subject).await?
-            {
-                candidate.identifier = Identifier::Other;
-            }
+            candidate.identifier = match (candidate.identifier, user.subject_at(directory)) {
+                (_, Some(linked)) if linked == subject => Identifier::Same,
+                (Identifier::Other, Some(_)) => Identifier::Other,
+                _ if decision(&found.decisions, user.id) == Some(true) => Identifier::Same,
+                (Identifier::Other, None) if candidate.address == Address::Main => {
+                    Identifier::Other
+                }
+                // An `externalId` that two users have names neither.
+                _ if equal_records > 1 => Identifier::Unknown,
+                (equal @ (Identifier::Same | Identifier::Alike), _) if is_reached => equal,
+                // An inactive person must not get the invitation for which their account has left the address free.
+                (Identifier::Same, _) if is_own && is_placeholder(&user.email) => Identifier::Same,
+                _ => Identifier::Unknown,
+            };
         }
         Ok(found)
     }
@@ -316,30 +329,56 @@ pub(crate) fn state_of(user: &user::Model) -> State {
     }
 }
 
-fn main_or_given_up(
+async fn main_or_given_up(
+    connection: &Connection,
     user: &user::Model,
     record: Option<&scim_user::Model>,
     domains: &[String],
 ) -> Result<Address, DbErr> {
-    let is_given_up = record.map(|it| it.has_given_up(user, domains)).transpose()?;
-    let is_given_up = is_given_up.unwrap_or_else(|| given_up_addresses::was_given_up(user));
+    let is_given_up = match record.filter(|record| user.provisioned_by == Some(record.directory_id))
+    {
+        Some(record) => record.has_given_up(user, domains)?,
+        None => given_up_addresses::is_address_given_up(connection, user).await?,
+    };
     Ok(if is_given_up { Address::GivenUp } else { Address::Main })
 }
 
-/// Returns true if the platform owner has said that an account is the person's, and false for the opposite.
-fn decision(decisions: &[directory_conflict::Model], account: Uuid) -> Option<bool> {
-    decisions.iter().find(|it| it.account_id == account)?.is_same_person
+/// Adds the accounts to a lookup whose record at a directory has this `externalId`, or is bound to it.
+fn add_owners_of(
+    connection: &Connection,
+    lookup: &mut SelectStatement,
+    directory: Uuid,
+    external_id: &str,
+) {
+    lookup
+        .union(UnionType::All, owners(connection, directory, ExternalIdHash, hashes(external_id)));
+    lookup.union(
+        UnionType::All,
+        owners(connection, directory, BoundExternalId, spellings(external_id)),
+    );
 }
 
-/// Selects the account IDs of a directory's records that have this hash in a column.
+/// Selects the IDs of the accounts that a directory has deactivated under this `externalId`.
+fn own_leavers(connection: &Connection, directory: Uuid, external_id: &str) -> SelectStatement {
+    // An expression keeps the database from reading all of the directory's accounts by their index.
+    let is_own = Expr::col(Column::ProvisionedBy).if_null(Uuid::nil()).eq(directory);
+    let leavers = by_keys::<user::Entity, _>(
+        connection,
+        &[Column::LeaverExternalIdHash],
+        hashes(external_id),
+    );
+    leavers.filter(is_own).select_only().column(Column::Id).into_query()
+}
+
+/// Selects the account IDs of a directory's records that have one of these values in a column.
 fn owners(
     connection: &Connection,
     directory: Uuid,
     column: scim_user::Column,
-    hash: &[u8],
+    values: Vec<impl Into<Value> + Ord>,
 ) -> SelectStatement {
-    let key = (hash.to_vec(), directory);
-    let records = by_keys::<scim_user::Entity, _>(connection, &[column, DirectoryId], [key]);
+    let keys = values.into_iter().map(|value| (value, directory));
+    let records = by_keys::<scim_user::Entity, _>(connection, &[column, DirectoryId], keys);
     let ids = records.select_only().column(scim_user::Column::UserId).limit(RECORDS);
     // In a union, SQLite accepts a limit only in a subquery.
     Query::select().column(Asterisk).from_subquery(ids.into_query(), "owners").take()

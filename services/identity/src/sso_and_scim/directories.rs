@@ -5,6 +5,7 @@
 //! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
 //! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
 //! | `sign_in_account` | which account an SSO user gets; [`crate::authentication::sign_in::sso_linking`] then links it |
+//! | `removed_domains` | the clean-up after a removed domain or a deletion |
 //! | `trial` | a trial sign-in, which changes no account |
 //! | `ldap` | the search |
 //! | `index` | the words by which the list finds a directory |
@@ -46,7 +47,7 @@ use std::sync::Arc;
 use api::identity::v1::{Directory, DirectoryChanged};
 use db::{DbErr, Transaction};
 use kernel::{Fields, SealKey, Uuid, parse_id};
-use sea_orm::{ActiveModelTrait as _, EntityTrait, IntoActiveModel as _};
+use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 use service::{Caller, Event, HttpClient, Infra};
 
 use self::provider::{Client, metadata::Metadata};
@@ -108,10 +109,7 @@ async fn find_for_owner(
 }
 
 async fn find_by_id(identity: &Identity, id: Uuid) -> Result<directory::Model, Error> {
-    directory::Entity::find_by_id(id)
-        .one(identity.database.read())
-        .await?
-        .ok_or(Error::DirectoryNotFound)
+    directory::by_id(id).one(identity.database.read()).await?.ok_or(Error::DirectoryNotFound)
 }
 
 /// Converts a directory for the API, without its secrets.

@@ -1,4 +1,5 @@
 //! The conflicts of [account matching](crate::domain::account_matching), which the platform owner resolves.
 
+mod decisions;
 pub(crate) mod list;
 pub(crate) mod resolve;

@@ -8,6 +8,7 @@
 //! | `reachable_accounts` | the accounts that a directory may change |
 //! | `deactivation` | the suspension of leavers |
 //! | `late_deletes` | deletions that may mean an earlier user |
+//! | `moved_records` | the earlier `id` of a user whose record has moved to another account |
 //! | `conflicts` | the accounts that may or may not be a record's |
 //! | `groups` | `/Groups`, which the organisation service stores |
 //! | `outcome`, `metrics` | replies and refusals, and their count |
@@ -23,14 +24,16 @@ pub(crate) mod get_status;
 mod groups;
 mod late_deletes;
 pub(crate) mod metrics;
+mod moved_records;
 mod outcome;
 pub(crate) mod people;
 mod reachable_accounts;
 pub(crate) mod revoke_tokens;
 pub(crate) mod rotate_token;
+pub(crate) mod scan_identifiers;
 mod tokens;
 
-pub(crate) use groups::leave_groups;
+pub(crate) use groups::{copy_groups, leave_groups};
 use kernel::{Time, Uuid};
 
 use crate::Identity;

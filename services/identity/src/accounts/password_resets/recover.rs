@@ -9,6 +9,7 @@ use crate::{
     accounts::email_changes::disputes,
     authentication::sign_in::reset_link,
     entity::{
+        directory_binding,
         ticket::{self, Purpose},
         user,
     },
@@ -56,7 +57,7 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
         ended.map_err(|error| anyhow!(Status::from(error).message().to_owned()))?;
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
-    user::separate(&tx, user::Column::Id.eq(user.id), now).await?;
+    directory_binding::unlink(&tx, user::Column::Id.eq(user.id), now).await?;
     let link = ticket::Model {
         user_id: Some(user.id),
         state: reset_link::PRINTED.to_owned(),

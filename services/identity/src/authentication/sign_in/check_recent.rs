@@ -40,7 +40,7 @@ pub(crate) async fn check_recent(
         replaced_user_ids: replaced.iter().map(|it| it.id.to_string()).collect(),
         scim_records: scim_user::records_of(database, user.id).await?,
         addresses: former_address::periods_until(database, &user, identity.clock.now()).await?,
-        directory_subject: user.directory_subject.clone(),
+        directory_subject: user.subject().unwrap_or_default().to_owned(),
         name_in_directory: user.directory_name.clone(),
         user: Some(user.into()),
     })

@@ -13,7 +13,10 @@ use crate::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
     domain::name_parts::with_fitting_parts,
-    entity::{directory, directory_conflict, directory_domain, former_address, scim_user, user},
+    entity::{
+        directory, directory_binding, directory_conflict, directory_domain, domain_claim,
+        former_address, scim_user, user,
+    },
     error::Error,
     foundation::{
         email_addresses::{free_address, set_addresses},
@@ -65,27 +68,27 @@ impl FederatedLogin {
         if user.is_disputed() {
             return Err(Error::EmailDisputed);
         }
+        let is_linked = user.subject_at(self.directory) == Some(&self.subject);
+        let mut directory = directory::by_id(self.directory);
+        // The clean-up after a removed domain finds only linked accounts, so the removal must wait for a new link.
+        if !is_linked {
+            directory = directory.lock(LockType::KeyShare);
+        }
+        let directory = directory.one(&**tx).await?.ok_or(Error::ChallengeInvalid)?;
         let domains = directory_domain::of(tx, self.directory).await?;
         if !reaches(tx, self.directory, &domains, user, self.vouched_email.as_deref()).await? {
             return Err(Error::ChallengeInvalid);
         }
-        let is_linked = user.directory_id == Some(self.directory);
-        if is_linked && user.directory_subject == self.subject {
+        if is_linked {
+            directory_binding::confirm_subject(tx, &directory, user).await?;
             self.follow_name(identity, tx, user).await?;
             self.follow_address(identity, tx, &domains, user).await?;
             return Ok(Vec::new());
         }
-        let has_directory = directory::Entity::find_by_id(self.directory)
-            .lock(LockType::KeyShare)
-            .one(&**tx)
-            .await?
-            .is_some();
-        if is_linked || self.was_linked || !has_directory || user.email != self.account_email {
+        if self.was_linked || user.email != self.account_email {
             return Err(Error::ChallengeInvalid);
         }
-        let claimant = directory_conflict::hash(&self.subject, None);
-        directory_conflict::settle(tx, self.directory, claimant, None).await?;
-        let ended = self.link(identity, tx, user).await?;
+        let ended = self.link(identity, tx, &directory, user).await?;
         // The directory may have renamed the person while their password held the address back.
         if user.follows_scim() {
             self.follow_address(identity, tx, &domains, user).await?;
@@ -100,6 +103,7 @@ impl FederatedLogin {
         &self,
         identity: &Identity,
         tx: &Transaction,
+        directory: &directory::Model,
         user: &mut user::Model,
     ) -> Result<Vec<Uuid>, Error> {
         let now = identity.clock.now();
@@ -122,8 +126,12 @@ impl FederatedLogin {
             remove_links(identity, tx, user, None).await?;
             identity.publish_email(tx, AccountMail::DirectoryJoined, user.id).await?;
         }
-        user.directory_id = Some(self.directory);
-        user.directory_subject.clone_from(&self.subject);
+        let claimant = directory_conflict::hash(&self.subject, None);
+        let settled = directory_conflict::settle(tx, directory.id, claimant, None).await?;
+        let is_confirmed = directory_conflict::decision(&settled, user.id) == Some(true);
+        if !directory_binding::link(tx, directory, user, &self.subject, is_confirmed).await? {
+            return Err(Error::ChallengeInvalid);
+        }
         user.updated_at = user.updated_at.max(now);
         if user.needs_directory() {
             user.remove_password(random_hash()?, now);
@@ -235,12 +243,12 @@ pub(crate) async fn reaches(
     if user.is_at(domains) {
         return Ok(true);
     }
-    let follows = user.directory_id == Some(directory) && user.needs_directory();
+    let follows = user.subject_at(directory).is_some() && user.needs_directory();
     let email = vouched_email.filter(|it| follows && user::has_domain(it, domains));
     let Some(Ok(email)) = email.map(EmailAddress::parse) else { return Ok(false) };
     let holder = user::of_email(&email).one(connection).await?;
     Ok(holder.is_none_or(|it| it.status == user::Status::Invited)
-        && directory_domain::is_unclaimed(connection, user, directory).await?)
+        && domain_claim::may_act(connection, directory, user).await?)
 }
 
 /// Returns the name that an account has after a sign-in in which the directory has offered this one.

@@ -3,9 +3,9 @@
 use std::collections::HashSet;
 
 use db::Transaction;
-use sea_orm::entity::prelude::*;
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
-use super::{Model, batch_after, by_keys, main_addresses};
+use super::{Model, by_keys, main_addresses};
 use crate::entity::{directory, directory_domain, user};
 
 impl Model {
@@ -52,11 +52,18 @@ pub(crate) async fn find_given_up(
     let domains = db::by_keys::<directory_domain::Entity, _>(connection, &column, directories);
     let domains = domains.all(connection).await?;
     for record in records {
-        let own = domains.iter().filter(|it| it.directory_id == record.directory_id);
-        let own = Vec::from_iter(own.map(|it| it.domain.clone()));
-        if let Some(account) = accounts.iter().find(|it| it.id == record.user_id)
-            && record.has_given_up(account, &own)?
-        {
+        let Some(account) = accounts.iter().find(|account| account.id == record.user_id) else {
+            continue;
+        };
+        let own = domains.iter().filter(|row| row.directory_id == record.directory_id);
+        let mut own = Vec::from_iter(own.map(|row| row.domain.clone()));
+        // At a removed domain, the record counts until the clean-up has noted what it says.
+        if !account.is_at(&own) {
+            let directory =
+                directory::Entity::find_by_id(record.directory_id).one(connection).await?;
+            own.extend(directory.iter().flat_map(directory::Model::removed_domains));
+        }
+        if record.has_given_up(account, &own)? {
             found.insert(account.id);
         }
     }
@@ -64,49 +71,38 @@ pub(crate) async fn find_given_up(
 }
 
 /// Returns true if a directory had given up the address of an account before it lost the domain.
-pub(crate) fn was_given_up(account: &user::Model) -> bool {
+fn was_given_up(account: &user::Model) -> bool {
     account.given_up_email.as_ref() == Some(&account.email)
 }
 
-/// Notes the given-up addresses at the domains that a directory is about to lose.
-///
-/// At a domain that returns, the SCIM records decide again.
-pub(crate) async fn change_domains(
+/// Notes the addresses that these records have given up at a directory's removed domains. It still has `domains`.
+pub(crate) async fn note(
     tx: &Transaction,
-    row: &directory::Model,
-    new_domains: &[String],
+    directory: &directory::Model,
+    domains: &[String],
+    records: &[Model],
 ) -> Result<(), DbErr> {
-    let domains = row.domains(tx).await?;
-    for added in new_domains.iter().filter(|it| !domains.contains(it)) {
-        user::Entity::update_many()
-            .col_expr(user::Column::GivenUpEmail, Expr::value(None::<String>))
-            .filter(user::Column::ProvisionedBy.eq(row.id))
-            .filter(user::Column::GivenUpEmail.ends_with(format!("@{added}")))
-            .exec(&**tx)
-            .await?;
-    }
-    if domains.iter().all(|it| new_domains.contains(it)) {
-        return Ok(());
-    }
-    let mut after = Uuid::nil();
-    loop {
-        let records = batch_after(tx, row.id, after).await?;
-        let Some(last) = records.last() else { return Ok(()) };
-        after = last.sort_key;
-        let ids = user::Column::Id.is_in(records.iter().map(|it| it.user_id));
-        let mut given_up = Vec::new();
-        for account in user::Entity::find().filter(ids).all(&**tx).await? {
-            if let Some(record) = records.iter().find(|it| it.user_id == account.id)
-                && !account.is_at(new_domains)
-                && record.has_given_up(&account, &domains)?
-            {
-                given_up.push(account.id);
-            }
+    let former = Vec::from_iter(directory.removed_domains().chain(domains.iter().cloned()));
+    let ids = user::Column::Id.is_in(records.iter().map(|record| record.user_id));
+    let mut given_up = Vec::new();
+    for account in user::Entity::find().filter(ids).lock(LockType::NoKeyUpdate).all(&**tx).await? {
+        if let Some(record) = records.iter().find(|record| record.user_id == account.id)
+            && !account.is_at(domains)
+            && record.has_given_up(&account, &former)?
+        {
+            given_up.push(account.id);
         }
-        user::Entity::update_many()
-            .col_expr(user::Column::GivenUpEmail, Expr::col(user::Column::Email))
-            .filter(user::Column::Id.is_in(given_up))
-            .exec(&**tx)
-            .await?;
     }
+    let update = user::Entity::update_many()
+        .col_expr(user::Column::GivenUpEmail, Expr::col(user::Column::Email));
+    update.filter(user::Column::Id.is_in(given_up)).exec(&**tx).await.map(drop)
+}
+
+/// Forgets the noted addresses at a domain that returns to a directory. Its SCIM records decide again.
+pub(crate) async fn forget(tx: &Transaction, directory: Uuid, domain: &str) -> Result<(), DbErr> {
+    let update = user::Entity::update_many()
+        .col_expr(user::Column::GivenUpEmail, Expr::value(None::<String>))
+        .filter(user::Column::ProvisionedBy.eq(directory))
+        .filter(user::Column::GivenUpEmail.ends_with(format!("@{domain}")));
+    update.exec(&**tx).await.map(drop)
 }

@@ -91,6 +91,7 @@ impl Model {
             reset_due_at: _,
             directory_id: _,
             directory_subject: _,
+            subject_generation: _,
             directory_name: _,
             has_password: _,
             passwordless_since: _,

@@ -1,6 +1,6 @@
 use api::identity::v1::{
     CreateDirectoryDraftRequest, CreateDirectoryDraftResponse, CreateDirectoryRequest,
-    CreateDirectoryResponse, Directory,
+    CreateDirectoryResponse, Directory, IdentifierRelation,
 };
 use db::Transaction;
 use kernel::{Fields, Mask, parse_key};
@@ -75,6 +75,7 @@ fn parse(identity: &Identity, wanted: &Directory, mut fields: Fields) -> Result<
     let row = directory::Model {
         id: identity.clock.new_id(),
         version: 1,
+        identifier_relation: IdentifierRelation::Unknown.into(),
         issuer: fields
             .read("directory.issuer", parse_issuer(identity, wanted.issuer.trim()))
             .unwrap_or_default(),

@@ -1,12 +1,12 @@
 use api::identity::v1::{DeleteDirectoryRequest, DeleteDirectoryResponse};
-use kernel::{Fields, Uuid, parse_id};
-use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, sea_query::Expr};
+use kernel::{Fields, parse_id};
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Caller;
 
-use super::publish_change;
+use super::{publish_change, removed_domains};
 use crate::{
     Identity,
-    entity::{directory, scim_user::given_up_addresses, session, user},
+    entity::{directory, directory_conflict, directory_domain, scim_token},
     error::Error,
     foundation::permissions::require_owner,
 };
@@ -15,6 +15,8 @@ use crate::{
 ///
 /// The accounts stay, and their people can ask for a password. Those that it has deactivated stay suspended until an
 /// administrator resumes them. Its SCIM tokens, users and requests are deleted.
+///
+/// Its SSO and SCIM stop with this call, and its issuer and domains are free. [`removed_domains`] cleans up in batches.
 ///
 /// Event: `identity.directory.changed.v1`. No user events are published, so the groups' roles stay.
 pub(crate) async fn delete(
@@ -26,27 +28,30 @@ pub(crate) async fn delete(
     let id = Fields::only("id", parse_id(&id))?;
     require_owner(identity, caller).await?;
 
-    identity.end_full_batches(session::of_directory(id, identity.clock.now())).await?;
     let tx = identity.database.begin().await?;
     let Some(mut row) = directory::lock(&tx, id).await? else {
         return Ok(DeleteDirectoryResponse {});
     };
-    given_up_addresses::change_domains(&tx, &row, &[]).await?;
-    let people =
-        user::separate(&tx, user::Column::DirectoryId.eq(id), identity.clock.now()).await?;
-    let ended = identity
-        .end_directory_sessions(&tx, &Vec::from_iter(people.iter().map(|it| it.id)))
-        .await?;
-    user::Entity::update_many()
-        .col_expr(user::Column::ProvisionedBy, Expr::value(None::<Uuid>))
-        .col_expr(user::Column::UpdatedAt, user::updated_at(identity.clock.now()))
-        .filter(user::Column::ProvisionedBy.eq(id))
-        .exec(&*tx)
-        .await?;
-    directory::Entity::delete_by_id(id).exec(&*tx).await?;
+    let former_domains = directory_domain::of(&tx, id).await?;
+    let domains = directory_domain::Column::DirectoryId.eq(id);
+    directory_domain::Entity::delete_many().filter(domains).exec(&*tx).await?;
+    let tokens = scim_token::Column::DirectoryId.eq(id);
+    scim_token::Entity::delete_many().filter(tokens).exec(&*tx).await?;
+    let conflicts = directory_conflict::Column::DirectoryId.eq(id);
+    directory_conflict::Entity::delete_many().filter(conflicts).exec(&*tx).await?;
     db::resource_keys::release(&tx, id).await?;
     row.version += 1;
     publish_change(identity, &tx, caller, &row, &[], Vec::new()).await?;
+    // A draft has no sign-ins, search or health checks, and other services do not know it. That holds in 0.5.0 too.
+    let deleted = directory::Model {
+        is_deleted: true,
+        draft_domains: "deleted.invalid".to_owned(),
+        has_passed_trial: false,
+        issuer: id.to_string(),
+        search_organisations: String::new(),
+        ..row
+    };
+    let ended = removed_domains::begin(identity, &tx, deleted, &former_domains).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(DeleteDirectoryResponse {})

@@ -2,7 +2,6 @@ use api::identity::v1::{
     CreateSessionResponse, FinishDirectorySignInRequest, FinishDirectorySignInResponse,
     SignInOutcome,
 };
-use sea_orm::EntityTrait;
 
 use super::{
     claims::Claims,
@@ -55,7 +54,7 @@ pub(crate) async fn finish_sign_in(
         device: _,
     } = request;
     let pending = PendingAuthorisation::take(identity, &state, &browser_token).await?;
-    let row = directory::Entity::find_by_id(pending.directory)
+    let row = directory::by_id(pending.directory)
         .one(identity.database.read())
         .await?
         .ok_or(Error::ChallengeInvalid)?;
@@ -151,7 +150,7 @@ async fn sign_in(
         return Ok(Err(failure));
     }
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
-    let was_linked = user.directory_id == Some(row.id);
+    let was_linked = user.subject_at(row.id) == Some(&claims.subject);
     let mut progress = match has_link {
         true => ChallengeProgress {
             goal: Goal::SignIn,

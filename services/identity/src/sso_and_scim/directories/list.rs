@@ -47,7 +47,9 @@ pub(crate) async fn list(
     let database = identity.database.read_with_custom_plans();
     let limit = if page_size == 0 { MAX_DIRECTORIES } else { page.limit() };
     let found = search(database, query.trim()).await?.select_only().column(Column::Id);
-    let mut found = found.filter(Column::Id.gt(page.after.unwrap_or_default()));
+    let mut found = found
+        .filter(Column::IsDeleted.eq(false))
+        .filter(Column::Id.gt(page.after.unwrap_or_default()));
     if with_secret_warning {
         found = found.filter(secret_health::needs_renewal(identity.clock.now()));
     }

@@ -7,7 +7,7 @@ use service::Caller;
 
 use crate::{
     Identity,
-    entity::{directory_domain, ticket, user},
+    entity::{directory_binding, directory_domain, ticket, user},
     error::Error,
     foundation::{events::publish_names, links::revocation, permissions::require_manager},
 };
@@ -36,13 +36,13 @@ pub(crate) async fn remove_identity(
     if let Some(directory) = user.provisioned_by
         && !user.is_at(&directory_domain::of(&tx, directory).await?)
     {
-        user.provisioned_by = None;
+        directory_binding::release(&tx, &mut user).await?;
         user.updated_at = user.next_update(now);
         user.into_active_model().reset_all().update(&*tx).await?;
         let fields = vec!["provisioned_by_id".to_owned()];
         publish_names(identity, &tx, UserChange::Updated, id, fields, Some(caller)).await?;
     }
-    if user::separate(&tx, user::Column::Id.eq(id), now).await?.is_empty() {
+    if directory_binding::unlink(&tx, user::Column::Id.eq(id), now).await?.is_empty() {
         tx.commit().await?;
         return Ok(RemoveDirectoryIdentityResponse {});
     }

@@ -1,59 +1,144 @@
-//! Ends the SSO sessions at the domains that a directory has lost, because it no longer vouches for these people.
+//! The clean-up after a directory has lost domains, or was deleted.
 //!
-//! The update does the first batch, and a timer the others. So no transaction locks all people of a large directory.
+//! 1. The SSO sessions at those domains end, because the directory no longer vouches for these people.
+//! 2. The addresses that its SCIM records have given up there are noted on the accounts.
+//! 3. A deleted directory unlinks and releases its accounts, and its row goes.
+//!
+//! The call does the first batch, and a timer the others. So no transaction locks all people of a large directory.
 
 use db::Transaction;
-use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
+use kernel::Time;
+use sea_orm::{
+    IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*,
+    sea_query::LockType,
+};
 use service::Timer;
 
 use crate::{
     Identity,
-    entity::{directory, directory_domain, session, user},
+    entity::{
+        directory::{Column, Entity, Model},
+        directory_binding, directory_domain,
+        scim_user::{self, given_up_addresses},
+        session, user,
+    },
 };
 
 pub(crate) fn timer(identity: Identity) -> Timer {
-    Timer::polling("identity.removed-domains", identity, |it| Box::pin(advance(it)))
+    Timer::polling("identity.removed-domains", identity, |identity| Box::pin(advance(identity)))
 }
 
-/// Does the next batch of one directory. Returns false if none is due.
-async fn advance(identity: &Identity) -> Result<bool, DbErr> {
-    let due = directory::Entity::find().filter(directory::Column::SignOutAfterId.is_not_null());
-    let Some(due) = due.one(identity.database.read()).await? else { return Ok(false) };
-
-    let tx = identity.database.begin().await?;
-    let locked = directory::lock(&tx, due.id).await?;
-    let Some(after) = locked.and_then(|it| it.sign_out_after_id) else { return Ok(true) };
-    let domains = directory_domain::of(&tx, due.id).await?;
-    let ended = sign_out_batch(identity, &tx, due.id, &domains, after).await?;
-    tx.commit().await?;
-    identity.mark_ended(&ended).await;
-    Ok(true)
-}
-
-/// Checks the next accounts of a locked directory, and signs out those outside `domains`. Returns the ended sessions.
+/// Follows the stored change of a locked directory that had `former_domains`. Returns the sessions that have ended.
 ///
 /// Event: `identity.session.logout.v1`.
-pub(super) async fn sign_out_batch(
+pub(super) async fn begin(
     identity: &Identity,
     tx: &Transaction,
-    directory_id: Uuid,
-    domains: &[String],
-    after: Uuid,
+    mut row: Model,
+    former_domains: &[String],
 ) -> Result<Vec<Uuid>, DbErr> {
-    let batch = user::Entity::find()
-        .filter(user::Column::DirectoryId.eq(directory_id))
-        .filter(user::Column::Id.gt(after))
-        .order_by_asc(user::Column::Id)
-        .limit(session::PART as u64)
-        .lock(LockType::NoKeyUpdate)
-        .all(&**tx)
-        .await?;
-    let next = batch.last().filter(|_| batch.len() == session::PART).map(|it| it.id);
-    directory::Entity::update_many()
-        .col_expr(directory::Column::SignOutAfterId, Expr::value(next))
-        .filter(directory::Column::Id.eq(directory_id))
-        .exec(&**tx)
-        .await?;
-    let outside = Vec::from_iter(batch.iter().filter(|it| !it.is_at(domains)).map(|it| it.id));
-    identity.end_directory_sessions(tx, &outside).await
+    let domains = directory_domain::of(tx, row.id).await?;
+    for added in domains.iter().filter(|domain| !former_domains.contains(domain)) {
+        given_up_addresses::forget(tx, row.id, added).await?;
+    }
+    if !row.is_deleted && former_domains.iter().all(|domain| domains.contains(domain)) {
+        return Ok(Vec::new());
+    }
+    let removed = row.removed_domains().chain(former_domains.iter().cloned());
+    row.removed_domains =
+        Vec::from_iter(removed.filter(|domain| !domains.contains(domain))).join(" ");
+    row.sign_out_after_id = Some(Uuid::nil());
+    row.clean_up_after = Some(Uuid::nil());
+    run_batch(identity, tx, row, &domains).await
+}
+
+/// Does the next batch of one directory, the sign-outs first. Returns false if none is due.
+pub(crate) async fn advance(identity: &Identity) -> Result<bool, DbErr> {
+    for cursor in [Column::SignOutAfterId, Column::CleanUpAfter] {
+        let due = Entity::find().filter(cursor.is_not_null()).limit(1);
+        if let Some((tx, mut rows)) = db::lock_batch(&identity.database, due).await?
+            && let Some(row) = rows.pop()
+        {
+            let domains = directory_domain::of(&tx, row.id).await?;
+            let ended = run_batch(identity, &tx, row, &domains).await?;
+            tx.commit().await?;
+            identity.mark_ended(&ended).await;
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Does one batch of each step, until a step has more left. Stores the row, and returns the sessions that have ended.
+async fn run_batch(
+    identity: &Identity,
+    tx: &Transaction,
+    mut row: Model,
+    domains: &[String],
+) -> Result<Vec<Uuid>, DbErr> {
+    let ended = sign_out(identity, tx, &mut row, domains).await?;
+    if row.sign_out_after_id.is_none() && note_addresses(tx, &mut row, domains).await? {
+        if !row.is_deleted {
+            row.removed_domains.clear();
+            row.clean_up_after = None;
+        } else if release_accounts(tx, row.id, identity.clock.now()).await? {
+            Entity::delete_by_id(row.id).exec(&**tx).await?;
+            return Ok(ended);
+        }
+    }
+    row.into_active_model().reset_all().update(&**tx).await?;
+    Ok(ended)
+}
+
+/// Checks the next linked accounts, and signs out those outside `domains`. Returns the sessions that have ended.
+async fn sign_out(
+    identity: &Identity,
+    tx: &Transaction,
+    row: &mut Model,
+    domains: &[String],
+) -> Result<Vec<Uuid>, DbErr> {
+    let Some(after) = row.sign_out_after_id else { return Ok(Vec::new()) };
+    let next = lock_accounts(user::Column::DirectoryId, row.id).filter(user::Column::Id.gt(after));
+    let batch = next.order_by_asc(user::Column::Id).all(&**tx).await?;
+    row.sign_out_after_id =
+        batch.last().filter(|_| batch.len() == session::PART).map(|last| last.id);
+    let outside = batch.iter().filter(|account| !account.is_at(domains));
+    identity.end_directory_sessions(tx, &Vec::from_iter(outside.map(|account| account.id))).await
+}
+
+/// Checks the next SCIM records, and deletes those of a deleted directory. Returns true if they were the last.
+async fn note_addresses(
+    tx: &Transaction,
+    row: &mut Model,
+    domains: &[String],
+) -> Result<bool, DbErr> {
+    let Some(after) = row.clean_up_after else { return Ok(true) };
+    let records = scim_user::batch_after(tx, row.id, after).await?;
+    let Some(last) = records.last() else { return Ok(true) };
+    row.clean_up_after = Some(last.sort_key);
+    given_up_addresses::note(tx, row, domains, &records).await?;
+    if row.is_deleted {
+        let accounts = Vec::from_iter(records.iter().map(|record| record.user_id));
+        directory_binding::delete_records(tx, row.id, &accounts).await?;
+    }
+    Ok(records.len() < scim_user::BATCH)
+}
+
+/// Unlinks and releases the next accounts of a deleted directory. Returns true if they were the last.
+async fn release_accounts(tx: &Transaction, directory: Uuid, now: Time) -> Result<bool, DbErr> {
+    let next = |column| {
+        let ids = lock_accounts(column, directory).select_only().column(user::Column::Id);
+        ids.into_tuple::<Uuid>().all(&**tx)
+    };
+    let linked = next(user::Column::DirectoryId).await?;
+    directory_binding::unlink(tx, user::Column::Id.is_in(linked.iter().copied()), now).await?;
+    let provisioned = next(user::Column::ProvisionedBy).await?;
+    directory_binding::release_all(tx, &provisioned, now).await?;
+    Ok(linked.len() < session::PART && provisioned.len() < session::PART)
+}
+
+/// Selects and locks one batch of the accounts that name a directory in this column.
+fn lock_accounts(column: user::Column, directory: Uuid) -> Select<user::Entity> {
+    let accounts = user::Entity::find().filter(column.eq(directory));
+    accounts.limit(session::PART as u64).lock(LockType::NoKeyUpdate)
 }

@@ -34,7 +34,7 @@ use crate::{
         issuer::IssuerKind,
     },
     entity::{
-        directory,
+        directory, directory_binding,
         directory_conflict::{self, Claimant},
         scim_user::given_up_addresses,
         user,
@@ -138,6 +138,14 @@ pub(super) async fn find_account(
                 "a person wanted to connect their account to the identity of another one",
             )));
         }
+        let identifiers = directory_binding::read_identifiers(database, row, &user).await?;
+        if identifiers.compare_subject(&claims.subject) == Identifier::Other {
+            let email = EmailAddress::parse(&user.email).ok();
+            let by_session = find_by_rule(identity, row, &domains, claims, email.as_ref()).await?;
+            if let Some(conflict) = by_session.conflict {
+                return Ok(Err(Failure::of_conflict(conflict)));
+            }
+        }
         matched.account = Some(user);
     } else if let Some(invitee) = find_invitee(identity, pending).await? {
         let invited = claims
@@ -235,7 +243,7 @@ async fn find_by_rule(
         name: claims.name.clone().map(|it| it.display_name).unwrap_or_default(),
         email: email.cloned().map(String::from).unwrap_or_default(),
     };
-    let candidates = Candidates::of_sign_in(database, claimant, domains, email).await?;
+    let candidates = Candidates::of_sign_in(database, row, claimant, domains, email).await?;
     let account = match candidates.decide(&identity.clock) {
         Ok(Some(account)) => account,
         other => return Ok(Found { conflict: other.err(), ..Found::default() }),
@@ -266,7 +274,7 @@ pub(super) fn check_usable(
     user: &user::Model,
 ) -> Result<(), Failure> {
     let id = user.id;
-    if user.directory_id == Some(row.id) && user.directory_subject != claims.subject {
+    if directory_binding::of_link(row, user).compare_subject(&claims.subject) == Identifier::Other {
         let reason = format!("the address is that of the account {id}, which has another subject");
         return Err(Failure::new(AddressReused, reason));
     }

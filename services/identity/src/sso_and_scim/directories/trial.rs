@@ -88,7 +88,7 @@ fn account(row: &directory::Model, user: Result<&user::Model, &Failure>) -> Dire
     match user {
         Ok(user) => {
             let action = match user.status {
-                _ if user.directory_id == Some(row.id) => "open the linked account",
+                _ if user.subject_at(row.id).is_some() => "open the linked account",
                 user::Status::Invited => "activate the invited account",
                 _ if user.is_platform_owner || !user.has_own_way_in() => "link the account",
                 _ if !user.has_password => {

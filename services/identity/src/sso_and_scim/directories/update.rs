@@ -1,5 +1,5 @@
 use api::identity::v1::{UpdateDirectoryRequest, UpdateDirectoryResponse};
-use kernel::{Fields, Malformed, Mask, Uuid, parse_id};
+use kernel::{Fields, Malformed, Mask, parse_id};
 use sea_orm::{ActiveModelTrait, IntoActiveModel};
 use service::Caller;
 
@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     Identity,
-    entity::{directory, directory_domain, scim_user::given_up_addresses},
+    entity::{directory, directory_domain},
     error::Error,
     foundation::permissions::require_operator,
 };
@@ -75,17 +75,14 @@ pub(crate) async fn update(
     }
     saved?;
     index::store(&tx, &settings.row, &settings.domains).await?;
-    let mut ended = Vec::new();
-    // These steps read the directory's people and refuse nothing, so a dry run skips them.
-    if !validate_only {
-        given_up_addresses::change_domains(&tx, &before, &settings.domains).await?;
-        if directory_domain::of(&tx, id).await?.iter().any(|it| !settings.domains.contains(it)) {
-            ended =
-                removed_domains::sign_out_batch(identity, &tx, id, &settings.domains, Uuid::nil())
-                    .await?;
-        }
-    }
+    let former_domains = directory_domain::of(&tx, id).await?;
     settings.save_domains(&tx).await?;
+    let mut ended = Vec::new();
+    // This step reads the directory's people and refuses nothing, so a dry run skips it.
+    if !validate_only {
+        ended =
+            removed_domains::begin(identity, &tx, settings.row.clone(), &former_domains).await?;
+    }
     let named = CHANGEABLE.into_iter().filter(|name| mask.has(name)).map(str::to_owned).collect();
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, named).await?;
     if !validate_only {

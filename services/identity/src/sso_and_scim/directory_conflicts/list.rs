@@ -1,12 +1,13 @@
 use api::identity::v1::{
-    DirectoryConflict, DirectoryConflictKind as Kind, ListDirectoryConflictsRequest,
-    ListDirectoryConflictsResponse,
+    ConflictDecision, DirectoryConflict, DirectoryConflictKind as Kind,
+    ListDirectoryConflictsRequest, ListDirectoryConflictsResponse,
 };
 use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Caller;
 
+use super::decisions;
 use crate::{
     Identity,
     entity::{
@@ -35,10 +36,7 @@ pub(crate) async fn list(
     require_owner(identity, caller).await?;
 
     let database = identity.database.read();
-    directory::Entity::find_by_id(directory)
-        .one(database)
-        .await?
-        .ok_or(Error::DirectoryNotFound)?;
+    directory::by_id(directory).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let open = id.map_or_else(Entity::find, Entity::find_by_id);
     let open =
         open.filter(Column::DirectoryId.eq(directory)).filter(Column::IsSamePerson.is_null());
@@ -59,12 +57,15 @@ pub(crate) async fn list(
             }
             _ => None,
         };
+        let offered = decisions::offered(database, &row, account).await?;
         conflicts.push(DirectoryConflict {
             id: row.id.to_string(),
             kind: row.kind,
             is_sso: row.is_sso,
-            can_be_same: row.can_be_same(account),
-            can_be_different: row.can_be_different(account),
+            can_be_same: offered.contains(&ConflictDecision::SamePerson),
+            can_be_different: offered.contains(&ConflictDecision::DifferentPerson),
+            can_be_separate_identifiers: offered.contains(&ConflictDecision::SeparateIdentifiers),
+            can_be_new_identifiers: offered.contains(&ConflictDecision::NewIdentifiers),
             is_inactive: !row.is_claimant_active,
             is_predecessor: row.is_predecessor(account),
             attempted_at: Some(api::timestamp(row.attempted_at)),

@@ -1,12 +1,19 @@
 use api::identity::v1::{
-    ConflictDecision, DirectoryConflictKind as Kind, ResolveDirectoryConflictRequest,
-    ResolveDirectoryConflictResponse, UserChange,
+    ConflictDecision, DirectoryConflictKind as Kind, IdentifierRelation,
+    ResolveDirectoryConflictRequest, ResolveDirectoryConflictResponse, UserChange,
 };
-use db::{Connection, Transaction};
+use db::{
+    Connection, Transaction,
+    migration::{Feature, is_blocked},
+};
 use kernel::{EmailAddress, Fields, Malformed, Uuid, parse_id};
-use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _, QuerySelect as _};
+use sea_orm::{
+    ActiveModelTrait as _, ColumnTrait as _, EntityTrait as _, IntoActiveModel as _,
+    QueryFilter as _, QuerySelect as _,
+};
 use service::Caller;
 
+use super::decisions;
 use crate::{
     Identity,
     accounts::users::suspension::add_cause,
@@ -15,19 +22,21 @@ use crate::{
         passwords::hashing::random_hash,
     },
     entity::{
-        directory_conflict::{Entity, Model},
+        directory, directory_binding,
+        directory_conflict::{Column, Entity, Model},
         former_address,
+        former_user::{RemovalReason, remove_user},
         scim_user::{self, given_up_addresses},
         user::{self, Cause, Status},
     },
     error::Error,
     foundation::{
         email_addresses::{free_address, placeholder},
-        events::{Actor, publish_names},
+        events::{Actor, publish_change, publish_names},
         links::revocation,
         permissions::require_owner,
     },
-    sso_and_scim::scim_provisioning,
+    sso_and_scim::{directories, scim_provisioning},
 };
 
 /// Accounts that swap their addresses in one decision about a directory's conflict.
@@ -37,7 +46,8 @@ const MAX_SWAP_ACCOUNTS: usize = 10;
 ///
 /// The refused request is not repeated: the person may have left since, and the directory could not have said so.
 ///
-/// Only the platform owner may do this. Events: `identity.user.changed.v1`, `identity.session.logout.v1`.
+/// Only the platform owner may do this. Events: `identity.user.changed.v1`, `identity.session.logout.v1`, or
+/// `identity.directory.changed.v1`.
 pub(crate) async fn resolve(
     identity: &Identity,
     caller: &Caller,
@@ -46,23 +56,25 @@ pub(crate) async fn resolve(
     let decision = request.decision();
     let ResolveDirectoryConflictRequest { id, decision: _ } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    let is_same = match decision {
-        ConflictDecision::SamePerson => true,
-        ConflictDecision::DifferentPerson => false,
-        ConflictDecision::Unspecified => {
-            return Err(
-                Fields::rejected("decision", Malformed("same_person or different_person")).into()
-            );
-        }
-    };
+    if decision == ConflictDecision::Unspecified {
+        let expected =
+            Malformed("same_person, different_person, separate_identifiers or new_identifiers");
+        return Err(Fields::rejected("decision", expected).into());
+    }
+    let is_same = decision == ConflictDecision::SamePerson;
     require_owner(identity, caller).await?;
     let database = identity.database.read();
     let found = Entity::find_by_id(id).one(database).await?.ok_or(Error::ConflictNotFound)?;
     let Model { directory_id, account_id, .. } = found;
     let account = user::Entity::find_by_id(account_id).one(database).await?;
     let account = account.ok_or(Error::ConflictNotFound)?;
-    let effect = effect_of(database, &found, &account, is_same).await?;
+    let effect = effect_of(database, &found, &account, decision).await?;
 
+    if matches!(effect, Effect::ChangeDirectory | Effect::TakeRecord(_))
+        && is_blocked(database, Feature::ConflictDecisions).await?
+    {
+        return Err(Error::UpgradeInProgress);
+    }
     if effect == Effect::Deactivate {
         let deactivated =
             scim_provisioning::people::deactivate(identity, directory_id, account_id).await;
@@ -72,20 +84,33 @@ pub(crate) async fn resolve(
     if matches!(effect, Effect::Retire { has_record: true }) {
         scim_provisioning::leave_groups(identity, directory_id, account_id).await?;
     }
+    if let Effect::TakeRecord(from) = effect {
+        scim_provisioning::copy_groups(identity, directory_id, from, account_id).await?;
+    }
 
     let tx = identity.database.begin().await?;
+    let directory = directory::lock(&tx, directory_id).await?.ok_or(Error::ConflictNotFound)?;
     let account = user::lock(&tx, account_id).await?.ok_or(Error::ConflictNotFound)?;
     let conflict = Entity::find_by_id(id).lock_exclusive().one(&*tx).await?;
     let conflict = conflict.ok_or(Error::ConflictNotFound)?;
     // A deactivation has ended the conflict's cause by now.
     if effect != Effect::Deactivate
-        && effect != effect_of(&tx, &conflict, &account, is_same).await?
+        && effect != effect_of(&tx, &conflict, &account, decision).await?
     {
         return Err(Error::ConflictNotResolved);
     }
     let mut change = Change { identity, tx: &tx, caller, is_same, account, ended: Vec::new() };
     match effect {
-        Effect::HandOver => change.same_person(&conflict).await?,
+        Effect::ChangeDirectory => {
+            change.change_directory(directory, &conflict, decision).await?;
+            tx.commit().await?;
+            return Ok(ResolveDirectoryConflictResponse {});
+        }
+        Effect::HandOver => change.same_person(&directory, &conflict).await?,
+        Effect::TakeRecord(from) => {
+            change.same_person(&directory, &conflict).await?;
+            change.take_record(&directory, from).await?;
+        }
         Effect::Move(email) => change.take_address(email).await?,
         Effect::Retire { .. } => change.retire(directory_id).await?,
         Effect::Deactivate | Effect::Keep => {}
@@ -101,7 +126,9 @@ pub(crate) async fn resolve(
         attempted_at: identity.clock.now(),
         ..conflict
     };
-    decided.into_active_model().reset_all().update(&*tx).await?;
+    // A conflict has gone with its `own_account`, if that was removed.
+    let update = Entity::update_many().set(decided.into_active_model().reset_all());
+    update.filter(Column::Id.eq(id)).exec(&*tx).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(ResolveDirectoryConflictResponse {})
@@ -111,9 +138,15 @@ pub(crate) async fn resolve(
 #[derive(PartialEq, Eq)]
 enum Effect {
     HandOver,
+    /// It is handed over, and gets the SCIM record of this unused account.
+    TakeRecord(Uuid),
+    /// The decision is about all accounts of the directory.
+    ChangeDirectory,
     Keep,
     Move(EmailAddress),
-    Retire { has_record: bool },
+    Retire {
+        has_record: bool,
+    },
     Deactivate,
 }
 
@@ -122,18 +155,24 @@ async fn effect_of(
     connection: &Connection,
     conflict: &Model,
     account: &user::Model,
-    is_same: bool,
+    decision: ConflictDecision,
 ) -> Result<Effect, Error> {
     if !conflict.is_open(connection, account).await? {
         return Err(Error::ConflictNotFound);
     }
-    let resolves = if is_same { Model::can_be_same } else { Model::can_be_different };
-    if !resolves(conflict, account) {
+    if !decisions::offered(connection, conflict, account).await?.contains(&decision) {
         return Err(Error::ConflictNotResolved);
     }
+    let is_same = match decision {
+        ConflictDecision::SamePerson => true,
+        ConflictDecision::DifferentPerson => false,
+        _ => return Ok(Effect::ChangeDirectory),
+    };
     let new_address = match (conflict.kind(), is_same) {
         (Kind::LateDelete, true) => return Ok(Effect::Deactivate),
-        (_, true) => return Ok(Effect::HandOver),
+        (_, true) => {
+            return Ok(conflict.own_account_id.map_or(Effect::HandOver, Effect::TakeRecord));
+        }
         (Kind::Alias | Kind::LateDelete, false) => return Ok(Effect::Keep),
         (_, false) if conflict.is_predecessor(account) => return Ok(Effect::Keep),
         // A colleague who was only renamed stays in.
@@ -157,7 +196,52 @@ struct Change<'a> {
 }
 
 impl Change<'_> {
-    async fn same_person(&mut self, conflict: &Model) -> Result<(), Error> {
+    /// Stores a decision about all identifiers of a locked directory. The conflicts that it covers lose their cause.
+    async fn change_directory(
+        &self,
+        mut directory: directory::Model,
+        conflict: &Model,
+        decision: ConflictDecision,
+    ) -> Result<(), Error> {
+        let Self { identity, tx, caller, .. } = *self;
+        let field = if decision == ConflictDecision::SeparateIdentifiers {
+            directory.identifier_relation = IdentifierRelation::Separate.into();
+            "separate_identifiers"
+        } else {
+            let known = directory_binding::read_identifiers(tx, &directory, &self.account).await?;
+            let have_both_changed = decisions::have_both_changed(conflict, known);
+            directory.subject_generation += i32::from(have_both_changed || conflict.is_sso);
+            directory.external_id_generation += i32::from(have_both_changed || !conflict.is_sso);
+            "new_identifiers"
+        };
+        Entity::delete_by_id(conflict.id).exec(&**tx).await?;
+        Ok(directories::save_change(identity, tx, caller, directory, field).await?)
+    }
+
+    /// Removes the unused account `from`, and gives this one its SCIM record. The directory has sent that as active.
+    async fn take_record(&mut self, directory: &directory::Model, from: Uuid) -> Result<(), Error> {
+        let Self { identity, tx, caller, .. } = *self;
+        let id = self.account.id;
+        let now = identity.clock.now();
+        let unused = user::lock(tx, from).await?;
+        let stored = scim_user::Entity::find_by_id((from, directory.id)).one(&**tx).await?;
+        let (unused, stored) = unused.zip(stored).ok_or(Error::ConflictNotFound)?;
+        remove_user(tx, &unused, RemovalReason::ReplacedBy(id), now).await?;
+        publish_change(identity, tx, from, UserChange::Disposed, Some(caller), Some(id)).await?;
+
+        let record = scim::User { active: true, ..stored.parse_record()? };
+        let row =
+            scim_user::Model { user_id: id, updated_at: now, ..stored }.with_record(&record)?;
+        directory_binding::provision(&mut self.account, directory.id, now);
+        directory_binding::save_record(tx, directory, &self.account, None, &row).await?;
+        self.save(UserChange::Updated, "provisioned_by_id").await
+    }
+
+    async fn same_person(
+        &mut self,
+        directory: &directory::Model,
+        conflict: &Model,
+    ) -> Result<(), Error> {
         let Self { identity, tx, .. } = *self;
         let id = self.account.id;
         self.account.given_up_email = None;
@@ -172,12 +256,23 @@ impl Change<'_> {
             self.ended.extend(reset_state::remove_all(identity, tx, self.account.clone()).await?);
             self.account = user::lock(tx, id).await?.ok_or(Error::UserNotFound)?;
         }
-        // The person may have a new subject. Their next sign-in links them again.
         let has_old_link = conflict.is_sso || conflict.kind() == Kind::Successor;
-        if has_old_link && self.account.directory_id == Some(conflict.directory_id) {
-            self.account.directory_id = None;
-            self.account.directory_subject.clear();
-            self.account.passwordless_since = None;
+        if has_old_link && self.account.subject_at(directory.id).is_some() {
+            if conflict.is_sso {
+                directory_binding::link(
+                    tx,
+                    directory,
+                    &mut self.account,
+                    &conflict.claimant_id,
+                    true,
+                )
+                .await?;
+            } else {
+                // The person may have a new subject too. Their next sign-in links them again.
+                let unlinked =
+                    directory_binding::unlink(tx, user::Column::Id.eq(id), identity.clock.now());
+                self.account = unlinked.await?.pop().ok_or(Error::UserNotFound)?;
+            }
             self.save(UserChange::Updated, "directory_id").await?;
             self.ended.extend(identity.end_directory_sessions(tx, &[id]).await?);
         }
@@ -201,14 +296,13 @@ impl Change<'_> {
         let id = self.account.id;
         // A leaver keeps their identifier, by which the directory can bring them back.
         if !self.account.has_cause(Cause::Directory) {
-            self.account.leaver_external_id_hash = None;
+            directory_binding::note_leaver(&mut self.account, None)?;
         }
         self.suspend().await?;
         remove_links(self.identity, self.tx, &self.account, Some(Actor::Caller(self.caller)))
             .await?;
         self.set_address(placeholder(id)).await?;
-        scim_user::Entity::delete_by_id((id, directory)).exec(&**self.tx).await?;
-        Ok(())
+        Ok(directory_binding::delete_records(self.tx, directory, &[id]).await?)
     }
 
     async fn suspend(&mut self) -> Result<(), Error> {

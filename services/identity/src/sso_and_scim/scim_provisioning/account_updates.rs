@@ -3,8 +3,8 @@
 //! | The account's address is | The record is active | The record is inactive |
 //! |---|---|---|
 //! | at the directory's domains | The name and the address follow | The name follows, and the account is suspended |
-//! | at a domain that was renamed | A linked account follows | The account is suspended |
-//! | elsewhere by now | The request is refused | The account is released, and suspended only if it has no way in |
+//! | at a domain that it has dropped | A linked account follows to a remaining domain | The account is suspended |
+//! | at a domain that another directory has claimed since | The request is refused | Only the roles from groups end |
 //!
 //! A phone number is never copied, because the account's number can be a second factor. No email is sent.
 
@@ -23,7 +23,7 @@ use crate::{
     authentication::passwords::hashing::random_hash,
     domain::name_parts::with_fitting_parts,
     entity::{
-        directory_conflict, former_address, scim_user,
+        directory_binding, directory_conflict, former_address, scim_user,
         user::{self, Cause, Status},
     },
     error::Error,
@@ -43,6 +43,8 @@ pub(super) struct Update<'a> {
     /// `None` for a new record.
     pub before: Option<&'a scim::User>,
     pub after: &'a scim::User,
+    /// The row that stores `after`.
+    pub row: &'a scim_user::Model,
     /// True if the record is about to be deleted. Then `after` is inactive.
     pub deletes: bool,
 }
@@ -62,7 +64,7 @@ impl Update<'_> {
         let Call { identity, directory, .. } = *self.call;
         let account = &mut account;
         refuse_owner(account)?;
-        if !account.is_at(self.domains) && !self.brings_back(account).await? {
+        if !self.reaches(account).await? {
             return self.release(account).await;
         }
         let is_adopted = self.before.is_none() && account.status != Status::Invited;
@@ -80,7 +82,7 @@ impl Update<'_> {
             _ if self.deletes => "The account is deactivated, and has no password.",
             (true, _) if is_adopted => "An existing account was adopted.",
             (false, _) if is_adopted => "An existing account was adopted and deactivated.",
-            (true, true) if account.has_own_way_in() && account.directory_id != Some(directory) => {
+            (true, true) if account.has_own_way_in() && account.subject_at(directory).is_none() => {
                 "The account was reactivated without its password. The person signs in with SSO."
             }
             (true, true) => "The account was reactivated.",
@@ -94,7 +96,7 @@ impl Update<'_> {
         if account.has_cause(Cause::Directory) {
             directory_conflict::settle_returned(self.tx, account.id).await?;
             // Without a subject or a stable `externalId`, nothing tells a successor from the leaver.
-            if account.directory_id != Some(directory) {
+            if account.subject_at(directory).is_none() {
                 self.close(account).await?;
             }
         }
@@ -124,6 +126,7 @@ impl Update<'_> {
 
     /// Makes the directory the one that provisions the account. An invited account becomes active without a password.
     async fn adopt(&self, account: &mut user::Model) -> Result<(), Refusal> {
+        directory_binding::provision(account, self.call.directory, self.call.identity.clock.now());
         if account.status == Status::Invited {
             let local_part = account.email.split('@').next().unwrap_or_default();
             // The stored name does not count, because another tenant may have typed it.
@@ -138,14 +141,7 @@ impl Update<'_> {
             account.expiry_mailed_at = None;
             // An enrolment may be waiting for its second factor.
             revocation::end_all(self.tx, account.id, self.call.identity.clock.now()).await?;
-        } else if !account.has_password {
-            // An imported account may never have had a password. It must not count as new.
-            account.password_changed_at.get_or_insert(self.call.identity.clock.now());
         }
-        // A suspension from before is not this directory's to lift. Without bits, it counts as an administrator's.
-        account.suspension_causes = 0;
-        account.given_up_email = None;
-        account.provisioned_by = Some(self.call.directory);
         self.save(account, UserChange::Updated, "provisioned_by_id").await
     }
 
@@ -181,7 +177,7 @@ impl Update<'_> {
             );
         }
         // A new record has just been matched to the account with all its addresses.
-        let is_matched = self.before.is_none() || account.directory_id == Some(self.call.directory);
+        let is_matched = self.before.is_none() || account.subject_at(self.call.directory).is_some();
         if !account.is_new() && !is_matched && !is_placeholder(&account.email) {
             return Ok("The account keeps its email address until it is linked by an SSO sign-in.");
         }

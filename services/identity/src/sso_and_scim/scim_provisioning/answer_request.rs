@@ -6,7 +6,7 @@ use scim::Operation;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
 
 use super::{
-    Call, base_url, groups,
+    Call, base_url, groups, moved_records,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
     people, tokens,
 };
@@ -97,8 +97,9 @@ async fn run(
 ) -> Result<Reply, Refusal> {
     let AnswerScimRequestRequest { method, path, query, body, .. } = request;
     let base_url = base_url(identity);
-    let scim::Request { operation, projection } =
+    let scim::Request { mut operation, projection } =
         scim::parse(&base_url, method, path, query, body)?;
+    moved_records::follow(identity.database.read(), &mut operation).await?;
     let call = &Call { identity, directory, base_url, projection };
     match operation {
         Operation::Discovery(body) => Ok(Reply::ok(body)),

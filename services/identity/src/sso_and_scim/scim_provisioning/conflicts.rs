@@ -1,15 +1,16 @@
 //! The conflicts of a SCIM record.
 
 use api::identity::v1::DirectoryConflictKind as Kind;
-use db::Transaction;
 use kernel::Clock;
 
 use super::outcome::Refusal;
 use crate::{
-    domain::account_matching::{Address, Identifier, State, is_stable},
+    domain::{
+        account_matching::{Address, Identifier, State},
+        identifiers::Identifiers,
+    },
     entity::{
         directory_conflict::{Claimant, Model},
-        scim_user::{exact_hash, external_id_hash, is_linked_to_other},
         user,
     },
     sso_and_scim::candidates::{Account, Candidates},
@@ -19,39 +20,30 @@ use crate::{
 pub(super) const SUSPENDED: &str = "An account that may belong to this inactive user is now suspended, \
     and only an administrator can resume it. The conflict is listed on the directory's page in Usher.";
 
-/// Returns true if an active record may be another person's than the leaver who had it `before`.
+/// Returns true if the active record of `claimant` may be another person's than that of the account, who had it `before`.
+pub(super) fn is_successor(
+    claimant: &Claimant,
+    account: &user::Model,
+    known: &Identifiers,
+    before: &scim::User,
+) -> bool {
+    let sent = claimant.id.as_str();
+    if !account.is_deactivated_by(claimant.directory) || account.leaver_external_id_hash.is_none() {
+        return known.compare_external_id(sent) == Identifier::Other;
+    }
+    // For a leaver, even another nickname is a doubt. A provider may send the `externalId` only with its `POST`.
+    let is_omitted = sent.is_empty() && before.external_id.is_none();
+    let bound = known.stable_external_id().filter(|_| is_omitted);
+    let sent = bound.map_or(sent, |bound| &bound.value);
+    !account.has_left_as(Some(sent)) && !known.has_subject(sent)
+}
+
+/// Returns true if a successor's record shows that the account's last reactivation may have been for them.
 ///
 /// Okta deletes nobody. It reactivates a leaver's user for a successor with the same `userName`, and may send the new
 /// `externalId` only in its next request.
-pub(super) fn is_successor(
-    candidates: &Candidates,
-    account: &user::Model,
-    before: &scim::User,
-) -> bool {
-    let Claimant { directory, id, .. } = &candidates.claimant;
-    let left_as = &account.leaver_external_id_hash;
-    let was_reactivated = *left_as == external_id_hash(before)
-        && before.external_id.as_deref().is_some_and(is_stable)
-        && is_stable(id);
-    let is_subject = account.directory_id == Some(*directory) && account.directory_subject == *id;
-    account.provisioned_by == Some(*directory)
-        && (account.has_cause(user::Cause::Directory) || was_reactivated)
-        && left_as.as_ref().is_some_and(|it| *it != exact_hash(id))
-        && !is_subject
-        && !candidates.is_confirmed(account.id)
-}
-
-/// Returns true if a record gets the `externalId` of another person than the one whom its account is linked to.
-pub(super) async fn changes_person(
-    tx: &Transaction,
-    candidates: &Candidates,
-    account: &user::Model,
-    before: &scim::User,
-) -> Result<bool, Refusal> {
-    let Claimant { directory, id, .. } = &candidates.claimant;
-    Ok(before.external_id.as_ref() != Some(id)
-        && !candidates.is_confirmed(account.id)
-        && is_linked_to_other(tx, account, *directory, id).await?)
+pub(super) fn was_reactivated(account: &user::Model, known: &Identifiers) -> bool {
+    known.stable_external_id().is_some_and(|bound| account.has_left_as(Some(&bound.value)))
 }
 
 /// Returns the conflict of a user that exists. For a successor, it is about the user's own account.

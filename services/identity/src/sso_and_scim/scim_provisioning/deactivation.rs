@@ -3,7 +3,6 @@
 use api::identity::v1::UserChange;
 use db::Transaction;
 use kernel::Uuid;
-use sea_orm::{ActiveModelTrait as _, IntoActiveModel as _};
 
 use super::{Call, account_updates::Update, outcome::Refusal};
 use crate::{
@@ -13,7 +12,7 @@ use crate::{
     },
     domain::account_matching::may_be_leaver,
     entity::{
-        scim_user::{self, external_id_hash},
+        directory_binding,
         user::{self, Cause, Status},
     },
     foundation::events::Actor,
@@ -25,28 +24,15 @@ impl Update<'_> {
     pub(super) async fn deactivate(&self, account: &mut user::Model) -> Result<Vec<Uuid>, Refusal> {
         let Call { identity, directory, .. } = *self.call;
         if !account.has_cause(Cause::Directory) || self.before.is_none() {
-            self.note_leaver(account).await?;
+            let before = account.clone();
+            directory_binding::note_leaver(account, Some(self.row))?;
+            user::save(self.tx, &before, account).await?;
         }
         let ended = add_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
         if self.deletes {
             self.close(account).await?;
         }
         Ok(ended)
-    }
-
-    /// Notes who is leaving, so that no successor gets their account.
-    async fn note_leaver(&self, account: &mut user::Model) -> Result<(), Refusal> {
-        let sent = self.after.external_id.as_deref().unwrap_or_default();
-        // A deactivation is never refused, even if it already has the successor's identifier.
-        let names_other = self.before.is_some_and(|it| it.external_id != self.after.external_id)
-            && scim_user::is_linked_to_other(self.tx, account, self.call.directory, sent).await?;
-        account.leaver_external_id_hash = if names_other {
-            Some(scim_user::exact_hash(&account.directory_subject))
-        } else {
-            external_id_hash(self.after)
-        };
-        account.clone().into_active_model().reset_all().update(&**self.tx).await?;
-        Ok(())
     }
 
     /// Ends a leaver's own ways into their account.

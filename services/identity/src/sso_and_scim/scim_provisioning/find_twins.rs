@@ -41,6 +41,7 @@ pub(crate) async fn run(identity: &Identity, started_at: Time) -> Result<(), DbE
     let database = identity.database.read();
     let since = std::cmp::max(started_at, identity.clock.now() - RENEWAL);
     let due = directory::Entity::find()
+        .filter(Column::IsDeleted.eq(false))
         .filter(Column::TwinsSearchedAt.is_null().or(Column::TwinsSearchedAt.lt(since)))
         .order_by_with_nulls(Column::TwinsSearchedAt, Order::Asc, NullOrdering::First)
         .order_by_asc(Column::Id);
@@ -51,7 +52,7 @@ pub(crate) async fn run(identity: &Identity, started_at: Time) -> Result<(), DbE
             let rows = scim_user::batch_after(database, directory.id, after).await?;
             let Some(last) = rows.last() else { break };
             after = last.sort_key;
-            search(identity, directory.id, &domains, &rows).await?;
+            search(identity, &directory, &domains, &rows).await?;
         }
         let done = directory::Entity::update_many()
             .col_expr(Column::TwinsSearchedAt, Expr::value(identity.clock.now()))
@@ -63,21 +64,21 @@ pub(crate) async fn run(identity: &Identity, started_at: Time) -> Result<(), DbE
 
 async fn search(
     identity: &Identity,
-    directory: Uuid,
+    directory: &directory::Model,
     domains: &[String],
     rows: &[Model],
 ) -> Result<(), DbErr> {
     let database = identity.database.read();
     let records = rows.iter().map(|it| it.parse_record().map(scim::User::with_original_name));
     let records = records.collect::<Result<Vec<_>, _>>()?;
-    let keys = Vec::from_iter(records.iter().map(|it| Keys::new(directory, domains, it)));
+    let keys = Vec::from_iter(records.iter().map(|it| Keys::new(directory.id, domains, it)));
     let holders = Keys::holders(database, &keys).await?;
     for ((row, record), keys) in rows.iter().zip(&records).zip(&keys) {
         if !holders.iter().any(|it| may_be_twin(row, it) && keys.is_held_by(it)) {
             continue;
         }
         let account = user::Entity::find_by_id(row.user_id).one(database).await?;
-        let Some(account) = account.filter(|it| it.provisioned_by == Some(directory)) else {
+        let Some(account) = account.filter(|it| it.provisioned_by == Some(directory.id)) else {
             continue;
         };
         let mut candidates =

@@ -31,7 +31,7 @@ pub(crate) async fn get_status(
     require_owner(identity, caller).await?;
 
     let database = identity.database.read();
-    directory::Entity::find_by_id(id).one(database).await?.ok_or(Error::DirectoryNotFound)?;
+    let directory = directory::by_id(id).one(database).await?.ok_or(Error::DirectoryNotFound)?;
     let tokens = scim_token::Entity::find().filter(scim_token::Column::DirectoryId.eq(id));
     let mut tokens = tokens.all(database).await?;
     tokens.retain(|it| it.is_valid(identity.clock.now()));
@@ -49,6 +49,7 @@ pub(crate) async fn get_status(
         .filter(user::Column::ProvisionedBy.eq(id));
     let named = named.all(database).await?;
     Ok(GetScimStatusResponse {
+        identifier_relation: directory.identifier_relation,
         url: base_url(identity),
         tokens: tokens.into_iter().map(describe_token).collect(),
         active_users: count_users(database, id, true).await?,

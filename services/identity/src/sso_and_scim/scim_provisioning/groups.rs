@@ -27,10 +27,11 @@ use crate::{
     Identity,
     entity::{directory_domain, scim_user, user},
     error::Error,
+    foundation::email_addresses::is_placeholder,
 };
 
 /// The most members that one query looks up. Databases limit its parameters.
-const PART: usize = 500;
+pub(super) const PART: usize = 500;
 /// The size of a page of groups from the organisation service. 50,000 members need about half of it.
 const RESPONSE_BYTES: usize = 4 * 1024 * 1024;
 
@@ -140,6 +141,39 @@ pub(crate) async fn leave_groups(
     removed.map(drop).map_err(|status| Error::Peer(Box::new(status)))
 }
 
+/// Adds the user `to` to all groups of a directory that have the user `from`.
+pub(crate) async fn copy_groups(
+    identity: &Identity,
+    directory: Uuid,
+    from: Uuid,
+    to: Uuid,
+) -> Result<(), Error> {
+    let failure = |status| Error::Peer(Box::new(status));
+    let mut client = client(identity)?;
+    let mut page = FindGroupsRequest {
+        directory_id: directory.to_string(),
+        member_id: Some(from.to_string()),
+        limit: 200,
+        ..Default::default()
+    };
+    loop {
+        let found = client.find_groups(page.clone()).await.map_err(failure)?.into_inner();
+        for group in found.groups {
+            let request = ChangeGroupRequest {
+                directory_id: directory.to_string(),
+                id: group.id,
+                added_ids: vec![to.to_string()],
+                ..Default::default()
+            };
+            client.change_group(request).await.map_err(failure)?;
+        }
+        page.offset += page.limit;
+        if page.offset >= found.total {
+            return Ok(());
+        }
+    }
+}
+
 /// The users of the directory among the members that a request names.
 #[derive(Default)]
 struct Members {
@@ -165,7 +199,7 @@ async fn check_members(call: &Call<'_>, ids: &BTreeSet<Uuid>) -> Result<Members,
         let accounts = accounts.select_only().columns([user::Column::Id, user::Column::Email]);
         let accounts: Vec<(Uuid, String)> = accounts.into_tuple().all(database).await?;
         for (id, email) in accounts {
-            if user::has_domain(&email, &domains) {
+            if user::has_domain(&email, &domains) || is_placeholder(&email) {
                 members.accepted.insert(id);
             } else {
                 members.outside.insert(id);

@@ -7,7 +7,7 @@ use sea_orm::{
     QueryFilter as _,
 };
 
-use super::{Call, outcome::Refusal, people::lock_domains};
+use super::{Call, outcome::Refusal, people::lock_directory};
 use crate::entity::{
     directory_conflict,
     scim_user::{Column, Entity, Model},
@@ -30,7 +30,7 @@ pub(super) async fn defer_late_delete(
         .filter(Column::ReplacesSoftDeleted.eq(true))
         .filter(Column::IsActive.eq(true))
         .filter(Column::CreatedAt.gt(clock.now() - LATE_DELETE_TIMEOUT));
-    lock_domains(tx, call.directory).await?;
+    lock_directory(tx, call.directory).await?;
     let account = user::lock(tx, id).await?;
     let Some((account, row)) = account.zip(expected.one(&**tx).await?) else { return Ok(false) };
     let record = row.parse_record()?;

@@ -7,8 +7,8 @@ use db::Transaction;
 use kernel::Uuid;
 use scim::{Page, UserChange, UserFilter};
 use sea_orm::{
-    ActiveModelTrait as _, ColumnTrait as _, Condition, EntityTrait as _, IntoActiveModel as _,
-    PaginatorTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _, sea_query::LockType,
+    ColumnTrait as _, Condition, EntityTrait as _, PaginatorTrait as _, QueryFilter as _,
+    QueryOrder as _, QuerySelect as _, sea_query::LockType,
 };
 use serde_json::Value;
 
@@ -25,7 +25,7 @@ use crate::{
     accounts::users::{activation, removal::unused_accounts},
     domain::account_matching::{Identifier, State},
     entity::{
-        directory, directory_conflict, directory_domain,
+        directory, directory_binding, directory_conflict, directory_domain,
         scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
         user,
     },
@@ -76,10 +76,9 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
     // Each round but the last learns something that it cannot act on inside its transaction.
     for _ in 0..4 {
         let tx = call.identity.database.begin().await?;
-        let domains = lock_domains(&tx, call.directory).await?;
+        let (directory, domains) = lock_directory(&tx, call.directory).await?;
         let email = reachable_accounts::address_of(record, &domains)?;
-        let mut candidates =
-            Candidates::of_record(&tx, call.directory, &domains, record, true).await?;
+        let mut candidates = Candidates::of_record(&tx, &directory, &domains, record, true).await?;
         let hash = caseless_hash(&record.user_name);
         for found in &mut candidates.accounts {
             let has_name = found.record.as_ref().is_some_and(|it| it.user_name_hash == hash);
@@ -105,8 +104,11 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
             continue;
         }
         let account = match candidates.decide(&call.identity.clock) {
-            Ok(Some(found)) => found.user.clone(),
-            Ok(None) => {
+            // An invitation may be a successor's, and a deactivation would revoke it.
+            Ok(Some(found)) if record.active || found.candidate.state != State::Invited => {
+                found.user.clone()
+            }
+            Ok(_) => {
                 let clock = &call.identity.clock;
                 let stays_with_successor = !record.active
                     && candidates.accounts.iter().any(|it| it.user.email == email.as_str());
@@ -143,19 +145,22 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
             directory_conflict::settle(&tx, call.directory, candidates.claimant.hash(), None)
                 .await?;
         }
-        let mut row =
-            Model::new(&call.identity.clock, call.directory, account.id).with_record(record)?;
+        let known = directory_binding::of_link(&directory, &account);
+        let blank = Model::new(&call.identity.clock, call.directory, account.id);
+        let mut row = directory_binding::bind_record(&directory, &known, blank, record)?;
         let adopted = candidates.accounts.iter().find(|it| it.user.id == account.id);
         if let Some(earlier) = adopted.and_then(|it| it.record.as_ref()) {
             row.replaces_soft_deleted = earlier.parse_record()?.is_soft_deleted();
-            Entity::delete_by_id((account.id, call.directory)).exec(&*tx).await?;
+            directory_binding::delete_records(&tx, call.directory, &[account.id]).await?;
         }
-        return insert(call, tx, &domains, record, row, account).await;
+        directory_binding::save_record(&tx, &directory, &account, None, &row).await?;
+        return adopt(call, tx, &domains, record, row, account).await;
     }
     Err(scim::Error::new(503, "The account keeps changing. Try again later.").into())
 }
 
-async fn insert(
+/// Applies a new record to its account, and commits.
+async fn adopt(
     call: &Call<'_>,
     tx: Transaction,
     domains: &[String],
@@ -163,8 +168,8 @@ async fn insert(
     row: Model,
     account: user::Model,
 ) -> Result<Reply, Refusal> {
-    Entity::insert(row.clone().into_active_model()).exec_without_returning(&*tx).await?;
-    let update = Update { call, tx: &tx, domains, before: None, after: record, deletes: false };
+    let update =
+        Update { call, tx: &tx, domains, before: None, after: record, row: &row, deletes: false };
     let applied = update.apply(account).await?;
     let detail = commit(call, tx, applied).await?;
     Ok(Reply::created(row.user_id, describe(call, &row)?).with_detail(detail))
@@ -207,7 +212,7 @@ pub(super) async fn delete(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> 
     let tx = call.identity.database.begin().await?;
     // Another request may have reactivated the user in between.
     let (_, applied) = write(call, &tx, id, None, true).await?;
-    Entity::delete_by_id((id, call.directory)).exec(&*tx).await?;
+    directory_binding::delete_records(&tx, call.directory, &[id]).await?;
     Ok(Reply::no_content().with_detail(commit(call, tx, applied).await?))
 }
 
@@ -234,7 +239,7 @@ async fn write(
     change: Option<&UserChange>,
     deletes: bool,
 ) -> Result<(Model, Applied), Refusal> {
-    let domains = lock_domains(tx, call.directory).await?;
+    let (directory, domains) = lock_directory(tx, call.directory).await?;
     let account = user::lock(tx, id).await?;
     let stored = Entity::find_by_id((id, call.directory)).one(&**tx).await?;
     let (account, stored) = account.zip(stored).ok_or(scim::Error::not_found())?;
@@ -251,12 +256,19 @@ async fn write(
     }
     // A provider may rename a leaver to free their addresses. Their twin has the earlier ones.
     let person = if after.active { after.clone() } else { before.clone().with_original_name() };
-    let mut candidates =
-        Candidates::of_record(tx, call.directory, &domains, &person, false).await?;
+    let mut candidates = Candidates::of_record(tx, &directory, &domains, &person, false).await?;
     candidates.claimant.is_active = after.active;
-    let deactivates = after.active && conflicts::is_successor(&candidates, &account, &before);
-    let is_successor = deactivates
-        || after.active && conflicts::changes_person(tx, &candidates, &account, &before).await?;
+    // A person whom the platform owner has confirmed replaces the account's `externalId`, even with a nickname.
+    let is_confirmed = after.active && candidates.is_confirmed(id);
+    let known = directory_binding::identifiers(
+        &directory,
+        &account,
+        Some(&stored).filter(|_| !is_confirmed),
+    )?;
+    let is_successor = after.active
+        && !is_confirmed
+        && conflicts::is_successor(&candidates.claimant, &account, &known, &before);
+    let deactivates = is_successor && conflicts::was_reactivated(&account, &known);
     let conflict =
         conflicts::of_existing(&call.identity.clock, &mut candidates, &account, is_successor);
     if let Some(holder) = holder.filter(|_| after.active) {
@@ -266,9 +278,17 @@ async fn write(
     if let Some(conflict) = conflict.clone().filter(|_| is_successor) {
         return Err(Refusal { deactivates, ..conflicts::refusal(conflict) });
     }
-    let update =
-        Update { call, tx, domains: &domains, before: Some(&before), after: &after, deletes };
-    let applied = update.apply(account).await;
+    let mut row = directory_binding::bind_record(&directory, &known, stored.clone(), &after)?;
+    let update = Update {
+        call,
+        tx,
+        domains: &domains,
+        before: Some(&before),
+        after: &after,
+        row: &row,
+        deletes,
+    };
+    let applied = update.apply(account.clone()).await;
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
     if before.active && !after.active {
         applied.ended.extend(
@@ -294,11 +314,10 @@ async fn write(
     if holder.is_some() {
         applied.detail = "The user is inactive, and keeps their userName: the new one is taken.";
     }
-    if after == before {
-        return Ok((stored, applied));
+    if after != before {
+        row.updated_at = call.identity.clock.now();
     }
-    let row = Model { updated_at: call.identity.clock.now(), ..stored }.with_record(&after)?;
-    row.clone().into_active_model().reset_all().update(&**tx).await?;
+    directory_binding::save_record(tx, &directory, &account, Some(&stored), &row).await?;
     Ok((row, applied))
 }
 
@@ -316,11 +335,13 @@ async fn user_name_holder(
     Ok(holder.one(&**tx).await?.map(|it| it.user_id))
 }
 
-/// Returns the domains of a directory. Until the end of the transaction, nobody changes or deletes it.
-pub(super) async fn lock_domains(tx: &Transaction, id: Uuid) -> Result<Vec<String>, Refusal> {
-    let found = directory::Entity::find_by_id(id).lock(LockType::KeyShare).one(&**tx).await?;
-    found.ok_or(UNAUTHENTICATED)?;
-    Ok(directory_domain::of(tx, id).await?)
+/// Returns a directory with its domains. Until the end of the transaction, nobody changes these, or deletes it.
+pub(super) async fn lock_directory(
+    tx: &Transaction,
+    id: Uuid,
+) -> Result<(directory::Model, Vec<String>), Refusal> {
+    let found = directory::by_id(id).lock(LockType::KeyShare).one(&**tx).await?;
+    Ok((found.ok_or(UNAUTHENTICATED)?, directory_domain::of(tx, id).await?))
 }
 
 /// Commits a write, and returns its detail for the request log.

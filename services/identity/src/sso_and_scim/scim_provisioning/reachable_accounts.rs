@@ -1,17 +1,15 @@
-//! SCIM reaches only accounts at the directory's domains or linked to it, and never the platform owner.
+//! SCIM reaches only accounts at the domains that its directory has claimed last, and never the platform owner.
 
 use api::identity::v1::UserChange;
 use kernel::EmailAddress;
 
 use super::{
-    Call,
     account_updates::{Applied, Update},
     outcome::Refusal,
 };
 use crate::{
-    accounts::users::suspension::add_cause,
-    entity::{directory_domain, scim_user, user},
-    foundation::{email_addresses::is_placeholder, events::Actor},
+    entity::{directory_binding, domain_claim, scim_user, user},
+    foundation::email_addresses::is_placeholder,
 };
 
 /// Returns the address for the account of a record, or the refusal of a record without one.
@@ -30,20 +28,21 @@ pub(super) fn refuse_owner(account: &user::Model) -> Result<(), Refusal> {
 }
 
 impl Update<'_> {
-    /// Returns true if the record still reaches an account whose address is outside the domains.
-    pub(super) async fn brings_back(&self, account: &user::Model) -> Result<bool, Refusal> {
+    /// Returns true if the record applies to an account.
+    ///
+    /// At a domain that it has dropped, a directory only deactivates its people, or moves linked ones to its domains.
+    pub(super) async fn reaches(&self, account: &user::Model) -> Result<bool, Refusal> {
+        if account.is_at(self.domains) {
+            return Ok(true);
+        }
         let directory = self.call.directory;
-        let is_at_domains = |record| scim_user::address_of(record, self.domains).is_some();
-        let is_renamed = if account.directory_id == Some(directory) {
-            is_at_domains(self.after)
-        } else {
-            // A password has held the address back. The directory cannot move this account, but can still suspend it.
-            !self.after.active
-                && account.provisioned_by == Some(directory)
-                && self.before.is_some_and(is_at_domains)
+        let is_linked = account.subject_at(directory).is_some();
+        let applies = match self.after.active {
+            true => is_linked && scim_user::address_of(self.after, self.domains).is_some(),
+            false => is_linked || account.provisioned_by == Some(directory),
         };
-        Ok((is_renamed || is_placeholder(&account.email))
-            && directory_domain::is_unclaimed(self.tx, account, directory).await?)
+        Ok((applies || is_placeholder(&account.email))
+            && domain_claim::may_act(self.tx, directory, account).await?)
     }
 
     /// Ends the provisioning of an account that has left the domains, and with it the roles that groups gave.
@@ -53,20 +52,11 @@ impl Update<'_> {
                 The platform owner can add its domain again, or separate the account.";
             return Err(scim::Error::new(403, detail).into());
         }
-        let Call { identity, directory, .. } = *self.call;
+        if account.provisioned_by == Some(self.call.directory) {
+            directory_binding::release(self.tx, account).await?;
+            self.save(account, UserChange::Updated, "provisioned_by_id").await?;
+        }
         let detail = "The account has left the directory's domains, so only its group roles end.";
-        let mut applied = Applied { detail, ..Applied::default() };
-        if account.provisioned_by != Some(directory) {
-            return Ok(applied);
-        }
-        // Otherwise the release would let its mailbox choose a first password.
-        if !account.has_own_way_in() && account.directory_id.is_none() {
-            let by = Actor::Directory(directory);
-            applied.ended = add_cause(identity, self.tx, account, by).await?;
-            applied.detail = "The account has left the domains, and only staff can resume it.";
-        }
-        account.provisioned_by = None;
-        self.save(account, UserChange::Updated, "provisioned_by_id").await?;
-        Ok(applied)
+        Ok(Applied { detail, ..Applied::default() })
     }
 }

@@ -1,22 +1,27 @@
 use api::identity::v1::*;
+use kernel::Uuid;
 use prost::Message as _;
 use prost_types::FieldMask;
 use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, sea_query::Expr,
+    ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, IntoActiveModel as _,
+    QueryFilter as _, QueryOrder as _, sea_query::Expr,
 };
 use serde_json::{Value, json};
 use testkit::{Issuer, TestInfra};
 
 use crate::{
-    entity::user,
-    testing::{Caller, TestService},
+    entity::{scim_user, user},
+    testing::{Caller, TestService, reason},
 };
 
 mod accounts;
+mod clean_up;
 mod conflicts;
 mod domains;
 mod doubtful_addresses;
 mod groups;
+mod identifiers;
+mod inactive_invitees;
 mod name_parts;
 mod open_conflicts;
 mod passwordless;
@@ -39,7 +44,10 @@ struct Scene {
 
 impl Scene {
     async fn set(test_infra: TestInfra) -> Self {
-        let fixture = TestService::without_jobs(test_infra).await;
+        Self::on(TestService::without_jobs(test_infra).await).await
+    }
+
+    async fn on(fixture: TestService) -> Self {
         let (issuer, directory) = fixture.with_directory(false).await;
         let owner = fixture.owner().await;
         let mut scene = Self { fixture, issuer, directory, owner, token: String::new() };
@@ -82,6 +90,52 @@ impl Scene {
             ..Default::default()
         };
         self.owner.directories().update_directory(request).await.unwrap();
+    }
+
+    async fn delete_directory(&self, id: &str) {
+        let request = DeleteDirectoryRequest { id: id.to_owned() };
+        self.owner.directories().delete_directory(request).await.unwrap();
+    }
+
+    /// Has the help desk send a password reset link, and returns the outcome.
+    async fn send_reset_link(&self, id: &str) -> String {
+        let request = SendPasswordResetRequest { id: id.to_owned(), ..Default::default() };
+        reason(self.fixture.helpdesk().users().send_password_reset(request).await)
+    }
+
+    /// Changes the tables as another release would.
+    async fn execute(&self, sql: &str) {
+        self.fixture.database.write().execute_unprepared(sql).await.unwrap();
+    }
+
+    /// Stores copies of a linked SCIM user. They come first in every batch, and have names as identifiers.
+    async fn add_copies(&self, of: &str, count: usize) {
+        let database = self.fixture.database.write();
+        let key: (Uuid, Uuid) = (of.parse().unwrap(), self.directory.id.parse().unwrap());
+        let account = user::Entity::find_by_id(key.0).one(database).await.unwrap().unwrap();
+        let row = scim_user::Entity::find_by_id(key).one(database).await.unwrap().unwrap();
+        let record = scim::User { external_id: None, ..row.parse_record().unwrap() };
+        for numbers in Vec::from_iter(1..=count as u128).chunks(500) {
+            let mut accounts = Vec::new();
+            let mut rows = Vec::new();
+            for number in numbers {
+                let id = Uuid::from_u128(*number);
+                let email = format!("{number}@staff.example");
+                let record = scim::User { user_name: email.clone(), ..record.clone() };
+                let copy = scim_user::Model {
+                    user_id: id,
+                    sort_key: id,
+                    bound_external_id: None,
+                    ..row.clone()
+                };
+                rows.push(copy.with_record(&record).unwrap().into_active_model());
+                let copy =
+                    user::Model { id, directory_subject: email.clone(), email, ..account.clone() };
+                accounts.push(copy.into_active_model());
+            }
+            user::Entity::insert_many(accounts).exec_without_returning(database).await.unwrap();
+            scim_user::Entity::insert_many(rows).exec_without_returning(database).await.unwrap();
+        }
     }
 
     async fn status(&self) -> GetScimStatusResponse {

@@ -21,7 +21,7 @@ testkit::on_both_databases!(
     an_adopted_account_keeps_its_password_and_address,
     #[long_on_postgres]
     the_address_follows_but_not_to_a_deleted_name,
-    an_account_that_left_the_domains_is_only_released,
+    at_a_dropped_domain_a_directory_only_deactivates,
     each_cause_of_a_suspension_is_lifted_by_its_author,
     #[long_on_postgres]
     delete_keeps_the_account_and_erasure_removes_the_record,
@@ -195,7 +195,7 @@ async fn the_address_follows_but_not_to_a_deleted_name(test_infra: TestInfra) {
     assert_eq!(scene.changes(&id).await[1..], ["Suspended", "Email email", "Resumed"]);
 }
 
-async fn an_account_that_left_the_domains_is_only_released(test_infra: TestInfra) {
+async fn at_a_dropped_domain_a_directory_only_deactivates(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let id = scene.create(named(BOB)).await;
     let ada = scene.create(named(STAFF.0)).await;
@@ -205,13 +205,14 @@ async fn an_account_that_left_the_domains_is_only_released(test_infra: TestInfra
     scene.set_domains(&["new.example"]).await;
     assert_eq!(scene.get(&format!("/Users/{id}")).await.0, 200);
     assert_eq!(scene.patch(&id, named("bob@new.example")).await, 403);
-    assert_eq!(scene.patch(&id, json!({"displayName": "Gone", "active": false})).await, 200);
-    let bob = scene.user(&id).await;
-    assert_eq!((bob.status(), &*bob.display_name), (UserStatus::Suspended, "bob"));
-    assert_eq!(bob.provisioned_by_id, "");
+    for leaver in [&id, &ada] {
+        assert_eq!(scene.set_active(leaver, false).await, 200);
+        assert_eq!(scene.user(leaver).await.status(), UserStatus::Suspended);
+    }
+    unlink(&scene, &id).await;
     assert_eq!(resume(&scene, &id).await, "OK");
-    assert_eq!(scene.set_active(&ada, false).await, 200);
-    assert_eq!(scene.user(&ada).await.status(), UserStatus::Active, "she has a password");
+    assert_eq!(scene.set_active(&id, false).await, 200);
+    assert_eq!(scene.user(&id).await.status(), UserStatus::Active, "it is separated");
 
     unlink(&scene, &eve).await;
     assert_eq!(scene.user(&eve).await.provisioned_by_id, "");
@@ -221,7 +222,7 @@ async fn an_account_that_left_the_domains_is_only_released(test_infra: TestInfra
     let adopted = scene.user(&id).await;
     assert_eq!(scene.delete(&id).await, 204);
     assert_eq!(scene.user(&id).await, adopted);
-    assert_eq!(scene.changes(&id).await[1..], ["Suspended", "Updated provisioned_by_id"]);
+    assert_eq!(scene.changes(&id).await[1..], ["Suspended"]);
 }
 
 async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfra) {

@@ -15,17 +15,16 @@ use super::{
     sign_in::{account_of, vouched},
 };
 use crate::{
-    entity::{
-        self, session,
-        user::{Entity as Accounts, Model as Account},
-    },
-    testing::{STAFF, reason, staff},
+    entity::{self, session},
+    testing::{STAFF, staff},
 };
 
 testkit::on_both_databases!(
     #[long_on_postgres]
     a_removed_domain_signs_nobody_in,
-    a_large_directory_is_signed_out_in_batches,
+    a_domain_does_not_fall_back_to_its_first_directory,
+    #[long_on_postgres]
+    the_old_providers_deactivation_leaves_an_account_to_the_new_one,
     #[long_on_postgres]
     an_interrupted_deletion_keeps_its_batches_of_ended_sessions,
     #[long_on_postgres]
@@ -92,28 +91,33 @@ async fn a_removed_domain_signs_nobody_in(test_infra: TestInfra) {
     assert_eq!(account_of(&scene, staff()).await, Some(ada));
 }
 
-async fn a_large_directory_is_signed_out_in_batches(test_infra: TestInfra) {
+async fn a_domain_does_not_fall_back_to_its_first_directory(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let database = &scene.fixture.database;
-    let id: Uuid = account_of(&scene, staff()).await.unwrap().parse().unwrap();
-    let ada = Accounts::find_by_id(id).one(database.read()).await.unwrap().unwrap();
-    let first_batch = (1..=session::PART as u128).map(|number| Account {
-        id: Uuid::from_u128(number),
-        email: format!("{number}@{KEPT}"),
-        directory_subject: number.to_string(),
-        ..ada.clone()
-    });
-    let rows = Vec::from_iter(first_batch.map(|it| it.into_active_model()));
-    Accounts::insert_many(rows).exec_without_returning(database.write()).await.unwrap();
+    let ada = scene.create(named(STAFF.0)).await;
+    account_of(&scene, staff()).await.unwrap();
+    assert_eq!(account_of(&scene, vouched("successor", STAFF.0)).await, None);
+    scene.hand_over().await;
+    let all = entity::directory::all(scene.fixture.database.read()).await.unwrap();
+    let second = all.iter().map(|row| row.id.to_string()).find(|id| *id != scene.directory.id);
+    scene.delete_directory(&second.unwrap()).await;
 
-    scene.set_domains(&[KEPT]).await;
-    testkit::eventually("all batches are done", async || {
-        let all = entity::directory::all(database.read()).await.unwrap();
-        all[0].sign_out_after_id.is_none().then_some(())
-    })
-    .await;
-    let open = session::open(scene.fixture.test_infra.infra.clock.now());
-    assert!(open.all(database.read()).await.unwrap().iter().all(|it| it.user_id != id));
+    assert_eq!(scene.doubts().await, []);
+    assert_eq!(scene.sign_in_by_kept_domain(vouched("ada", MOVED)).await.failure(), DomainRemoved);
+    assert_eq!(scene.patch(&ada, named(MOVED)).await, 403);
+    assert_eq!(scene.set_active(&ada, false).await, 200);
+    scene.set_domains(&["staff.example"]).await;
+    assert_eq!(account_of(&scene, staff()).await, Some(ada), "it has claimed the domain again");
+}
+
+async fn the_old_providers_deactivation_leaves_an_account_to_the_new_one(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.create(named(BOB)).await;
+    let (issuer, _) = scene.hand_over().await;
+    assert_eq!(scene.set_active(&bob, false).await, 200);
+    assert_eq!(scene.user(&bob).await.provisioned_by_id, "");
+    assert_eq!(scene.send_reset_link(&bob).await, "DIRECTORY_REQUIRED");
+    let signed_in = scene.fixture.sign_in_at(&issuer, vouched("new", BOB)).await;
+    assert_eq!(signed_in.user.unwrap().id, bob);
 }
 
 async fn an_interrupted_deletion_keeps_its_batches_of_ended_sessions(test_infra: TestInfra) {
@@ -129,12 +133,10 @@ async fn an_interrupted_deletion_keeps_its_batches_of_ended_sessions(test_infra:
     };
     let sso = open_sessions().await.remove(0);
     let methods = session::SOCIAL_METHOD.to_owned();
-    let social = session::Model { methods, ends_at: None, ..sso.clone() };
-    for (model, count) in [(sso, session::PART), (social, session::PART + 1)] {
-        let rows = (0..count).map(|_| session::Model { id: clock.new_id(), ..model.clone() });
-        let rows = Vec::from_iter(rows.map(|it| it.into_active_model()));
-        session::Entity::insert_many(rows).exec_without_returning(database.write()).await.unwrap();
-    }
+    let social = session::Model { methods, ends_at: None, ..sso };
+    let rows = (0..=session::PART).map(|_| session::Model { id: clock.new_id(), ..social.clone() });
+    let rows = Vec::from_iter(rows.map(|row| row.into_active_model()));
+    session::Entity::insert_many(rows).exec_without_returning(database.write()).await.unwrap();
 
     // Without this table, the last transaction of each deletion fails.
     for (rename, remaining) in [
@@ -171,17 +173,13 @@ async fn a_handed_over_account_does_not_follow_its_old_provider(test_infra: Test
 async fn an_address_stays_given_up_when_its_domain_is_removed(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ann = scene.create(user(STAFF.0, "ann")).await;
-    let send_reset_link = async || {
-        let request = SendPasswordResetRequest { id: ann.clone(), ..Default::default() };
-        reason(scene.fixture.helpdesk().users().send_password_reset(request).await)
-    };
     scene.patch(&ann, named(NEW)).await;
     for domains in [&[KEPT][..], &[KEPT, "staff.example"]] {
         scene.set_domains(domains).await;
-        assert_eq!(send_reset_link().await, "PROVISIONED_BY_DIRECTORY", "{domains:?}");
+        assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY", "{domains:?}");
     }
     scene.patch(&ann, named(STAFF.0)).await;
-    assert_eq!(send_reset_link().await, "OK");
+    assert_eq!(scene.send_reset_link(&ann).await, "OK");
 }
 
 async fn a_deactivation_reaches_the_accounts_that_a_rename_left_behind(test_infra: TestInfra) {

@@ -45,6 +45,7 @@ async fn a_passwordless_account_keeps_its_address_and_is_only_released(test_infr
     assert_eq!(scene.patch(&id, named(BOB)).await, 200);
     assert!(scene.detail().await.contains("another sign-in method"));
     scene.set_domains(&["new.example"]).await;
+    scene.other_directory("staff.example").await;
     assert_eq!(scene.set_active(&id, false).await, 200);
     let ada = scene.user(&id).await;
     assert_eq!((&*ada.email, ada.status()), (STAFF.0, UserStatus::Active));

@@ -27,8 +27,8 @@ testkit::on_both_databases!(
     uuids_are_compared_only_once_an_account_shows_that_there_is_no_broker,
 );
 
-const ANN: &str = "00ub0oNGTSWTBKOLGLNR";
-const ALAN: &str = "00u1f96ECLNVOKVMUSEA";
+pub(super) const ANN: &str = "00ub0oNGTSWTBKOLGLNR";
+pub(super) const ALAN: &str = "00u1f96ECLNVOKVMUSEA";
 
 async fn a_linked_account_is_not_adopted_under_another_okta_id(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;

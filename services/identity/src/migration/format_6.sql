@@ -1,0 +1,28 @@
+-- Each column has a constant default or none, so no table is rewritten.
+
+-- Whether the directory's subjects and `externalId`s are comparable. A timer scans those that earlier releases create.
+ALTER TABLE directories ADD COLUMN identifier_relation integer NOT NULL DEFAULT 0;
+CREATE INDEX directories_unscanned ON directories (id) WHERE identifier_relation = 0;
+
+-- The first stable `externalId`. While it is null, that of the record counts. SCIM waits for one scan of the table.
+ALTER TABLE scim_users ADD COLUMN bound_external_id text;
+CREATE INDEX scim_users_bound ON scim_users (bound_external_id, directory_id) WHERE bound_external_id IS NOT NULL;
+
+-- An identifier from an earlier generation than its directory's may be replaced.
+ALTER TABLE directories ADD COLUMN subject_generation integer NOT NULL DEFAULT 0;
+ALTER TABLE directories ADD COLUMN external_id_generation integer NOT NULL DEFAULT 0;
+ALTER TABLE users ADD COLUMN subject_generation integer NOT NULL DEFAULT 0;
+ALTER TABLE scim_users ADD COLUMN external_id_generation integer NOT NULL DEFAULT 0;
+
+-- The last directory that has claimed each domain. A row outlives its directory.
+CREATE TABLE domain_claims (
+    domain text NOT NULL PRIMARY KEY,
+    directory_id uuid NOT NULL
+);
+INSERT INTO domain_claims SELECT domain, directory_id FROM directory_domains;
+
+-- The progress of the clean-up after a removed domain, or a deletion.
+ALTER TABLE directories ADD COLUMN is_deleted boolean NOT NULL DEFAULT false;
+ALTER TABLE directories ADD COLUMN removed_domains text NOT NULL DEFAULT '';
+ALTER TABLE directories ADD COLUMN clean_up_after uuid;
+CREATE INDEX directories_cleaning_up ON directories (clean_up_after) WHERE clean_up_after IS NOT NULL;
