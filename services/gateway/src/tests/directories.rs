@@ -263,6 +263,29 @@ async fn a_late_delete_asks_whether_the_person_has_left() {
 }
 
 #[tokio::test]
+async fn a_decision_about_all_identifiers_first_shows_its_risk() {
+    let double = owner().await;
+    let offering = DirectoryConflict {
+        can_be_separate_identifiers: true,
+        can_be_new_identifiers: true,
+        ..conflict(Kind::Successor)
+    };
+    for (value, decision) in [
+        ("separate", ConflictDecision::SeparateIdentifiers),
+        ("new-ids", ConflictDecision::NewIdentifiers),
+    ] {
+        double.conflicts_are(vec![conflict(Kind::Successor)], "");
+        open(&double, PAGE).await.does_not_say(&format!("?decision={value}"));
+        ask(&double, offering.clone(), value).await.says("Choose this only");
+        open(&double, PAGE).await.says(&format!("?decision={value}"));
+        let form =
+            format!("decision={value}&effects=conflict-{value}.effect+conflict-{value}.risk");
+        submit_signed_in(&double.gateway, CONFLICT, &form).await;
+        assert_eq!(double.last_request::<ResolveDirectoryConflictRequest>().decision(), decision);
+    }
+}
+
+#[tokio::test]
 async fn a_decision_leads_to_the_next_step() {
     let double = owner().await;
     let same = "decision=same&effects=conflict-same.gets+conflict-same.alias";

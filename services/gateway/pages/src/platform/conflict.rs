@@ -26,7 +26,7 @@ use gateway_web::{
 use service::Auth;
 
 use super::{
-    conflicts::sides,
+    conflicts::{Choice, choices, sides},
     provisioning::Place,
     users::{is_deactivated, is_resumable},
 };
@@ -38,7 +38,7 @@ struct Question {
     place: Place,
     conflict: DirectoryConflict,
     account: User,
-    is_same: bool,
+    choice: Choice,
     /// The rights and former subjects that pass to the person. `None` if the account does not pass.
     rights: Option<ListSubjectMembershipsResponse>,
     errors: FormErrors,
@@ -46,28 +46,34 @@ struct Question {
 
 impl Question {
     fn title(&self) -> String {
-        translate(match (self.conflict.kind(), self.is_same) {
-            (Kind::LateDelete, true) => "conflict-left.question",
-            (Kind::LateDelete, false) => "conflict-stayed.question",
-            (_, true) => "conflict-same.question",
-            (_, false) => "conflict-different.question",
-        })
+        translate(&format!("{}.question", self.choice.message))
+    }
+
+    fn button(&self) -> String {
+        translate(&format!("{}.button", self.choice.message))
     }
 
     /// Returns the message of each effect that the decision has.
     fn effects(&self) -> Vec<&'static str> {
         let Self { conflict, account, .. } = self;
+        let is_same = match self.choice.decision {
+            ConflictDecision::SeparateIdentifiers => {
+                return vec!["conflict-separate.effect", "conflict-separate.risk"];
+            }
+            ConflictDecision::NewIdentifiers => {
+                return vec!["conflict-new-ids.effect", "conflict-new-ids.risk"];
+            }
+            decision => decision == ConflictDecision::SamePerson,
+        };
         let kind = conflict.kind();
         let has_new_address = !conflict.recorded_email.is_empty();
         let is_linked = account.directory_id == self.place.directory.id;
         let effects = if kind == Kind::LateDelete {
-            vec![
-                (self.is_same, "conflict-left.deactivates"),
-                (!self.is_same, "conflict-different.stays"),
-            ]
-        } else if self.is_same {
+            vec![(is_same, "conflict-left.deactivates"), (!is_same, "conflict-different.stays")]
+        } else if is_same {
             vec![
                 (true, "conflict-same.gets"),
+                (conflict.own_account.is_some(), "conflict-same.record"),
                 (account.email_unverified, "conflict-same.unverified"),
                 (is_linked && (conflict.is_sso || kind == Kind::Successor), "conflict-same.link"),
                 (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
@@ -114,16 +120,12 @@ impl Question {
         let place = Place::read(gateway, person, &directory_id).await?;
         let request = ListDirectoryConflictsRequest { directory_id, id, ..Default::default() };
         let listed = gateway.directories(person.clone()).list_directory_conflicts(request).await?;
-        let found = listed.into_inner().conflicts.pop().filter(|it| match decision {
-            "same" => it.can_be_same,
-            "different" => it.can_be_different,
-            _ => false,
-        });
-        let Some(conflict) = found else { return Ok(None) };
+        let Some(conflict) = listed.into_inner().conflicts.pop() else { return Ok(None) };
+        let choice = choices(&conflict).into_iter().find(|choice| choice.value == decision);
+        let Some(choice) = choice else { return Ok(None) };
         let account = conflict.account.clone().ok_or_else(Problem::internal)?;
-        let is_same = decision == "same";
         let mut rights = None;
-        if is_same && conflict.kind() != Kind::LateDelete {
+        if choice.decision == ConflictDecision::SamePerson && conflict.kind() != Kind::LateDelete {
             let request = ListSubjectMembershipsRequest {
                 user_id: account.id.clone(),
                 page_size: 100,
@@ -134,11 +136,11 @@ impl Question {
             let mut memberships = gateway.memberships(person.clone());
             rights = Some(memberships.list_subject_memberships(request).await?.into_inner());
         }
-        Ok(Some(Self { place, conflict, account, is_same, rights, errors: FormErrors::default() }))
+        Ok(Some(Self { place, conflict, account, choice, rights, errors: FormErrors::default() }))
     }
 }
 
-/// `GET /platform/directories/{id}/conflicts/{conflict_id}?decision=`: shows what `same` or `different` would do.
+/// `GET /platform/directories/{id}/conflicts/{conflict_id}?decision=`: shows what a decision would do.
 ///
 /// Errors: 303 to the list if the decision is no longer possible; 403 or 404 for everybody but the platform owner.
 pub(super) async fn show(
@@ -168,11 +170,7 @@ pub(super) async fn resolve(
     // A further attempt can change the cause of a conflict, and with it the effects that the page has shown.
     let question = question.filter(|it| it.effects().join(" ") == form.text("effects"));
     let Some(question) = question else { return Ok(to_list(&directory, "outdated")) };
-    let decision = match question.is_same {
-        true => ConflictDecision::SamePerson,
-        false => ConflictDecision::DifferentPerson,
-    };
-    let request = ResolveDirectoryConflictRequest { id, decision: decision.into() };
+    let request = ResolveDirectoryConflictRequest { id, decision: question.choice.decision.into() };
     let mut service = gateway.directories(person);
     let outcome = match form.submit(service.resolve_directory_conflict(request)).await {
         Ok(_) if question.conflict.is_sso => "sso",

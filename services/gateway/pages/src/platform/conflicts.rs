@@ -1,7 +1,8 @@
 //! The open conflicts of a directory: people who may or may not own an existing account.
 
 use api::identity::v1::{
-    DirectoryConflict, DirectoryConflictKind as Kind, ListDirectoryConflictsRequest, User,
+    ConflictDecision, DirectoryConflict, DirectoryConflictKind as Kind,
+    ListDirectoryConflictsRequest, User,
 };
 use askama::Template;
 use axum::{
@@ -115,15 +116,46 @@ impl Sides<'_> {
     }
 }
 
+/// A decision that resolves a conflict.
+pub(super) struct Choice {
+    pub decision: ConflictDecision,
+    /// The value of the parameter `decision`.
+    pub value: &'static str,
+    /// The message of its label, which has the attributes `question` and `button`.
+    pub message: &'static str,
+}
+
+pub(super) fn choices(conflict: &DirectoryConflict) -> Vec<Choice> {
+    use ConflictDecision::{DifferentPerson, NewIdentifiers, SamePerson, SeparateIdentifiers};
+
+    let [same, different] = match conflict.kind() {
+        Kind::LateDelete => ["conflict-left", "conflict-stayed"],
+        _ => ["conflict-same", "conflict-different"],
+    };
+    let all = [
+        (conflict.can_be_same, SamePerson, "same", same),
+        (conflict.can_be_different, DifferentPerson, "different", different),
+        (
+            conflict.can_be_separate_identifiers,
+            SeparateIdentifiers,
+            "separate",
+            "conflict-separate",
+        ),
+        (conflict.can_be_new_identifiers, NewIdentifiers, "new-ids", "conflict-new-ids"),
+    ];
+    let offered = all.into_iter().filter(|(is_offered, ..)| *is_offered);
+    offered.map(|(_, decision, value, message)| Choice { decision, value, message }).collect()
+}
+
 /// Says what to do where the buttons do not help.
 fn next_step(conflict: &DirectoryConflict) -> Option<String> {
     let has_decision = conflict.can_be_same || conflict.can_be_different;
     let is_owner = conflict.account.as_ref().is_some_and(|it| it.is_platform_owner);
     Some(translate(match conflict.kind() {
         Kind::Disputed => "conflict-next.disputed",
-        Kind::Duplicate => "conflict-next.duplicate",
+        Kind::Duplicate if !has_decision => "conflict-next.duplicate",
         _ if is_owner && !has_decision => "conflict-next.owner",
-        _ if conflict.own_account.is_some() => "conflict-next.twins",
+        _ if conflict.own_account.is_some() && !conflict.can_be_same => "conflict-next.twins",
         _ if !conflict.can_be_different => "conflict-next",
         _ if !conflict.can_be_same && !is_owner => "conflict-next.same",
         _ => return None,
