@@ -2289,6 +2289,7 @@ conflict-same = Dieselbe Person
     .inactive = Das Verzeichnis hat die Person als inaktiv gesendet, daher wird das Konto gesperrt.
     .suspended = Das Konto bleibt gesperrt, auch wenn das Verzeichnis die Person als aktiv sendet. Soll sie Zugang haben, entsperren Sie es nach dieser Entscheidung auf seiner Seite.
     .deactivated = Das Verzeichnis hat das Konto deaktiviert. Die Person kann sich erst anmelden, wenn es das Konto wieder aktiviert.
+    .reactivated = Das frühere Verzeichnis der Domain hat das Konto deaktiviert. Das wird aufgehoben, und die Anmeldung ist dann nur mit SSO möglich.
     .record = Das andere Konto der Person wurde nie benutzt und wird mit seinen direkten Rollen gelöscht. Der Benutzer des Verzeichnisses und seine Gruppen gehen auf { $account } über.
     .button = Konto dieser Person geben
 conflict-different = Andere Person

@@ -2289,6 +2289,7 @@ conflict-same = Same person
     .inactive = The directory has sent the person as inactive, so the account is suspended.
     .suspended = The account stays suspended, even if the directory sends the person as active. If they should have access, resume it on its page after this decision.
     .deactivated = The directory has deactivated the account. The person cannot sign in until it activates the account again.
+    .reactivated = The domain’s earlier directory has deactivated the account. That ends, and the account then signs in only with SSO.
     .record = The person’s other account was never used, and is deleted with its direct roles. The directory’s user and its groups move to { $account }.
     .button = Give the account to this person
 conflict-different = Different person

@@ -12,6 +12,8 @@ pub(crate) enum Relation {
     Unknown,
     Same,
     Separate,
+    /// Entra ID, unless separate. Its subjects are UUIDs, so any other `externalId` is a name, whatever it looks like.
+    Entra,
 }
 
 impl Relation {
@@ -25,7 +27,6 @@ impl Relation {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Identifiers {
     pub relation: Relation,
-    pub is_entra: bool,
     pub subject: Option<Stored>,
     /// The first stable one, or else the latest.
     pub external_id: Option<Stored>,
@@ -97,9 +98,8 @@ impl Identifiers {
             shared_format(&own.value, sent).is_some_and(|format| match self.relation {
                 // The scan may yet find an equal pair, so a difference refuses until then.
                 Relation::Same | Relation::Unscanned => true,
-                Relation::Unknown => {
-                    format == Format::Okta || format == Format::Uuid && self.is_entra
-                }
+                Relation::Unknown => format == Format::Okta,
+                Relation::Entra => format == Format::Uuid,
                 Relation::Separate => false,
             });
         is_comparable && !own.is_outdated && !are_equal(&own.value, sent)

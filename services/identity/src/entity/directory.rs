@@ -3,7 +3,10 @@ use db::{Database, Transaction};
 use kernel::{EmailAddress, Time};
 use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
 
-use crate::{domain::identifiers, entity::directory_domain};
+use crate::{
+    domain::{identifiers, issuer::IssuerKind},
+    entity::directory_domain,
+};
 
 /// A provider of OpenID Connect at which people sign in. `Directory` in the proto describes the fields.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -72,12 +75,20 @@ impl Model {
         !self.draft_domains.is_empty()
     }
 
+    pub(crate) fn identifier_relation(&self) -> IdentifierRelation {
+        IdentifierRelation::try_from(self.identifier_relation).unwrap_or_default()
+    }
+
+    /// Returns the relation by which identifiers are compared.
     pub(crate) fn relation(&self) -> identifiers::Relation {
-        match IdentifierRelation::try_from(self.identifier_relation) {
-            Ok(IdentifierRelation::Unknown) => identifiers::Relation::Unknown,
-            Ok(IdentifierRelation::Same) => identifiers::Relation::Same,
-            Ok(IdentifierRelation::Separate) => identifiers::Relation::Separate,
-            Ok(IdentifierRelation::Unspecified) | Err(_) => identifiers::Relation::Unscanned,
+        match self.identifier_relation() {
+            IdentifierRelation::Separate => identifiers::Relation::Separate,
+            _ if IssuerKind::of(&self.issuer) == Ok(IssuerKind::Entra) => {
+                identifiers::Relation::Entra
+            }
+            IdentifierRelation::Unknown => identifiers::Relation::Unknown,
+            IdentifierRelation::Same => identifiers::Relation::Same,
+            IdentifierRelation::Unspecified => identifiers::Relation::Unscanned,
         }
     }
 
@@ -148,14 +159,17 @@ pub(crate) async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Model>, Db
 /// Stores the relation that accounts have shown, unless it is known by now.
 pub(crate) async fn learn_relation(
     connection: &db::Connection,
-    id: Uuid,
+    row: &Model,
     relation: IdentifierRelation,
 ) -> Result<(), DbErr> {
     let open = [IdentifierRelation::Unspecified, IdentifierRelation::Unknown].map(i32::from);
+    if !open.contains(&row.identifier_relation) {
+        return Ok(());
+    }
     let update = Entity::update_many()
         .col_expr(Column::IdentifierRelation, Expr::value(i32::from(relation)))
         .filter(Column::IdentifierRelation.is_in(open));
-    update.filter(Column::Id.eq(id)).exec(connection).await.map(drop)
+    update.filter(Column::Id.eq(row.id)).exec(connection).await.map(drop)
 }
 
 /// Stores the reason of a failed sign-in, for the operator.

@@ -13,8 +13,7 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use crate::{
     domain::{
         account_matching::Identifier,
-        identifiers::{Identifiers, Relation, Stored, are_equal, canonical, spellings},
-        issuer::IssuerKind,
+        identifiers::{Identifiers, Stored, are_equal, canonical, spellings},
     },
     entity::{
         directory,
@@ -35,6 +34,11 @@ impl user::Model {
 
     pub(crate) fn subject_at(&self, directory: Uuid) -> Option<&str> {
         self.subject().filter(|_| self.directory_id == Some(directory))
+    }
+
+    /// Returns true if the person's last SSO sign-in had another verified address than the account still has.
+    pub(crate) fn has_other_sso_address(&self) -> bool {
+        self.doubted_email_hash.as_ref().is_some_and(|hash| *hash == exact_hash(&self.email))
     }
 
     /// Returns true if this directory has deactivated the account, and still provisions it.
@@ -63,7 +67,6 @@ pub(crate) fn of_link(directory: &directory::Model, account: &user::Model) -> Id
     let subject = account.subject_at(directory.id);
     Identifiers {
         relation: directory.relation(),
-        is_entra: IssuerKind::of(&directory.issuer) == Ok(IssuerKind::Entra),
         subject: subject.map(|subject| Stored { value: subject.to_owned(), is_outdated }),
         external_id: None,
     }
@@ -100,16 +103,32 @@ pub(crate) async fn read_identifiers(
     identifiers(directory, account, record.as_ref())
 }
 
-/// Links an account to a subject. Returns false if it is another person's, and the platform owner has not confirmed this one.
+/// The reason why an account was chosen for a person, apart from their identifiers.
+pub(crate) enum Grounds {
+    /// The platform owner has said that it is the same person.
+    Decision,
+    /// The person has come with the account's address.
+    OwnAddress,
+    /// The person has come with another address, such as the new one in the account's SCIM record.
+    OtherAddress,
+}
+
+/// Links an account to a subject. Returns false if it may be another person's, by what SCIM has sent since it was chosen.
 pub(crate) async fn link(
     tx: &Transaction,
     directory: &directory::Model,
     account: &mut user::Model,
     subject: &str,
-    is_confirmed: bool,
+    grounds: Grounds,
 ) -> Result<bool, DbErr> {
     let mut known = read_identifiers(tx, directory, account).await?;
-    if known.compare_subject(subject) == Identifier::Other && !is_confirmed {
+    let is_in_doubt = match (grounds, known.compare_subject(subject)) {
+        (Grounds::Decision, _) | (_, Identifier::Same) => false,
+        (_, Identifier::Other) => true,
+        (Grounds::OwnAddress, _) => is_address_given_up(tx, account).await?,
+        (Grounds::OtherAddress, _) => false,
+    };
+    if is_in_doubt {
         return Ok(false);
     }
     account.directory_id = Some(directory.id);
@@ -119,14 +138,29 @@ pub(crate) async fn link(
     learn_relation(tx, directory, &known).await.map(|()| true)
 }
 
-/// Notes that the person still signs in under their subject, so that it is not outdated.
+/// Notes that an account's subject at a directory is not outdated.
 pub(crate) async fn confirm_subject(
     tx: &Transaction,
     directory: &directory::Model,
     account: &mut user::Model,
 ) -> Result<(), DbErr> {
     let before = account.clone();
-    account.subject_generation = directory.subject_generation;
+    if account.directory_id == Some(directory.id) {
+        account.subject_generation = directory.subject_generation;
+    }
+    user::save(tx, &before, account).await
+}
+
+/// Notes whether the address that a provider has just verified for the person is still their account's.
+///
+/// The account cannot always follow: SCIM may not have sent the new address yet, or another account may have it.
+pub(crate) async fn note_verified_address(
+    tx: &Transaction,
+    account: &mut user::Model,
+    verified: &str,
+) -> Result<(), DbErr> {
+    let before = account.clone();
+    account.doubted_email_hash = (verified != account.email).then(|| exact_hash(&account.email));
     user::save(tx, &before, account).await
 }
 
@@ -154,8 +188,11 @@ pub(crate) fn provision(account: &mut user::Model, directory: Uuid, now: Time) {
     if account.status != user::Status::Invited && !account.has_password {
         account.password_changed_at.get_or_insert(now);
     }
-    // A suspension from before is not this directory's to lift. Without bits, it counts as an administrator's.
-    account.suspension_causes = 0;
+    // The deactivation by a domain's earlier directory passes to this one. Any other suspension from before is not
+    // this directory's to lift: without bits, it counts as an administrator's.
+    if !account.has_cause(Cause::Directory) {
+        account.suspension_causes = 0;
+    }
     account.given_up_email = None;
     account.provisioned_by = Some(directory);
 }
@@ -184,11 +221,13 @@ pub(crate) async fn release_all(tx: &Transaction, ids: &[Uuid], now: Time) -> Re
 /// Returns the row of a SCIM user with a record that is accepted, and with the `externalId` that is bound afterwards.
 ///
 /// `known` has the account's identifiers so far. An inactive record is accepted whomever it names, so it never rebinds.
+/// `states_external_id` is false if the record only has that of the stored one.
 pub(crate) fn bind_record(
     directory: &directory::Model,
     known: &Identifiers,
     stored: scim_user::Model,
     record: &scim::User,
+    states_external_id: bool,
 ) -> Result<scim_user::Model, DbErr> {
     let first = known.stable_external_id().map(|first| first.value.as_str());
     let sent = record.external_id.as_deref().filter(|sent| known.relation.is_stable(sent));
@@ -201,9 +240,11 @@ pub(crate) fn bind_record(
         Some(sent) if stored.is_active => first.or(Some(sent)),
         _ => first,
     };
+    // A leaver's identifier must not become replaceable by their reactivation.
+    let is_current = states_external_id || !stored.is_active;
     let mut row = stored.with_record(record)?;
     row.bound_external_id = bound.map(canonical);
-    if is_new || row.bound_external_id != first.map(canonical) {
+    if is_current {
         row.external_id_generation = directory.external_id_generation;
     }
     Ok(row)
@@ -258,9 +299,8 @@ async fn learn_relation(
     directory: &directory::Model,
     known: &Identifiers,
 ) -> Result<(), DbErr> {
-    let is_open = matches!(known.relation, Relation::Unscanned | Relation::Unknown);
-    if is_open && known.is_pair_equal() == Some(true) {
-        directory::learn_relation(tx, directory.id, IdentifierRelation::Same).await?;
+    if known.is_pair_equal() == Some(true) {
+        directory::learn_relation(tx, directory, IdentifierRelation::Same).await?;
     }
     Ok(())
 }

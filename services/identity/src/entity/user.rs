@@ -102,6 +102,8 @@ pub(crate) struct Model {
     pub suspended_at: Option<DateTimeUtc>,
     /// The address that the account's SCIM record had given up when its directory lost the domain, or was deleted.
     pub given_up_email: Option<String>,
+    /// See [`Model::has_other_sso_address`].
+    pub doubted_email_hash: Option<Vec<u8>>,
 }
 
 /// A reason why an account is suspended. Its value is its bit.

@@ -14,6 +14,9 @@ ALTER TABLE directories ADD COLUMN external_id_generation integer NOT NULL DEFAU
 ALTER TABLE users ADD COLUMN subject_generation integer NOT NULL DEFAULT 0;
 ALTER TABLE scim_users ADD COLUMN external_id_generation integer NOT NULL DEFAULT 0;
 
+-- The hash of the account's address, if its last SSO sign-in had another one.
+ALTER TABLE users ADD COLUMN doubted_email_hash bytea;
+
 -- The last directory that has claimed each domain. A row outlives its directory.
 CREATE TABLE domain_claims (
     domain text NOT NULL PRIMARY KEY,

@@ -68,9 +68,11 @@ impl Question {
         let kind = conflict.kind();
         let has_new_address = !conflict.recorded_email.is_empty();
         let is_linked = account.directory_id == self.place.directory.id;
+        let is_provisioned = account.provisioned_by_id == self.place.directory.id;
         let effects = if kind == Kind::LateDelete {
             vec![(is_same, "conflict-left.deactivates"), (!is_same, "conflict-different.stays")]
         } else if is_same {
+            let is_refused_leaver = conflict.is_sso && is_deactivated(account);
             vec![
                 (true, "conflict-same.gets"),
                 (conflict.own_account.is_some(), "conflict-same.record"),
@@ -79,13 +81,13 @@ impl Question {
                 (kind == Kind::Renamed && has_new_address, "conflict-same.address"),
                 (kind == Kind::Alias, "conflict-same.alias"),
                 (conflict.is_inactive, "conflict-same.inactive"),
-                (conflict.is_sso && is_deactivated(account), "conflict-same.deactivated"),
+                (is_refused_leaver && is_provisioned, "conflict-same.deactivated"),
+                (is_refused_leaver && !is_provisioned, "conflict-same.reactivated"),
                 (is_resumable(account), "conflict-same.suspended"),
             ]
         } else {
             let stays = kind == Kind::Alias || conflict.is_predecessor;
             let moves = kind == Kind::FormerAddress && has_new_address;
-            let is_provisioned = account.provisioned_by_id == self.place.directory.id;
             let is_active = account.status() == UserStatus::Active;
             vec![
                 (stays, "conflict-different.stays"),

@@ -65,7 +65,8 @@ async fn is_email_in_doubt(connection: &db::Connection, user: &user::Model) -> R
             return Ok(true);
         }
     }
-    given_up_addresses::is_address_given_up(connection, user).await
+    Ok(user.has_other_sso_address()
+        || given_up_addresses::is_address_given_up(connection, user).await?)
 }
 
 /// Finds users, also those whose accounts were removed.

@@ -14,8 +14,9 @@ use crate::{
     },
     domain::name_parts::with_fitting_parts,
     entity::{
-        directory, directory_binding, directory_conflict, directory_domain, domain_claim,
-        former_address, scim_user, user,
+        directory,
+        directory_binding::{self, Grounds},
+        directory_conflict, directory_domain, domain_claim, former_address, scim_user, user,
     },
     error::Error,
     foundation::{
@@ -128,8 +129,12 @@ impl FederatedLogin {
         }
         let claimant = directory_conflict::hash(&self.subject, None);
         let settled = directory_conflict::settle(tx, directory.id, claimant, None).await?;
-        let is_confirmed = directory_conflict::decision(&settled, user.id) == Some(true);
-        if !directory_binding::link(tx, directory, user, &self.subject, is_confirmed).await? {
+        let grounds = match &self.vouched_email {
+            _ if directory_conflict::decision(&settled, user.id) == Some(true) => Grounds::Decision,
+            Some(vouched) if *vouched != user.email => Grounds::OtherAddress,
+            _ => Grounds::OwnAddress,
+        };
+        if !directory_binding::link(tx, directory, user, &self.subject, grounds).await? {
             return Err(Error::ChallengeInvalid);
         }
         user.updated_at = user.updated_at.max(now);

@@ -81,7 +81,7 @@ impl TestService {
         };
     }
 
-    fn want_factor(&self, factor: SignInFactor) {
+    pub(crate) fn want_factor(&self, factor: SignInFactor) {
         self.want(factor, PhoneNumberPolicy::Optional);
     }
 
@@ -151,7 +151,10 @@ impl TestService {
             .into_inner())
     }
 
-    async fn complete(&self, token: &str) -> Result<CompleteFactorChallengeResponse, Status> {
+    pub(crate) async fn complete(
+        &self,
+        token: &str,
+    ) -> Result<CompleteFactorChallengeResponse, Status> {
         let device = Some(Device { is_browser: true, ..Default::default() });
         let request = CompleteFactorChallengeRequest {
             challenge_token: token.to_owned(),
@@ -206,7 +209,7 @@ impl TestService {
     }
 
     /// Sends and enters the code of the next step. Returns where it went.
-    async fn enter_code(&self, token: &str) -> String {
+    pub(crate) async fn enter_code(&self, token: &str) -> String {
         let (sent, recipient) = self.send(token).await.unwrap();
         self.answer(token, code(&sent)).await.unwrap();
         recipient

@@ -7,16 +7,18 @@ const CAPITALS: &str = "0A21F0F2-8D2A-4F8E-BF98-7363C4AED4EF";
 const OPAQUE: [&str; 2] = ["5f7c8ec7c33c6c004bbafe82", "64b1d2a09e4f7a0012c3d5e6"];
 const LONG_NAMES: [&str; 2] = ["maximilian-mustermann", "maximiliane-musterfra"];
 
-/// Returns the outcomes for an account with this `externalId`: unscanned, unknown, same and separate.
-fn outcomes(
-    external_id: &str,
-    is_entra: bool,
-    compare: impl Fn(Identifiers) -> Identifier,
-) -> String {
-    let relations = [Relation::Unscanned, Relation::Unknown, Relation::Same, Relation::Separate];
+/// Returns the outcomes for an account with this `externalId`: unscanned, unknown, same, separate, and at Entra ID.
+fn outcomes(external_id: &str, compare: impl Fn(Identifiers) -> Identifier) -> String {
+    let relations = [
+        Relation::Unscanned,
+        Relation::Unknown,
+        Relation::Same,
+        Relation::Separate,
+        Relation::Entra,
+    ];
     let outcome = |relation| {
         let external_id = Some(Stored { value: external_id.to_owned(), is_outdated: false });
-        format!("{:?}", compare(Identifiers { relation, is_entra, subject: None, external_id }))
+        format!("{:?}", compare(Identifiers { relation, subject: None, external_id }))
     };
     relations.map(outcome).join(" ")
 }
@@ -32,20 +34,19 @@ fn only_a_uuid_or_an_okta_identifier_is_globally_unique() {
 
 #[test]
 fn the_relation_says_which_subjects_are_compared_with_an_external_id() {
-    for ([external_id, subject], is_entra, expected) in [
-        (OKTA, false, "Other Other Other Unknown"),
-        (UUIDS, true, "Other Other Other Unknown"),
-        (UUIDS, false, "Other Unknown Other Unknown"),
-        (OPAQUE, true, "Other Unknown Other Unknown"),
-        (["17", "180"], false, "Other Unknown Other Unknown"),
-        ([CAPITALS, UUIDS[0]], false, "Same Same Same Same"),
-        (["17", "17"], false, "Alike Alike Same Unknown"),
-        (["ann", "ann"], false, "Alike Alike Alike Unknown"),
-        (["17", UUIDS[0]], true, "Unknown Unknown Unknown Unknown"),
-        (["ada", "ADA"], false, "Unknown Unknown Unknown Unknown"),
-        (LONG_NAMES, false, "Unknown Unknown Unknown Unknown"),
+    for ([external_id, subject], expected) in [
+        (OKTA, "Other Other Other Unknown Unknown"),
+        (UUIDS, "Other Unknown Other Unknown Other"),
+        (OPAQUE, "Other Unknown Other Unknown Unknown"),
+        (["17", "180"], "Other Unknown Other Unknown Unknown"),
+        ([CAPITALS, UUIDS[0]], "Same Same Same Same Same"),
+        (["17", "17"], "Alike Alike Same Unknown Alike"),
+        (["ann", "ann"], "Alike Alike Alike Unknown Alike"),
+        (["17", UUIDS[0]], "Unknown Unknown Unknown Unknown Unknown"),
+        (["ada", "ADA"], "Unknown Unknown Unknown Unknown Unknown"),
+        (LONG_NAMES, "Unknown Unknown Unknown Unknown Unknown"),
     ] {
-        let found = outcomes(external_id, is_entra, |account| account.compare_subject(subject));
+        let found = outcomes(external_id, |account| account.compare_subject(subject));
         assert_eq!(found, expected, "{external_id} and {subject}");
     }
 }
@@ -53,14 +54,14 @@ fn the_relation_says_which_subjects_are_compared_with_an_external_id() {
 #[test]
 fn only_a_stable_external_id_contradicts_a_stable_one() {
     for ([first, sent], expected) in [
-        (OKTA, "Other Other Other Other"),
-        ([UUIDS[0], OKTA[0]], "Other Other Other Other"),
-        (["17", "18"], "Unknown Unknown Other Unknown"),
-        ([UUIDS[0], CAPITALS], "Same Same Same Same"),
-        ([LONG_NAMES[0], UUIDS[0]], "Unknown Unknown Unknown Unknown"),
-        ([UUIDS[0], ""], "Unknown Unknown Unknown Unknown"),
+        (OKTA, "Other Other Other Other Other"),
+        ([UUIDS[0], OKTA[0]], "Other Other Other Other Other"),
+        (["17", "18"], "Unknown Unknown Other Unknown Unknown"),
+        ([UUIDS[0], CAPITALS], "Same Same Same Same Same"),
+        ([LONG_NAMES[0], UUIDS[0]], "Unknown Unknown Unknown Unknown Unknown"),
+        ([UUIDS[0], ""], "Unknown Unknown Unknown Unknown Unknown"),
     ] {
-        let found = outcomes(first, false, |account| account.compare_external_id(sent));
+        let found = outcomes(first, |account| account.compare_external_id(sent));
         assert_eq!(found, expected, "{first} and {sent}");
     }
 }

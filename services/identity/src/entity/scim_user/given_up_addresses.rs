@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use db::Transaction;
-use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
+use sea_orm::entity::prelude::*;
 
 use super::{Model, by_keys, main_addresses};
 use crate::entity::{directory, directory_domain, user};
@@ -84,18 +84,19 @@ pub(crate) async fn note(
 ) -> Result<(), DbErr> {
     let former = Vec::from_iter(directory.removed_domains().chain(domains.iter().cloned()));
     let ids = user::Column::Id.is_in(records.iter().map(|record| record.user_id));
-    let mut given_up = Vec::new();
-    for account in user::Entity::find().filter(ids).lock(LockType::NoKeyUpdate).all(&**tx).await? {
+    for account in user::Entity::find().filter(ids).all(&**tx).await? {
         if let Some(record) = records.iter().find(|record| record.user_id == account.id)
             && !account.is_at(domains)
             && record.has_given_up(&account, &former)?
         {
-            given_up.push(account.id);
+            // The account is not locked, so another directory may have adopted it since.
+            let update = user::Entity::update_many()
+                .col_expr(user::Column::GivenUpEmail, Expr::value(account.email))
+                .filter(user::Column::Id.eq(account.id));
+            update.filter(user::Column::ProvisionedBy.eq(directory.id)).exec(&**tx).await?;
         }
     }
-    let update = user::Entity::update_many()
-        .col_expr(user::Column::GivenUpEmail, Expr::col(user::Column::Email));
-    update.filter(user::Column::Id.is_in(given_up)).exec(&**tx).await.map(drop)
+    Ok(())
 }
 
 /// Forgets the noted addresses at a domain that returns to a directory. Its SCIM records decide again.

@@ -104,6 +104,7 @@ impl Model {
             deactivated_at: _,
             suspended_at: _,
             given_up_email: _,
+            doubted_email_hash: _,
         } = self;
         [
             display_name.clone(),

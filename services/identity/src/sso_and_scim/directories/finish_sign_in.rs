@@ -27,7 +27,7 @@ use crate::{
         },
     },
     domain::required_factors::Goal,
-    entity::{directory, directory_conflict, user},
+    entity::{directory, directory_binding, directory_conflict, user},
     error::Error,
     foundation::device::Device,
 };
@@ -145,9 +145,12 @@ async fn sign_in(
         (None, Some(email)) => Some(activation::lock_or_create(&tx, email.as_str(), now).await?),
         (None, None) => None,
     };
-    let user = user.ok_or(Error::ChallengeInvalid)?;
+    let mut user = user.ok_or(Error::ChallengeInvalid)?;
     if let Err(failure) = sign_in_account::check_usable(row, &claims, &user) {
         return Ok(Err(failure));
+    }
+    if let Some(verified) = claims.email.as_ref().filter(|_| claims.is_verified == Some(true)) {
+        directory_binding::note_verified_address(&tx, &mut user, verified.as_str()).await?;
     }
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
     let was_linked = user.subject_at(row.id) == Some(&claims.subject);

@@ -5,7 +5,7 @@ use db::{Connection, DbErr};
 use sea_orm::EntityTrait as _;
 
 use crate::{
-    domain::identifiers::{Identifiers, Relation},
+    domain::identifiers::Identifiers,
     entity::{directory_conflict::Model, scim_user, user},
     foundation::email_addresses::is_placeholder,
 };
@@ -38,13 +38,13 @@ pub(super) async fn offered(
     Ok(offered)
 }
 
-/// Returns true if the person's new identifier means that both subjects and `externalId`s have changed.
-pub(super) fn have_both_changed(conflict: &Model, known: Identifiers) -> bool {
+/// Returns true if the person's subject contradicts the account's `externalId`, or the other way round.
+pub(super) fn contradicts_other_kind(conflict: &Model, known: Identifiers) -> bool {
     let other_kind = match conflict.is_sso {
         true => Identifiers { subject: None, ..known },
         false => Identifiers { external_id: None, ..known },
     };
-    other_kind.relation == Relation::Same || conflict.is_other_than(&other_kind)
+    conflict.is_other_than(&other_kind)
 }
 
 /// Keeps only the subject for a sign-in, and only the `externalId` for SCIM.
@@ -75,7 +75,6 @@ async fn can_be_same(
     let own_account = user::Entity::find_by_id(own).one(connection).await?;
     Ok(own_account.is_some_and(|own| is_placeholder(&own.email) && own.is_new())
         && !conflict.is_sso
-        && conflict.is_claimant_active
         && record(own).await?.is_some()
         && record(account.id).await?.is_none())
 }

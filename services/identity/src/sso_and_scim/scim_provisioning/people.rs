@@ -147,7 +147,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
         }
         let known = directory_binding::of_link(&directory, &account);
         let blank = Model::new(&call.identity.clock, call.directory, account.id);
-        let mut row = directory_binding::bind_record(&directory, &known, blank, record)?;
+        let mut row = directory_binding::bind_record(&directory, &known, blank, record, true)?;
         let adopted = candidates.accounts.iter().find(|it| it.user.id == account.id);
         if let Some(earlier) = adopted.and_then(|it| it.record.as_ref()) {
             row.replaces_soft_deleted = earlier.parse_record()?.is_soft_deleted();
@@ -242,12 +242,18 @@ async fn write(
     let (directory, domains) = lock_directory(tx, call.directory).await?;
     let account = user::lock(tx, id).await?;
     let stored = Entity::find_by_id((id, call.directory)).one(&**tx).await?;
-    let (account, stored) = account.zip(stored).ok_or(scim::Error::not_found())?;
+    let (mut account, stored) = account.zip(stored).ok_or(scim::Error::not_found())?;
     let before = stored.parse_record()?;
-    let mut after = change.map_or_else(|| Ok(before.clone()), |it| it.apply(&before))?;
-    if change.is_none() {
-        after.active = false;
-    }
+    let apply = |record: scim::User| match change {
+        Some(change) => change.apply(&record),
+        None => Ok(scim::User { active: false, ..record }),
+    };
+    let mut after = apply(before.clone())?;
+    // A PATCH inherits what it leaves out. This has an `externalId`, or is inactive, only if the request says so.
+    let stated = apply(scim::User { external_id: None, active: true, ..before.clone() })?;
+    let was_active = before.active
+        || !stated.active
+            && directory_conflict::has_refused_activation(tx, call.directory, id).await?;
 
     let holder = user_name_holder(tx, &stored, &after).await?;
     if holder.is_some() && !after.active {
@@ -278,7 +284,16 @@ async fn write(
     if let Some(conflict) = conflict.clone().filter(|_| is_successor) {
         return Err(Refusal { deactivates, ..conflicts::refusal(conflict) });
     }
-    let mut row = directory_binding::bind_record(&directory, &known, stored.clone(), &after)?;
+    let mut row = directory_binding::bind_record(
+        &directory,
+        &known,
+        stored.clone(),
+        &after,
+        stated.external_id.is_some(),
+    )?;
+    if !before.active {
+        directory_binding::confirm_subject(tx, &directory, &mut account).await?;
+    }
     let update = Update {
         call,
         tx,
@@ -290,7 +305,7 @@ async fn write(
     };
     let applied = update.apply(account.clone()).await;
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
-    if before.active && !after.active {
+    if was_active && !after.active {
         applied.ended.extend(
             deactivation::suspend_candidates(call, tx, &candidates, &domains, Some(id))
                 .await?
@@ -298,7 +313,7 @@ async fn write(
         );
     }
     // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.
-    if before.active || after.active {
+    if was_active || after.active {
         if candidates.has_history() {
             let open = conflict.as_ref().map(|it| it.account_id);
             directory_conflict::settle(tx, call.directory, candidates.claimant.hash(), open)

@@ -49,7 +49,7 @@ impl Update<'_> {
     pub(super) async fn release(&self, account: &mut user::Model) -> Result<Applied, Refusal> {
         if self.after.active {
             let detail = "The account's email address is no longer at the directory's domains. \
-                The platform owner can add its domain again, or separate the account.";
+                Stop provisioning this user, or have the platform owner add its domain again.";
             return Err(scim::Error::new(403, detail).into());
         }
         if account.provisioned_by == Some(self.call.directory) {

@@ -71,7 +71,7 @@ async fn scan_identifiers(database: &Database, progress: &mut Progress) -> Resul
         _ if differing_pairs >= PROOF_OF_BROKER => IdentifierRelation::Separate,
         _ => IdentifierRelation::Unknown,
     };
-    directory::learn_relation(database.write(), directory.id, relation).await?;
+    directory::learn_relation(database.write(), &directory, relation).await?;
     *progress = Progress::default();
     Ok(true)
 }

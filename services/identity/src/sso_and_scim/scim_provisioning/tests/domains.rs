@@ -21,6 +21,8 @@ use crate::{
 
 testkit::on_both_databases!(
     #[long_on_postgres]
+    the_new_directory_decides_about_the_old_ones_leavers,
+    #[long_on_postgres]
     a_removed_domain_signs_nobody_in,
     a_domain_does_not_fall_back_to_its_first_directory,
     #[long_on_postgres]
@@ -234,4 +236,34 @@ async fn linked_accounts_follow_a_renamed_domain_by_sso_or_by_scim(test_infra: T
     }
     assert_eq!(scene.set_active(&bob, false).await, 200);
     assert_eq!(scene.user(&bob).await.status(), UserStatus::Suspended);
+}
+
+async fn the_new_directory_decides_about_the_old_ones_leavers(test_infra: TestInfra) {
+    use ConflictDecision::{DifferentPerson, SamePerson};
+
+    let mut scene = Scene::set(test_infra).await;
+    let mut leavers = Vec::new();
+    for email in [STAFF.0, BOB, NEW] {
+        leavers.push(
+            scene.create(json!({"userName": email, "externalId": email, "active": false})).await,
+        );
+    }
+    let old_token = scene.token.clone();
+    (scene.issuer, scene.token) = scene.hand_over().await;
+    let other = scene.create(named("ray@staff.example")).await;
+    scene.directory.id = scene.user(&other).await.provisioned_by_id;
+
+    assert_eq!(account_of(&scene, staff()).await, None);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert!(scene.fixture.sign_in(STAFF).await.is_err(), "her password has gone");
+    assert_eq!(account_of(&scene, staff()).await.as_ref(), Some(&leavers[0]));
+    for (email, decision) in [(BOB, SamePerson), (NEW, DifferentPerson)] {
+        assert_eq!(scene.post(&named(email)).await, 409);
+        assert_eq!(scene.resolve(decision).await, "OK");
+        scene.create(named(email)).await;
+    }
+    assert_eq!(account_of(&scene, vouched("b", BOB)).await.as_ref(), Some(&leavers[1]));
+    let back = replace(json!({"userName": MOVED, "active": true}));
+    scene.send_with(&old_token, &format!("PATCH /Users/{}", leavers[2]), back).await;
+    assert_eq!(scene.user(&leavers[2]).await.status(), UserStatus::Suspended);
 }

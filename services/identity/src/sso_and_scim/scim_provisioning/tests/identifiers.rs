@@ -2,7 +2,7 @@
 
 use api::identity::v1::{ConflictDecision::*, DirectoryConflictKind as Kind, *};
 use serde_json::json;
-use testkit::{TestInfra, eventually};
+use testkit::{Signature, TestInfra, eventually};
 
 use super::{
     BOB, Scene,
@@ -14,6 +14,14 @@ use super::{
 use crate::testing::{STAFF, reason};
 
 testkit::on_both_databases!(
+    #[long_on_postgres]
+    a_first_link_is_refused_for_what_scim_sends_during_its_challenge,
+    #[long_on_postgres]
+    an_address_is_in_doubt_while_sso_verifies_another_one,
+    #[long_on_postgres]
+    a_retired_account_returns_under_its_first_external_id,
+    #[long_on_postgres]
+    new_identifiers_spare_a_reactivated_leaver_and_a_restated_one,
     #[long_on_postgres]
     an_unlinked_account_keeps_its_first_stable_external_id,
     #[long_on_postgres]
@@ -34,6 +42,8 @@ testkit::on_both_databases!(
     the_scan_classifies_the_directory_of_an_earlier_release,
     #[long_on_postgres]
     same_person_leaves_no_moment_without_a_subject,
+    #[long_on_postgres]
+    a_session_connects_only_the_person_whom_scim_has_sent,
 );
 
 /// Returns a user ID of Okta.
@@ -226,4 +236,87 @@ async fn same_person_leaves_no_moment_without_a_subject(test_infra: TestInfra) {
     assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(account_of(&scene, vouched("first", STAFF.0)).await, None);
     assert_eq!(account_of(&scene, vouched("again", STAFF.0)).await, Some(ada));
+}
+
+async fn a_session_connects_only_the_person_whom_scim_has_sent(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let ann = fixture.caller(&fixture.sign_in(STAFF).await.unwrap().tokens.unwrap().access_token);
+    let id = scene.create(user(STAFF.0, ANN)).await;
+    scene.issuer.answer_with(json!({"sub": ALAN, "email": STAFF.0}), Signature::Genuine);
+    let connect = async || {
+        let person = begin_directory_sign_in_request::Person::Connect(true);
+        fixture.come_back(fixture.sso_callback_as(&ann, &scene.issuer, person).await).await.unwrap()
+    };
+    assert_eq!(connect().await.failure(), DirectoryFailure::AddressReused);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(connect().await.user.unwrap().id, id);
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: cargo xtask test"]
+async fn a_decision_for_the_whole_directory_waits_for_the_upgrade() {
+    let scene = Scene::set(TestInfra::postgres().await).await;
+    scene.create(user(BOB, ANN)).await;
+    assert_eq!(account_of(&scene, vouched(ALAN, BOB)).await, None);
+    for (age_seconds, expected) in [(0, "UPGRADE_IN_PROGRESS"), (120, "OK")] {
+        let seen_at = format!("extract(epoch FROM now())::bigint - {age_seconds}");
+        scene.execute(&format!("SELECT setval('heartbeat_0_5', {seen_at})")).await;
+        assert_eq!(scene.resolve(SeparateIdentifiers).await, expected);
+    }
+}
+
+async fn new_identifiers_spare_a_reactivated_leaver_and_a_restated_one(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.employ(STAFF.0, &okta(1), &okta(1)).await;
+    let bob = scene.create(user(BOB, &okta(12))).await;
+    let leaver = scene.employ(NEW, &okta(3), "byron").await;
+    scene.set_active(&leaver, false).await;
+    assert_eq!(scene.patch(&ada, user(STAFF.0, &okta(11))).await, 409);
+    assert_eq!(scene.resolve(NewIdentifiers).await, "OK");
+
+    assert_eq!(scene.set_active(&leaver, true).await, 200);
+    assert_eq!(account_of(&scene, vouched("alan", NEW)).await, None);
+    assert_eq!(scene.patch(&bob, user(BOB, &okta(12))).await, 200);
+    for id in [&leaver, &bob] {
+        assert_eq!(scene.patch(id, json!({"externalId": ALAN})).await, 409);
+    }
+}
+
+async fn a_retired_account_returns_under_its_first_external_id(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(BOB, ANN)).await;
+    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 409);
+    assert_eq!(scene.resolve(DifferentPerson).await, "OK");
+    assert_ne!(scene.employ(BOB, ALAN, ALAN).await, ann);
+    assert_eq!(scene.employ(NEW, ANN, ANN).await, ann);
+}
+
+async fn an_address_is_in_doubt_while_sso_verifies_another_one(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.employ(BOB, ANN, ANN).await;
+    let is_in_doubt = async || {
+        let found =
+            scene.fixture.helpdesk().users().get_user(GetUserRequest { id: ann.clone() }).await;
+        found.unwrap().into_inner().is_email_in_doubt.unwrap()
+    };
+    for email in ["ann@unlisted.example", BOB, NEW] {
+        account_of(&scene, vouched(ANN, email)).await.unwrap();
+        assert_eq!(is_in_doubt().await, email != BOB, "{email}");
+    }
+    assert_eq!(scene.patch(&ann, named(NEW)).await, 200);
+    assert!(!is_in_doubt().await);
+}
+
+async fn a_first_link_is_refused_for_what_scim_sends_during_its_challenge(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
+    let ann = scene.create(user(STAFF.0, "ann")).await;
+    fixture.want_factor(api::organisation::v1::SignInFactor::Code);
+    let token = fixture.sign_in_at(&scene.issuer, vouched(ALAN, STAFF.0)).await.challenge_token;
+    fixture.enter_code(&token).await;
+    for sent in [named(NEW), user(STAFF.0, ANN)] {
+        assert_eq!(scene.patch(&ann, sent).await, 200);
+        assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_INVALID");
+    }
 }

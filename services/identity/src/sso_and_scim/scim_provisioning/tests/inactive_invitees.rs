@@ -14,6 +14,8 @@ use super::{
 
 testkit::on_both_databases!(
     #[long_on_postgres]
+    a_deactivation_after_a_refused_activation_reaches_the_invitee,
+    #[long_on_postgres]
     an_inactive_user_leaves_an_invitation_to_its_reader,
     #[long_on_postgres]
     an_activation_before_the_invitee_joins_takes_the_invitation_over,
@@ -84,4 +86,18 @@ async fn an_account_that_was_used_is_never_removed_for_its_record(test_infra: Te
     account_of(&scene, vouched("b", BOB)).await.unwrap();
     assert_eq!(scene.set_active(&ann, true).await, 409);
     assert_eq!(scene.resolve(SamePerson).await, "CONFLICT_NOT_RESOLVED");
+}
+
+async fn a_deactivation_after_a_refused_activation_reaches_the_invitee(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.invite(BOB).await;
+    let staged = scene.create(inactive()).await;
+    account_of(&scene, vouched("b", BOB)).await.unwrap();
+    assert_eq!(scene.set_active(&staged, true).await, 409);
+    assert_eq!(scene.patch(&staged, json!({"displayName": "Bob"})).await, 200);
+    assert_eq!(scene.user(&bob).await.status(), UserStatus::Active);
+    assert_eq!(scene.set_active(&staged, false).await, 200);
+    assert_eq!(scene.user(&bob).await.status(), UserStatus::Suspended);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(scene.get(&format!("/Users/{staged}")).await.1["active"], false);
 }
