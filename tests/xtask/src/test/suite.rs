@@ -11,10 +11,11 @@ use crate::tools::{Scope, Tools};
 const SHARES: u32 = 64;
 
 /// Parts of the names of long tests that are in no share, because each takes minutes.
-const TOO_LONG: [&str; 10] = [
+const TOO_LONG: [&str; 11] = [
     "a_review_of_100_000",
     "crawl::offers::",
     "every_other_page_is_free",
+    "four_steps_mix_nobody_up::",
     "health_follows_real_calls",
     "killing_rabbitmq",
     "no_query_reads_a_row",

@@ -1,0 +1,261 @@
+//! Usher, the providers around it, and the truth about both.
+
+use std::{
+    env,
+    hash::{DefaultHasher, Hash as _, Hasher as _},
+};
+
+use api::identity::v1::{
+    directory_service_client::DirectoryServiceClient, scim_service_client::ScimServiceClient,
+    session_service_client::SessionServiceClient,
+    social_provider_service_client::SocialProviderServiceClient,
+    user_service_client::UserServiceClient, *,
+};
+use kernel::Uuid;
+use testkit::Issuer;
+use tonic::{Code, Response, Status};
+
+use crate::{
+    oracle::{Outcome, Stop},
+    services::{Services, Snapshot},
+    starts::Start,
+    truth::{
+        Account, Address, Identifiers, PROVIDERS, Person, Policy, Provider, Random, Shown, Truth,
+    },
+};
+
+/// Calls an RPC, with default values for the fields that are left out.
+macro_rules! call {
+    ($peer:expr, $client:ident::$method:ident, $request:ident { $($field:ident $(: $value:expr)?),* $(,)? } $(,)?) => {{
+        #[allow(clippy::needless_update)]
+        let request = $request { $($field $(: $value)?,)* ..Default::default() };
+        $crate::world::outcome(stringify!($method), Box::pin($client::new($peer).$method(request)).await)
+    }};
+}
+pub(crate) use call;
+
+pub struct World {
+    pub services: Services,
+    pub truth: Truth,
+    /// The platform owner's access token.
+    pub owner: String,
+    pub organisation: String,
+    pub social_provider: String,
+    pub social_issuer: Issuer,
+    directories: Vec<ConnectedDirectory>,
+}
+
+pub struct ConnectedDirectory {
+    pub id: String,
+    pub issuer: Issuer,
+    pub scim_token: String,
+    /// The domain that it always has.
+    pub domain: String,
+}
+
+pub struct State {
+    pub truth: Truth,
+    snapshot: Snapshot,
+}
+
+impl World {
+    pub async fn prepare(start: &Start) -> Outcome<Self> {
+        let services = Services::start().await;
+        let session = call!(
+            services.anonymous(),
+            SessionServiceClient::create_session,
+            CreateSessionRequest {
+                email: stories::OWNER.to_owned(),
+                password: stories::PASSWORD.to_owned()
+            }
+        )?;
+        let owner = session.tokens.expect("tokens").access_token;
+        services.relay().await;
+        let social_issuer = Issuer::start("", services.infra.clock.clone()).await;
+        let social_provider = Some(SocialProvider {
+            display_name: "Social".to_owned(),
+            issuer: social_issuer.url.clone(),
+            client_id: Issuer::CLIENT_ID.to_owned(),
+            client_secret: Issuer::CLIENT_SECRET.to_owned(),
+            ..Default::default()
+        });
+        let created = call!(
+            services.identity(&owner),
+            SocialProviderServiceClient::create_social_provider,
+            CreateSocialProviderRequest { social_provider }
+        )?;
+        let mut world = Self {
+            services,
+            truth: Truth { identifiers: start.identifiers, ..Truth::default() },
+            owner,
+            organisation: String::new(),
+            social_provider: created.social_provider.expect("a provider").id,
+            social_issuer,
+            directories: Vec::new(),
+        };
+        for provider in PROVIDERS {
+            world.connect(provider).await?;
+        }
+        world.give_domain(Provider::Seller).await?;
+        world.create_organisation(Policy::Open).await?;
+        world.settle().await;
+        for step in &start.steps {
+            assert_eq!(world.take(*step).await, Ok(()), "{step:?}");
+            world.settle().await;
+        }
+        Ok(world)
+    }
+
+    async fn connect(&mut self, provider: Provider) -> Outcome {
+        let path = match self.truth.identifiers {
+            Identifiers::Entra | Identifiers::Nicknames => Issuer::ENTRA,
+            Identifiers::Okta | Identifiers::Broker => "",
+        };
+        let issuer = Issuer::start(path, self.services.infra.clock.clone()).await;
+        let domain = format!("{provider:?}.example").to_lowercase();
+        let directory = Some(Directory {
+            display_name: format!("{provider:?}"),
+            issuer: issuer.url.clone(),
+            client_id: Issuer::CLIENT_ID.to_owned(),
+            client_secret: Issuer::CLIENT_SECRET.to_owned(),
+            domains: vec![domain.clone()],
+            ..Default::default()
+        });
+        let created = call!(
+            self.services.identity(&self.owner),
+            DirectoryServiceClient::create_directory,
+            CreateDirectoryRequest { directory }
+        )?;
+        let id = created.directory.expect("a directory").id;
+        let token = call!(
+            self.services.identity(&self.owner),
+            ScimServiceClient::rotate_scim_token,
+            RotateScimTokenRequest { directory_id: id.clone() }
+        )?;
+        self.directories.push(ConnectedDirectory { id, issuer, scim_token: token.secret, domain });
+        Ok(())
+    }
+
+    pub fn directory(&self, provider: Provider) -> &ConnectedDirectory {
+        &self.directories[provider as usize]
+    }
+
+    /// Delivers all events and emails, and notes what Usher shows afterwards. Returns the number of emails asked for.
+    pub async fn settle(&mut self) -> usize {
+        use AccountMail::{EmailChanged, EmailConfirmation, PasswordReset, SignInCode};
+        let mails = self.services.relay().await;
+        for due in mails.iter().filter(|due| {
+            matches!(due.mail(), EmailChanged | EmailConfirmation | PasswordReset | SignInCode)
+        }) {
+            let mail = call!(
+                self.services.identity(&self.services.mailer),
+                UserServiceClient::get_account_mail,
+                GetAccountMailRequest { mail: due.mail, subject_id: due.subject_id.clone() }
+            );
+            let mail = mail.expect("an email");
+            if let Some(address) = Address::parse(&mail.recipient_email)
+                && let Some(reader) = self.truth.reader_of(address)
+                && let Some(secret) = mail.variables.get("code").or(mail.variables.get("link"))
+            {
+                self.truth.mails.insert((reader, due.mail()), (address, token_of(secret)));
+            }
+        }
+        self.read_accounts().await;
+        let pending = "SELECT hex(id), hex(invitee_id) FROM invitations WHERE state = 'pending'";
+        let pending = self.services.organisation_tables.select(pending).await;
+        for invitation in &mut self.truth.invitations {
+            let row = pending.iter().find(|[id, _]| hyphenated(id) == invitation.id.0);
+            invitation.is_pending = row.is_some();
+            let invitee = row.and_then(|[_, invitee]| {
+                self.truth.accounts.iter().position(|account| account.id.0 == hyphenated(invitee))
+            });
+            invitation.account = invitee.unwrap_or(invitation.account);
+        }
+        mails.len()
+    }
+
+    pub async fn read_accounts(&mut self) {
+        let query = "SELECT hex(id), email, recovery_email, former_email, status FROM users \
+            WHERE NOT is_platform_owner ORDER BY rowid";
+        for account in &mut self.truth.accounts {
+            account.shown = Shown::default();
+        }
+        for [id, email, recovery_email, former_email, status] in
+            self.services.identity_tables.select(query).await
+        {
+            let id = hyphenated(&id);
+            let shown = Shown {
+                address: Address::parse(&email),
+                recovery_address: Address::parse(&recovery_email),
+                disputing_address: Address::parse(&former_email),
+                status: Some(status),
+            };
+            match self.truth.accounts.iter_mut().find(|account| account.id.0 == id) {
+                Some(account) => account.shown = shown,
+                None => self.truth.accounts.push(Account {
+                    id: Random(id),
+                    shown,
+                    ..Account::default()
+                }),
+            }
+        }
+    }
+
+    /// Takes the link or code out of a person's last email of a kind.
+    pub fn open_mail(&mut self, who: Person, kind: AccountMail) -> Outcome<String> {
+        let (_, Random(secret)) = self.truth.mails.remove(&(who, kind)).ok_or(Stop::Refused)?;
+        Ok(secret)
+    }
+
+    pub async fn save(&self) -> State {
+        State { truth: self.truth.clone(), snapshot: self.services.save().await }
+    }
+
+    pub async fn restore(&mut self, state: &State) {
+        self.truth = state.truth.clone();
+        self.services.restore(&state.snapshot).await;
+    }
+
+    /// Returns a number that is equal for states that differ only in times, random values and history.
+    pub async fn fingerprint(&self) -> u64 {
+        let mut hasher = DefaultHasher::new();
+        self.truth.hash(&mut hasher);
+        self.services.hash(&mut hasher).await;
+        hasher.finish()
+    }
+}
+
+/// Returns the token at the end of a link.
+pub fn token_of(link: &str) -> Random {
+    let last = link.rsplit('/').next().and_then(|last| last.split('?').next());
+    Random(last.expect("a token").to_owned())
+}
+
+/// Tells a refusal from a failure. A rate limit is a failure too, because it would hide what the call does.
+pub fn outcome<T>(method: &str, answer: Result<Response<T>, Status>) -> Outcome<T> {
+    use Code::{
+        AlreadyExists, FailedPrecondition, InvalidArgument, NotFound, PermissionDenied,
+        Unauthenticated,
+    };
+    let status = match answer {
+        Ok(response) => return Ok(response.into_inner()),
+        Err(status) => status,
+    };
+    trace(format_args!("{method}: {}", status.message()));
+    match status.code() {
+        AlreadyExists | FailedPrecondition | InvalidArgument | NotFound | PermissionDenied
+        | Unauthenticated => Err(Stop::Refused),
+        _ => panic!("{method} fails: {}", status.message()),
+    }
+}
+
+/// Prints a detail while a path is replayed.
+pub fn trace(detail: std::fmt::Arguments) {
+    if env::var_os("EXPLORE_PATH").is_some() {
+        println!("    {detail}");
+    }
+}
+
+fn hyphenated(hex: &str) -> String {
+    Uuid::parse_str(hex).expect("a UUID").to_string()
+}
