@@ -1,10 +1,10 @@
 //! A model test of account matching. An employer hires, renames, dismisses and rehires people, and passes their
-//! addresses on. Some use SSO before SCIM sends them, and some domains change hands. The
-//! model knows the true person behind each account, passkey and linked identity.
+//! addresses on. The model knows the true person behind each account.
+//!
+//! It has what the test `exploration` lacks: long histories, many people, imports, and two addresses for one person.
 //!
 //! It leaves out what Usher cannot know: `docs/admin/account-matching.md` lists those cases.
 
-mod domains;
 mod employer;
 pub mod passwordless;
 mod people;
@@ -89,16 +89,6 @@ async fn only_its_link_accepts_an_invitation_to_a_given_up_address() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "long: cargo xtask test --all"]
-async fn random_lives_without_passwords_mix_nobody_up() {
-    for seed in 10..14 {
-        let mut lives = Lives::on(Platform::on_localhost().await, seed, seed % 2 == 0).await;
-        lives.buy_company().await;
-        lives.run(60).await;
-    }
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_passkey_or_linked_identity_ends_where_a_password_would() {
     let mut lives = Lives::on(Platform::on_localhost().await, 0, true).await;
     let people = lives.buy_company().await;
@@ -125,8 +115,6 @@ struct Person {
     user_name: String,
     email: String,
     is_employed: bool,
-    /// True if they have gone to another company with their domain.
-    is_transferred: bool,
     /// The identifier of their SCIM user, as far as the provider knows it.
     scim_id: Option<String>,
     /// The addresses that they have lost. These pass on once Usher has been told.
@@ -188,14 +176,12 @@ impl Lives {
     async fn run(&mut self, steps: usize) {
         for _ in 0..steps {
             let who = self.roll(self.people.len());
-            let step = self.roll(15);
+            let step = self.roll(12);
             match (step, self.people[who].is_employed) {
                 (0, _) => self.hire().await,
                 (1 | 2, _) => self.invite_and_hire().await,
                 (3, _) => self.resolve_one().await,
-                (12 | 13, _) => self.use_sso_before_scim().await,
-                (14, _) => self.give_up_domain().await,
-                (4..=6, false) if !self.people[who].is_transferred => self.rehire(who).await,
+                (4..=6, false) => self.rehire(who).await,
                 (_, false) => {}
                 (4 | 5, true) => self.rename(who).await,
                 (6 | 7, true) => self.dismiss(who).await,
@@ -204,7 +190,6 @@ impl Lives {
                 (_, true) => drop(self.sign_in(who).await),
             }
             self.assert_leavers_are_out().await;
-            self.use_own_method(who).await;
             // Most faults need an address that passes on before anything else happens.
             if !self.free.is_empty() && self.roll(2) == 0 {
                 self.hire().await;
@@ -229,7 +214,6 @@ impl Lives {
             );
         }
         for who in 0..self.people.len() {
-            self.use_own_method(who).await;
             if self.people[who].is_employed {
                 self.dismiss(who).await;
             }

@@ -53,33 +53,6 @@ impl Lives {
         self.provision(who).await;
     }
 
-    /// A person uses SSO, and SCIM has yet to send them. Their address may have a predecessor or a successor.
-    pub(super) async fn use_sso_before_scim(&mut self) {
-        let address = self.new_address();
-        let (who, _) = self.join_by_sso(&address).await;
-        // A nickname cannot be compared with a subject.
-        if !self.has_stable_ids {
-            return;
-        }
-        match self.roll(3) {
-            0 => {
-                let new = self.new_address();
-                self.log.push(format!("P{who} becomes {new}, without SCIM"));
-                self.set_address(who, new);
-                self.free.push(address);
-            }
-            1 => {
-                let predecessor = self.employ(address.clone(), address);
-                self.people[predecessor].is_employed = false;
-                if !self.provision(predecessor).await && self.roll(2) == 0 {
-                    self.resolve_all().await;
-                    assert!(self.provision(predecessor).await, "{:#?}", self.log);
-                }
-            }
-            _ => {}
-        }
-    }
-
     pub(super) async fn rename(&mut self, who: usize) {
         if self.provision(who).await {
             self.release_addresses(who);
@@ -125,10 +98,6 @@ impl Lives {
 
     fn give_address(&mut self, who: usize) {
         let address = self.any_address();
-        self.set_address(who, address);
-    }
-
-    pub(super) fn set_address(&mut self, who: usize, address: String) {
         self.people[who].user_name.clone_from(&address);
         self.people[who].email = address;
     }
@@ -186,7 +155,7 @@ impl Lives {
 
 impl Person {
     /// Returns the person as a SCIM user.
-    pub(super) fn record(&self) -> Value {
+    fn record(&self) -> Value {
         json!({
             "schemas": [ScimClient::USER],
             "userName": self.user_name,

@@ -13,7 +13,7 @@ use testkit::{Authenticator, Issuer, Signature, with_token};
 
 use super::Lives;
 
-pub(super) const DOMAIN: &str = "bought.example";
+const DOMAIN: &str = "bought.example";
 
 /// The social provider, at which people keep their identity when they leave.
 pub(super) struct Social {
@@ -42,7 +42,12 @@ impl Lives {
             self.enrol_without_password(who, number % 2 == 1).await;
             assert!(self.use_own_method(who).await, "{:#?}", self.log);
         }
-        self.set_domains(&["staff.example"]).await;
+        let path = format!("/api/directories/{}", self.staff.directory);
+        self.staff
+            .owner
+            .patch(&path, &json!({ "domains": ["staff.example", DOMAIN] }))
+            .await
+            .expect(200);
         for who in people {
             assert!(self.provision(who).await, "{:#?}", self.log);
         }

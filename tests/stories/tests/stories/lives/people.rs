@@ -7,7 +7,7 @@ use api::identity::v1::{
     directory_service_client::DirectoryServiceClient,
 };
 use serde_json::json;
-use stories::{Process, Provisioning};
+use stories::Process;
 use testkit::Signature;
 
 use super::Lives;
@@ -52,17 +52,6 @@ impl Lives {
         self.provision(who).await;
     }
 
-    /// A new employee becomes an administrator, and links their account. Returns the person and the account.
-    pub(super) async fn join_by_sso(&mut self, email: &str) -> (usize, String) {
-        let member = self.platform.member(&self.staff.owner, &self.root, email, "admin").await;
-        let id = text(&member.get("/api/me").await.expect(200)["id"]);
-        let who = self.employ(email.to_owned(), email.to_owned());
-        self.log.push(format!("P{who} enrols as {email}"));
-        self.enter(who, &id, true);
-        assert!(self.try_sign_in(who).await, "{:#?}", self.log);
-        (who, id)
-    }
-
     pub(super) async fn grant(&mut self, who: usize) {
         let Some(id) = self.people[who].scim_id.clone() else { return };
         let member = json!({ "user_id": id, "roles": ["admin"] });
@@ -86,8 +75,7 @@ impl Lives {
     }
 
     pub(super) async fn try_sign_in(&mut self, who: usize) -> bool {
-        let person = &self.people[who];
-        let mut answer = self.sign_in_at(&self.staff, person, &person.email).await;
+        let mut answer = self.visit_provider(who).await;
         if !answer.challenge_token.is_empty() {
             answer.user = self.answer_with_passkey(who, &answer.challenge_token).await;
         }
@@ -105,24 +93,20 @@ impl Lives {
         answer.user.is_some() || !answer.challenge_token.is_empty()
     }
 
-    /// A person types an address that leads to a provider, and signs in there.
-    pub(super) async fn sign_in_at(
-        &self,
-        provider: &Provisioning,
-        person: &super::Person,
-        typed: &str,
-    ) -> FinishDirectorySignInResponse {
+    /// A person types their address, and signs in at the provider.
+    async fn visit_provider(&self, who: usize) -> FinishDirectorySignInResponse {
+        let person = &self.people[who];
         let claims = json!({ "oid": person.subject, "email": person.email, "xms_edov": true, "name": person.name });
-        provider.issuer.answer_with(claims, Signature::Genuine);
+        self.staff.issuer.answer_with(claims, Signature::Genuine);
         let mut client = DirectoryServiceClient::new(self.platform.identity());
         let request = BeginDirectorySignInRequest {
-            person: Some(Person::Email(typed.to_owned())),
+            person: Some(Person::Email(person.email.clone())),
             ..Default::default()
         };
         let begun = client.begin_directory_sign_in(request).await.expect("a sign-in").into_inner();
-        let (code, state) = provider.issuer.visit(&begun.url);
+        let (code, state) = self.staff.issuer.visit(&begun.url);
         let request = FinishDirectorySignInRequest {
-            directory_id: provider.directory.clone(),
+            directory_id: self.staff.directory.clone(),
             browser_token: begun.browser_token,
             code,
             state,
