@@ -224,6 +224,13 @@ pub async fn start(
     Ok(Running { addresses, owner, in_process, stop, done })
 }
 
+/// Creates the tables of the identity and organisation services, and builds both, for a test that runs them itself.
+pub async fn identity_and_organisation(infra: &Infra) -> anyhow::Result<Vec<service::Module>> {
+    identity::migrate(infra).await?;
+    organisation::migrate(infra).await?;
+    Ok(vec![identity::build(infra).await?.0, organisation::build(infra).await?])
+}
+
 impl Running {
     /// Waits until every service is ready.
     pub async fn ready(&self) -> anyhow::Result<()> {

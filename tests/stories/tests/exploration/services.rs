@@ -82,14 +82,9 @@ impl Services {
         let mut infra =
             Infra::open(settings, Clock::Manual(clock.clone()), "test").expect("infrastructure");
         infra.in_process = Some(InProcess::default());
-        identity::migrate(&infra).await.expect("tables");
-        organisation::migrate(&infra).await.expect("tables");
-        let mut modules = vec![
-            identity::build(&infra).await.expect("a service").0,
-            organisation::build(&infra).await.expect("a service"),
-            // A reissue asks for suppressed addresses, and would wait for a service that is missing.
-            Module { grpc: Some(Default::default()), ..Module::new("notification") },
-        ];
+        let mut modules = all_in_one::identity_and_organisation(&infra).await.expect("services");
+        // A reissue asks for suppressed addresses, and would wait for a service that is missing.
+        modules.push(Module { grpc: Some(Default::default()), ..Module::new("notification") });
         let bind = async || Listeners::bind(Addresses::free().http).await.expect("a port");
         let management = Management::start(bind().await, prometheus::Registry::new());
         let mut listeners = Listeners { modules: Vec::new(), management };
