@@ -4,7 +4,6 @@ pub(crate) mod client_id;
 pub(crate) mod client_session;
 pub(crate) mod device_login;
 pub(crate) mod directory;
-pub(crate) mod directory_binding;
 pub(crate) mod directory_conflict;
 pub(crate) mod directory_domain;
 pub(crate) mod domain_claim;
@@ -30,3 +29,5 @@ pub(crate) mod ticket;
 pub(crate) mod unlink_notice;
 pub(crate) mod used_application;
 pub(crate) mod user;
+
+pub(crate) use self::user::directory_binding;

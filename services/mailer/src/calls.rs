@@ -152,8 +152,10 @@ mod tests {
         let fixture = TestService::set(World::default()).await;
         let ids_within = async |message_bytes| {
             let (services, auth) = services(&fixture, message_bytes).await;
-            let call =
-                |id: &str| Call { auth: auth.clone(), request: GetUserRequest { id: id.into() } };
+            let call = |id: &str| Call {
+                auth: auth.clone(),
+                request: GetUserRequest { id: id.into(), ..Default::default() },
+            };
             let answers =
                 Call::run_batch(["a", "", "c"].map(call).to_vec(), &services).await.ok()?;
             Some(answers.into_iter().map(|it| Some(it?.ok()?.user?.id)).collect::<Vec<_>>())

@@ -97,7 +97,8 @@ async fn find_open_account(
     cause: &Message,
     id: &str,
 ) -> Result<Option<User>, HandlerError> {
-    let answer = mailer.call(auth, GetUserRequest { id: id.to_owned() }).await;
+    let answer =
+        mailer.call(auth, GetUserRequest { id: id.to_owned(), ..Default::default() }).await;
     let answer = answer.map_err(|status| call_error("GetUser", &status))?;
     let user = answer.user.ok_or_else(|| incomplete("GetUser"))?;
     match user.status() {

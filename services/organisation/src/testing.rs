@@ -297,16 +297,6 @@ impl TestService {
         who
     }
 
-    /// Creates a root organisation with a new owner. The platform owner creates it, and is an owner too.
-    pub(crate) async fn root(&self, name: &str) -> (Account, String) {
-        let platform = self.platform_owner().await;
-        let root = self.organisation(&platform, name, "").await;
-        let owner =
-            self.person(&format!("{}-owner@example.com", name.to_lowercase().replace(' ', "-")));
-        self.grant(&owner, root.parse().unwrap(), &["owner"]).await;
-        (owner, root)
-    }
-
     /// Creates an organisation. Without a parent it is a root.
     pub(crate) async fn organisation(&self, by: &Account, name: &str, parent: &str) -> String {
         let request = CreateOrganisationRequest {

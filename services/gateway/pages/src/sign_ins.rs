@@ -146,7 +146,7 @@ async fn show(
     let mut users = gateway.users(person.clone());
     let (tabs, user, sign_ins) = tokio::try_join!(
         Tabs::read(&gateway, &person, &platform, "users"),
-        users.get_user(GetUserRequest { id }),
+        users.get_user(GetUserRequest { id, ..Default::default() }),
         SignIns::list(&gateway, &person, request),
     )?;
     let user = user.into_inner().user.unwrap_or_default();

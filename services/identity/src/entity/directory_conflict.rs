@@ -234,17 +234,16 @@ pub(crate) fn of(directory: Uuid, claimant_hash: Vec<u8>) -> Select<Entity> {
         .filter(Column::ClaimantHash.eq(claimant_hash))
 }
 
-/// Returns true if the directory has last sent the user of `own` as active, and a conflict has refused that.
-pub(crate) async fn has_refused_activation(
+/// Returns the undecided conflicts in which SCIM has last sent the user of the account `own` as active.
+pub(crate) async fn of_active_user(
     tx: &Transaction,
     directory: Uuid,
     own: Uuid,
-) -> Result<bool, DbErr> {
-    let conflicts = Entity::find().filter(Column::OwnAccountId.eq(own)).all(&**tx).await?;
-    let mut undecided = conflicts.iter().filter(|conflict| conflict.is_same_person.is_none());
-    Ok(undecided.any(|conflict| {
-        conflict.directory_id == directory && !conflict.is_sso && conflict.is_claimant_active
-    }))
+) -> Result<Vec<Model>, DbErr> {
+    let mut conflicts = Entity::find().filter(Column::OwnAccountId.eq(own)).all(&**tx).await?;
+    conflicts.retain(|conflict| conflict.directory_id == directory && !conflict.is_sso);
+    conflicts.retain(|conflict| conflict.is_claimant_active && conflict.is_same_person.is_none());
+    Ok(conflicts)
 }
 
 /// Stores a conflict, or a further attempt in it. A conflict that returns after its decision is open again.

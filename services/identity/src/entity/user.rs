@@ -1,4 +1,5 @@
 mod changes;
+pub(crate) mod directory_binding;
 mod name;
 mod sso_only_accounts;
 

@@ -1,38 +1,36 @@
 //! Reads the accounts that may be those of a directory's person. [`crate::domain::account_matching`] decides among them.
-//!
-//! Each key has a `SELECT` of its own. For keys that are joined by `OR`, SQLite reads all users.
+
+mod lookups;
 
 use std::collections::BTreeSet;
 
-use db::{Connection, DbErr, by_keys};
+use db::{Connection, DbErr};
 use kernel::{Clock, EmailAddress, Uuid};
 use sea_orm::{
-    ConnectionTrait as _, EntityTrait as _, ExprTrait as _, QueryFilter as _, QuerySelect as _,
-    QueryTrait as _, Select, Value,
-    sea_query::{Asterisk, Expr, LockType, Query, SelectStatement, UnionType},
+    EntityTrait as _, QuerySelect as _, QueryTrait as _, Select,
+    sea_query::{LockType, UnionType},
 };
 
+pub(crate) use self::lookups::Keys;
+use self::lookups::{add_owners_of, own_leavers, owners, read_ids};
 use crate::{
     domain::{
         account_matching::{self, Address, Candidate, Identifier, Match, Source, State},
-        identifiers::{is_globally_unique, spellings},
+        identifiers::is_globally_unique,
     },
     entity::{
         directory,
-        directory_binding::{hashes, identifiers},
+        directory_binding::identifiers,
         directory_conflict::{self, Claimant, decision},
         scim_user::{
             self,
-            Column::{BoundExternalId, DirectoryId, EmailHash, ExternalIdHash, UserNameHash},
+            Column::{EmailHash, UserNameHash},
             caseless_hash, given_up_addresses,
         },
         user::{self, Column, Status},
     },
     foundation::email_addresses::is_placeholder,
 };
-
-/// The most SCIM records that are read for one identifier or address. Two already mean a conflict.
-const RECORDS: u64 = 10;
 
 /// The accounts that have something in common with a person.
 pub(crate) struct Candidates {
@@ -50,6 +48,14 @@ pub(crate) struct Account {
 }
 
 impl Account {
+    /// Returns true if the directory has deactivated the record of an account that it no longer reaches.
+    pub(crate) fn is_released(&self, domains: &[String]) -> bool {
+        let is_ended = |record: &scim_user::Model| {
+            !record.is_active && self.user.provisioned_by != Some(record.directory_id)
+        };
+        self.record.as_ref().is_some_and(is_ended) && !self.user.is_at(domains)
+    }
+
     pub(crate) fn new(
         user: user::Model,
         identifier: Identifier,
@@ -61,59 +67,6 @@ impl Account {
             user,
             record: None,
         }
-    }
-}
-
-/// The values of a SCIM record by which the rows of accounts are found.
-pub(crate) struct Keys {
-    addresses: Vec<String>,
-    subjects: Vec<(Uuid, String)>,
-    /// The hashes of an `externalId` that is globally unique.
-    hashes: Vec<Vec<u8>>,
-}
-
-impl Keys {
-    pub(crate) fn new(directory: Uuid, domains: &[String], record: &scim::User) -> Self {
-        let external_id = record.external_id.as_deref();
-        let subjects = external_id.into_iter().flat_map(spellings);
-        let unique = external_id.filter(|external_id| is_globally_unique(external_id));
-        Self {
-            addresses: scim_user::addresses_at(record, domains).map(String::from).collect(),
-            subjects: subjects.map(|subject| (directory, subject)).collect(),
-            hashes: unique.into_iter().flat_map(hashes).collect(),
-        }
-    }
-
-    /// Returns the accounts that have one of these keys, some perhaps twice.
-    pub(crate) async fn holders(
-        connection: &Connection,
-        keys: &[Self],
-    ) -> Result<Vec<user::Model>, DbErr> {
-        let mut users = Vec::new();
-        for query in Self::select_holders(connection, keys) {
-            users.extend(query.all(connection).await?);
-        }
-        Ok(users)
-    }
-
-    fn select_holders(connection: &Connection, keys: &[Self]) -> [Select<user::Entity>; 3] {
-        let addresses = Vec::from_iter(keys.iter().flat_map(|it| it.addresses.clone()));
-        let subjects = Vec::from_iter(keys.iter().flat_map(|keys| keys.subjects.clone()));
-        let hashes = Vec::from_iter(keys.iter().flat_map(|keys| keys.hashes.clone()));
-        [
-            by_keys(connection, &[Column::Email], addresses),
-            by_keys(connection, &[Column::DirectoryId, Column::DirectorySubject], subjects),
-            by_keys(connection, &[Column::LeaverExternalIdHash], hashes),
-        ]
-    }
-
-    pub(crate) fn is_held_by(&self, user: &user::Model) -> bool {
-        self.addresses.contains(&user.email)
-            || self
-                .subjects
-                .iter()
-                .any(|(directory, subject)| user.subject_at(*directory) == Some(subject))
-            || user.leaver_external_id_hash.as_ref().is_some_and(|hash| self.hashes.contains(hash))
     }
 }
 
@@ -242,7 +195,10 @@ impl Candidates {
             candidate.identifier = match (candidate.identifier, user.subject_at(directory)) {
                 (_, Some(linked)) if linked == subject => Identifier::Same,
                 (Identifier::Other, Some(_)) => Identifier::Other,
-                _ if decision(&found.decisions, user.id) == Some(true) => Identifier::Same,
+                // A decision that has not been used yet lapses if the account loses its address.
+                _ if decision(&found.decisions, user.id) == Some(true) && user.is_at(domains) => {
+                    Identifier::Same
+                }
                 (Identifier::Other, None) if candidate.address == Address::Main => {
                     Identifier::Other
                 }
@@ -273,6 +229,8 @@ impl Candidates {
             let user = if lock { user.lock(LockType::NoKeyUpdate) } else { user };
             users.extend(user.one(connection).await?);
         }
+        // Of equally good candidates the first counts, so one that can sign in comes before one that cannot.
+        users.sort_by_key(|user| (user.status == Status::Suspended, user.created_at));
         let keys = Vec::from_iter(users.iter().map(|it| (it.id, directory)));
         let records = scim_user::by_keys(connection, keys).await?;
         let account = |user: user::Model| {
@@ -293,6 +251,12 @@ impl Candidates {
     /// Returns true if the platform owner has said that this account is the person's.
     pub(crate) fn is_confirmed(&self, account: Uuid) -> bool {
         decision(&self.decisions, account) == Some(true)
+    }
+
+    /// Returns the accounts that the person's deactivation must reach, even while a conflict is open.
+    pub(crate) fn possible_leavers(&self) -> impl Iterator<Item = Uuid> {
+        let candidates = self.accounts.iter().map(|account| account.candidate);
+        candidates.filter(account_matching::may_be_leaver).map(|candidate| candidate.id)
     }
 
     /// Returns true if the person has met a conflict before.
@@ -337,56 +301,11 @@ async fn main_or_given_up(
 ) -> Result<Address, DbErr> {
     let is_given_up = match record.filter(|record| user.provisioned_by == Some(record.directory_id))
     {
-        Some(record) => record.has_given_up(user, domains)?,
+        Some(record) => {
+            record.has_given_up(user, domains)?
+                || user.subject().is_none() && user.has_other_sso_address()
+        }
         None => given_up_addresses::is_address_given_up(connection, user).await?,
     };
     Ok(if is_given_up { Address::GivenUp } else { Address::Main })
-}
-
-/// Adds the accounts to a lookup whose record at a directory has this `externalId`, or is bound to it.
-fn add_owners_of(
-    connection: &Connection,
-    lookup: &mut SelectStatement,
-    directory: Uuid,
-    external_id: &str,
-) {
-    lookup
-        .union(UnionType::All, owners(connection, directory, ExternalIdHash, hashes(external_id)));
-    lookup.union(
-        UnionType::All,
-        owners(connection, directory, BoundExternalId, spellings(external_id)),
-    );
-}
-
-/// Selects the IDs of the accounts that a directory has deactivated under this `externalId`.
-fn own_leavers(connection: &Connection, directory: Uuid, external_id: &str) -> SelectStatement {
-    // An expression keeps the database from reading all of the directory's accounts by their index.
-    let is_own = Expr::col(Column::ProvisionedBy).if_null(Uuid::nil()).eq(directory);
-    let leavers = by_keys::<user::Entity, _>(
-        connection,
-        &[Column::LeaverExternalIdHash],
-        hashes(external_id),
-    );
-    leavers.filter(is_own).select_only().column(Column::Id).into_query()
-}
-
-/// Selects the account IDs of a directory's records that have one of these values in a column.
-fn owners(
-    connection: &Connection,
-    directory: Uuid,
-    column: scim_user::Column,
-    values: Vec<impl Into<Value> + Ord>,
-) -> SelectStatement {
-    let keys = values.into_iter().map(|value| (value, directory));
-    let records = by_keys::<scim_user::Entity, _>(connection, &[column, DirectoryId], keys);
-    let ids = records.select_only().column(scim_user::Column::UserId).limit(RECORDS);
-    // In a union, SQLite accepts a limit only in a subquery.
-    Query::select().column(Asterisk).from_subquery(ids.into_query(), "owners").take()
-}
-
-async fn read_ids(
-    connection: &Connection,
-    lookup: SelectStatement,
-) -> Result<BTreeSet<Uuid>, DbErr> {
-    connection.query_all(&lookup).await?.iter().map(|row| row.try_get_by_index(0)).collect()
 }

@@ -73,7 +73,10 @@ async fn fetch_person(
         |status: tonic::Status| HandlerError::Retry(format!("identity: {:?}", status.code()));
     let auth = service.peers.own().await.map_err(retry)?;
     let mut client = UserServiceClient::new(service.peers.identity(auth));
-    let answer = client.get_user(GetUserRequest { id: id.to_string() }).await.map_err(retry)?;
+    let answer = client
+        .get_user(GetUserRequest { id: id.to_string(), ..Default::default() })
+        .await
+        .map_err(retry)?;
     let user = answer.into_inner().user.unwrap_or_default();
     let name = PersonName {
         display_name: user.display_name,

@@ -47,7 +47,8 @@ fn found<T>(answer: Result<Response<T>, Status>) -> Result<Option<T>, DbErr> {
 
 async fn find_user(service: &Organisations, id: Uuid) -> Result<Option<User>, DbErr> {
     let mut client = UserServiceClient::new(identity(service).await?);
-    let answer = found(client.get_user(GetUserRequest { id: id.to_string() }).await)?;
+    let answer =
+        found(client.get_user(GetUserRequest { id: id.to_string(), ..Default::default() }).await)?;
     answer.map(|it| it.user.ok_or_else(|| DbErr::Custom("GetUser: no user".to_owned()))).transpose()
 }
 

@@ -115,7 +115,8 @@ async fn of_unused_accounts(
     for ids in Vec::from_iter(invitees).chunks(USERS_PER_CALL) {
         let auth = service.peers.own().await.map_err(of_peer)?;
         let mut users = UserServiceClient::new(service.peers.identity(auth));
-        let requests = ids.iter().map(|id| GetUserRequest { id: id.clone() }).collect();
+        let requests =
+            ids.iter().map(|id| GetUserRequest { id: id.clone(), ..Default::default() }).collect();
         let found = users.batch_get_users(BatchGetUsersRequest { requests }).await;
         for user in
             found.map_err(of_peer)?.into_inner().responses.into_values().filter_map(|it| it.user)

@@ -95,15 +95,15 @@ impl UserService for Accounts {
         &self,
         request: Request<GetUserRequest>,
     ) -> Result<Response<GetUserResponse>, Status> {
-        let GetUserRequest { id } = request.into_inner();
+        let GetUserRequest { id, show_email_doubt } = request.into_inner();
         if self.failing_id.lock().unwrap().to_string() == id {
             return Err(Status::internal("in this test"));
         }
         let users = self.users.lock().unwrap();
         let user = users.values().find(|user| user.id == id).cloned();
         let user = user.ok_or_else(|| Status::not_found("no such user"))?;
-        let is_email_in_doubt =
-            (!self.omits_doubts.load(Ordering::SeqCst)).then_some(user.email_given_up);
+        let is_email_in_doubt = (show_email_doubt && !self.omits_doubts.load(Ordering::SeqCst))
+            .then_some(user.email_given_up);
         Ok(Response::new(GetUserResponse { user: Some(user), is_email_in_doubt }))
     }
 

@@ -2,10 +2,20 @@ use std::collections::{BTreeSet, HashMap};
 
 use sea_orm::EntityTrait as _;
 
-use super::TestService;
+use super::{Account, TestService};
 use crate::entity::{ancestor, organisation};
 
 impl TestService {
+    /// Creates a root organisation with a new owner. The platform owner creates it, and is an owner too.
+    pub(crate) async fn root(&self, name: &str) -> (Account, String) {
+        let platform = self.platform_owner().await;
+        let root = self.organisation(&platform, name, "").await;
+        let owner =
+            self.person(&format!("{}-owner@example.com", name.to_lowercase().replace(' ', "-")));
+        self.grant(&owner, root.parse().unwrap(), &["owner"]).await;
+        (owner, root)
+    }
+
     /// Panics if the tree is inconsistent: the closure table, the depths and the archive marks must match the
     /// parents.
     pub(crate) async fn check_tree(&self) {

@@ -130,7 +130,7 @@ impl SupportCommand {
             Self::Unlock(user) => {
                 let id = user.id(session).await?;
                 response(client.unlock_user(UnlockUserRequest { id: id.clone() }).await)?;
-                response(client.get_user(GetUserRequest { id }).await)?.user
+                response(client.get_user(GetUserRequest { id, ..Default::default() }).await)?.user
             }
         };
         print_one(user.unwrap_or_default(), print, output, out)

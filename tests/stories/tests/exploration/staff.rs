@@ -155,6 +155,10 @@ impl World {
         )?;
         self.read_accounts().await;
         let account = &mut self.truth.accounts[index];
+        // The preview tells the owner to resume a leaver whom no directory provisions any more.
+        let is_orphan = conflict.account.is_some_and(|listed| listed.provisioned_by_id.is_empty());
+        account.is_suspended_in_conflict |=
+            is_same && is_orphan && !conflict.is_inactive && account.shown.is("suspended");
         if !is_same && account.shown.address.is_none() {
             account.is_suspended_in_conflict = true;
             // Its SCIM user is gone, as the provider learns with its next request.

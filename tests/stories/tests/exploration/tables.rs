@@ -1,7 +1,7 @@
 //! Saves and restores the SQLite tables of a running service, and describes them without their random values.
 
 use db::{Database, DatabaseUrl};
-use sea_orm::{ConnectionTrait as _, DbBackend, Statement};
+use sea_orm::{ConnectionTrait as _, Statement};
 
 /// Columns that are random, or only count or log. They do not tell two states apart.
 const IGNORED_COLUMNS: &[&str] = &[
@@ -101,7 +101,7 @@ impl Tables {
     }
 
     pub async fn select<const N: usize>(&self, sql: &str) -> Vec<[String; N]> {
-        let statement = Statement::from_string(DbBackend::Sqlite, sql);
+        let statement = Statement::from_string(self.database.read().get_database_backend(), sql);
         let rows = self.database.read().query_all_raw(statement).await.expect("rows");
         rows.iter()
             .map(|row| std::array::from_fn(|index| row.try_get_by_index(index).expect("a text")))

@@ -198,7 +198,10 @@ impl Scene {
         let received = ListOwnInvitationsRequest { user_id: id(), ..Default::default() };
         let emails = ListDeliveriesRequest { recipient: TOM.to_owned(), ..Default::default() };
         let refusals = [
-            users.get_user(with_token(token, GetUserRequest { id: id() })).await.err(),
+            users
+                .get_user(with_token(token, GetUserRequest { id: id(), ..Default::default() }))
+                .await
+                .err(),
             users.get_sign_in_status(with_token(token, status)).await.err(),
             sessions.list_sign_ins(with_token(token, sign_ins)).await.err(),
             memberships.list_subject_memberships(with_token(token, places)).await.err(),

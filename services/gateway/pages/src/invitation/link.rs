@@ -297,7 +297,7 @@ fn is_for_browsers(url: &str) -> bool {
 
 async fn invitee(gateway: &Gateway, invitation: &Invitation) -> Result<User, Status> {
     let own = gateway.peers.own().await?;
-    let request = GetUserRequest { id: invitation.invitee_id.clone() };
+    let request = GetUserRequest { id: invitation.invitee_id.clone(), ..Default::default() };
     let answer = gateway.users(own).get_user(request).await?.into_inner();
     Ok(answer.user.unwrap_or_default())
 }

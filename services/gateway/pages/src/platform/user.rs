@@ -79,7 +79,10 @@ impl OneUser {
     ) -> Result<Self, Problem> {
         let mut users = gateway.users(person.clone());
         let (tabs, user) = tokio::try_join!(tabs(gateway, person, "users"), async {
-            Ok(users.get_user(GetUserRequest { id: id.to_owned() }).await?.into_inner())
+            Ok(users
+                .get_user(GetUserRequest { id: id.to_owned(), ..Default::default() })
+                .await?
+                .into_inner())
         })?;
         let user = user.user.ok_or_else(Problem::internal)?;
         let status = async {

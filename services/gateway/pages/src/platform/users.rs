@@ -191,7 +191,7 @@ async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: String) -> An
             "resume" => "answer-resumed",
             _ => return Err(Problem::malformed("The list has no such action.")),
         };
-        let request = GetUserRequest { id: id.clone() };
+        let request = GetUserRequest { id: id.clone(), ..Default::default() };
         let found = gateway.users(person.clone()).get_user(request).await?;
         let user = found.into_inner().user.unwrap_or_default();
         name_or_address(&user.display_name, &user.email).clone_into(&mut name);

@@ -191,7 +191,7 @@ async fn t03_a_confirmed_address_belongs_to_one_account(test_infra: TestInfra) {
     };
     let invited = invite(NEW).await;
     change(&fixture, NEW, false).await;
-    let request = GetUserRequest { id: invited.clone() };
+    let request = GetUserRequest { id: invited.clone(), ..Default::default() };
     let former = fixture.account("users.read").users().get_user(request).await.unwrap();
     let former = former.into_inner().user.unwrap();
     assert_eq!((former.status(), &*former.email), (UserStatus::Disposed, ""));

@@ -21,7 +21,7 @@ pub(crate) async fn get(
     caller: &Caller,
     request: GetUserRequest,
 ) -> Result<GetUserResponse, Error> {
-    let GetUserRequest { id } = request;
+    let GetUserRequest { id, show_email_doubt } = request;
     let id = Fields::only("id", parse_id(&id))?;
     if id != caller.subject {
         require_scope_or(caller, "users.read", require_support(identity, caller)).await?;
@@ -32,7 +32,10 @@ pub(crate) async fn get(
         let user = Some(former.ok_or(Error::UserNotFound)?.into());
         return Ok(GetUserResponse { user, is_email_in_doubt: None });
     };
-    let is_email_in_doubt = Some(is_email_in_doubt(database, &user).await?);
+    let is_email_in_doubt = match show_email_doubt {
+        true => Some(is_email_in_doubt(database, &user).await?),
+        false => None,
+    };
     Ok(GetUserResponse { user: Some(user.into()), is_email_in_doubt })
 }
 
@@ -65,8 +68,7 @@ async fn is_email_in_doubt(connection: &db::Connection, user: &user::Model) -> R
             return Ok(true);
         }
     }
-    Ok(user.has_other_sso_address()
-        || given_up_addresses::is_address_given_up(connection, user).await?)
+    given_up_addresses::is_address_given_up(connection, user).await
 }
 
 /// Finds users, also those whose accounts were removed.
@@ -107,7 +109,8 @@ mod tests {
                 inviter.create_invited_user(request).await.unwrap().into_inner().user.unwrap().id,
             );
         }
-        let requests = ids.into_iter().map(|id| GetUserRequest { id }).collect();
+        let requests =
+            ids.into_iter().map(|id| GetUserRequest { id, ..Default::default() }).collect();
         let request = BatchGetUsersRequest { requests };
         assert_eq!(reason(inviter.batch_get_users(request.clone()).await), "SCOPE_MISSING");
         let answer = fixture.account("users.read").users().batch_get_users(request).await;

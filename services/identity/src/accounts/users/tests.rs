@@ -367,7 +367,7 @@ async fn an_erased_account_leaves_only_its_identifier(test_infra: TestInfra) {
     assert_eq!(fixture.organisations().removed, [&*id]);
     assert_eq!(refresh(&fixture, &tokens).await, "REFRESH_TOKEN_INVALID");
     assert_eq!(reason(fixture.sign_in(OWNER).await), "CREDENTIALS_INVALID");
-    let request = GetUserRequest { id: id.clone() };
+    let request = GetUserRequest { id: id.clone(), ..Default::default() };
     let former = fixture.account("users.read").users().get_user(request).await.unwrap();
     let former = former.into_inner().user.unwrap();
     erase(&fixture.manager(), &id, "").await.unwrap();

@@ -313,7 +313,10 @@ async fn the_help_desk_sends_a_password_reset_and_changes_no_account(test_infra:
     assert_eq!(send(&id).await, "USER_NOT_ENROLLED");
     assert_eq!(send(&Uuid::from_u128(7).to_string()).await, "USER_NOT_FOUND");
     let mut users = helpdesk.users();
-    assert_eq!(reason(users.get_user(GetUserRequest { id: id.clone() }).await), "OK");
+    assert_eq!(
+        reason(users.get_user(GetUserRequest { id: id.clone(), ..Default::default() }).await),
+        "OK"
+    );
     let refusals = [
         reason(users.suspend_user(SuspendUserRequest { id: id.clone() }).await),
         reason(users.resume_user(ResumeUserRequest { id: id.clone() }).await),

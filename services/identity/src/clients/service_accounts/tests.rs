@@ -184,7 +184,10 @@ async fn a_refusal_names_the_scope_that_would_do(test_infra: TestInfra) {
         let find = |query: &str| ListUsersRequest { query: query.to_owned(), ..Default::default() };
         let account = GetServiceAccountRequest { id: id.clone() };
         let refusals = [
-            users.get_user(GetUserRequest { id: id.clone() }).await.unwrap_err(),
+            users
+                .get_user(GetUserRequest { id: id.clone(), ..Default::default() })
+                .await
+                .unwrap_err(),
             users.suspend_user(SuspendUserRequest { id: id.clone() }).await.unwrap_err(),
             users.list_users(find("ada@example.com")).await.unwrap_err(),
             users.list_users(find("Ada")).await.unwrap_err(),

@@ -70,9 +70,9 @@ pub(crate) async fn find_given_up(
     Ok(found)
 }
 
-/// Returns true if a directory had given up the address of an account before it lost the domain.
+/// Returns true if a directory had given up the address of an account before it lost the domain, or by SSO.
 fn was_given_up(account: &user::Model) -> bool {
-    account.given_up_email.as_ref() == Some(&account.email)
+    account.given_up_email.as_ref() == Some(&account.email) || account.has_other_sso_address()
 }
 
 /// Notes the addresses that these records have given up at a directory's removed domains. It still has `domains`.

@@ -107,6 +107,7 @@ impl Change<'_> {
         let Self { identity, tx, .. } = *self;
         let id = self.account.id;
         self.account.given_up_email = None;
+        self.account.doubted_email_hash = None;
         // Anybody could register an unverified address in the old system, so the password may be a stranger's.
         if self.account.is_email_unverified {
             self.account.remove_password(random_hash()?, identity.clock.now());
@@ -139,7 +140,7 @@ impl Change<'_> {
         Ok(remove_links(identity, tx, &self.account, Some(Actor::Caller(self.caller))).await?)
     }
 
-    /// Replaces the subject of a linked account with that of a refused sign-in. After SCIM, the next sign-in brings it.
+    /// Replaces the subject of an account with that of a refused sign-in. After SCIM, the next sign-in brings it.
     async fn replace_subject(
         &mut self,
         directory: &directory::Model,
@@ -148,7 +149,11 @@ impl Change<'_> {
         let Self { identity, tx, .. } = *self;
         let id = self.account.id;
         if self.account.subject_at(directory.id).is_none() {
-            return Ok(());
+            // The next sign-in links the account. A leaver has none until SCIM has found them, which needs the subject.
+            if !(conflict.is_sso && self.account.is_deactivated_by(directory.id)) {
+                return Ok(());
+            }
+            self.account.remove_password(random_hash()?, identity.clock.now());
         }
         if conflict.is_sso {
             let subject = &conflict.claimant_id;

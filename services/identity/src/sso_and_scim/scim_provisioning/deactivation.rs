@@ -1,6 +1,6 @@
 //! A deactivation or deletion suspends the leaver's account, which ends its sessions in the same transaction.
 
-use api::identity::v1::UserChange;
+use api::identity::v1::{DirectoryConflictKind, UserChange};
 use db::Transaction;
 use kernel::Uuid;
 
@@ -10,13 +10,11 @@ use crate::{
     authentication::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
-    domain::account_matching::may_be_leaver,
     entity::{
-        directory_binding,
+        directory_binding, directory_conflict,
         user::{self, Cause, Status},
     },
     foundation::events::Actor,
-    sso_and_scim::candidates::Candidates,
 };
 
 impl Update<'_> {
@@ -47,21 +45,38 @@ impl Update<'_> {
     }
 }
 
-/// Suspends the accounts other than `except` that may be a leaver's. Returns the sessions that have ended, or `None`
+/// Returns the second accounts in those of these conflicts that are open.
+pub(super) async fn listed_twins(
+    tx: &Transaction,
+    conflicts: &[directory_conflict::Model],
+) -> Result<Vec<Uuid>, Refusal> {
+    let mut twins = Vec::new();
+    for conflict in
+        conflicts.iter().filter(|conflict| conflict.kind() == DirectoryConflictKind::Twins)
+    {
+        if let Some(account) = user::lock(tx, conflict.account_id).await?
+            && account.provisioned_by != Some(conflict.directory_id)
+            && conflict.is_open(tx, &account).await?
+        {
+            twins.push(account.id);
+        }
+    }
+    Ok(twins)
+}
+
+/// Suspends accounts that may be a leaver's. Returns the sessions that have ended, or `None`
 /// if it suspends nobody.
 ///
 /// Nobody provisions them, so an administrator can resume them.
-pub(super) async fn suspend_candidates(
+pub(super) async fn suspend_all(
     call: &Call<'_>,
     tx: &Transaction,
-    candidates: &Candidates,
+    accounts: &[Uuid],
     domains: &[String],
-    except: Option<Uuid>,
 ) -> Result<Option<Vec<Uuid>>, Refusal> {
     let mut ended: Option<Vec<Uuid>> = None;
-    let accounts = candidates.accounts.iter().map(|it| it.candidate);
-    for candidate in accounts.filter(|it| Some(it.id) != except && may_be_leaver(it)) {
-        if let Some(mut user) = user::lock(tx, candidate.id).await?
+    for id in accounts {
+        if let Some(mut user) = user::lock(tx, *id).await?
             && user.status == Status::Active
             && user.is_at(domains)
             && !user.is_platform_owner

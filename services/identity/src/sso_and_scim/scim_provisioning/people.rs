@@ -74,7 +74,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
     let mut unused = None;
     let mut ungrouped = None;
     // Each round but the last learns something that it cannot act on inside its transaction.
-    for _ in 0..4 {
+    'rounds: for _ in 0..5 {
         let tx = call.identity.database.begin().await?;
         let (directory, domains) = lock_directory(&tx, call.directory).await?;
         let email = reachable_accounts::address_of(record, &domains)?;
@@ -82,6 +82,13 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
         let hash = caseless_hash(&record.user_name);
         for found in &mut candidates.accounts {
             let has_name = found.record.as_ref().is_some_and(|it| it.user_name_hash == hash);
+            if has_name && found.is_released(&domains) {
+                // Nobody can decide about an account out of reach, so its old record would hold the `userName` for ever.
+                directory_binding::delete_records(&tx, call.directory, &[found.user.id]).await?;
+                tx.commit().await?;
+                groups::leave_groups(call.identity, call.directory, found.user.id).await?;
+                continue 'rounds;
+            }
             if has_name && found.candidate.state == State::Provisioned {
                 return Err(Refusal::because_of(found.user.id, USER_NAME_TAKEN));
             }
@@ -123,10 +130,10 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
             }
             Err(conflict) => {
                 let mut refusal = conflicts::refusal(conflict);
+                let leavers = Vec::from_iter(candidates.possible_leavers());
                 if !record.active
                     && let Some(ended) =
-                        deactivation::suspend_candidates(call, &tx, &candidates, &domains, None)
-                            .await?
+                        deactivation::suspend_all(call, &tx, &leavers, &domains).await?
                 {
                     commit(call, tx, Applied { ended, detail: "" }).await?;
                     refusal.error.detail = conflicts::SUSPENDED;
@@ -251,9 +258,12 @@ async fn write(
     let mut after = apply(before.clone())?;
     // A PATCH inherits what it leaves out. This has an `externalId`, or is inactive, only if the request says so.
     let stated = apply(scim::User { external_id: None, active: true, ..before.clone() })?;
-    let was_active = before.active
-        || !stated.active
-            && directory_conflict::has_refused_activation(tx, call.directory, id).await?;
+    // A conflict may have refused an activation or an address, which the stored record therefore lacks.
+    let refused = match stated.active {
+        true => Vec::new(),
+        false => directory_conflict::of_active_user(tx, call.directory, id).await?,
+    };
+    let was_active = before.active || !refused.is_empty();
 
     let holder = user_name_holder(tx, &stored, &after).await?;
     if holder.is_some() && !after.active {
@@ -306,10 +316,17 @@ async fn write(
     let applied = update.apply(account.clone()).await;
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
     if was_active && !after.active {
+        let mut twins = deactivation::listed_twins(tx, &refused).await?;
+        twins.extend(candidates.possible_leavers());
+        // The deactivation itself may bring a new address. Under another `externalId`, that is a successor's.
+        let last = after.clone().with_original_name();
+        if last.external_id == person.external_id && last.addresses() != person.addresses() {
+            let at_last = Candidates::of_record(tx, &directory, &domains, &last, false).await?;
+            twins.extend(at_last.possible_leavers());
+        }
+        twins.retain(|twin| *twin != id);
         applied.ended.extend(
-            deactivation::suspend_candidates(call, tx, &candidates, &domains, Some(id))
-                .await?
-                .unwrap_or_default(),
+            deactivation::suspend_all(call, tx, &twins, &domains).await?.unwrap_or_default(),
         );
     }
     // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.

@@ -192,7 +192,7 @@ impl Scene {
     }
 
     async fn user(&self, id: &str) -> User {
-        let request = GetUserRequest { id: id.to_owned() };
+        let request = GetUserRequest { id: id.to_owned(), ..Default::default() };
         let answer = self.fixture.account("users.read").users().get_user(request).await;
         answer.unwrap().into_inner().user.unwrap()
     }

@@ -100,7 +100,8 @@ pub(super) async fn compare(
     if copies.is_empty() && !is_full_sync {
         return Ok(BTreeSet::new());
     }
-    let requests = ids.iter().map(|id| GetUserRequest { id: id.to_string() }).collect();
+    let requests =
+        ids.iter().map(|id| GetUserRequest { id: id.to_string(), ..Default::default() }).collect();
     let mut client = UserServiceClient::new(identity(service).await?);
     let answer = client.batch_get_users(BatchGetUsersRequest { requests }).await;
     let mut answers = answer.map_err(peer_error)?.into_inner().responses;

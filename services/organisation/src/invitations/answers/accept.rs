@@ -19,7 +19,7 @@ use crate::{
     },
     error::Error,
     foundation::{call::Call, change::Change, grants::Grantor},
-    members::memberships::accounts::{Account, account_of},
+    members::memberships::accounts::{Account, account_of_invitee},
     shared_rules::{
         consequences::settlement::{self, Settlement, lock_offered},
         offers::{self, recipient::fulfil_invitation},
@@ -58,7 +58,7 @@ pub(crate) async fn accept(
     let needs_account = sign_in.refuses_password_accounts() || !has_link(&offered);
     // The token's address may be out of date. Asking the identity service must come before the transaction.
     let account = match needs_account && offered.state == State::Pending {
-        true => Some(account_of(service, call.subject, false).await?),
+        true => Some(account_of_invitee(service, call.subject).await?),
         false => None,
     };
 

@@ -11,7 +11,7 @@ use crate::{
     entity::invitation::{self, State},
     error::Error,
     foundation::call::Call,
-    members::memberships::accounts::account_of,
+    members::memberships::accounts::account_of_invitee,
     shared_rules::consequences::settlement::{self, Settlement},
 };
 
@@ -29,7 +29,7 @@ pub(crate) async fn decline(
     if !call.is_person() {
         return Err(Error::InviteeRequired);
     }
-    let account = account_of(service, call.subject, false).await?;
+    let account = account_of_invitee(service, call.subject).await?;
 
     let change = service.begin(call).await?;
     let now = change.now;

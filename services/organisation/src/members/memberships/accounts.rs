@@ -48,19 +48,31 @@ pub(crate) async fn account_of(
     id: Uuid,
     is_service_account: bool,
 ) -> Result<Account, Error> {
-    let auth = service.peers.own().await.map_err(of_peer)?;
-    let channel = service.peers.identity(auth);
     let id = id.to_string();
-    if is_service_account {
-        let mut client = ServiceAccountServiceClient::new(channel);
-        let answer = client.get_service_account(GetServiceAccountRequest { id }).await;
-        let account = answer.map_err(of_peer)?.into_inner().service_account.unwrap_or_default();
-        let is_api_credential = !account.label.is_empty();
-        let display_name = if is_api_credential { account.label } else { account.name };
-        let made_for = account.organisation_id;
-        return Ok(Account { display_name, made_for, is_api_credential, ..Account::default() });
+    if !is_service_account {
+        return get_user(service, GetUserRequest { id, show_email_doubt: false }).await;
     }
-    let answer = UserServiceClient::new(channel).get_user(GetUserRequest { id }).await;
+    let auth = service.peers.own().await.map_err(of_peer)?;
+    let mut client = ServiceAccountServiceClient::new(service.peers.identity(auth));
+    let answer = client.get_service_account(GetServiceAccountRequest { id }).await;
+    let account = answer.map_err(of_peer)?.into_inner().service_account.unwrap_or_default();
+    let is_api_credential = !account.label.is_empty();
+    let display_name = if is_api_credential { account.label } else { account.name };
+    let made_for = account.organisation_id;
+    Ok(Account { display_name, made_for, is_api_credential, ..Account::default() })
+}
+
+/// Gets the account of a person who answers an invitation, with `is_email_in_doubt`. Fails if it cannot sign in.
+pub(crate) async fn account_of_invitee(
+    service: &Organisations,
+    id: Uuid,
+) -> Result<Account, Error> {
+    get_user(service, GetUserRequest { id: id.to_string(), show_email_doubt: true }).await
+}
+
+async fn get_user(service: &Organisations, request: GetUserRequest) -> Result<Account, Error> {
+    let auth = service.peers.own().await.map_err(of_peer)?;
+    let answer = UserServiceClient::new(service.peers.identity(auth)).get_user(request).await;
     let GetUserResponse { user, is_email_in_doubt } = answer.map_err(of_peer)?.into_inner();
     let user = user.unwrap_or_default();
     match user.status() {

@@ -62,7 +62,8 @@ impl Account {
             .get_sign_in_status(GetSignInStatusRequest { id: id.to_string(), ..Default::default() })
             .await?;
         let status = status.into_inner().sign_in_status.unwrap_or_default();
-        let user = users.get_user(GetUserRequest { id: id.to_string() }).await?;
+        let user =
+            users.get_user(GetUserRequest { id: id.to_string(), ..Default::default() }).await?;
         let user = user.into_inner().user.unwrap_or_default();
         Ok(Self {
             id,

@@ -43,7 +43,7 @@ async fn create(fixture: &TestService, email: &str) -> Uuid {
 }
 
 async fn get(fixture: &TestService, id: Uuid) -> User {
-    let request = GetUserRequest { id: id.to_string() };
+    let request = GetUserRequest { id: id.to_string(), ..Default::default() };
     let answer = fixture.account("users.read").users().get_user(request).await.unwrap();
     answer.into_inner().user.unwrap()
 }

@@ -161,7 +161,10 @@ async fn a_token_for_the_api_of_usher_must_be_asked_for_by_name(test_infra: Test
     ] {
         let token = scene.issue(request).await.unwrap().access_token;
         let mut users = scene.fixture.caller(&token).users();
-        assert_eq!(reason(users.get_user(GetUserRequest { id: user.clone() }).await), expected);
+        assert_eq!(
+            reason(users.get_user(GetUserRequest { id: user.clone(), ..Default::default() }).await),
+            expected
+        );
     }
     let school = access(1).organisation_id;
     for request in [ask("", &shop, "usher", ""), ask("", "", "usher", &school)] {

@@ -7,6 +7,7 @@ use testkit::TestInfra;
 use super::{
     BOB, Scene,
     conflicts::NEW,
+    doubtful_addresses::is_in_doubt,
     named,
     sign_in::{account_of, vouched},
 };
@@ -51,9 +52,7 @@ impl Large {
         let mut batches = 0;
         while removed_domains::advance(&identity).await.unwrap() {
             batches += 1;
-            let request = GetUserRequest { id: self.ada.clone() };
-            let found = fixture.helpdesk().users().get_user(request).await.unwrap().into_inner();
-            assert_eq!(found.is_email_in_doubt, Some(true), "batch {batches}");
+            assert!(is_in_doubt(&self.scene, &self.ada).await, "batch {batches}");
         }
         assert!(batches > 1);
         let sso = session::open(identity.clock.now()).filter(session::Column::EndsAt.is_not_null());

@@ -21,6 +21,10 @@ use crate::{
 
 testkit::on_both_databases!(
     #[long_on_postgres]
+    a_rename_that_only_sso_has_shown_outlasts_a_hand_over,
+    #[long_on_postgres]
+    a_released_record_gives_up_its_user_name,
+    #[long_on_postgres]
     the_new_directory_decides_about_the_old_ones_leavers,
     #[long_on_postgres]
     a_removed_domain_signs_nobody_in,
@@ -266,4 +270,24 @@ async fn the_new_directory_decides_about_the_old_ones_leavers(test_infra: TestIn
     let back = replace(json!({"userName": MOVED, "active": true}));
     scene.send_with(&old_token, &format!("PATCH /Users/{}", leavers[2]), back).await;
     assert_eq!(scene.user(&leavers[2]).await.status(), UserStatus::Suspended);
+}
+
+async fn a_released_record_gives_up_its_user_name(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.create(named(STAFF.0)).await;
+    scene.hand_over().await;
+    assert_eq!(scene.patch(&ada, json!({"userName": MOVED, "active": false})).await, 200);
+    assert_ne!(scene.create(named(MOVED)).await, ada);
+}
+
+async fn a_rename_that_only_sso_has_shown_outlasts_a_hand_over(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.create(named(STAFF.0)).await;
+    for email in [STAFF.0, NEW] {
+        account_of(&scene, vouched("ada", email)).await.unwrap();
+    }
+    super::accounts::unlink(&scene, &ada).await;
+    assert_eq!(account_of(&scene, vouched("alan", STAFF.0)).await, None);
+    let (_, token) = scene.hand_over().await;
+    assert_eq!(scene.send_with(&token, "POST /Users", named(STAFF.0)).await.0, 409);
 }

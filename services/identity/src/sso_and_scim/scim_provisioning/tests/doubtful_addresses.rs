@@ -18,8 +18,8 @@ testkit::on_both_databases!(
     an_address_is_in_doubt_while_its_conflict_is_open,
 );
 
-async fn is_in_doubt(scene: &Scene, id: &str) -> bool {
-    let request = GetUserRequest { id: id.to_owned() };
+pub(super) async fn is_in_doubt(scene: &Scene, id: &str) -> bool {
+    let request = GetUserRequest { id: id.to_owned(), show_email_doubt: true };
     let answer = scene.fixture.account("users.read").users().get_user(request).await;
     answer.unwrap().into_inner().is_email_in_doubt.unwrap()
 }

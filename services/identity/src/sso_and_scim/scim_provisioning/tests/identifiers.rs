@@ -7,6 +7,7 @@ use testkit::{Signature, TestInfra, eventually};
 use super::{
     BOB, Scene,
     conflicts::{NEW, UUID, user},
+    doubtful_addresses::is_in_doubt,
     named,
     sign_in::{account_of, vouched},
     subjects::{ALAN, ANN},
@@ -295,17 +296,12 @@ async fn a_retired_account_returns_under_its_first_external_id(test_infra: TestI
 async fn an_address_is_in_doubt_while_sso_verifies_another_one(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ann = scene.employ(BOB, ANN, ANN).await;
-    let is_in_doubt = async || {
-        let found =
-            scene.fixture.helpdesk().users().get_user(GetUserRequest { id: ann.clone() }).await;
-        found.unwrap().into_inner().is_email_in_doubt.unwrap()
-    };
     for email in ["ann@unlisted.example", BOB, NEW] {
         account_of(&scene, vouched(ANN, email)).await.unwrap();
-        assert_eq!(is_in_doubt().await, email != BOB, "{email}");
+        assert_eq!(is_in_doubt(&scene, &ann).await, email != BOB, "{email}");
     }
     assert_eq!(scene.patch(&ann, named(NEW)).await, 200);
-    assert!(!is_in_doubt().await);
+    assert!(!is_in_doubt(&scene, &ann).await);
 }
 
 async fn a_first_link_is_refused_for_what_scim_sends_during_its_challenge(test_infra: TestInfra) {

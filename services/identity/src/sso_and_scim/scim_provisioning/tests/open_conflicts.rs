@@ -23,6 +23,12 @@ use crate::{
 };
 
 testkit::on_both_databases!(
+    #[long_on_postgres]
+    a_deactivation_reaches_the_twin_at_the_address_that_it_brings,
+    #[long_on_postgres]
+    scim_finds_a_leaver_by_the_subject_that_was_confirmed,
+    #[long_on_postgres]
+    a_deactivation_reaches_the_twin_at_a_refused_address,
     t12_twins_from_an_earlier_release_are_listed_without_a_request,
     #[long_on_postgres]
     a_conflict_ends_with_its_cause_or_its_decision,
@@ -247,4 +253,33 @@ async fn a_sign_in_at_the_address_of_an_unlinked_leaver_is_listed(test_infra: Te
     assert_eq!(scene.resolve(DifferentPerson).await, "OK");
     assert!(scene.fixture.organisations().groups[0].member_ids.is_empty());
     assert_ne!(scene.create(user(STAFF.0, "john")).await, jane);
+}
+
+async fn a_deactivation_reaches_the_twin_at_a_refused_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let twin = scene.create(named(NEW)).await;
+    assert_eq!(scene.patch(&twin, named(STAFF.0)).await, 409);
+    assert_eq!(scene.set_active(&twin, false).await, 200);
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
+}
+
+async fn scim_finds_a_leaver_by_the_subject_that_was_confirmed(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ada = scene.create(user(STAFF.0, "ada")).await;
+    scene.set_active(&ada, false).await;
+    assert_eq!(account_of(&scene, vouched(UUID, STAFF.0)).await, None);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(scene.create(user(NEW, UUID)).await, ada);
+    assert_eq!(scene.user(&ada).await.has_password, Some(false));
+}
+
+async fn a_deactivation_reaches_the_twin_at_the_address_that_it_brings(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    for (email, external_id) in [(BOB, "successor"), (NEW, "ada")] {
+        let twin = scene.create(user(email, "ada")).await;
+        let left =
+            json!({"emails": [{"value": STAFF.0}], "externalId": external_id, "active": false});
+        assert_eq!(scene.patch(&twin, left).await, 200);
+        assert_eq!(scene.fixture.sign_in(STAFF).await.is_err(), external_id == "ada");
+    }
 }

@@ -47,7 +47,7 @@ async fn run(fixture: &TestService, dry_run: bool) -> (Vec<String>, Vec<String>)
 }
 
 async fn status(fixture: &TestService, id: &str) -> UserStatus {
-    let request = GetUserRequest { id: id.to_owned() };
+    let request = GetUserRequest { id: id.to_owned(), ..Default::default() };
     let answer = fixture.account("users.read").users().get_user(request).await.unwrap();
     answer.into_inner().user.unwrap().status()
 }

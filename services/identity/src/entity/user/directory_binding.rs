@@ -160,7 +160,9 @@ pub(crate) async fn note_verified_address(
     verified: &str,
 ) -> Result<(), DbErr> {
     let before = account.clone();
-    account.doubted_email_hash = (verified != account.email).then(|| exact_hash(&account.email));
+    // The platform owner's address never follows SSO, and must keep getting password reset links.
+    let is_other = verified != account.email && !account.is_platform_owner;
+    account.doubted_email_hash = is_other.then(|| exact_hash(&account.email));
     user::save(tx, &before, account).await
 }
 
