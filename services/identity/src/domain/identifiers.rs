@@ -12,7 +12,7 @@ pub(crate) enum Relation {
     Unknown,
     Same,
     Separate,
-    /// Entra ID, unless separate. Its subjects are UUIDs, so any other `externalId` is a name, whatever it looks like.
+    /// Entra ID, unless separate. Its subjects are UUIDs, so an `externalId` of another format counts as a name.
     Entra,
 }
 

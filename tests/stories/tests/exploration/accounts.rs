@@ -55,7 +55,10 @@ impl World {
         call!(
             self.signed_in(who),
             UserServiceClient::change_password,
-            ChangePasswordRequest { new_password: PASSWORD.to_owned() }
+            ChangePasswordRequest {
+                current_password: self.current_password(who),
+                new_password: PASSWORD.to_owned()
+            }
         )?;
         self.own_account(who).had_password = true;
         Ok(())

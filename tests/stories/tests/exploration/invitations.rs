@@ -63,6 +63,22 @@ impl World {
         Ok(())
     }
 
+    pub async fn resend(&mut self, index: usize) -> Outcome {
+        let id = self.truth.invitations[index].id.0.clone();
+        let owner = self.services.organisation(&self.owner);
+        call!(
+            owner.clone(),
+            InvitationServiceClient::resend_invitation,
+            ResendInvitationRequest { id: id.clone() }
+        )?;
+        let resent =
+            call!(owner, InvitationServiceClient::get_invitation, GetInvitationRequest { id })?;
+        self.truth.invitations[index] =
+            self.deliver(resent.invitation.expect("an invitation")).await;
+        self.withdraw_link(index);
+        Ok(())
+    }
+
     pub async fn revoke(&mut self, index: usize) -> Outcome {
         let id = self.truth.invitations[index].id.0.clone();
         call!(

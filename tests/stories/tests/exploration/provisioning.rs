@@ -7,7 +7,7 @@ use stories::{Answer, ScimClient};
 use crate::{
     oracle::{Outcome, Stop},
     steps::Report,
-    truth::{Address, Person, Provider},
+    truth::{Address, Identifiers, Person, Provider},
     world::{World, call, trace},
 };
 
@@ -73,7 +73,7 @@ impl World {
         self.truth.judge_scim(&before, who, provider, (answer.status == 204).then_some(account))
     }
 
-    /// Replaces a SCIM user, or creates one if Usher has none.
+    /// Changes a SCIM user in the provider's way, or creates one if Usher has none.
     async fn write(
         &mut self,
         who: Person,
@@ -94,7 +94,17 @@ impl World {
         let mut answer = Answer { status: 404, body: Value::Null };
         if let Some(account) = known {
             let path = format!("/Users/{}", self.truth.accounts[account].id.0);
-            answer = self.scim(provider, "PUT", &path, Some(&record)).await?;
+            answer = match self.truth.identifiers {
+                Identifiers::Okta | Identifiers::Broker => {
+                    self.scim(provider, "PUT", &path, Some(&record)).await?
+                }
+                Identifiers::Entra | Identifiers::Nicknames => {
+                    let replace =
+                        |name| json!({ "op": "Replace", "path": name, "value": record[name] });
+                    let patch = json!({ "Operations": (["userName", "externalId", "emails", "active"].map(replace)) });
+                    self.scim(provider, "PATCH", &path, Some(&patch)).await?
+                }
+            };
         }
         if answer.status == 404 {
             self.truth.user(who, provider).scim_id = None;

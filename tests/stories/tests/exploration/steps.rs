@@ -40,6 +40,8 @@ pub enum Step {
 
     Invite(Address),
     Reissue(usize),
+    /// The help desk sends a new link.
+    Resend(usize),
     Revoke(usize),
     Accept(Person, usize),
 
@@ -173,6 +175,7 @@ impl World {
             NewOrganisation(policy) => self.create_organisation(policy).await,
             Invite(address) => self.invite(address).await,
             Reissue(invitation) => self.reissue(invitation).await,
+            Resend(invitation) => self.resend(invitation).await,
             Revoke(invitation) => self.revoke(invitation).await,
             Accept(who, invitation) => self.accept(who, invitation).await,
             AddPasskey(who) => self.add_passkey(who).await,
@@ -295,7 +298,9 @@ fn invitations(truth: &Truth) -> Vec<Step> {
     let mut steps = Vec::from_iter(ADDRESSES.into_iter().filter(is_at_work).map(Invite));
     for (index, invitation) in truth.pending_invitations() {
         steps.push(Revoke(index));
-        steps.extend(truth.reader_of(invitation.address).map(|_| Reissue(index)));
+        if truth.reader_of(invitation.address).is_some() {
+            steps.extend([Reissue(index), Resend(index)]);
+        }
         steps.extend(
             truth.sessions.get(&invitation.invitee).map(|_| Accept(invitation.invitee, index)),
         );

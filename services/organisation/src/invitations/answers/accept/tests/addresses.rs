@@ -13,7 +13,7 @@ testkit::on_both_databases!(
     an_identity_service_that_does_not_say_admits_nobody_of_a_directory,
     #[long_on_postgres]
     require_sso_checks_the_present_address_at_acceptance_and_approval,
-    require_sso_binds_the_address_from_the_acceptance_until_the_membership_ends,
+    require_sso_binds_the_address_while_the_membership_lasts,
 );
 
 const WORK: &str = "ada@staff.example";
@@ -99,9 +99,7 @@ async fn require_sso_checks_the_present_address_at_acceptance_and_approval(test_
     }
 }
 
-async fn require_sso_binds_the_address_from_the_acceptance_until_the_membership_ends(
-    test_infra: TestInfra,
-) {
+async fn require_sso_binds_the_address_while_the_membership_lasts(test_infra: TestInfra) {
     let fixture = with_directory(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let child = fixture.organisation(&owner, "Child", &root).await;
