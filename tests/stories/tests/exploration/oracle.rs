@@ -72,6 +72,7 @@ impl Truth {
         account.holder = Some(who);
         account.is_personal = true;
         account.link = provider;
+        account.provisioner.take_if(|_| account.is_released && provider.is_some());
         account.has_lost_own_ways = provider.is_some();
         account.had_password |= matches!(way, Way::Reset(_) | Way::JoinByPassword(_));
         account.had_social_identity |= matches!(way, Way::JoinBySocial(_));
@@ -124,6 +125,7 @@ impl Truth {
         if self.is_foreign(account, provider) {
             let account = &mut self.accounts[index];
             account.provisioner.take_if(|last| *last == provider && account.link.is_some());
+            account.is_released |= account.provisioner == Some(provider);
             return Ok(());
         }
         // The provider may deactivate any of its users, under any name. The account stays its holder's.
@@ -144,6 +146,7 @@ impl Truth {
         account.holder = Some(who);
         account.records.insert(provider);
         account.provisioner = Some(provider);
+        account.is_released = false;
         account.note_work_address(user.is_active.then_some(user.address));
         account.is_closed &= !user.is_active;
         let is_reached = |account: &Account| {

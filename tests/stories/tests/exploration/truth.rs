@@ -128,6 +128,8 @@ pub struct Account {
     pub records: BTreeSet<Provider>,
     /// The last of them, until staff end that or a link takes its place.
     pub provisioner: Option<Provider>,
+    /// True if `provisioner` has let the account go, and only keeps it SSO-only until its next link.
+    pub is_released: bool,
     /// The addresses that the holder does not have, as far as a provider has told Usher.
     pub lost_addresses: BTreeSet<Address>,
     /// True if a provider has told Usher that the holder has left.

@@ -195,18 +195,17 @@ impl Change<'_> {
         if !self.account.has_cause(Cause::Directory) {
             directory_binding::note_leaver(&mut self.account, record.as_ref())?;
         }
+        let earlier_causes = self.account.causes();
+        self.suspend().await?;
         match self.account.provisioned_by {
             // The holder may only have been renamed. As a leaver, they return with the directory's next request.
             Some(by) if by == directory => {
-                let ended =
-                    add_cause(self.identity, self.tx, &mut self.account, Actor::Directory(by));
-                self.ended.extend(ended.await?);
+                self.account.suspension_causes = earlier_causes | Cause::Directory as i32
             }
             // A placeholder has no domain, so the domain's earlier directory would reach the account again.
             Some(_) => self.release().await?,
             None => {}
         }
-        self.suspend().await?;
         remove_links(self.identity, self.tx, &self.account, Some(Actor::Caller(self.caller)))
             .await?;
         self.set_address(placeholder(id)).await?;

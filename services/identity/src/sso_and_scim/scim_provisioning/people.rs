@@ -25,7 +25,7 @@ use crate::{
     accounts::users::{activation, removal::unused_accounts},
     domain::account_matching::{Identifier, State},
     entity::{
-        directory, directory_binding, directory_conflict, directory_domain,
+        directory, directory_binding, directory_conflict, directory_domain, domain_claim,
         scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
         user,
     },
@@ -284,6 +284,10 @@ async fn write(
     let is_successor = after.active
         && !is_confirmed
         && conflicts::is_successor(&candidates.claimant, &account, &known, &before);
+    // No decision could free the record of another directory's account. After a 404, the provider creates a new user.
+    if is_successor && !domain_claim::may_act(tx, call.directory, &account).await? {
+        return Err(scim::Error::not_found().into());
+    }
     let deactivates = is_successor && conflicts::was_reactivated(&account, &known);
     let conflict =
         conflicts::of_existing(&call.identity.clock, &mut candidates, &account, is_successor);

@@ -13,6 +13,7 @@ use super::{
     conflicts::{NEW, user},
     named, replace,
     sign_in::{account_of, vouched},
+    subjects::{ALAN, ANN},
 };
 use crate::{
     entity::{self, session},
@@ -274,8 +275,9 @@ async fn the_new_directory_decides_about_the_old_ones_leavers(test_infra: TestIn
 
 async fn a_released_record_gives_up_its_user_name(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let ada = scene.create(named(STAFF.0)).await;
+    let ada = scene.create(user(STAFF.0, ANN)).await;
     scene.hand_over().await;
+    assert_eq!(scene.patch(&ada, user(MOVED, ALAN)).await, 404);
     assert_eq!(scene.patch(&ada, json!({"userName": MOVED, "active": false})).await, 200);
     assert_ne!(scene.create(named(MOVED)).await, ada);
 }
