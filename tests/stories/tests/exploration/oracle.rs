@@ -150,9 +150,12 @@ impl Truth {
         account.note_work_address(user.is_active.then_some(user.address));
         account.is_closed &= !user.is_active;
         let is_reached = |account: &Account| {
+            // A recreated user's deactivation does not report the leaver who has their earlier identifier.
             let is_named = account.records.contains(&provider)
-                || account.shown.address == Some(user.address)
-                || self.can_compare(account, channel) && !user.is_recreated;
+                || match self.can_compare(account, channel) {
+                    true => !user.is_recreated,
+                    false => account.shown.address == Some(user.address),
+                };
             is_named
                 && account
                     .shown

@@ -184,6 +184,12 @@ pub(crate) async fn unlink(
         .await
 }
 
+/// Keeps an account SSO-only until a sign-in brings its subject.
+pub(crate) fn link_without_subject(account: &mut user::Model, directory: Uuid) {
+    account.directory_id = Some(directory);
+    account.directory_subject = format!("{NO_SUBJECT}{}", account.id);
+}
+
 /// Makes a directory the one that provisions an account.
 pub(crate) fn provision(account: &mut user::Model, directory: Uuid, now: Time) {
     // An imported account may never have had a password. It must not count as new.
@@ -199,14 +205,16 @@ pub(crate) fn provision(account: &mut user::Model, directory: Uuid, now: Time) {
     account.provisioned_by = Some(directory);
 }
 
-/// Ends the provisioning of an account. One that signs in only with SSO stays so, by a link without a subject.
+/// Ends the provisioning of an account. One that signs in only with SSO stays so.
 pub(crate) async fn release(tx: &Transaction, account: &mut user::Model) -> Result<(), DbErr> {
     if is_address_given_up(tx, account).await? {
         account.given_up_email = Some(account.email.clone());
     }
-    if account.is_provisioned_for_sso() && account.directory_id.is_none() {
-        account.directory_id = account.provisioned_by;
-        account.directory_subject = format!("{NO_SUBJECT}{}", account.id);
+    if let Some(directory) = account.provisioned_by
+        && account.is_provisioned_for_sso()
+        && account.directory_id.is_none()
+    {
+        link_without_subject(account, directory);
     }
     account.provisioned_by = None;
     Ok(())

@@ -161,6 +161,8 @@ impl Change<'_> {
                 .await?;
             directory_conflict::settle(tx, directory.id, conflict.claimant_hash.clone(), Some(id))
                 .await?;
+        } else if self.account.provisioned_by.is_none() {
+            directory_binding::link_without_subject(&mut self.account, directory.id);
         } else {
             let unlinked =
                 directory_binding::unlink(tx, user::Column::Id.eq(id), identity.clock.now());

@@ -46,6 +46,7 @@ async fn a_linked_account_is_not_adopted_under_another_okta_id(test_infra: TestI
     let again = "00u00000000000000new";
     assert_eq!(scene.post(&user(BOB, again)).await, 409);
     assert_eq!(scene.resolve(SamePerson).await, "OK");
+    assert_eq!(scene.send_reset_link(&bob).await, "DIRECTORY_REQUIRED");
     assert_eq!(scene.create(user(BOB, again)).await, bob);
     assert_eq!(account_of(&scene, vouched(again, BOB)).await, Some(bob));
 }
