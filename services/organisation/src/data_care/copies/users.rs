@@ -157,6 +157,10 @@ pub(crate) async fn follow(
 ) -> Result<bool, DbErr> {
     for _ in 0..READS {
         let Some(read) = AccountRead::new(service, id, trigger).await? else { return Ok(false) };
+        // The successor gets the account's invitations. Their own earlier deactivation must not revoke those later.
+        if let Some(successor) = read.successor() {
+            Box::pin(follow(service, successor, Trigger::Refresh)).await?;
+        }
         if let Some(has_differed) = Box::pin(read.store(service)).await? {
             if read.is_removed() {
                 cleanup::after_account(service, id).await?;
@@ -249,8 +253,7 @@ impl<'a> AccountRead<'a> {
 
         let mut effect = revision.write(&change).await?;
         let directory = revision.queue_roles(&change).await?;
-        let successor = kernel::parse_id(&user.replaced_by_id).ok();
-        if let Some(successor) = successor.or(event.and_then(|it| it.replaced_by)) {
+        if let Some(successor) = self.successor() {
             settlement::reassign(&change, id, successor).await?;
         }
         if self.is_removed() {
@@ -287,6 +290,13 @@ impl<'a> AccountRead<'a> {
             reconciler::run_now(service, directory, &[id]).await;
         }
         Ok(Some(has_differed))
+    }
+
+    /// Returns the user who has taken the address of a removed account.
+    fn successor(&self) -> Option<Uuid> {
+        let reported =
+            if let Trigger::Event(event) = self.trigger { event.replaced_by } else { None };
+        kernel::parse_id(&self.user.replaced_by_id).ok().or(reported)
     }
 
     /// Locks the copy. Returns `None` if it has got another state meanwhile, which may be the newer one.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kernel::AuditAction;
-use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::members;
 use crate::{
@@ -16,10 +16,13 @@ use crate::{
     shared_rules::consequences::{self, Cause},
 };
 
+/// The people of a deleted directory whose roles become direct in one transaction.
+pub(crate) const PAGE: usize = 500;
+
 /// Deletes the groups and mappings of a locked directory, if it is deleted. Their roles stay, as directly granted ones.
 ///
 /// It does nothing while people are unchecked or changes are queued, because a role that is to go would stay. The timer
-/// that finishes last calls it again.
+/// that finishes last calls it again. Each call releases one page of people, and the groups go with the last.
 pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(), DbErr> {
     let connection = change.connection();
     let deleted = directory::Entity::find_by_id(id)
@@ -29,17 +32,9 @@ pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(),
     if deleted.one(connection).await?.is_none() || queued.one(connection).await?.is_some() {
         return Ok(());
     }
-    let is_provisioned = person::Column::ProvisionedBy.eq(id);
-    let people = person::Entity::find().select_only().column(person::Column::UserId);
-    let people = people.filter(is_provisioned.clone()).into_query();
-    let difference = roles_from_groups::detach(connection, people.clone()).await?;
-    consequences::apply(change, difference, Cause::DirectoryRemoval(&people)).await?;
-    person::Entity::update_many()
-        .col_expr(person::Column::ProvisionedBy, Expr::value(None::<Uuid>))
-        .col_expr(person::Column::IsDeactivated, Expr::value(false))
-        .filter(is_provisioned)
-        .exec(connection)
-        .await?;
+    if release_people(change, id).await? == PAGE {
+        return directory::continue_later(connection, id).await;
+    }
 
     for mapping in group_mapping::of(id).all(connection).await? {
         group_mapping::Entity::delete_by_id(mapping.id).exec(connection).await?;
@@ -49,6 +44,35 @@ pub(crate) async fn after_directory(change: &Change<'_>, id: Uuid) -> Result<(),
     group_mapping_change::Entity::delete_many().filter(changes).exec(connection).await?;
     let groups = group::Entity::delete_many().filter(group::Column::DirectoryId.eq(id));
     groups.exec(connection).await.map(drop)
+}
+
+/// Makes the roles of a deleted directory's next people direct, and takes them out of its groups. Returns their number.
+async fn release_people(change: &Change<'_>, directory: Uuid) -> Result<usize, DbErr> {
+    let connection = change.connection();
+    let all = person::Entity::find().select_only().column(person::Column::UserId);
+    let next = all.clone().filter(person::Column::ProvisionedBy.eq(directory)).limit(PAGE as u64);
+    let ids: Vec<Uuid> = next.into_tuple().all(connection).await?;
+    // Another directory may have adopted one of them since.
+    let is_next = person::Column::UserId
+        .is_in(ids.iter().copied())
+        .and(person::Column::ProvisionedBy.eq(directory));
+    let people = all.filter(is_next.clone()).into_query();
+    let difference = roles_from_groups::detach(connection, people.clone()).await?;
+    consequences::apply(change, difference, Cause::DirectoryRemoval(&people)).await?;
+    person::Entity::update_many()
+        .col_expr(person::Column::ProvisionedBy, Expr::value(None::<Uuid>))
+        .col_expr(person::Column::IsDeactivated, Expr::value(false))
+        .filter(is_next)
+        .exec(connection)
+        .await?;
+    let groups = group::Entity::find().select_only().column(group::Column::Id);
+    let groups = groups.filter(group::Column::DirectoryId.eq(directory)).into_query();
+    group_member::Entity::delete_many()
+        .filter(group_member::Column::UserId.is_in(ids.iter().copied()))
+        .filter(group_member::Column::GroupId.in_subquery(groups))
+        .exec(connection)
+        .await?;
+    Ok(ids.len())
 }
 
 /// Removes an account that is gone from its groups, and forgets its lapsed memberships.

@@ -17,7 +17,8 @@ pub(crate) struct Model {
     pub mass_removal_at: Option<DateTimeUtc>,
     /// The number of people who had lost access in the hour before `mass_removal_at`.
     pub mass_removal_people: i32,
-    /// The last person of a deleted directory whose account has been read since. `None` once all have been.
+    /// The last person of a deleted directory whose account has been read since. `None` once all have been, but see
+    /// [`continue_later`].
     pub unchecked_after: Option<Uuid>,
 }
 
@@ -67,4 +68,10 @@ pub(crate) async fn has_domain(connection: &db::Connection, domain: &str) -> Res
 pub(crate) async fn lock(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
     let found = Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(&**tx).await?;
     Ok(found.is_some_and(|it| !it.domains.is_empty()))
+}
+
+/// Makes the timer return to a deleted directory whose people are all checked, for the next step of its clean-up.
+pub(crate) async fn continue_later(connection: &db::Connection, id: Uuid) -> Result<(), DbErr> {
+    let update = Entity::update_many().col_expr(Column::UncheckedAfter, Expr::value(Uuid::max()));
+    update.filter(Column::Id.eq(id)).exec(connection).await.map(drop)
 }

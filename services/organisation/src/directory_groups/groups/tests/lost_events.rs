@@ -1,7 +1,7 @@
 //! The events about a directory and its people are late or lost.
 
 use api::{
-    identity::v1::{DirectoryState, SuspensionCause, UserChange, UserStatus},
+    identity::v1::{DirectoryState, SuspensionCause, UserChange, UserChanged, UserStatus},
     organisation::v1::CreateAccessRequestRequest,
 };
 use kernel::Duration;
@@ -10,7 +10,11 @@ use testkit::TestInfra;
 
 use super::Trust;
 use crate::{
-    entity::{access_request, directory, invitation, person},
+    consumers::user_changed,
+    data_care::copies::deleted_directories,
+    directory_groups::groups::cleanup,
+    entity::{access_request, directory, group, invitation, person},
+    invitations::tests::{accept, invite},
     testing::Account,
 };
 
@@ -23,6 +27,9 @@ testkit::on_both_databases!(
     a_directorys_deletion_that_overtakes_a_leaver_leaves_them_no_role,
     a_directory_follows_a_restored_identity_service,
     a_late_deactivation_withdraws_only_earlier_requests,
+    a_large_directorys_roles_become_direct_in_pages,
+    #[long_on_postgres]
+    a_late_deactivation_spares_an_invitation_taken_over_since,
 );
 
 /// Returns a trust without timers, and the members of a group that gives the role `user`.
@@ -226,4 +233,55 @@ async fn later_access_outlasts_a_lapse_and_a_late_deactivation(test_infra: TestI
         }
         assert_eq!(trust.held(&eve).await, "user* app:chief", "has returned: {has_returned}");
     }
+}
+
+async fn a_large_directorys_roles_become_direct_in_pages(test_infra: TestInfra) {
+    let (trust, people) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    let database = fixture.service.database.write();
+    let leavers = (1..=cleanup::PAGE as u128).map(|number| person::Model {
+        user_id: kernel::Uuid::from_u128(number),
+        provisioned_by: Some(trust.directory),
+        is_deactivated: true,
+        ..Default::default()
+    });
+    let leavers = person::Entity::insert_many(leavers.map(IntoActiveModel::into_active_model));
+    leavers.exec_without_returning(database).await.unwrap();
+    fixture.tell_originals(Vec::new());
+    let deleted = directory::Model { id: trust.directory, version: 2, ..Default::default() };
+    directory::remember(database, deleted.with_unchecked_people()).await.unwrap();
+
+    for (provisioned, groups) in [(2, 1), (0, 0)] {
+        assert!(deleted_directories::advance(&fixture.service).await.unwrap());
+        let mut copies = person::Entity::find().all(database).await.unwrap();
+        copies.retain(|copy| copy.provisioned_by.is_some());
+        assert_eq!(copies.len(), provisioned);
+        assert_eq!(group::Entity::find().all(database).await.unwrap().len(), groups);
+    }
+    assert!(!deleted_directories::advance(&fixture.service).await.unwrap());
+    for who in &people {
+        assert_eq!(trust.held(who).await, "user");
+    }
+}
+
+async fn a_late_deactivation_spares_an_invitation_taken_over_since(test_infra: TestInfra) {
+    let (trust, _) = teachers(test_infra).await;
+    let fixture = &trust.fixture;
+    let offered = invite(&trust.owner, &trust.root, "eve@example.com", &[]).await.unwrap();
+    let staged = fixture.person("staged@example.com");
+    set_active_silently(&trust, &staged, false);
+    set_active_silently(&trust, &staged, true);
+    fixture.remove_account(&offered.email);
+    fixture.change_address(&staged, &offered.email);
+    let event = UserChanged {
+        user_id: offered.invitee_id.clone(),
+        change: UserChange::Disposed.into(),
+        actor_id: staged.id.to_string(),
+        replaced_by_id: staged.id.to_string(),
+        ..Default::default()
+    };
+    let message = fixture.identity_event("identity.user.changed.v1", staged.id, &event);
+    user_changed::handle(&fixture.service, message).await.unwrap();
+    fixture.report_account(&staged, trust.directory, UserChange::Suspended).await;
+    accept(&fixture.person(&offered.email), &offered.id).await.unwrap();
 }
