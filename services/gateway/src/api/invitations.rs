@@ -240,7 +240,7 @@ async fn get(mut call: Call) -> Reply {
 /// Accepts, declines, revokes or changes an invitation.
 ///
 /// `{"status": "accepted" | "declined"}` is for the invitee, `{"status": "revoked"}` for everybody who may revoke
-/// invitations there. `status` cannot be combined with other fields, except `accepted` with `link_token`.
+/// invitations there. `status` cannot be combined with other fields, except an invitee's with `link_token`.
 ///
 /// All other fields change a pending invitation; `null` removes a value. With an `etag` the change happens only if
 /// nobody has changed the invitation since.
@@ -249,8 +249,8 @@ async fn update(mut call: Call) -> Reply {
     let mut service = service(&call);
     let link_token = call.body.text("link_token");
     let outcome = call.has("status").then(|| call.choice("status", &OUTCOMES)).transpose()?;
-    if !link_token.is_empty() && !matches!(outcome, Some(Outcome::Accept)) {
-        call.body.fields.reject("link_token", "expected only with the status accepted");
+    if !link_token.is_empty() && !matches!(outcome, Some(Outcome::Accept | Outcome::Decline)) {
+        call.body.fields.reject("link_token", "expected only with the status accepted or declined");
     }
     let response = match outcome {
         Some(Outcome::Accept) => {
@@ -258,6 +258,7 @@ async fn update(mut call: Call) -> Reply {
             service.accept_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))
         }
         Some(Outcome::Decline) => {
+            call.body.add("link_token", link_token.into());
             service.decline_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))
         }
         Some(Outcome::Revoke) => {

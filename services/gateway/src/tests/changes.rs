@@ -309,18 +309,20 @@ async fn an_invitation_passes_on_every_field_of_the_sources() {
 }
 
 #[tokio::test]
-async fn only_an_acceptance_takes_a_link_token() {
+async fn only_an_answer_takes_a_link_token() {
     let double = Double::start().await;
     let path = "/api/organisation-invitations/i1";
     for (field, status) in [
         (r#""status":"accepted""#, StatusCode::OK),
-        (r#""status":"declined""#, StatusCode::BAD_REQUEST),
+        (r#""status":"declined""#, StatusCode::OK),
+        (r#""status":"revoked""#, StatusCode::BAD_REQUEST),
         (r#""locale":"de""#, StatusCode::BAD_REQUEST),
     ] {
         let body = format!(r#"{{{field},"link_token":"t1"}}"#);
         assert_eq!(change(&double, "PATCH", path, "", &body).await.status, status, "{body}");
     }
     assert_eq!(double.last_request::<AcceptInvitationRequest>().link_token, "t1");
+    assert_eq!(double.last_request::<DeclineInvitationRequest>().link_token, "t1");
 }
 
 #[tokio::test]

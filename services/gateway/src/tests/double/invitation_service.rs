@@ -132,6 +132,7 @@ impl InvitationService for FakeServices {
         request: Request<organisation::DeclineInvitationRequest>,
     ) -> Answer<organisation::DeclineInvitationResponse> {
         self.note("DeclineInvitation", &request.get_ref().id, &request)?;
+        self.remember(request.into_inner());
         let invitation = self.invitation();
         Ok(Response::new(organisation::DeclineInvitationResponse { invitation }))
     }

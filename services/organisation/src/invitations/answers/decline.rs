@@ -1,5 +1,5 @@
 use api::organisation::v1::{DeclineInvitationRequest, DeclineInvitationResponse};
-use kernel::{Fields, parse_id};
+use kernel::{Fields, Sealed, parse_id};
 use sea_orm::entity::prelude::*;
 
 use super::{
@@ -17,14 +17,15 @@ use crate::{
 
 /// Declines an invitation, and its link stops working. Declining twice has the same effect as declining once.
 ///
-/// Only the invitee can decline, signed in, and while the invited address is theirs ([`require_mailbox`]).
+/// Only the invitee can decline, signed in. Without the link, the invited address must still be theirs
+/// ([`require_mailbox`]).
 /// Event: `organisation.invitation.settled.v1`.
 pub(crate) async fn decline(
     service: &Organisations,
     call: &Call,
     request: DeclineInvitationRequest,
 ) -> Result<DeclineInvitationResponse, Error> {
-    let DeclineInvitationRequest { id, request_id: _ } = request;
+    let DeclineInvitationRequest { id, link_token, request_id: _ } = request;
     let id = Fields::only("id", parse_id(&id))?;
     if !call.is_person() {
         return Err(Error::InviteeRequired);
@@ -43,7 +44,9 @@ pub(crate) async fn decline(
             return Err(Error::NotPending(state));
         }
     } else {
-        require_mailbox(&change, &found, Some(&account)).await?;
+        if service.link_key.open(&link_token) != Some(Sealed { id, generation: found.issue }) {
+            require_mailbox(&change, &found, Some(&account)).await?;
+        }
         call.set_organisation(found.organisation_id);
     }
     change

@@ -6,7 +6,7 @@ use api::organisation::v1::{
 };
 use db::PageRequest;
 use kernel::{Fields, Malformed, Uuid, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, QueryTrait as _, entity::prelude::*};
 
 use crate::{
     Organisations,
@@ -87,8 +87,13 @@ pub(crate) async fn list_own(
         redirect_url = redirect_url::find(service, database, &accepted, now).await?;
     }
     if other.is_none() {
+        // An invitation to an address that the person has left may be meant for its next holder.
+        let moved = person::Entity::find_by_id(call.subject)
+            .filter(person::Column::Email.into_expr().not_equals(Column::Email.as_column_ref()));
+        let is_pending = Column::State.eq(invitation::State::Pending);
         rows = rows
-            .filter(Column::NeedsLink.eq(false).or(Column::State.eq(invitation::State::Accepted)));
+            .filter(Column::NeedsLink.eq(false).or(Column::State.eq(invitation::State::Accepted)))
+            .filter(is_pending.and(Expr::exists(moved.into_query())).not());
     }
     let rows = page.apply(rows, None::<Column>, Column::Id);
     let rows = rows.find_also_related(organisation::Entity).all(database).await?;

@@ -99,7 +99,7 @@ impl Remote {
         let request = EnrolUserRequest {
             given_name: first_name,
             family_name: last_name,
-            ..enrolment(entry, token, &display_name)
+            ..enrolment(entry, token.clone(), &display_name)
         };
         let credentials = match self.send(request).await {
             Ok(enrolled) => Credentials::Token(text(&enrolled, "tokens.access_token").into()),
@@ -111,7 +111,9 @@ impl Remote {
             Err(error) => return Err(error),
         };
         let mut person = Self::new(self.session.with(credentials));
-        person.send(AcceptInvitationRequest { id, ..Default::default() }).await?;
+        person
+            .send(AcceptInvitationRequest { id, link_token: token, ..Default::default() })
+            .await?;
         person.send(RevokeCurrentSessionRequest::default()).await.map(drop)
     }
 

@@ -1,6 +1,9 @@
 //! Invitees whose address has changed, or may be somebody else's.
 
-use api::organisation::v1::{ApproveAccessRequestRequest, GetSignInPolicyRequest};
+use api::organisation::v1::{
+    ApproveAccessRequestRequest, DeclineInvitationRequest, GetSignInPolicyRequest,
+    ListOwnInvitationsRequest,
+};
 use kernel::Sealed;
 
 use super::*;
@@ -14,6 +17,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     require_sso_checks_the_present_address_at_acceptance_and_approval,
     require_sso_binds_the_address_while_the_membership_lasts,
+    #[long_on_postgres]
+    the_own_list_lacks_an_invitation_to_a_former_address,
 );
 
 const WORK: &str = "ada@staff.example";
@@ -47,7 +52,31 @@ async fn only_the_link_answers_for_a_former_or_doubtful_address(test_infra: Test
         }
         assert_eq!(reason(accept(&invitee, &id).await), "INVITEE_REQUIRED");
         assert_eq!(reason(decline(&invitee, &id).await), "INVITEE_REQUIRED");
-        assert_eq!(accept_with_link(&fixture, &invitee, &id).await, "OK");
+        if is_renamed {
+            assert_eq!(accept_with_link(&fixture, &invitee, &id).await, "OK");
+            continue;
+        }
+        for (generation, expected) in [(2, "INVITEE_REQUIRED"), (1, "OK")] {
+            let link_token =
+                fixture.service.link_key.seal(Sealed { id: id.parse().unwrap(), generation });
+            let request =
+                DeclineInvitationRequest { id: id.clone(), link_token, ..Default::default() };
+            assert_eq!(reason(invitee.invitations().decline_invitation(request).await), expected);
+        }
+    }
+}
+
+async fn the_own_list_lacks_an_invitation_to_a_former_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.person(WORK);
+    invite(&owner, &root, WORK, &["admin"]).await.unwrap();
+    for (email, expected) in [(WORK, 1), (HOME, 0)] {
+        fixture.change_address(&ada, email);
+        fixture.report_account(&ada, ada.id, api::identity::v1::UserChange::Email).await;
+        let listed =
+            ada.invitations().list_own_invitations(ListOwnInvitationsRequest::default()).await;
+        assert_eq!(listed.unwrap().into_inner().invitations.len(), expected, "{email}");
     }
 }
 
