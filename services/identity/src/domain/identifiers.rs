@@ -56,7 +56,7 @@ impl Identifiers {
     pub(crate) fn compare_external_id(&self, sent: &str) -> Identifier {
         let is_bound = self.stable_external_id().is_some_and(|own| !own.is_outdated);
         match (&self.subject, &self.external_id) {
-            _ if self.has_subject(sent) => Identifier::Same,
+            _ if self.has_subject(sent) => self.of_equal(sent),
             (_, Some(own)) if are_equal(&own.value, sent) => self.of_equal(sent),
             _ if is_bound && self.relation.is_stable(sent) => Identifier::Other,
             (Some(own), _) if self.is_other_person(own, sent) => Identifier::Other,

@@ -218,7 +218,8 @@ impl Model {
         if has_left && account.provisioned_by == Some(self.directory_id) {
             return Ok(false);
         }
-        Ok(!domain_claim::may_act(connection, self.directory_id, account).await?)
+        let last = domain_claim::last_directory(connection, account).await?;
+        Ok(last.is_some_and(|last| last != self.directory_id))
     }
 
     /// Returns true if the person is inactive and the account is no leaver's. The account then keeps the address.
@@ -300,10 +301,10 @@ pub(crate) async fn settle(
 pub(crate) async fn settle_earlier(
     tx: &Transaction,
     own: Uuid,
-    claimant_hash: Vec<u8>,
+    present: &Claimant,
 ) -> Result<(), DbErr> {
-    let earlier = Column::OwnAccountId.eq(own).and(Column::ClaimantHash.ne(claimant_hash));
-    delete_open(tx, earlier).await
+    let earlier = Column::OwnAccountId.eq(own).and(Column::ClaimantHash.ne(present.hash()));
+    delete_open(tx, earlier.and(Column::DirectoryId.eq(present.directory))).await
 }
 
 /// Deletes the SCIM conflicts about a leaver who has returned. Otherwise the next deactivation would revive them.

@@ -18,7 +18,7 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// Returns true if a directory may act on an account, by sign-in, SCIM, renaming or the decision of a conflict.
+/// Returns true if a directory may act on an account, by sign-in, SCIM or renaming.
 ///
 /// Only the last directory that has claimed the account's domain may.
 pub(crate) async fn may_act(
@@ -26,8 +26,16 @@ pub(crate) async fn may_act(
     directory: Uuid,
     account: &user::Model,
 ) -> Result<bool, DbErr> {
+    Ok(last_directory(connection, account).await? == Some(directory))
+}
+
+/// Returns the only directory that may act on an account.
+pub(crate) async fn last_directory(
+    connection: &db::Connection,
+    account: &user::Model,
+) -> Result<Option<Uuid>, DbErr> {
     let claim = Entity::find_by_id(account.domain()).one(connection).await?;
-    // A placeholder address has no claim, nor has a domain that was removed before 0.6.0.
-    let last = claim.map(|claim| claim.directory_id).or(account.provisioned_by);
-    Ok(last.is_none_or(|last| last == directory))
+    // A placeholder address has no claim, nor has a domain that was removed before 0.6.0. Then the account's own
+    // directory counts.
+    Ok(claim.map(|claim| claim.directory_id).or(account.provisioned_by).or(account.directory_id))
 }

@@ -20,8 +20,9 @@ use crate::{
     },
     entity::{
         directory,
-        directory_binding::identifiers,
+        directory_binding::{identifiers, is_returning},
         directory_conflict::{self, Claimant, decision},
+        domain_claim,
         scim_user::{
             self,
             Column::{EmailHash, UserNameHash},
@@ -113,16 +114,17 @@ impl Candidates {
             let known = identifiers(row, user, record.as_ref())?;
             let sent = &found.claimant.id;
             let is_own = user.provisioned_by == Some(directory);
+            let has_address = keys.addresses.contains(&user.email);
             candidate.identifier = match candidate.state {
-                _ if decision(&found.decisions, user.id) == Some(true)
-                    || known.has_subject(sent) =>
-                {
+                _ if decision(&found.decisions, user.id) == Some(true) => Identifier::Same,
+                // A name or a number may equal a subject by chance, so the address must agree.
+                _ if known.has_subject(sent) && (stable.is_some() || has_address) => {
                     Identifier::Same
                 }
-                State::Leaver if !user.has_left_as(external_id) => Identifier::Other,
+                State::Leaver if !is_returning(user, &known, external_id) => Identifier::Other,
                 // Another directory's leaver may have had the same number.
                 State::Leaver if is_unique || is_own && stable.is_some() => Identifier::Same,
-                State::Leaver if keys.addresses.contains(&user.email) => Identifier::Alike,
+                State::Leaver if has_address => Identifier::Alike,
                 State::Leaver => Identifier::Unknown,
                 _ => known.compare_external_id(sent),
             };
@@ -133,7 +135,14 @@ impl Candidates {
                 main_or_given_up(connection, user, record.as_ref(), domains).await?
             } else if record.as_ref().is_some_and(|it| it.user_name_hash == user_name_hash) {
                 Address::Main
-            } else if keys.addresses.contains(&user.email) && !is_different {
+            } else if has_address && !is_different {
+                Address::Alias
+            } else if known.has_subject(sent)
+                && stable.is_none()
+                && !is_different
+                && domain_claim::may_act(connection, directory, user).await?
+            {
+                // Like an alias, that is too little for the account, but too much for a second one without asking.
                 Address::Alias
             } else {
                 Address::Unrelated
@@ -186,6 +195,17 @@ impl Candidates {
                 None => Vec::new(),
             };
             candidate.address = match email.map(EmailAddress::as_str) {
+                // Only the address speaks for the account, so every doubt about its mailbox counts.
+                Some(email)
+                    if email == user.email
+                        && matches!(
+                            candidate.identifier,
+                            Identifier::Unknown | Identifier::Alike
+                        )
+                        && given_up_addresses::is_address_given_up(connection, user).await? =>
+                {
+                    Address::GivenUp
+                }
                 Some(email) if email == user.email => {
                     main_or_given_up(connection, user, record.as_ref(), domains).await?
                 }

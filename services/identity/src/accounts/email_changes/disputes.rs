@@ -6,7 +6,7 @@
 //! | State | Begins | Ends |
 //! |---|---|---|
 //! | waiting | when the earlier address undoes the change | after 24 hours: the earlier address gets the account |
-//! | undecided | when the present address objects, an administrator suspends the account, or it has a directory | when an administrator or an operator decides |
+//! | undecided | when the present address objects, an administrator suspends the account, or it has a directory or an address at one | when an administrator or an operator decides |
 //!
 //! Until the end, nobody can sign in or choose a new password. Then the address that gets the account also gets a
 //! password reset link. Each address gets an email about what happens to it.
@@ -21,6 +21,7 @@ use crate::{
     Identity,
     authentication::authenticators::sign_in_methods::remove_links,
     entity::{
+        directory_domain,
         ticket::{self, Column, Purpose},
         user,
     },
@@ -50,7 +51,9 @@ pub(crate) async fn begin(
     find_invited_holder(tx, &former, user.id).await?;
     let now = identity.clock.now();
     // A leaver must not get out of their directory, only because their closed mailbox cannot object.
-    let has_directory = user.needs_directory() || user.provisioned_by.is_some();
+    let has_directory = user.needs_directory()
+        || user.provisioned_by.is_some()
+        || !user.is_platform_owner && directory_domain::holder(tx, user).await?.is_some();
     let is_undecided = user.is_disputed() && user.dispute_ends_at.is_none() || has_directory;
     let after = user::Model {
         former_email: former.into(),

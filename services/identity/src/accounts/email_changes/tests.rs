@@ -345,4 +345,8 @@ async fn require_sso_does_not_stop_an_undo(test_infra: TestInfra) {
     let link = change_of(&fixture, NEW, "thief@staff.example", false).await;
     undo(&fixture, &link).await.unwrap();
     assert_eq!(reason(fixture.sign_in(("thief@staff.example", OWNER.1)).await), "EMAIL_DISPUTED");
+    // Otherwise a member could leave the directory by undoing their own move to it.
+    let thief = kernel::EmailAddress::parse("thief@staff.example").unwrap();
+    let account = crate::entity::user::of_email(&thief).one(fixture.database.read()).await.unwrap();
+    assert_eq!(account.unwrap().dispute_ends_at, None, "only staff end the dispute");
 }

@@ -43,6 +43,9 @@ pub(crate) struct FederatedLogin {
     pub account_email: String,
     /// The person's address, if the directory vouches for it and has its domain.
     pub vouched_email: Option<String>,
+    /// True if the token shows that the person has left `account_email`, and false if it vouches for that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub is_address_in_doubt: Option<bool>,
     pub name: Option<String>,
     /// The parts of `name`. Releases up to 0.4.0 do not store them.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -80,8 +83,9 @@ impl FederatedLogin {
         if !reaches(tx, self.directory, &domains, user, self.vouched_email.as_deref()).await? {
             return Err(Error::ChallengeInvalid);
         }
+        let is_in_doubt = self.is_address_in_doubt.filter(|_| user.email == self.account_email);
         if is_linked {
-            directory_binding::confirm_subject(tx, &directory, user).await?;
+            directory_binding::note_sign_in(tx, &directory, user, is_in_doubt).await?;
             self.follow_name(identity, tx, user).await?;
             self.follow_address(identity, tx, &domains, user).await?;
             return Ok(Vec::new());
@@ -90,6 +94,7 @@ impl FederatedLogin {
             return Err(Error::ChallengeInvalid);
         }
         let ended = self.link(identity, tx, &directory, user).await?;
+        directory_binding::note_sign_in(tx, &directory, user, is_in_doubt).await?;
         // The directory may have renamed the person while their password held the address back.
         if user.follows_scim() {
             self.follow_address(identity, tx, &domains, user).await?;

@@ -36,7 +36,7 @@ impl user::Model {
         self.subject().filter(|_| self.directory_id == Some(directory))
     }
 
-    /// Returns true if the person's last SSO sign-in had another verified address than the account still has.
+    /// Returns true if the person's last SSO sign-in had other addresses than the account still has.
     pub(crate) fn has_other_sso_address(&self) -> bool {
         self.doubted_email_hash.as_ref().is_some_and(|hash| *hash == exact_hash(&self.email))
     }
@@ -91,6 +91,16 @@ pub(crate) fn identifiers(
         external_id: bound.or(latest).map(|value| Stored { value, is_outdated }),
         ..known
     })
+}
+
+/// Returns true if a leaver with these identifiers is the person who has this `externalId`, or likewise none.
+pub(crate) fn is_returning(leaver: &user::Model, known: &Identifiers, sent: Option<&str>) -> bool {
+    let stable = sent.filter(|sent| known.relation.is_stable(sent));
+    match known.stable_external_id().zip(stable) {
+        // The bound value comes first, because 0.5.0 notes whichever one a deactivation brings.
+        Some((bound, sent)) => are_equal(&bound.value, sent),
+        None => leaver.has_left_as(sent),
+    }
 }
 
 /// Reads the SCIM record of an account, and returns its [`identifiers`].
@@ -151,18 +161,26 @@ pub(crate) async fn confirm_subject(
     user::save(tx, &before, account).await
 }
 
-/// Notes whether the address that a provider has just verified for the person is still their account's.
+/// Notes what a sign-in under an account's subject shows about it.
 ///
-/// The account cannot always follow: SCIM may not have sent the new address yet, or another account may have it.
-pub(crate) async fn note_verified_address(
+/// `is_address_in_doubt` is `None` if the token does not tell. The account cannot always follow to another address: SCIM
+/// may not have sent that yet, another account may have it, or the provider does not verify it.
+pub(crate) async fn note_sign_in(
     tx: &Transaction,
+    directory: &directory::Model,
     account: &mut user::Model,
-    verified: &str,
+    is_address_in_doubt: Option<bool>,
 ) -> Result<(), DbErr> {
     let before = account.clone();
+    account.subject_generation = directory.subject_generation;
+    // The person who once left is back, so a later change of `externalId` is no reason to undo their reactivation.
+    if !account.is_leaver() && account.has_left_as(account.subject()) {
+        account.leaver_external_id_hash = None;
+    }
     // The platform owner's address never follows SSO, and must keep getting password reset links.
-    let is_other = verified != account.email && !account.is_platform_owner;
-    account.doubted_email_hash = is_other.then(|| exact_hash(&account.email));
+    if let Some(is_in_doubt) = is_address_in_doubt.filter(|_| !account.is_platform_owner) {
+        account.doubted_email_hash = is_in_doubt.then(|| exact_hash(&account.email));
+    }
     user::save(tx, &before, account).await
 }
 

@@ -2,6 +2,7 @@ use api::identity::v1::{
     CreateSessionResponse, FinishDirectorySignInRequest, FinishDirectorySignInResponse,
     SignInOutcome,
 };
+use sea_orm::EntityTrait as _;
 
 use super::{
     claims::Claims,
@@ -27,7 +28,7 @@ use crate::{
         },
     },
     domain::required_factors::Goal,
-    entity::{directory, directory_binding, directory_conflict, user},
+    entity::{directory, directory_conflict, scim_user, user},
     error::Error,
     foundation::device::Device,
 };
@@ -145,13 +146,14 @@ async fn sign_in(
         (None, Some(email)) => Some(activation::lock_or_create(&tx, email.as_str(), now).await?),
         (None, None) => None,
     };
-    let mut user = user.ok_or(Error::ChallengeInvalid)?;
+    let user = user.ok_or(Error::ChallengeInvalid)?;
     if let Err(failure) = sign_in_account::check_usable(row, &claims, &user) {
         return Ok(Err(failure));
     }
-    if let Some(verified) = claims.email.as_ref().filter(|_| claims.is_verified == Some(true)) {
-        directory_binding::note_verified_address(&tx, &mut user, verified.as_str()).await?;
-    }
+    let is_address_in_doubt = match &vouched_email {
+        Some(vouched) => Some(vouched.as_str() != user.email),
+        None => judge_unverified(&tx, row, &claims, &user).await?,
+    };
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
     let was_linked = user.subject_at(row.id) == Some(&claims.subject);
     let mut progress = match has_link {
@@ -176,6 +178,7 @@ async fn sign_in(
         needs_code,
         account_email: user.email.clone(),
         vouched_email: vouched_email.map(String::from),
+        is_address_in_doubt,
         name: Some(name.display_name).filter(|it| !it.is_empty()),
         given_name: name.given_name,
         family_name: name.family_name,
@@ -191,4 +194,24 @@ async fn sign_in(
     });
     remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
     admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
+}
+
+/// Returns whether a token that vouches for no address puts the account's in doubt. `None` if it does not tell.
+async fn judge_unverified(
+    connection: &db::Connection,
+    row: &directory::Model,
+    claims: &Claims,
+    user: &user::Model,
+) -> Result<Option<bool>, Error> {
+    match claims.names_address(&user.email) {
+        None => return Ok(None),
+        // At a provider that verifies addresses, only a verified one ends a doubt.
+        Some(true) => return Ok(claims.is_verified.is_none().then_some(false)),
+        Some(false) => {}
+    }
+    // The token may have only the person's user name, which SCIM has sent beside their address.
+    let record = scim_user::Entity::find_by_id((user.id, row.id)).one(connection).await?;
+    let Some(record) = record else { return Ok(Some(true)) };
+    let user_name = record.parse_record()?.user_name.to_lowercase();
+    Ok((claims.names_address(&user_name) == Some(false)).then_some(true))
 }

@@ -7,7 +7,7 @@
 //! | with an address | the one with the token's subject, or else the one that [`crate::domain::account_matching`] finds |
 //!
 //! An account in use that only its SCIM `externalId` finds needs an emailed code, because a directory can give any
-//! `externalId` to any address.
+//! `externalId` to any address. So does an unused one, if that is a name or a number, and the token has other addresses.
 //!
 //! An unverified address alone finds no account: in many directories, people can type any address.
 
@@ -253,7 +253,10 @@ async fn find_by_rule(
     if account.candidate.identifier == Identifier::Unknown {
         return Ok(Found { holder: Some(user), ..Found::default() });
     }
-    let needs_code = !is_vouched && !user.is_new() && !candidates.is_confirmed(user.id);
+    let may_be_chance = account.candidate.identifier == Identifier::Alike
+        && claims.names_address(&user.email) == Some(false);
+    let needs_code =
+        !is_vouched && (!user.is_new() || may_be_chance) && !candidates.is_confirmed(user.id);
     let mut conflict = None;
     // The code would go to a mailbox that may be somebody else's.
     if needs_code && given_up_addresses::is_address_given_up(database, &user).await? {

@@ -208,6 +208,11 @@ impl Change<'_> {
             Some(_) => self.release().await?,
             None => {}
         }
+        // That directory would also reach it by its link.
+        if self.account.directory_id.is_some_and(|linked| linked != directory) {
+            directory_binding::link_without_subject(&mut self.account, directory);
+            self.save(UserChange::Updated, "directory_id").await?;
+        }
         remove_links(self.identity, self.tx, &self.account, Some(Actor::Caller(self.caller)))
             .await?;
         self.set_address(placeholder(id)).await?;

@@ -10,6 +10,7 @@ use crate::{
         identifiers::Identifiers,
     },
     entity::{
+        directory_binding::is_returning,
         directory_conflict::{Claimant, Model},
         user,
     },
@@ -31,11 +32,12 @@ pub(super) fn is_successor(
     if !account.is_deactivated_by(claimant.directory) || account.leaver_external_id_hash.is_none() {
         return known.compare_external_id(sent) == Identifier::Other;
     }
-    // For a leaver, even another nickname is a doubt. A provider may send the `externalId` only with its `POST`.
-    let is_omitted = sent.is_empty() && before.external_id.is_none();
-    let bound = known.stable_external_id().filter(|_| is_omitted);
-    let sent = bound.map_or(sent, |bound| &bound.value);
-    !account.has_left_as(Some(sent)) && !known.has_subject(sent)
+    // A provider may send the `externalId` only with its `POST`.
+    if sent.is_empty() && before.external_id.is_none() && known.stable_external_id().is_some() {
+        return false;
+    }
+    // For a leaver, even another nickname is a doubt.
+    !is_returning(account, known, Some(sent)) && !known.has_subject(sent)
 }
 
 /// Returns true if a successor's record shows that the account's last reactivation may have been for them.

@@ -11,7 +11,7 @@ use crate::{
         authenticators::sign_in_methods::remove_links, passwords::hashing::random_hash,
     },
     entity::{
-        directory_binding, directory_conflict,
+        directory_binding, directory_conflict, domain_claim,
         user::{self, Cause, Status},
     },
     foundation::events::Actor,
@@ -72,14 +72,13 @@ pub(super) async fn suspend_all(
     call: &Call<'_>,
     tx: &Transaction,
     accounts: &[Uuid],
-    domains: &[String],
 ) -> Result<Option<Vec<Uuid>>, Refusal> {
     let mut ended: Option<Vec<Uuid>> = None;
     for id in accounts {
         if let Some(mut user) = user::lock(tx, *id).await?
             && user.status == Status::Active
-            && user.is_at(domains)
             && !user.is_platform_owner
+            && domain_claim::may_act(tx, call.directory, &user).await?
         {
             ended.get_or_insert_default().extend(
                 add_cause(call.identity, tx, &mut user, Actor::Directory(call.directory)).await?,

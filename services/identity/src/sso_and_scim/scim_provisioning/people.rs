@@ -26,7 +26,7 @@ use crate::{
     domain::account_matching::{Identifier, State},
     entity::{
         directory, directory_binding, directory_conflict, directory_domain, domain_claim,
-        scim_user::{self, Column, Entity, Model, caseless_hash, exact_hash},
+        scim_user::{self, Column, Entity, Model, caseless_hash},
         user,
     },
     foundation::email_addresses::placeholder,
@@ -48,7 +48,9 @@ pub(super) async fn list(
         .add(Column::DirectoryId.eq(call.directory))
         .add_option(id.map(|it| Column::UserId.eq(it)))
         .add_option(user_name.map(|it| Column::UserNameHash.eq(caseless_hash(&it))))
-        .add_option(external_id.map(|it| Column::ExternalIdHash.eq(exact_hash(&it))))
+        .add_option(
+            external_id.map(|id| Column::ExternalIdHash.is_in(directory_binding::hashes(&id))),
+        )
         .add_option(email.map(|it| Column::EmailHash.eq(caseless_hash(&it))))
         .add_option(active.map(|it| Column::IsActive.eq(it)));
     let database = call.identity.database.read();
@@ -132,8 +134,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 let mut refusal = conflicts::refusal(conflict);
                 let leavers = Vec::from_iter(candidates.possible_leavers());
                 if !record.active
-                    && let Some(ended) =
-                        deactivation::suspend_all(call, &tx, &leavers, &domains).await?
+                    && let Some(ended) = deactivation::suspend_all(call, &tx, &leavers).await?
                 {
                     commit(call, tx, Applied { ended, detail: "" }).await?;
                     refusal.error.detail = conflicts::SUSPENDED;
@@ -329,9 +330,9 @@ async fn write(
             twins.extend(at_last.possible_leavers());
         }
         twins.retain(|twin| *twin != id);
-        applied.ended.extend(
-            deactivation::suspend_all(call, tx, &twins, &domains).await?.unwrap_or_default(),
-        );
+        applied
+            .ended
+            .extend(deactivation::suspend_all(call, tx, &twins).await?.unwrap_or_default());
     }
     // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.
     if was_active || after.active {
@@ -341,7 +342,7 @@ async fn write(
                 .await?;
         }
         if (&after.user_name, &after.external_id) != (&before.user_name, &before.external_id) {
-            directory_conflict::settle_earlier(tx, id, candidates.claimant.hash()).await?;
+            directory_conflict::settle_earlier(tx, id, &candidates.claimant).await?;
         }
         if let Some(conflict) = conflict {
             directory_conflict::store(tx, *conflict).await?;

@@ -32,7 +32,8 @@ impl Update<'_> {
     ///
     /// At a domain that it has dropped, a directory only deactivates its people, or moves linked ones to its domains.
     pub(super) async fn reaches(&self, account: &user::Model) -> Result<bool, Refusal> {
-        if account.is_at(self.domains) {
+        // An account that is still unused has just been created for the record, perhaps with a placeholder address.
+        if account.is_at(self.domains) || account.status == user::Status::Invited {
             return Ok(true);
         }
         let directory = self.call.directory;

@@ -22,6 +22,7 @@ mod doubtful_addresses;
 mod groups;
 mod identifiers;
 mod inactive_invitees;
+mod last_release;
 mod name_parts;
 mod open_conflicts;
 mod passwordless;

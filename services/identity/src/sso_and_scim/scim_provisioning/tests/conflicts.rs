@@ -175,6 +175,9 @@ async fn t12_the_subject_and_the_user_name_adopt_but_an_alias_does_not(test_infr
     let old = "jfox@staff.example";
     let invited = scene.invite(old).await;
     assert_eq!(account_of(&scene, vouched("fox", old)).await, Some(invited.clone()));
+    assert_eq!(scene.post(&user("fox@staff.example", "fox")).await, 409, "a name may be chance");
+    assert_eq!(scene.doubts().await, [(Kind::Alias, invited.clone())]);
+    assert_eq!(scene.resolve(SamePerson).await, "OK");
     assert_eq!(scene.create(user("fox@staff.example", "fox")).await, invited);
     assert_eq!(scene.user(&invited).await.email, "fox@staff.example");
 }

@@ -44,6 +44,12 @@ testkit::on_both_databases!(
     conflicts_pass_to_the_new_directory_of_a_domain,
     #[long_on_postgres]
     linked_accounts_follow_a_renamed_domain_by_sso_or_by_scim,
+    #[long_on_postgres]
+    a_retired_account_does_not_return_to_the_old_provider,
+    #[long_on_postgres]
+    a_deactivation_reaches_a_listed_twin_at_a_removed_domain,
+    #[long_on_postgres]
+    the_old_provider_ends_no_conflict_of_the_new_one,
 );
 
 /// The domain that the directory has afterwards, and an address there.
@@ -162,11 +168,11 @@ async fn an_interrupted_deletion_keeps_its_batches_of_ended_sessions(test_infra:
 
 async fn a_handed_over_account_does_not_follow_its_old_provider(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
-    let ada = account_of(&scene, staff()).await.unwrap();
+    let ada = account_of(&scene, vouched(ANN, STAFF.0)).await.unwrap();
     let (issuer, token) = scene.hand_over().await;
-    assert_eq!(scene.post(&user(MOVED, "ada")).await, 403);
-    assert_eq!(scene.sign_in_by_kept_domain(vouched("ada", MOVED)).await.failure(), DomainRemoved);
-    scene.create(json!({"userName": MOVED, "externalId": "ada", "active": false})).await;
+    assert_eq!(scene.post(&user(MOVED, ANN)).await, 403);
+    assert_eq!(scene.sign_in_by_kept_domain(vouched(ANN, MOVED)).await.failure(), DomainRemoved);
+    scene.create(json!({"userName": MOVED, "externalId": ANN, "active": false})).await;
     assert_eq!(scene.set_active(&ada, true).await, 403);
 
     assert!(!scene.is_diagnosed_as_blocked(&ada).await);
@@ -292,4 +298,46 @@ async fn a_rename_that_only_sso_has_shown_outlasts_a_hand_over(test_infra: TestI
     assert_eq!(account_of(&scene, vouched("alan", STAFF.0)).await, None);
     let (_, token) = scene.hand_over().await;
     assert_eq!(scene.send_with(&token, "POST /Users", named(STAFF.0)).await.0, 409);
+}
+
+async fn a_retired_account_does_not_return_to_the_old_provider(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let ann = scene.employ(BOB, ANN, ANN).await;
+    scene.set_active(&ann, false).await;
+    let old_token = scene.token.clone();
+    (scene.issuer, scene.token) = scene.hand_over().await;
+    let other = scene.create(named(NEW)).await;
+    scene.directory.id = scene.user(&other).await.provisioned_by_id;
+    assert_eq!(scene.post(&user(BOB, ALAN)).await, 409);
+    assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
+
+    let back = replace(json!({"userName": MOVED, "active": true}));
+    let line = format!("PATCH /Users/{ann}");
+    assert_eq!(scene.send_with(&old_token, &line, back.clone()).await.0, 403);
+    scene.delete_directory(&scene.directory.id).await;
+    assert_eq!(scene.send_with(&old_token, &line, back).await.0, 403);
+}
+
+async fn a_deactivation_reaches_a_listed_twin_at_a_removed_domain(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let twin = scene.create(named(NEW)).await;
+    assert_eq!(scene.patch(&twin, named(STAFF.0)).await, 409);
+    scene.set_domains(&[KEPT]).await;
+    assert_eq!(scene.set_active(&twin, false).await, 200);
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
+}
+
+async fn the_old_provider_ends_no_conflict_of_the_new_one(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let bob = scene.create(named(BOB)).await;
+    let old_token = scene.token.clone();
+    (scene.issuer, scene.token) = scene.hand_over().await;
+    assert_eq!(scene.create(named(BOB)).await, bob);
+    scene.directory.id = scene.user(&bob).await.provisioned_by_id;
+    scene.patch(&bob, named(STAFF.0)).await;
+    assert_eq!(scene.doubts().await.len(), 1);
+
+    let left = replace(json!({"userName": MOVED, "active": false}));
+    assert_eq!(scene.send_with(&old_token, &format!("PATCH /Users/{bob}"), left).await.0, 200);
+    assert_eq!(scene.doubts().await.len(), 1);
 }

@@ -1,13 +1,17 @@
 //! Accounts whose mailbox may be somebody else's.
 
-use api::identity::v1::GetUserRequest;
+use api::{
+    identity::v1::{begin_directory_sign_in_request::Person, *},
+    organisation::v1::{Invitation, InvitationState},
+};
 use serde_json::json;
-use testkit::TestInfra;
+use testkit::{Signature, TestInfra};
 
 use super::{
     BOB, Scene,
-    conflicts::user,
+    conflicts::{NEW, user},
     sign_in::{account_of, vouched},
+    subjects::{ALAN, ANN},
 };
 use crate::testing::STAFF;
 
@@ -16,6 +20,12 @@ testkit::on_both_databases!(
     a_given_up_address_is_in_doubt,
     #[long_on_postgres]
     an_address_is_in_doubt_while_its_conflict_is_open,
+    #[long_on_postgres]
+    a_refused_successor_does_not_get_the_account_by_its_address,
+    #[long_on_postgres]
+    an_unverified_address_raises_a_doubt_too,
+    #[long_on_postgres]
+    an_invitee_joins_under_their_user_name_beside_another_email,
 );
 
 pub(super) async fn is_in_doubt(scene: &Scene, id: &str) -> bool {
@@ -39,4 +49,56 @@ async fn an_address_is_in_doubt_while_its_conflict_is_open(test_infra: TestInfra
     assert!(is_in_doubt(&scene, &ann).await);
     account_of(&scene, vouched("ann", BOB)).await.unwrap();
     assert!(!is_in_doubt(&scene, &ann).await);
+}
+
+async fn a_refused_successor_does_not_get_the_account_by_its_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, ANN)).await;
+    assert_eq!(scene.patch(&ann, user(STAFF.0, ALAN)).await, 409);
+    assert_eq!(account_of(&scene, vouched("behind a broker", STAFF.0)).await, None);
+    assert_eq!(scene.doubts().await.len(), 2);
+    assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY");
+
+    assert_eq!(scene.resolve(ConflictDecision::SamePerson).await, "OK");
+    assert_eq!(account_of(&scene, vouched("behind a broker", STAFF.0)).await, Some(ann));
+}
+
+async fn an_unverified_address_raises_a_doubt_too(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = account_of(&scene, vouched("ann", STAFF.0)).await.unwrap();
+    for (claims, expected) in [
+        (json!({"sub": "ann"}), false),
+        (json!({"sub": "ann", "upn": STAFF.0, "email": NEW}), false),
+        (json!({"sub": "ann", "upn": NEW}), true),
+        (json!({"sub": "ann", "email": STAFF.0, "email_verified": false}), true),
+        (json!({"sub": "ann", "upn": STAFF.0}), false),
+    ] {
+        account_of(&scene, claims.clone()).await.unwrap();
+        assert_eq!(is_in_doubt(&scene, &ann).await, expected, "{claims}");
+    }
+
+    let record = json!({"userName": NEW, "externalId": ALAN, "emails": [{"value": BOB}]});
+    let bob = scene.create(record).await;
+    for (user_name, expected) in [(NEW, false), ("ray@staff.example", true)] {
+        account_of(&scene, json!({"sub": ALAN, "upn": user_name})).await.unwrap();
+        assert_eq!(is_in_doubt(&scene, &bob).await, expected, "{user_name}");
+    }
+}
+
+async fn an_invitee_joins_under_their_user_name_beside_another_email(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.invite(BOB).await;
+    scene.fixture.organisations().invitation = Some(Invitation {
+        invitee_id: bob.clone(),
+        email: BOB.to_owned(),
+        state: InvitationState::Pending.into(),
+        ..Default::default()
+    });
+    let mut claims = vouched("bob", "bob@brand.example");
+    claims["preferred_username"] = json!(BOB);
+    scene.issuer.answer_with(claims, Signature::Genuine);
+    let callback =
+        scene.fixture.sso_callback_of(&scene.issuer, Person::LinkToken("link".to_owned())).await;
+    assert_eq!(scene.fixture.come_back(callback).await.unwrap().user.unwrap().id, bob);
+    assert!(!is_in_doubt(&scene, &bob).await);
 }

@@ -1,6 +1,7 @@
 //! The identifiers that an account keeps, and their relation that the directory keeps.
 
 use api::identity::v1::{ConflictDecision::*, DirectoryConflictKind as Kind, *};
+use sea_orm::sea_query::Expr;
 use serde_json::json;
 use testkit::{Signature, TestInfra, eventually};
 
@@ -12,7 +13,10 @@ use super::{
     sign_in::{account_of, vouched},
     subjects::{ALAN, ANN},
 };
-use crate::testing::{STAFF, reason};
+use crate::{
+    entity::user::Column,
+    testing::{STAFF, reason},
+};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -29,7 +33,6 @@ testkit::on_both_databases!(
     a_deactivation_applies_but_never_rebinds,
     #[long_on_postgres]
     nicknames_change_and_give_way_to_a_stable_external_id,
-    the_decision_of_the_last_release_replaces_the_external_id,
     #[long_on_postgres]
     an_object_id_in_capitals_is_the_same_person,
     numbers_stay_comparable_when_their_users_are_deleted,
@@ -45,16 +48,22 @@ testkit::on_both_databases!(
     same_person_leaves_no_moment_without_a_subject,
     #[long_on_postgres]
     a_session_connects_only_the_person_whom_scim_has_sent,
+    #[long_on_postgres]
+    a_number_that_is_equal_by_chance_gets_no_account,
+    #[long_on_postgres]
+    an_earlier_reactivation_suspends_nobody_after_their_sign_in,
+    #[long_on_postgres]
+    a_first_link_behind_a_broker_does_not_confirm_a_reactivation,
 );
 
 /// Returns a user ID of Okta.
-fn okta(number: u8) -> String {
+pub(super) fn okta(number: u8) -> String {
     format!("00u{number:017}")
 }
 
 impl Scene {
     /// Provisions a person, and signs them in.
-    async fn employ(&self, email: &str, external_id: &str, subject: &str) -> String {
+    pub(super) async fn employ(&self, email: &str, external_id: &str, subject: &str) -> String {
         let id = self.create(user(email, external_id)).await;
         assert_eq!(account_of(self, vouched(subject, email)).await, Some(id.clone()));
         id
@@ -94,6 +103,9 @@ async fn a_deactivation_applies_but_never_rebinds(test_infra: TestInfra) {
         let without_id = json!({"userName": BOB, "active": active});
         assert_eq!(scene.send(&format!("PUT /Users/{ann}"), without_id).await.0, 200);
     }
+    scene.set_active(&ann, false).await;
+    assert_eq!(scene.patch(&ann, json!({"externalId": "alan"})).await, 200);
+    assert_eq!(scene.set_active(&ann, true).await, 409);
 }
 
 async fn nicknames_change_and_give_way_to_a_stable_external_id(test_infra: TestInfra) {
@@ -105,17 +117,6 @@ async fn nicknames_change_and_give_way_to_a_stable_external_id(test_infra: TestI
     }
 }
 
-async fn the_decision_of_the_last_release_replaces_the_external_id(test_infra: TestInfra) {
-    let scene = Scene::set(test_infra).await;
-    let ann = scene.create(user(BOB, ANN)).await;
-    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 409);
-    // 0.5.0 clears the identifier with the decision, and deletes the decision with the provider's next request.
-    scene.execute("UPDATE directory_conflicts SET is_same_person = true, claimant_id = ''").await;
-    scene.execute("DELETE FROM directory_conflicts").await;
-    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 200);
-    assert_eq!(scene.patch(&ann, user(BOB, ANN)).await, 409);
-}
-
 async fn an_object_id_in_capitals_is_the_same_person(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ada = account_of(&scene, vouched(UUID, STAFF.0)).await.unwrap();
@@ -123,6 +124,8 @@ async fn an_object_id_in_capitals_is_the_same_person(test_infra: TestInfra) {
 
     let object_id = scene.fixture.new_id().to_string();
     let bob = scene.create(user(BOB, &object_id)).await;
+    let filter = format!("/Users?filter=externalId%20eq%20%22{}%22", object_id.to_uppercase());
+    assert_eq!(scene.get(&filter).await.1["Resources"][0]["id"], bob);
     scene.delete(&bob).await;
     assert_eq!(scene.create(user("ray@staff.example", &object_id.to_uppercase())).await, bob);
     assert_eq!(account_of(&scene, json!({"sub": object_id})).await, Some(bob));
@@ -273,14 +276,18 @@ async fn new_identifiers_spare_a_reactivated_leaver_and_a_restated_one(test_infr
     let bob = scene.create(user(BOB, &okta(12))).await;
     let leaver = scene.employ(NEW, &okta(3), "byron").await;
     scene.set_active(&leaver, false).await;
+    // The directory that had the domain in between has deactivated him, and is deleted.
+    let ray = scene.create(user("ray@staff.example", &okta(4))).await;
+    scene.set_active(&ray, false).await;
+    scene.store(&ray, Column::ProvisionedBy, Expr::value(None::<kernel::Uuid>)).await;
     assert_eq!(scene.patch(&ada, user(STAFF.0, &okta(11))).await, 409);
     assert_eq!(scene.resolve(NewIdentifiers).await, "OK");
 
     assert_eq!(scene.set_active(&leaver, true).await, 200);
     assert_eq!(account_of(&scene, vouched("alan", NEW)).await, None);
     assert_eq!(scene.patch(&bob, user(BOB, &okta(12))).await, 200);
-    for id in [&leaver, &bob] {
-        assert_eq!(scene.patch(id, json!({"externalId": ALAN})).await, 409);
+    for id in [&leaver, &bob, &ray] {
+        assert_eq!(scene.patch(id, json!({"externalId": ALAN, "active": true})).await, 409);
     }
 }
 
@@ -315,4 +322,39 @@ async fn a_first_link_is_refused_for_what_scim_sends_during_its_challenge(test_i
         assert_eq!(scene.patch(&ann, sent).await, 200);
         assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_INVALID");
     }
+}
+
+async fn a_number_that_is_equal_by_chance_gets_no_account(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.create(user(BOB, "17")).await;
+    for claims in [vouched("17", NEW), json!({"sub": "17", "upn": NEW})] {
+        let unproven = scene.fixture.sign_in_at(&scene.issuer, claims).await;
+        assert!(!unproven.challenge_token.is_empty(), "it needs an emailed code");
+    }
+
+    let leaver = scene.employ(STAFF.0, "5", "18").await;
+    scene.delete(&leaver).await;
+    assert_ne!(scene.create(user(NEW, "18")).await, leaver);
+    assert_eq!(scene.status().await.identifier_relation(), IdentifierRelation::Unknown);
+}
+
+async fn an_earlier_reactivation_suspends_nobody_after_their_sign_in(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.employ(BOB, ANN, ANN).await;
+    scene.set_active(&ann, false).await;
+    scene.set_active(&ann, true).await;
+    account_of(&scene, vouched(ANN, BOB)).await.unwrap();
+    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 409);
+    assert_eq!(scene.resolve(NewIdentifiers).await, "OK");
+    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 200);
+}
+
+async fn a_first_link_behind_a_broker_does_not_confirm_a_reactivation(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(BOB, ANN)).await;
+    scene.set_active(&ann, false).await;
+    scene.set_active(&ann, true).await;
+    account_of(&scene, vouched("behind a broker", BOB)).await.unwrap();
+    assert_eq!(scene.patch(&ann, user(BOB, ALAN)).await, 409);
+    assert_eq!(scene.user(&ann).await.status(), UserStatus::Suspended);
 }
