@@ -159,6 +159,7 @@ pub(crate) fn failed(
     let advice = match (message, again == ACCOUNT) {
         ("unverified", false) => Some("connect"),
         ("other-address", false) => Some("invite-again"),
+        ("other-person", false) => Some("resend"),
         ("other-address", true) => Some("change-address"),
         _ => None,
     };

@@ -227,11 +227,15 @@ async fn different_person_says_what_becomes_of_the_account() {
         (Kind::FormerAddress, "", 2),
         (Kind::Successor, "", 2),
     ] {
-        let conflict = DirectoryConflict { recorded_email: recorded.to_owned(), ..conflict(kind) };
+        let account =
+            account("jane").map(|jane| User { status: UserStatus::Active.into(), ..jane });
+        let conflict =
+            DirectoryConflict { recorded_email: recorded.to_owned(), account, ..conflict(kind) };
         let page = ask(&double, conflict, "different").await;
         for (number, effect) in effects.iter().enumerate() {
             assert_eq!(page.text.contains(effect), number == expected, "{kind:?}: {effect}");
         }
+        assert_eq!(page.text.contains("this locks them out"), expected == 2, "{kind:?}");
     }
 }
 

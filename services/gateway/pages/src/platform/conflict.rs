@@ -88,12 +88,13 @@ impl Question {
         } else {
             let stays = kind == Kind::Alias || conflict.is_predecessor;
             let moves = kind == Kind::FormerAddress && has_new_address;
+            let may_be_renamed = matches!(kind, Kind::Successor | Kind::FormerAddress);
             let is_active = account.status() == UserStatus::Active;
             vec![
                 (stays, "conflict-different.stays"),
                 (moves, "conflict-different.moves"),
                 (!stays && !moves, "conflict-different.suspends"),
-                (kind == Kind::Successor && is_active && !stays, "conflict-different.active"),
+                (may_be_renamed && is_active && !stays && !moves, "conflict-different.active"),
                 (!stays && !moves && is_provisioned, "conflict-different.record"),
                 (conflict.own_account.is_some(), "conflict-different.own"),
                 (conflict.own_account.is_none(), "conflict-different.new"),
