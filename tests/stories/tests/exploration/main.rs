@@ -39,6 +39,7 @@ explore!(
     linked,
     provisioned,
     succeeded,
+    succeeded_behind_broker,
     renamed,
     nicknamed,
     brokered,

@@ -147,6 +147,7 @@ impl Truth {
         account.records.insert(provider);
         account.provisioner = Some(provider);
         account.is_released = false;
+        account.is_contested = false;
         account.note_work_address(user.is_active.then_some(user.address));
         account.is_closed &= !user.is_active;
         let is_reached = |account: &Account| {
@@ -157,6 +158,7 @@ impl Truth {
                     false => account.shown.address == Some(user.address),
                 };
             is_named
+                && !self.is_foreign(account, provider)
                 && account
                     .shown
                     .address
@@ -200,7 +202,7 @@ impl Truth {
         }
         let is_unreported =
             address.is_some_and(|address| !account.lost_addresses.contains(&address));
-        if is_unreported && !can_compare(account) {
+        if is_unreported && !account.is_contested && !can_compare(account) {
             return Err(Stop::Excused("an address was reassigned before SCIM sent the change"));
         }
         Err(Stop::Violation("a person gets another's account"))
@@ -258,18 +260,17 @@ impl Truth {
         });
         self.address_at(who, provider).is_some_and(is_listed)
             && known.all(|(_, account)| {
-                account.shown.address.is_none_or(is_listed)
-                    || account.link == Some(provider) && !self.is_foreign(account, provider)
+                !self.is_foreign(account, provider)
+                    && (account.shown.address.is_none_or(is_listed)
+                        || account.link == Some(provider))
             })
     }
 
-    /// Returns true if an account's address is another company's.
+    /// Returns true if an account is another company's.
     fn is_foreign(&self, account: &Account, provider: Provider) -> bool {
-        account
-            .shown
-            .address
-            .and_then(|address| self.owner_of(address))
-            .is_some_and(|owner| owner != provider)
+        let owner =
+            account.shown.address.map_or(account.retired_by, |address| self.owner_of(address));
+        owner.is_some_and(|owner| owner != provider)
     }
 
     /// Returns true if Usher was given a stable identifier of the holder, of the kind that this channel sends.

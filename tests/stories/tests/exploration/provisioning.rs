@@ -61,7 +61,13 @@ impl World {
             .await?;
         let found =
             self.truth.position_of(found.body["Resources"][0]["id"].as_str().ok_or(Stop::Refused)?);
-        self.write(who, provider, Some(found), self.truth.external_id(who, provider)).await
+        let outcome =
+            self.write(who, provider, Some(found), self.truth.external_id(who, provider)).await;
+        let is_active = self.truth.user(who, provider).is_active;
+        let account = &mut self.truth.accounts[found];
+        account.is_contested |=
+            outcome == Err(Stop::Refused) && is_active && account.holder != Some(who);
+        outcome
     }
 
     pub async fn send_delete(&mut self, who: Person, provider: Provider) -> Outcome {

@@ -54,7 +54,8 @@ pub struct Services {
 pub struct Snapshot {
     identity: Rows,
     organisation: Rows,
-    sessions: Vec<[String; 1]>,
+    /// The identifier of each session, and whether it is `open`.
+    sessions: Vec<[String; 2]>,
     time: Time,
 }
 
@@ -192,7 +193,7 @@ impl Services {
             organisation: self.organisation_tables.save().await,
             sessions: self
                 .identity_tables
-                .select("SELECT hex(id) FROM sessions WHERE revoked_at IS NULL")
+                .select("SELECT hex(id), iif(revoked_at IS NULL, 'open', 'ended') FROM sessions")
                 .await,
             time: self.infra.clock.now(),
         }
@@ -201,9 +202,14 @@ impl Services {
     pub async fn restore(&self, snapshot: &Snapshot) {
         self.identity_tables.restore(&snapshot.identity).await;
         self.organisation_tables.restore(&snapshot.organisation).await;
-        for [session] in &snapshot.sessions {
+        // The marks of ended sessions expire in real time, while the tokens do not.
+        for [session, state] in &snapshot.sessions {
             let mark = service::ended_session(Uuid::parse_str(session).expect("a UUID"));
-            self.infra.cache.clear(&mark).await.expect("the cache");
+            let restored = match state.as_str() {
+                "open" => self.infra.cache.clear(&mark).await,
+                _ => self.infra.cache.mark(&mark, std::time::Duration::from_secs(60)).await,
+            };
+            restored.expect("the cache");
         }
         self.clock.advance(snapshot.time - self.infra.clock.now());
     }

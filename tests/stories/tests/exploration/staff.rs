@@ -108,7 +108,7 @@ impl World {
         .map(drop)
     }
 
-    pub async fn conflicts(&self) -> Vec<DirectoryConflict> {
+    pub async fn conflicts(&self) -> Vec<(Provider, DirectoryConflict)> {
         let mut conflicts = Vec::new();
         for provider in PROVIDERS.into_iter().filter(|provider| self.truth.is_connected(*provider))
         {
@@ -118,14 +118,16 @@ impl World {
                 DirectoryServiceClient::list_directory_conflicts,
                 ListDirectoryConflictsRequest { directory_id }
             );
-            conflicts.extend(listed.expect("the conflicts").conflicts);
+            let listed = listed.expect("the conflicts").conflicts;
+            conflicts.extend(listed.into_iter().map(|conflict| (provider, conflict)));
         }
         conflicts
     }
 
     /// Decides a conflict truthfully. If it shows two accounts of one person that cannot be joined, one is erased.
     pub async fn decide(&mut self, position: usize) -> Outcome {
-        let conflict = self.conflicts().await.into_iter().nth(position).ok_or(Stop::Refused)?;
+        let (provider, conflict) =
+            self.conflicts().await.into_iter().nth(position).ok_or(Stop::Refused)?;
         let who = PEOPLE
             .into_iter()
             .find(|who| format!("{who:?}") == conflict.display_name)
@@ -161,6 +163,7 @@ impl World {
             is_same && is_orphan && !conflict.is_inactive && account.shown.is("suspended");
         if !is_same && account.shown.address.is_none() {
             account.is_suspended_in_conflict = true;
+            account.retired_by = Some(provider);
             // Its SCIM user is gone, as the provider learns with its next request.
             for user in self.truth.users.values_mut() {
                 user.scim_id.take_if(|known| *known == index);

@@ -49,6 +49,19 @@ pub fn succeeded() -> Start {
     }
 }
 
+/// Behind a broker, Ann was provisioned, and never signed in. Unknown to Usher, Alan has her address now.
+pub fn succeeded_behind_broker() -> Start {
+    Start {
+        identifiers: Identifiers::Broker,
+        steps: vec![
+            Hire(Ann, Staff, Reported),
+            Dismiss(Ann, Seller, Unreported),
+            Hire(Alan, Staff, Unreported),
+        ],
+        topics: &[Employment],
+    }
+}
+
 /// Ann uses SSO, and has a new address of which Usher has not been told.
 pub fn renamed() -> Start {
     Start {

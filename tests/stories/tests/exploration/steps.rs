@@ -265,7 +265,7 @@ fn scim_requests(truth: &Truth) -> Vec<Step> {
         steps.push(Send(who, provider));
         steps.extend(match (user.scim_id, truth.identifiers) {
             (Some(_), _) if !user.is_active => Some(SendDelete(who, provider)),
-            (None, Identifiers::Okta) => Some(SendByName(who, provider)),
+            (None, Identifiers::Okta | Identifiers::Broker) => Some(SendByName(who, provider)),
             (None, Identifiers::Entra) => Some(SendInCapitals(who, provider)),
             _ => None,
         });

@@ -132,6 +132,10 @@ pub struct Account {
     pub is_released: bool,
     /// The addresses that the holder does not have, as far as a provider has told Usher.
     pub lost_addresses: BTreeSet<Address>,
+    /// True if Usher has refused to give the holder's SCIM user to another employee, who may read the mailbox.
+    pub is_contested: bool,
+    /// The directory in whose conflict the account has lost its address. It stays that company's.
+    pub retired_by: Option<Provider>,
     /// True if a provider has told Usher that the holder has left.
     pub is_closed: bool,
     /// True if a conflict or its decision has suspended it, so that staff must resume it.
