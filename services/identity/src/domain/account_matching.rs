@@ -38,7 +38,7 @@ pub(crate) enum Address {
     Main,
     /// It is such an address, but the account's SCIM record has given it up, or keeps it only as an alias.
     GivenUp,
-    /// It is any other address of the person. Or it is none of theirs, but the account's subject is their nickname.
+    /// It is any other address of the person. A subject that equals an unstable `externalId` counts as much.
     Alias,
     /// Only the account's SCIM record has the person's address.
     Recorded,

@@ -72,7 +72,7 @@ pub(crate) async fn find_given_up(
     Ok(found)
 }
 
-/// Returns the accounts without a subject for which SCIM has sent another active person, in an undecided conflict.
+/// Returns the accounts without a subject whose SCIM user or address another active person claims in a conflict.
 ///
 /// Usher has refused that record, but the mailbox may be that person's already.
 async fn find_contested(
@@ -89,7 +89,7 @@ async fn find_contested(
         return Ok(found);
     }
     let successors = db::by_keys::<Entity, _>(connection, &[Column::AccountId], ids)
-        .filter(Column::Kind.eq(i32::from(Kind::Successor)))
+        .filter(Column::Kind.is_in([Kind::Successor, Kind::Duplicate].map(i32::from)))
         .filter(Column::IsSso.eq(false))
         .filter(Column::IsClaimantActive.eq(true))
         .filter(Column::IsSamePerson.is_null());

@@ -10,6 +10,7 @@ use testkit::{Signature, TestInfra};
 use super::{
     BOB, Scene,
     conflicts::{NEW, user},
+    identifiers::okta,
     sign_in::{account_of, vouched},
     subjects::{ALAN, ANN},
 };
@@ -61,6 +62,11 @@ async fn a_refused_successor_does_not_get_the_account_by_its_address(test_infra:
 
     assert_eq!(scene.resolve(ConflictDecision::SamePerson).await, "OK");
     assert_eq!(account_of(&scene, vouched("behind a broker", STAFF.0)).await, Some(ann));
+
+    scene.create(user(BOB, &okta(1))).await;
+    let renamed = scene.create(user(NEW, &okta(2))).await;
+    assert_eq!(scene.patch(&renamed, user(BOB, &okta(2))).await, 409);
+    assert_eq!(account_of(&scene, vouched("renamed", BOB)).await, None);
 }
 
 async fn an_unverified_address_raises_a_doubt_too(test_infra: TestInfra) {
