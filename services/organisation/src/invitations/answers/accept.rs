@@ -1,12 +1,12 @@
 use api::organisation::v1::{AcceptInvitationRequest, AcceptInvitationResponse};
-use kernel::{Fields, Sealed, parse_id};
+use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 use service::CallerKind;
 
 use super::{
     acceptance::{self, Acceptance, InviterRights, for_invitee, inviter_recheck::grantor_of},
     approval_required,
-    invitee_only::{require_invitee, require_mailbox},
+    invitee_only::{is_link, require_invitee, require_mailbox},
     redirect_url,
 };
 use crate::{
@@ -53,9 +53,8 @@ pub(crate) async fn accept(
     let offered = invitation::Entity::find_by_id(id).one(database).await?;
     let offered = offered.ok_or(Error::InvitationNotFound)?;
     let sign_in = sign_in_policy::at(database, offered.organisation_id).await?;
-    let link = service.link_key.open(&link_token);
-    let has_link = |row: &invitation::Model| link == Some(Sealed { id, generation: row.issue });
-    let needs_account = sign_in.refuses_password_accounts() || !has_link(&offered);
+    let needs_account =
+        sign_in.refuses_password_accounts() || !is_link(service, &link_token, &offered);
     // The token's address may be out of date. Asking the identity service must come before the transaction.
     let account = match needs_account && offered.state == State::Pending {
         true => Some(account_of_invitee(service, call.subject).await?),
@@ -77,9 +76,7 @@ pub(crate) async fn accept(
         return finish(service, change, found).await;
     };
     call.set_organisation(found.organisation_id);
-    if !has_link(&found) {
-        require_mailbox(&change, &found, account.as_ref()).await?;
-    }
+    require_mailbox(service, &change, &found, &link_token, account.as_ref()).await?;
     // A demotion of the inviter happens before this transaction or after it.
     let inviter =
         membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)

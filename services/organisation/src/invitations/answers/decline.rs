@@ -1,5 +1,5 @@
 use api::organisation::v1::{DeclineInvitationRequest, DeclineInvitationResponse};
-use kernel::{Fields, Sealed, parse_id};
+use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
 use super::{
@@ -44,9 +44,7 @@ pub(crate) async fn decline(
             return Err(Error::NotPending(state));
         }
     } else {
-        if service.link_key.open(&link_token) != Some(Sealed { id, generation: found.issue }) {
-            require_mailbox(&change, &found, Some(&account)).await?;
-        }
+        require_mailbox(service, &change, &found, &link_token, Some(&account)).await?;
         call.set_organisation(found.organisation_id);
     }
     change

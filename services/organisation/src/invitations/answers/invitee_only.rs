@@ -1,5 +1,7 @@
 //! Only the invitee may accept or decline an invitation, and only as the reader of the invited mailbox.
 
+use kernel::Sealed;
+
 use crate::{
     Organisations,
     domain::permission::Permission,
@@ -26,14 +28,24 @@ pub(crate) async fn require_invitee(
     Err(if can_read { Error::InviteeRequired } else { Error::InvitationNotFound })
 }
 
+/// Returns true if a token is that of the invitation's present link.
+pub(super) fn is_link(service: &Organisations, link_token: &str, row: &invitation::Model) -> bool {
+    service.link_key.open(link_token) == Some(Sealed { id: row.id, generation: row.issue })
+}
+
 /// Refuses an answer without the invitation's link, unless the invited mailbox is known to be the account's.
 ///
-/// `account` is `None` if the invitation did not wait for an answer when the call began.
+/// `account` is `None` if the invitation had this link, or did not wait for an answer, when the call began.
 pub(super) async fn require_mailbox(
+    service: &Organisations,
     connection: &db::Connection,
     found: &invitation::Model,
+    link_token: &str,
     account: Option<&Account>,
 ) -> Result<(), Error> {
+    if is_link(service, link_token, found) {
+        return Ok(());
+    }
     let account = account.filter(|account| account.email == found.email && !found.needs_link);
     let account = account.ok_or(Error::LinkRequired)?;
     let is_in_doubt = match account.is_email_in_doubt {
