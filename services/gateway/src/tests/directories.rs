@@ -336,3 +336,11 @@ async fn the_preset_of_a_social_provider_asks_for_no_issuer() {
     assert!(request.as_draft);
     assert_eq!(request.social_provider.unwrap().preset(), SocialProviderPreset::Microsoft);
 }
+
+#[tokio::test]
+async fn the_next_holder_of_an_address_is_told_to_ask_for_a_resend() {
+    let double = Double::start().await;
+    let page = browse(&double.gateway, "/directories/d1/return?state=s&code=c").await;
+    page.is_page(StatusCode::FORBIDDEN);
+    page.says("Ask the person who invited you to resend the invitation.");
+}

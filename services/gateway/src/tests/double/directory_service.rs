@@ -32,7 +32,7 @@ answering!(DirectoryService as services {
     resolve_directory_conflict(ResolveDirectoryConflictRequest) -> ResolveDirectoryConflictResponse =
         ResolveDirectoryConflictResponse {};
     finish_directory_sign_in(FinishDirectorySignInRequest) -> FinishDirectorySignInResponse =
-        FinishDirectorySignInResponse::default();
+        FinishDirectorySignInResponse { failure: DirectoryFailure::OtherPerson.into(), ..Default::default() };
     check_directory(CheckDirectoryRequest) -> CheckDirectoryResponse =
         CheckDirectoryResponse::default();
 });
