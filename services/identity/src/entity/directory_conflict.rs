@@ -13,7 +13,7 @@ use crate::{
     },
     entity::{
         directory, directory_binding, domain_claim,
-        scim_user::{exact_hash, given_up_addresses::is_address_given_up},
+        scim_user::{contests, exact_hash, given_up_addresses::is_address_given_up},
         user::{self, Cause, Status},
     },
 };
@@ -249,6 +249,8 @@ pub(crate) async fn of_active_user(
 
 /// Stores a conflict, or a further attempt in it. A conflict that returns after its decision is open again.
 pub(crate) async fn store(tx: &Transaction, row: Model) -> Result<(), DbErr> {
+    // A decision, too, locks the account before its conflict.
+    contests::begin(tx, &row).await?;
     let is_open = Column::AccountId.eq(row.account_id).and(Column::IsSamePerson.is_null());
     let mut again =
         OnConflict::columns([Column::DirectoryId, Column::ClaimantHash, Column::AccountId]);
@@ -288,13 +290,14 @@ pub(crate) async fn settle(
     claimant_hash: Vec<u8>,
     except: Option<Uuid>,
 ) -> Result<Vec<Model>, DbErr> {
-    Entity::delete_many()
+    let settled = Entity::delete_many()
         .filter(Column::DirectoryId.eq(directory))
         .filter(Column::ClaimantHash.eq(claimant_hash))
         .filter(Column::AccountId.ne(except.unwrap_or_default()))
         .filter(is_temporary())
         .exec_with_returning(&**tx)
-        .await
+        .await?;
+    contests::withdraw(tx, &settled).await.map(|()| settled)
 }
 
 /// Deletes the open SCIM conflicts that the person of `own` has met under another `userName` or `externalId`.
@@ -316,7 +319,8 @@ pub(crate) async fn settle_returned(tx: &Transaction, account: Uuid) -> Result<(
 
 async fn delete_open(tx: &Transaction, property: Expr) -> Result<(), DbErr> {
     let is_open = Column::IsSso.eq(false).and(Column::IsSamePerson.is_null());
-    Entity::delete_many().filter(property.and(is_open)).exec(&**tx).await.map(drop)
+    let delete = Entity::delete_many().filter(property.and(is_open));
+    contests::withdraw(tx, &delete.exec_with_returning(&**tx).await?).await
 }
 
 /// Deletes the conflicts that nobody has met for a long time, and those whose cause has gone.

@@ -1,4 +1,5 @@
 mod account_address;
+pub(crate) mod contests;
 pub(crate) mod given_up_addresses;
 
 use api::identity::v1::{ScimContact, ScimName, ScimRecord};

@@ -105,6 +105,8 @@ pub(crate) struct Model {
     pub given_up_email: Option<String>,
     /// See [`Model::has_other_sso_address`].
     pub doubted_email_hash: Option<Vec<u8>>,
+    /// See [`Model::is_address_contested`].
+    pub contested_email_hash: Option<Vec<u8>>,
 }
 
 /// A reason why an account is suspended. Its value is its bit.

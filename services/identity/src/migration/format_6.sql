@@ -16,6 +16,8 @@ ALTER TABLE scim_users ADD COLUMN external_id_generation integer NOT NULL DEFAUL
 
 -- The hash of the account's address, if its last SSO sign-in had another one.
 ALTER TABLE users ADD COLUMN doubted_email_hash bytea;
+-- The hash of the account's address, if SCIM has sent another person for the account or at that address.
+ALTER TABLE users ADD COLUMN contested_email_hash bytea;
 
 -- The last directory that has claimed each domain. A row outlives its directory.
 CREATE TABLE domain_claims (

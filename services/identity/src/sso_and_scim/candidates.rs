@@ -195,19 +195,12 @@ impl Candidates {
                 None => Vec::new(),
             };
             candidate.address = match email.map(EmailAddress::as_str) {
-                // Only the address speaks for the account, so every doubt about its mailbox counts.
-                Some(email)
-                    if email == user.email
-                        && matches!(
-                            candidate.identifier,
-                            Identifier::Unknown | Identifier::Alike
-                        )
-                        && given_up_addresses::is_address_given_up(connection, user).await? =>
-                {
-                    Address::GivenUp
-                }
                 Some(email) if email == user.email => {
-                    main_or_given_up(connection, user, record.as_ref(), domains).await?
+                    // If only the address speaks for the account, every doubt about its mailbox counts.
+                    let is_identified =
+                        matches!(candidate.identifier, Identifier::Same | Identifier::Other);
+                    let record = record.as_ref().filter(|_| is_identified);
+                    main_or_given_up(connection, user, record, domains).await?
                 }
                 Some(email) if recorded.iter().any(|it| it == email) => Address::Recorded,
                 _ => Address::Unrelated,
@@ -313,6 +306,7 @@ pub(crate) fn state_of(user: &user::Model) -> State {
     }
 }
 
+/// Judges an account's address by the record of the directory that provisions it, or else by all that is known.
 async fn main_or_given_up(
     connection: &Connection,
     user: &user::Model,

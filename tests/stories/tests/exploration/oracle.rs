@@ -117,19 +117,22 @@ impl Truth {
             )?;
         }
         for (index, (old, new)) in before.accounts.iter().zip(&mut self.accounts).enumerate() {
-            new.is_suspended_in_conflict |=
+            new.needs_resume |=
                 answer != Some(index) && old.shown.is("active") && new.shown.is("suspended");
         }
         let index = answer.ok_or(Stop::Refused)?;
         let account = before.accounts.get(index).unwrap_or(&self.accounts[index]);
         if self.is_foreign(account, provider) {
             let account = &mut self.accounts[index];
-            account.provisioner.take_if(|last| *last == provider && account.link.is_some());
-            account.is_released |= account.provisioner == Some(provider);
+            if account.deactivated_by != Some(provider) {
+                account.provisioner.take_if(|last| *last == provider && account.link.is_some());
+                account.is_released |= account.provisioner == Some(provider);
+            }
             return Ok(());
         }
         // The provider may deactivate any of its users, under any name. The account stays its holder's.
         if !user.is_active && account.holder != Some(who) && account.records.contains(&provider) {
+            self.accounts[index].deactivated_by = Some(provider);
             return Ok(());
         }
         before.judge_holder(who, account, Some(channel), Some(user.address))?;
@@ -146,6 +149,7 @@ impl Truth {
         account.holder = Some(who);
         account.records.insert(provider);
         account.provisioner = Some(provider);
+        account.deactivated_by = (!user.is_active).then_some(provider);
         account.is_released = false;
         account.is_contested = false;
         account.note_work_address(user.is_active.then_some(user.address));

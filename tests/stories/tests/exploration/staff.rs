@@ -65,6 +65,7 @@ impl World {
             account.link.take_if(|link| *link == provider);
             account.records.remove(&provider);
             account.provisioner.take_if(|last| *last == provider);
+            account.needs_resume |= account.deactivated_by.take_if(|by| *by == provider).is_some();
         }
         Ok(())
     }
@@ -84,6 +85,8 @@ impl World {
         account.link = None;
         account.records.retain(|provider| Some(*provider) == directory);
         account.provisioner.take_if(|last| Some(*last) != directory);
+        account.needs_resume |=
+            account.deactivated_by.take_if(|by| Some(*by) != directory).is_some();
         Ok(())
     }
 
@@ -159,14 +162,14 @@ impl World {
         let account = &mut self.truth.accounts[index];
         // The preview tells the owner to resume a leaver whom no directory provisions any more.
         let is_orphan = conflict.account.is_some_and(|listed| listed.provisioned_by_id.is_empty());
-        account.is_suspended_in_conflict |=
+        account.needs_resume |=
             is_same && is_orphan && !conflict.is_inactive && account.shown.is("suspended");
         if !is_same && account.shown.address.is_none() {
-            account.is_suspended_in_conflict = true;
+            account.needs_resume = true;
             account.retired_by = Some(provider);
             // Its SCIM user is gone, as the provider learns with its next request.
-            for user in self.truth.users.values_mut() {
-                user.scim_id.take_if(|known| *known == index);
+            for ((_, sender), user) in &mut self.truth.users {
+                user.scim_id.take_if(|known| *known == index && *sender == provider);
             }
         }
         Ok(())
@@ -198,7 +201,7 @@ impl World {
                 if account.shown.disputing_address.is_some() {
                     succeeds(self.decide_dispute(index).await)?;
                 }
-                if account.is_suspended_in_conflict && account.holder == Some(who) {
+                if account.needs_resume && account.holder == Some(who) {
                     succeeds(call!(
                         self.as_owner(),
                         UserServiceClient::resume_user,

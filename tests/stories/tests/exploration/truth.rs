@@ -138,8 +138,11 @@ pub struct Account {
     pub retired_by: Option<Provider>,
     /// True if a provider has told Usher that the holder has left.
     pub is_closed: bool,
-    /// True if a conflict or its decision has suspended it, so that staff must resume it.
-    pub is_suspended_in_conflict: bool,
+    /// The provider whose deactivation keeps it suspended.
+    pub deactivated_by: Option<Provider>,
+    /// True if staff must resume it: a conflict or its decision has suspended it, or they have deleted the directory
+    /// that has deactivated it, or separated it from that.
+    pub needs_resume: bool,
     /// True from an SSO sign-in or a deactivation until a password reset.
     pub has_lost_own_ways: bool,
     pub had_password: bool,

@@ -191,7 +191,11 @@ impl World {
                 status: Some(status),
             };
             match self.truth.accounts.iter_mut().find(|account| account.id.0 == id) {
-                Some(account) => account.shown = shown,
+                Some(account) => {
+                    account.needs_resume &= shown.is("suspended");
+                    account.deactivated_by.take_if(|_| !shown.is("suspended"));
+                    account.shown = shown;
+                }
                 None => self.truth.accounts.push(Account {
                     id: Random(id),
                     shown,

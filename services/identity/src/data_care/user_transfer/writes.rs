@@ -80,6 +80,7 @@ pub(super) fn blank_user(id: Uuid, row: &Row, now: Time) -> Result<user::Model, 
         leaver_external_id_hash: None,
         given_up_email: None,
         doubted_email_hash: None,
+        contested_email_hash: None,
         deactivated_at: None,
         suspended_at: None,
     })

@@ -2,12 +2,11 @@
 
 use std::collections::HashSet;
 
-use api::identity::v1::DirectoryConflictKind as Kind;
 use db::Transaction;
 use sea_orm::entity::prelude::*;
 
 use super::{Model, by_keys, main_addresses};
-use crate::entity::{directory, directory_conflict, directory_domain, user};
+use crate::entity::{directory, directory_domain, user};
 
 impl Model {
     /// Returns true if the account has an address that this record has given up, or keeps only as an alias.
@@ -43,7 +42,6 @@ pub(crate) async fn find_given_up(
 ) -> Result<HashSet<Uuid>, DbErr> {
     let mut found =
         HashSet::from_iter(accounts.iter().filter(|it| was_given_up(it)).map(|it| it.id));
-    found.extend(find_contested(connection, accounts).await?);
     let keys = accounts.iter().filter_map(|it| Some((it.id, it.provisioned_by?)));
     let records = by_keys(connection, keys.collect()).await?;
     if records.is_empty() {
@@ -72,41 +70,11 @@ pub(crate) async fn find_given_up(
     Ok(found)
 }
 
-/// Returns the accounts without a subject whose SCIM user or address another active person claims in a conflict.
-///
-/// Usher has refused that record, but the mailbox may be that person's already.
-async fn find_contested(
-    connection: &db::Connection,
-    accounts: &[user::Model],
-) -> Result<Vec<Uuid>, DbErr> {
-    use directory_conflict::{Column, Entity};
-    let unlinked = accounts
-        .iter()
-        .filter(|account| account.provisioned_by.is_some() && account.subject().is_none());
-    let ids = Vec::from_iter(unlinked.map(|account| account.id));
-    let mut found = Vec::new();
-    if ids.is_empty() {
-        return Ok(found);
-    }
-    let successors = db::by_keys::<Entity, _>(connection, &[Column::AccountId], ids)
-        .filter(Column::Kind.is_in([Kind::Successor, Kind::Duplicate].map(i32::from)))
-        .filter(Column::IsSso.eq(false))
-        .filter(Column::IsClaimantActive.eq(true))
-        .filter(Column::IsSamePerson.is_null());
-    for conflict in successors.all(connection).await? {
-        if let Some(account) = accounts.iter().find(|account| account.id == conflict.account_id)
-            && account.email == conflict.account_email
-            && conflict.is_other_than(&conflict.read_identifiers(connection, account).await?)
-        {
-            found.push(account.id);
-        }
-    }
-    Ok(found)
-}
-
-/// Returns true if a directory had given up the address of an account before it lost the domain, or by SSO.
+/// Returns true if the account's own row says that its mailbox may be somebody else's.
 fn was_given_up(account: &user::Model) -> bool {
-    account.given_up_email.as_ref() == Some(&account.email) || account.has_other_sso_address()
+    account.given_up_email.as_ref() == Some(&account.email)
+        || account.has_other_sso_address()
+        || account.is_address_contested()
 }
 
 /// Notes the addresses that these records have given up at a directory's removed domains. It still has `domains`.

@@ -105,6 +105,7 @@ impl Model {
             suspended_at: _,
             given_up_email: _,
             doubted_email_hash: _,
+            contested_email_hash: _,
         } = self;
         [
             display_name.clone(),

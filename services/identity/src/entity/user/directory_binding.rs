@@ -41,6 +41,14 @@ impl user::Model {
         self.doubted_email_hash.as_ref().is_some_and(|hash| *hash == exact_hash(&self.email))
     }
 
+    /// Returns true if the mailbox may be that of a person whom Usher has refused.
+    ///
+    /// A leaver's address admits nobody anyway, and their conflicts must keep offering *Same person*.
+    pub(crate) fn is_address_contested(&self) -> bool {
+        self.contested_email_hash.as_ref().is_some_and(|hash| *hash == exact_hash(&self.email))
+            && !self.is_leaver()
+    }
+
     /// Returns true if this directory has deactivated the account, and still provisions it.
     pub(crate) fn is_deactivated_by(&self, directory: Uuid) -> bool {
         self.provisioned_by == Some(directory) && self.has_cause(Cause::Directory)
@@ -180,6 +188,7 @@ pub(crate) async fn note_sign_in(
     // The platform owner's address never follows SSO, and must keep getting password reset links.
     if let Some(is_in_doubt) = is_address_in_doubt.filter(|_| !account.is_platform_owner) {
         account.doubted_email_hash = is_in_doubt.then(|| exact_hash(&account.email));
+        account.contested_email_hash.take_if(|_| !is_in_doubt);
     }
     user::save(tx, &before, account).await
 }

@@ -152,7 +152,8 @@ async fn sign_in(
     }
     let is_address_in_doubt = match &vouched_email {
         Some(vouched) => Some(vouched.as_str() != user.email),
-        None => judge_unverified(&tx, row, &claims, &user).await?,
+        // People may be able to type an unverified address, so it can raise a doubt, but not end one.
+        None => has_other_address(&tx, row, &claims, &user).await?.then_some(true),
     };
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
     let was_linked = user.subject_at(row.id) == Some(&claims.subject);
@@ -196,22 +197,19 @@ async fn sign_in(
     admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
 }
 
-/// Returns whether a token that vouches for no address puts the account's in doubt. `None` if it does not tell.
-async fn judge_unverified(
+/// Returns true if a token that vouches for no address has only other ones than the account.
+async fn has_other_address(
     connection: &db::Connection,
     row: &directory::Model,
     claims: &Claims,
     user: &user::Model,
-) -> Result<Option<bool>, Error> {
-    match claims.names_address(&user.email) {
-        None => return Ok(None),
-        // At a provider that verifies addresses, only a verified one ends a doubt.
-        Some(true) => return Ok(claims.is_verified.is_none().then_some(false)),
-        Some(false) => {}
+) -> Result<bool, Error> {
+    if claims.names_address(&user.email) != Some(false) {
+        return Ok(false);
     }
     // The token may have only the person's user name, which SCIM has sent beside their address.
     let record = scim_user::Entity::find_by_id((user.id, row.id)).one(connection).await?;
-    let Some(record) = record else { return Ok(Some(true)) };
+    let Some(record) = record else { return Ok(true) };
     let user_name = record.parse_record()?.user_name.to_lowercase();
-    Ok((claims.names_address(&user_name) == Some(false)).then_some(true))
+    Ok(claims.names_address(&user_name) == Some(false))
 }

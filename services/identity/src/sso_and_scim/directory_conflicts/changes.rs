@@ -68,7 +68,10 @@ impl Change<'_> {
             let have_both_changed = directory.identifier_relation() == IdentifierRelation::Same
                 || decisions::contradicts_other_kind(conflict, known);
             directory.subject_generation += i32::from(have_both_changed || conflict.is_sso);
-            directory.external_id_generation += i32::from(have_both_changed || !conflict.is_sso);
+            if have_both_changed || !conflict.is_sso {
+                directory.external_id_generation += 1;
+                scim_user::contests::end_all(tx, directory.id).await?;
+            }
             "new_identifiers"
         };
         Entity::delete_by_id(conflict.id).exec(&**tx).await?;
@@ -108,6 +111,7 @@ impl Change<'_> {
         let id = self.account.id;
         self.account.given_up_email = None;
         self.account.doubted_email_hash = None;
+        self.account.contested_email_hash = None;
         // Anybody could register an unverified address in the old system, so the password may be a stranger's.
         if self.account.is_email_unverified {
             self.account.remove_password(random_hash()?, identity.clock.now());

@@ -101,8 +101,14 @@ impl Update<'_> {
             }
         }
         let kept = self.follow_address(account).await?;
-        let detail = if kept.is_empty() { detail } else { kept };
         lift_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
+        let detail = match kept {
+            "" if account.status == Status::Suspended => {
+                "The account stays suspended until an administrator resumes it."
+            }
+            "" => detail,
+            kept => kept,
+        };
         Ok(Applied { detail, ..Applied::default() })
     }
 

@@ -53,7 +53,9 @@ impl Update<'_> {
                 Stop provisioning this user, or have the platform owner add its domain again.";
             return Err(scim::Error::new(403, detail).into());
         }
-        if account.provisioned_by == Some(self.call.directory) {
+        // A leaver stays this directory's. Otherwise only an administrator could lift the deactivation, and not the
+        // directory that has the domain now.
+        if account.provisioned_by == Some(self.call.directory) && !account.is_leaver() {
             directory_binding::release(self.tx, account).await?;
             self.save(account, UserChange::Updated, "provisioned_by_id").await?;
         }

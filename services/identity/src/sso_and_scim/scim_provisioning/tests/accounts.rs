@@ -258,7 +258,10 @@ async fn each_cause_of_a_suspension_is_lifted_by_its_author(test_infra: TestInfr
     scene.store(&id, Column::SuspensionCauses, Expr::value(0)).await;
     scene.set_active(&id, false).await;
     scene.set_active(&id, true).await;
-    assert_eq!(scene.detail().await, "The account was reactivated.");
+    assert_eq!(
+        scene.detail().await,
+        "The account stays suspended until an administrator resumes it."
+    );
     assert_eq!(Vec::from_iter(scene.user(&id).await.suspension_causes()), [Administrator]);
 }
 

@@ -33,6 +33,8 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     the_old_providers_deactivation_leaves_an_account_to_the_new_one,
     #[long_on_postgres]
+    a_repeated_deactivation_stays_one_that_the_domains_directory_can_lift,
+    #[long_on_postgres]
     an_interrupted_deletion_keeps_its_batches_of_ended_sessions,
     #[long_on_postgres]
     a_handed_over_account_does_not_follow_its_old_provider,
@@ -131,6 +133,18 @@ async fn the_old_providers_deactivation_leaves_an_account_to_the_new_one(test_in
     assert_eq!(scene.send_reset_link(&bob).await, "DIRECTORY_REQUIRED");
     let signed_in = scene.fixture.sign_in_at(&issuer, vouched("new", BOB)).await;
     assert_eq!(signed_in.user.unwrap().id, bob);
+}
+
+async fn a_repeated_deactivation_stays_one_that_the_domains_directory_can_lift(
+    test_infra: TestInfra,
+) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.create(user(BOB, ANN)).await;
+    scene.set_active(&bob, false).await;
+    let (_, token) = scene.hand_over().await;
+    assert_eq!(scene.delete(&bob).await, 204);
+    assert_eq!(scene.send_with(&token, "POST /Users", user(BOB, ANN)).await.1["id"], bob);
+    assert_eq!(scene.user(&bob).await.status(), UserStatus::Active);
 }
 
 async fn an_interrupted_deletion_keeps_its_batches_of_ended_sessions(test_infra: TestInfra) {

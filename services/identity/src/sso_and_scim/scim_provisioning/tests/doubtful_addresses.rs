@@ -4,6 +4,7 @@ use api::{
     identity::v1::{begin_directory_sign_in_request::Person, *},
     organisation::v1::{Invitation, InvitationState},
 };
+use kernel::Duration;
 use serde_json::json;
 use testkit::{Signature, TestInfra};
 
@@ -14,7 +15,7 @@ use super::{
     sign_in::{account_of, vouched},
     subjects::{ALAN, ANN},
 };
-use crate::testing::STAFF;
+use crate::{entity::directory_conflict, testing::STAFF};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -23,6 +24,13 @@ testkit::on_both_databases!(
     an_address_is_in_doubt_while_its_conflict_is_open,
     #[long_on_postgres]
     a_refused_successor_does_not_get_the_account_by_its_address,
+    a_doubt_outlives_its_undecided_conflict,
+    one_decision_ends_the_doubts_of_a_directory_whose_ids_have_changed,
+    a_doubt_ends_when_the_last_rival_has_another_address,
+    #[long_on_postgres]
+    only_the_domains_directory_contests_an_address,
+    #[long_on_postgres]
+    a_leaver_with_a_new_id_can_return_after_the_late_delete,
     #[long_on_postgres]
     an_unverified_address_raises_a_doubt_too,
     #[long_on_postgres]
@@ -69,6 +77,77 @@ async fn a_refused_successor_does_not_get_the_account_by_its_address(test_infra:
     assert_eq!(account_of(&scene, vouched("renamed", BOB)).await, None);
 }
 
+async fn a_doubt_outlives_its_undecided_conflict(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, ANN)).await;
+    assert_eq!(scene.patch(&ann, user(STAFF.0, ALAN)).await, 409);
+    let later = scene.fixture.test_infra.infra.clock.now() + Duration::days(91);
+    directory_conflict::prune(&scene.fixture.database, later).await.unwrap();
+    assert_eq!(scene.doubts().await, []);
+    assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY");
+    assert_eq!(account_of(&scene, vouched(ANN, STAFF.0)).await.as_ref(), Some(&ann));
+    assert!(!is_in_doubt(&scene, &ann).await, "her own sign-in has ended it");
+
+    assert_eq!(scene.patch(&ann, user(STAFF.0, ALAN)).await, 409);
+    scene.delete_directory(&scene.directory.id).await;
+    assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY");
+    let next = scene.other_directory("staff.example").await;
+    assert_eq!(scene.send_with(&next, "POST /Users", user(STAFF.0, ALAN)).await.0, 409);
+}
+
+async fn one_decision_ends_the_doubts_of_a_directory_whose_ids_have_changed(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let mut id = String::new();
+    for (number, email) in [(1, NEW), (2, BOB)] {
+        id = scene.create(user(email, &okta(number))).await;
+        assert_eq!(scene.patch(&id, user(email, &okta(number + 10))).await, 409);
+    }
+    assert_eq!(scene.resolve(ConflictDecision::NewIdentifiers).await, "OK");
+    assert_eq!(account_of(&scene, vouched(&okta(12), BOB)).await, Some(id));
+}
+
+async fn a_doubt_ends_when_the_last_rival_has_another_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, &okta(1))).await;
+    let mut rivals = Vec::new();
+    for (number, email) in [(2, BOB), (3, NEW)] {
+        let rival = scene.create(user(email, &okta(number))).await;
+        let mistake = json!({"emails": [{"value": STAFF.0, "primary": true}]});
+        assert_eq!(scene.patch(&rival, mistake).await, 409);
+        rivals.push((rival, email));
+    }
+    for (rival, email) in rivals {
+        assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY");
+        let correction = json!({"emails": [{"value": email, "primary": true}]});
+        assert_eq!(scene.patch(&rival, correction).await, 200);
+    }
+    assert_eq!(scene.send_reset_link(&ann).await, "OK");
+}
+
+async fn only_the_domains_directory_contests_an_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.create(user(BOB, ANN)).await;
+    scene.set_active(&bob, false).await;
+    scene.set_domains(&["kept.example"]).await;
+    let next = scene.other_directory("staff.example").await;
+    let rival =
+        json!({"userName": BOB, "externalId": ALAN, "emails": [{"value": "al@kept.example"}]});
+    assert_eq!(scene.post(&rival).await, 409);
+    assert_eq!(scene.send_with(&next, "POST /Users", user(BOB, ANN)).await.1["id"], bob);
+    assert!(!is_in_doubt(&scene, &bob).await);
+}
+
+async fn a_leaver_with_a_new_id_can_return_after_the_late_delete(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.create(user(BOB, ANN)).await;
+    scene.set_active(&bob, false).await;
+    assert_eq!(scene.post(&user(BOB, ALAN)).await, 409);
+    assert_eq!(scene.delete(&bob).await, 204);
+    assert_eq!(scene.post(&user(BOB, ALAN)).await, 409);
+    assert_eq!(scene.resolve(ConflictDecision::SamePerson).await, "OK");
+    assert_eq!(scene.create(user(BOB, ALAN)).await, bob);
+}
+
 async fn an_unverified_address_raises_a_doubt_too(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
     let ann = account_of(&scene, vouched("ann", STAFF.0)).await.unwrap();
@@ -77,7 +156,8 @@ async fn an_unverified_address_raises_a_doubt_too(test_infra: TestInfra) {
         (json!({"sub": "ann", "upn": STAFF.0, "email": NEW}), false),
         (json!({"sub": "ann", "upn": NEW}), true),
         (json!({"sub": "ann", "email": STAFF.0, "email_verified": false}), true),
-        (json!({"sub": "ann", "upn": STAFF.0}), false),
+        (json!({"sub": "ann", "upn": STAFF.0}), true),
+        (vouched("ann", STAFF.0), false),
     ] {
         account_of(&scene, claims.clone()).await.unwrap();
         assert_eq!(is_in_doubt(&scene, &ann).await, expected, "{claims}");
