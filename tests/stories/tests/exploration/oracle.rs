@@ -271,7 +271,7 @@ impl Truth {
     }
 
     /// Returns true if an account is another company's.
-    fn is_foreign(&self, account: &Account, provider: Provider) -> bool {
+    pub fn is_foreign(&self, account: &Account, provider: Provider) -> bool {
         let owner =
             account.shown.address.map_or(account.retired_by, |address| self.owner_of(address));
         owner.is_some_and(|owner| owner != provider)

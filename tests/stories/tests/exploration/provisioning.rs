@@ -64,9 +64,11 @@ impl World {
         let outcome =
             self.write(who, provider, Some(found), self.truth.external_id(who, provider)).await;
         let is_active = self.truth.user(who, provider).is_active;
+        // A former provider has no say about the account.
+        let has_say = !self.truth.is_foreign(&self.truth.accounts[found], provider);
         let account = &mut self.truth.accounts[found];
         account.is_contested |=
-            outcome == Err(Stop::Refused) && is_active && account.holder != Some(who);
+            outcome == Err(Stop::Refused) && is_active && has_say && account.holder != Some(who);
         outcome
     }
 

@@ -6,7 +6,7 @@ use kernel::Clock;
 use super::outcome::Refusal;
 use crate::{
     domain::{
-        account_matching::{Address, Identifier, State},
+        account_matching::{Address, Doubt, Identifier, State},
         identifiers::Identifiers,
     },
     entity::{
@@ -16,6 +16,9 @@ use crate::{
     },
     sso_and_scim::candidates::{Account, Candidates},
 };
+
+pub(super) const USER_NAME_TAKEN: scim::Error =
+    scim::Error::uniqueness("Another user has this userName.");
 
 /// The detail of a refusal that has suspended an account.
 pub(super) const SUSPENDED: &str = "An account that may belong to this inactive user is now suspended, \
@@ -63,6 +66,15 @@ pub(super) fn of_existing(
     let own = Account::new(account.clone(), identifier, Address::Main, state);
     candidates.accounts.insert(0, own);
     candidates.decide(clock).err()
+}
+
+/// Returns the refusal of a new user whose `userName` is taken.
+///
+/// Under another `externalId` they may be the holder's successor, just as if the provider had overwritten that user.
+pub(super) fn of_user_name(clock: &Clock, claimant: &Claimant, holder: &Account) -> Refusal {
+    let listed = (claimant.is_active && holder.candidate.identifier == Identifier::Other)
+        .then(|| Box::new(claimant.conflict(clock, Doubt::Successor, &holder.user, None)));
+    Refusal { listed, ..Refusal::because_of(holder.user.id, USER_NAME_TAKEN) }
 }
 
 /// Returns the refusal that lists a conflict.

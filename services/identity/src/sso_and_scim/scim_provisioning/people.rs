@@ -15,7 +15,8 @@ use serde_json::Value;
 use super::{
     Call,
     account_updates::{Applied, Update},
-    conflicts, deactivation, groups,
+    conflicts::{self, USER_NAME_TAKEN},
+    deactivation, groups,
     late_deletes::defer_late_delete,
     outcome::{Refusal, Reply, UNAUTHENTICATED},
     reachable_accounts,
@@ -32,8 +33,6 @@ use crate::{
     foundation::email_addresses::placeholder,
     sso_and_scim::candidates::Candidates,
 };
-
-const USER_NAME_TAKEN: scim::Error = scim::Error::uniqueness("Another user has this userName.");
 
 pub(super) async fn list(
     call: &Call<'_>,
@@ -73,6 +72,7 @@ pub(super) async fn get(call: &Call<'_>, id: Uuid) -> Result<Reply, Refusal> {
 
 /// Creates a user. [`crate::domain::account_matching`] decides whether that adopts an account, or brings a leaver back.
 pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply, Refusal> {
+    let clock = &call.identity.clock;
     let mut unused = None;
     let mut ungrouped = None;
     // Each round but the last learns something that it cannot act on inside its transaction.
@@ -92,7 +92,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 continue 'rounds;
             }
             if has_name && found.candidate.state == State::Provisioned {
-                return Err(Refusal::because_of(found.user.id, USER_NAME_TAKEN));
+                return Err(conflicts::of_user_name(clock, &candidates.claimant, found));
             }
             if found.candidate.state == State::Leaver
                 && found.user.is_new()
@@ -112,13 +112,12 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
             unused = Some(without_rights.into_keys().next());
             continue;
         }
-        let account = match candidates.decide(&call.identity.clock) {
+        let account = match candidates.decide(clock) {
             // An invitation may be a successor's, and a deactivation would revoke it.
             Ok(Some(found)) if record.active || found.candidate.state != State::Invited => {
                 found.user.clone()
             }
             Ok(_) => {
-                let clock = &call.identity.clock;
                 let stays_with_successor = !record.active
                     && candidates.accounts.iter().any(|it| it.user.email == email.as_str());
                 let email =
@@ -154,7 +153,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
                 .await?;
         }
         let known = directory_binding::of_link(&directory, &account);
-        let blank = Model::new(&call.identity.clock, call.directory, account.id);
+        let blank = Model::new(clock, call.directory, account.id);
         let mut row = directory_binding::bind_record(&directory, &known, blank, record, true)?;
         let adopted = candidates.accounts.iter().find(|it| it.user.id == account.id);
         if let Some(earlier) = adopted.and_then(|it| it.record.as_ref()) {

@@ -24,6 +24,8 @@ testkit::on_both_databases!(
     an_address_is_in_doubt_while_its_conflict_is_open,
     #[long_on_postgres]
     a_refused_successor_does_not_get_the_account_by_its_address,
+    #[long_on_postgres]
+    a_new_user_with_a_taken_user_name_may_be_a_successor,
     a_doubt_outlives_its_undecided_conflict,
     one_decision_ends_the_doubts_of_a_directory_whose_ids_have_changed,
     a_doubt_ends_when_the_last_rival_has_another_address,
@@ -75,6 +77,17 @@ async fn a_refused_successor_does_not_get_the_account_by_its_address(test_infra:
     let renamed = scene.create(user(NEW, &okta(2))).await;
     assert_eq!(scene.patch(&renamed, user(BOB, &okta(2))).await, 409);
     assert_eq!(account_of(&scene, vouched("renamed", BOB)).await, None);
+}
+
+async fn a_new_user_with_a_taken_user_name_may_be_a_successor(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, ANN)).await;
+    assert_eq!(scene.post(&user(STAFF.0, ANN)).await, 409);
+    assert_eq!(scene.doubts().await, [], "a repeated request raises no doubt");
+    assert_eq!(scene.post(&user(STAFF.0, ALAN)).await, 409);
+    assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY");
+    assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
+    assert_ne!(scene.create(user(STAFF.0, ALAN)).await, ann);
 }
 
 async fn a_doubt_outlives_its_undecided_conflict(test_infra: TestInfra) {
