@@ -167,6 +167,10 @@ impl Candidates {
             |accounts: Select<user::Entity>| accounts.select_only().column(Column::Id).into_query();
         let mut lookup = id_of(user::of_subject(directory, &subject));
         add_owners_of(connection, &mut lookup, directory, &subject);
+        let is_stable = row.relation().is_stable(&subject);
+        if is_stable {
+            lookup.union(UnionType::All, own_leavers(connection, directory, &subject));
+        }
         if let Some(email) = email {
             for column in [EmailHash, UserNameHash] {
                 let hash = caseless_hash(email.as_str());
@@ -190,6 +194,7 @@ impl Candidates {
         for Account { candidate, user, record } in &mut found.accounts {
             let is_own = user.provisioned_by == Some(directory);
             let is_reached = is_own && user.is_at(domains);
+            let is_deleted_leaver = record.is_none() && user.is_deactivated_by(directory);
             let recorded = match record.as_ref().filter(|it| is_reached && it.is_active) {
                 Some(record) => scim_user::main_addresses(&record.parse_record()?, domains),
                 None => Vec::new(),
@@ -214,6 +219,14 @@ impl Candidates {
                 }
                 (Identifier::Other, None) if candidate.address == Address::Main => {
                     Identifier::Other
+                }
+                // The person waits for SCIM to bring their account back, and gets no second one meanwhile.
+                _ if is_deleted_leaver
+                    && is_reached
+                    && is_stable
+                    && user.has_left_as(Some(&subject)) =>
+                {
+                    Identifier::Same
                 }
                 // An `externalId` that two users have names neither.
                 _ if equal_records > 1 => Identifier::Unknown,

@@ -319,16 +319,18 @@ async fn write(
     };
     let applied = update.apply(account.clone()).await;
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
-    if was_active && !after.active {
+    if !after.active {
         let mut twins = deactivation::listed_twins(tx, &refused).await?;
-        twins.extend(candidates.possible_leavers());
+        let earlier = Vec::from_iter(candidates.possible_leavers());
+        twins.extend(&earlier);
         // The deactivation itself may bring a new address. Under another `externalId`, that is a successor's.
         let last = after.clone().with_original_name();
         if last.external_id == person.external_id && last.addresses() != person.addresses() {
             let at_last = Candidates::of_record(tx, &directory, &domains, &last, false).await?;
             twins.extend(at_last.possible_leavers());
         }
-        twins.retain(|twin| *twin != id);
+        // A leaver's earlier addresses may be a successor's by now, so a repeated deactivation reaches only new ones.
+        twins.retain(|twin| *twin != id && (was_active || !earlier.contains(twin)));
         applied
             .ended
             .extend(deactivation::suspend_all(call, tx, &twins).await?.unwrap_or_default());

@@ -4,7 +4,8 @@ use api::{
     identity::v1::{begin_directory_sign_in_request::Person, *},
     organisation::v1::{Invitation, InvitationState},
 };
-use kernel::Duration;
+use kernel::{Duration, Uuid};
+use sea_orm::{EntityTrait as _, sea_query::Expr};
 use serde_json::json;
 use testkit::{Signature, TestInfra};
 
@@ -15,7 +16,13 @@ use super::{
     sign_in::{account_of, vouched},
     subjects::{ALAN, ANN},
 };
-use crate::{entity::directory_conflict, testing::STAFF};
+use crate::{
+    entity::{
+        directory_conflict,
+        user::{Column, Entity},
+    },
+    testing::STAFF,
+};
 
 testkit::on_both_databases!(
     #[long_on_postgres]
@@ -26,6 +33,11 @@ testkit::on_both_databases!(
     a_refused_successor_does_not_get_the_account_by_its_address,
     #[long_on_postgres]
     a_new_user_with_a_taken_user_name_may_be_a_successor,
+    #[long_on_postgres]
+    a_recovery_address_at_work_lasts_while_the_record_has_it,
+    a_deleted_leaver_gets_no_second_account_by_sso,
+    #[long_on_postgres]
+    a_repeated_deactivation_reaches_only_a_new_address,
     a_doubt_outlives_its_undecided_conflict,
     one_decision_ends_the_doubts_of_a_directory_whose_ids_have_changed,
     a_doubt_ends_when_the_last_rival_has_another_address,
@@ -88,6 +100,43 @@ async fn a_new_user_with_a_taken_user_name_may_be_a_successor(test_infra: TestIn
     assert_eq!(scene.send_reset_link(&ann).await, "PROVISIONED_BY_DIRECTORY");
     assert_eq!(scene.resolve(ConflictDecision::DifferentPerson).await, "OK");
     assert_ne!(scene.create(user(STAFF.0, ALAN)).await, ann);
+}
+
+async fn a_recovery_address_at_work_lasts_while_the_record_has_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(STAFF.0, ANN)).await;
+    for (recovery, alias, stays) in
+        [("ann@home.example", NEW, true), (BOB, BOB, true), (BOB, NEW, false)]
+    {
+        scene.store(&ann, Column::RecoveryEmail, Expr::value(recovery)).await;
+        let emails = json!([{"value": STAFF.0, "primary": true}, {"value": alias}]);
+        assert_eq!(scene.patch(&ann, json!({"emails": emails})).await, 200);
+        let stored = Entity::find_by_id(ann.parse::<Uuid>().unwrap());
+        let stored = stored.one(scene.fixture.database.read()).await.unwrap().unwrap();
+        assert_eq!(stored.recovery_email == recovery, stays, "{recovery} beside {alias}");
+    }
+}
+
+async fn a_deleted_leaver_gets_no_second_account_by_sso(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let bob = scene.create(user(BOB, ALAN)).await;
+    assert_eq!(scene.delete(&bob).await, 204);
+    assert_eq!(account_of(&scene, vouched(ALAN, STAFF.0)).await, None);
+    assert_eq!(scene.create(user(NEW, ALAN)).await, bob);
+    assert_eq!(account_of(&scene, vouched(ALAN, NEW)).await, Some(bob));
+}
+
+async fn a_repeated_deactivation_reaches_only_a_new_address(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let ann = scene.create(user(BOB, ANN)).await;
+    scene.set_active(&ann, false).await;
+    assert_eq!(scene.patch(&ann, json!({"userName": STAFF.0, "active": false})).await, 200);
+    assert!(scene.fixture.sign_in(STAFF).await.is_err());
+
+    scene.execute("UPDATE users SET status = 'active' WHERE provisioned_by IS NULL").await;
+    let alias = json!({"emails": [{"value": NEW}], "active": false});
+    assert_eq!(scene.patch(&ann, alias).await, 200);
+    assert!(scene.fixture.sign_in(STAFF).await.is_ok());
 }
 
 async fn a_doubt_outlives_its_undecided_conflict(test_infra: TestInfra) {
