@@ -159,7 +159,7 @@ impl Truth {
             let is_named = account.records.contains(&provider)
                 || match self.can_compare(account, channel) {
                     true => !user.is_recreated,
-                    false => account.shown.address == Some(user.address),
+                    false => user.is_address_sent && account.shown.address == Some(user.address),
                 };
             is_named
                 && !self.is_foreign(account, provider)
@@ -192,7 +192,12 @@ impl Truth {
                 return Ok(());
             };
             let is_known = self.accounts_of(who).any(|(_, own)| {
-                own.is_personal && can_compare(own) && !self.is_foreign(own, provider)
+                // No directory reaches an account that staff have returned to its private address.
+                let is_private = own.shown.address == Some(Address::Home) && own.link.is_none();
+                own.is_personal
+                    && can_compare(own)
+                    && !self.is_foreign(own, provider)
+                    && !is_private
             });
             return forbid(
                 is_known && !self.users[&(who, provider)].is_recreated,

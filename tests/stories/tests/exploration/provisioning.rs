@@ -90,6 +90,7 @@ impl World {
         external_id: String,
     ) -> Outcome {
         let before = self.truth.clone();
+        self.truth.user(who, provider).is_address_sent = true;
         let user = *self.truth.user(who, provider);
         let record = json!({
             "schemas": [ScimClient::USER],

@@ -107,6 +107,8 @@ pub struct Truth {
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct ProviderUser {
     pub address: Address,
+    /// True if SCIM has sent that address. A `DELETE` has none.
+    pub is_address_sent: bool,
     pub is_active: bool,
     /// True if it replaces an earlier user of the same person, which had other identifiers.
     pub is_recreated: bool,
@@ -251,8 +253,15 @@ impl Truth {
 
     /// Gives a person an active user with this address.
     pub fn employ(&mut self, who: Person, provider: Provider, address: Address) {
-        let new = ProviderUser { address, is_active: true, is_recreated: false, scim_id: None };
+        let new = ProviderUser {
+            address,
+            is_address_sent: false,
+            is_active: true,
+            is_recreated: false,
+            scim_id: None,
+        };
         let user = self.users.entry((who, provider)).or_insert(new);
+        user.is_address_sent &= user.address == address;
         *user = ProviderUser { address, is_active: true, ..*user };
         for account in self.accounts.iter_mut().filter(|account| account.holder == Some(who)) {
             account.is_closed = false;
