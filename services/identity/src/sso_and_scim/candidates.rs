@@ -280,8 +280,12 @@ impl Candidates {
     }
 
     /// Returns the accounts that the person's deactivation must reach, even while a conflict is open.
-    pub(crate) fn possible_leavers(&self) -> impl Iterator<Item = Uuid> {
-        let candidates = self.accounts.iter().map(|account| account.candidate);
+    ///
+    /// It leaves out those at the `spared` addresses.
+    pub(crate) fn possible_leavers(&self, spared: &[&str]) -> impl Iterator<Item = Uuid> {
+        let is_spared = |email: &str| spared.iter().any(|other| other.eq_ignore_ascii_case(email));
+        let others = self.accounts.iter().filter(move |account| !is_spared(&account.user.email));
+        let candidates = others.map(|account| account.candidate);
         candidates.filter(account_matching::may_be_leaver).map(|candidate| candidate.id)
     }
 

@@ -83,9 +83,7 @@ async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
     if user.needs_directory() || ![&user.email, &user.recovery_email].contains(&&link.address) {
         return Ok(None);
     }
-    if link.address == user.email
-        && given_up_addresses::is_address_given_up(identity.database.read(), &user).await?
-    {
+    if given_up_addresses::is_doubtful(identity.database.read(), &user, &link.address).await? {
         return Ok(None);
     }
     let variables = link_variables(identity, &link, "new-password");

@@ -31,14 +31,13 @@ pub(crate) async fn lock(
     if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&link.address) {
         return Err(Error::LinkInvalid);
     }
-    let is_emailed = link.state != PRINTED && link.address == user.email;
-    if is_emailed && given_up_addresses::is_address_given_up(tx, &user).await? {
+    if link.state != PRINTED && given_up_addresses::is_doubtful(tx, &user, &link.address).await? {
         return Err(Error::LinkInvalid);
     }
     let mut progress = ChallengeProgress::of_link(policy, &user, &link.address, now);
     if user.is_email_unverified {
         progress.link_id = Some(link.id);
-        progress.is_link_emailed = is_emailed;
+        progress.is_link_emailed = link.state != PRINTED && link.address == user.email;
         if !progress.is_link_emailed {
             progress.methods.remove(Method::Email);
         }

@@ -3,10 +3,11 @@
 use std::collections::HashSet;
 
 use db::Transaction;
+use kernel::Time;
 use sea_orm::entity::prelude::*;
 
-use super::{Model, by_keys, main_addresses};
-use crate::entity::{directory, directory_domain, user};
+use super::{Model, addresses_at, by_keys, main_addresses};
+use crate::entity::{directory, directory_domain, former_address, user};
 
 impl Model {
     /// Returns true if the account has an address that this record has given up, or keeps only as an alias.
@@ -25,6 +26,35 @@ impl Model {
             && record.addresses().iter().any(|it| it.contains('@'))
             && !main_addresses(&record, domains).contains(&account.email))
     }
+
+    /// Returns true if the account's recovery address is at one of the domains, but this record lacks it.
+    fn lacks_recovery_address(
+        &self,
+        account: &user::Model,
+        domains: &[String],
+    ) -> Result<bool, DbErr> {
+        let record = self.parse_record()?;
+        Ok(user::has_domain(&account.recovery_email, domains)
+            && !addresses_at(&record, domains).any(|own| own.as_str() == account.recovery_email))
+    }
+}
+
+/// Returns true if the mailbox of an account's address, or of its recovery address, may be somebody else's.
+pub(crate) async fn is_doubtful(
+    connection: &db::Connection,
+    account: &user::Model,
+    address: &str,
+) -> Result<bool, DbErr> {
+    if address == account.email {
+        return is_address_given_up(connection, account).await;
+    }
+    let Some(id) = account.provisioned_by else { return Ok(false) };
+    let record = by_keys(connection, vec![(account.id, id)]).await?.pop();
+    let directory = directory::Entity::find_by_id(id).one(connection).await?;
+    let Some((record, directory)) = record.zip(directory) else { return Ok(false) };
+    let mut domains = directory_domain::of(connection, id).await?;
+    domains.extend(directory.removed_domains());
+    record.lacks_recovery_address(account, &domains)
 }
 
 /// Returns true if an account's directory has [given up](Model::has_given_up) its address.
@@ -78,19 +108,31 @@ fn was_given_up(account: &user::Model) -> bool {
 }
 
 /// Notes the addresses that these records have given up at a directory's removed domains. It still has `domains`.
+///
+/// A doubtful recovery address there is removed.
 pub(crate) async fn note(
     tx: &Transaction,
     directory: &directory::Model,
     domains: &[String],
     records: &[Model],
+    now: Time,
 ) -> Result<(), DbErr> {
-    let former = Vec::from_iter(directory.removed_domains().chain(domains.iter().cloned()));
+    let removed = Vec::from_iter(directory.removed_domains());
+    let former = [&removed[..], domains].concat();
     let ids = user::Column::Id.is_in(records.iter().map(|record| record.user_id));
     for account in user::Entity::find().filter(ids).all(&**tx).await? {
-        if let Some(record) = records.iter().find(|record| record.user_id == account.id)
-            && !account.is_at(domains)
-            && record.has_given_up(&account, &former)?
-        {
+        let Some(record) = records.iter().find(|record| record.user_id == account.id) else {
+            continue;
+        };
+        if record.lacks_recovery_address(&account, &removed)? {
+            former_address::record(tx, account.id, &account.recovery_email, now).await?;
+            let update = user::Entity::update_many()
+                .col_expr(user::Column::RecoveryEmail, Expr::value(""))
+                .filter(user::Column::Id.eq(account.id))
+                .filter(user::Column::RecoveryEmail.eq(&account.recovery_email));
+            update.exec(&**tx).await?;
+        }
+        if !account.is_at(domains) && record.has_given_up(&account, &former)? {
             // The account is not locked, so another directory may have adopted it since.
             let update = user::Entity::update_many()
                 .col_expr(user::Column::GivenUpEmail, Expr::value(account.email))

@@ -77,7 +77,7 @@ async fn run_batch(
     domains: &[String],
 ) -> Result<Vec<Uuid>, DbErr> {
     let ended = sign_out(identity, tx, &mut row, domains).await?;
-    if row.sign_out_after_id.is_none() && note_addresses(tx, &mut row, domains).await? {
+    if row.sign_out_after_id.is_none() && note_addresses(identity, tx, &mut row, domains).await? {
         if !row.is_deleted {
             row.removed_domains.clear();
             row.clean_up_after = None;
@@ -108,6 +108,7 @@ async fn sign_out(
 
 /// Checks the next SCIM records, and deletes those of a deleted directory. Returns true if they were the last.
 async fn note_addresses(
+    identity: &Identity,
     tx: &Transaction,
     row: &mut Model,
     domains: &[String],
@@ -116,7 +117,7 @@ async fn note_addresses(
     let records = scim_user::batch_after(tx, row.id, after).await?;
     let Some(last) = records.last() else { return Ok(true) };
     row.clean_up_after = Some(last.sort_key);
-    given_up_addresses::note(tx, row, domains, &records).await?;
+    given_up_addresses::note(tx, row, domains, &records, identity.clock.now()).await?;
     if row.is_deleted {
         let accounts = Vec::from_iter(records.iter().map(|record| record.user_id));
         directory_binding::delete_records(tx, row.id, &accounts).await?;

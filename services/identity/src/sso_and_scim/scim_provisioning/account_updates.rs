@@ -100,7 +100,6 @@ impl Update<'_> {
                 self.close(account).await?;
             }
         }
-        self.drop_foreign_recovery_address(account).await?;
         let kept = self.follow_address(account).await?;
         lift_cause(identity, self.tx, account, Actor::Directory(directory)).await?;
         let detail = match kept {
@@ -163,21 +162,6 @@ impl Update<'_> {
         user::WORDS.replace(self.tx, account.id, &name.display_name).await?;
         account.directory_name.clone_from(&name.display_name);
         account.set_name(name);
-        Ok(())
-    }
-
-    /// Removes a recovery address at the directory's domains that the record lacks. Its mailbox may pass to a colleague.
-    async fn drop_foreign_recovery_address(
-        &self,
-        account: &mut user::Model,
-    ) -> Result<(), Refusal> {
-        let mut own = scim_user::addresses_at(self.after, self.domains);
-        if user::has_domain(&account.recovery_email, self.domains)
-            && !own.any(|address| address.as_str() == account.recovery_email)
-        {
-            account.recovery_email.clear();
-            self.save(account, UserChange::Updated, "recovery_email").await?;
-        }
         Ok(())
     }
 

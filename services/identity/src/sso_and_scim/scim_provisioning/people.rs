@@ -131,7 +131,7 @@ pub(super) async fn create(call: &Call<'_>, record: &scim::User) -> Result<Reply
             }
             Err(conflict) => {
                 let mut refusal = conflicts::refusal(conflict);
-                let leavers = Vec::from_iter(candidates.possible_leavers());
+                let leavers = Vec::from_iter(candidates.possible_leavers(&[]));
                 if !record.active
                     && let Some(ended) = deactivation::suspend_all(call, &tx, &leavers).await?
                 {
@@ -321,19 +321,19 @@ async fn write(
     let mut applied = applied.map_err(|refusal| Refusal { listed: conflict.clone(), ..refusal })?;
     if !after.active {
         let mut twins = deactivation::listed_twins(tx, &refused).await?;
-        let earlier = Vec::from_iter(candidates.possible_leavers());
-        twins.extend(&earlier);
+        twins.extend(candidates.possible_leavers(&[]));
+        // A leaver's earlier addresses may be a successor's by now, so a repeated deactivation reaches only new ones.
+        twins.retain(|_| was_active);
+        let earlier = person.addresses();
         // The deactivation itself may bring a new address. Under another `externalId`, that is a successor's.
         let last = after.clone().with_original_name();
-        if last.external_id == person.external_id && last.addresses() != person.addresses() {
+        if last.external_id == person.external_id && last.addresses() != earlier {
             let at_last = Candidates::of_record(tx, &directory, &domains, &last, false).await?;
-            twins.extend(at_last.possible_leavers());
+            twins.extend(at_last.possible_leavers(if was_active { &[] } else { &earlier }));
         }
-        // A leaver's earlier addresses may be a successor's by now, so a repeated deactivation reaches only new ones.
-        twins.retain(|twin| *twin != id && (was_active || !earlier.contains(twin)));
-        applied
-            .ended
-            .extend(deactivation::suspend_all(call, tx, &twins).await?.unwrap_or_default());
+        twins.retain(|twin| *twin != id);
+        let ended = deactivation::suspend_all(call, tx, &twins).await?;
+        applied.ended.extend(ended.unwrap_or_default());
     }
     // A twin is still listed after the deactivation that has suspended it, but no leaver lists anything new.
     if was_active || after.active {

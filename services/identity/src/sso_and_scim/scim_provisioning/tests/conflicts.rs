@@ -81,7 +81,7 @@ impl Scene {
     }
 
     /// Stores a link that was sent to `STAFF`. Returns its ticket and its token.
-    async fn link(&self, user: &str, purpose: ticket::Purpose) -> (String, String) {
+    pub(super) async fn link(&self, user: &str, purpose: ticket::Purpose) -> (String, String) {
         let infra = &self.fixture.test_infra.infra;
         let new = ticket::Model::new(
             self.fixture.new_id(),

@@ -19,9 +19,10 @@ use super::{
 use crate::{
     entity::{
         directory_conflict,
+        ticket::Purpose,
         user::{Column, Entity},
     },
-    testing::STAFF,
+    testing::{STAFF, reason},
 };
 
 testkit::on_both_databases!(
@@ -34,7 +35,7 @@ testkit::on_both_databases!(
     #[long_on_postgres]
     a_new_user_with_a_taken_user_name_may_be_a_successor,
     #[long_on_postgres]
-    a_recovery_address_at_work_lasts_while_the_record_has_it,
+    a_recovery_address_at_work_counts_while_the_record_has_it,
     a_deleted_leaver_gets_no_second_account_by_sso,
     #[long_on_postgres]
     a_repeated_deactivation_reaches_only_a_new_address,
@@ -102,19 +103,32 @@ async fn a_new_user_with_a_taken_user_name_may_be_a_successor(test_infra: TestIn
     assert_ne!(scene.create(user(STAFF.0, ALAN)).await, ann);
 }
 
-async fn a_recovery_address_at_work_lasts_while_the_record_has_it(test_infra: TestInfra) {
+async fn a_recovery_address_at_work_counts_while_the_record_has_it(test_infra: TestInfra) {
     let scene = Scene::set(test_infra).await;
+    let fixture = &scene.fixture;
     let ann = scene.create(user(STAFF.0, ANN)).await;
-    for (recovery, alias, stays) in
+    for (recovery, alias, counts) in
         [("ann@home.example", NEW, true), (BOB, BOB, true), (BOB, NEW, false)]
     {
-        scene.store(&ann, Column::RecoveryEmail, Expr::value(recovery)).await;
         let emails = json!([{"value": STAFF.0, "primary": true}, {"value": alias}]);
         assert_eq!(scene.patch(&ann, json!({"emails": emails})).await, 200);
-        let stored = Entity::find_by_id(ann.parse::<Uuid>().unwrap());
-        let stored = stored.one(scene.fixture.database.read()).await.unwrap().unwrap();
-        assert_eq!(stored.recovery_email == recovery, stays, "{recovery} beside {alias}");
+        scene.store(&ann, Column::RecoveryEmail, Expr::value(recovery)).await;
+        let (subject_id, link_token) = scene.link(&ann, Purpose::Password).await;
+        scene.execute(&format!("UPDATE tickets SET address = '{recovery}'")).await;
+
+        let mail = GetAccountMailRequest { mail: AccountMail::PasswordReset.into(), subject_id };
+        let mail = fixture.account("accounts.mail").users().get_account_mail(mail).await.unwrap();
+        assert_eq!(mail.into_inner().superseded, !counts, "{recovery} beside {alias}");
+        let password = format!("an old grey mare of {recovery} and {alias}");
+        let reset = ResetPasswordRequest { link_token, password, ..Default::default() };
+        let answer = reason(fixture.links().reset_password(reset).await);
+        assert_eq!(answer != "LINK_INVALID", counts, "{recovery} beside {alias}");
     }
+
+    scene.delete_directory(&scene.directory.id).await;
+    let stored = Entity::find_by_id(ann.parse::<Uuid>().unwrap());
+    let stored = stored.one(fixture.database.read()).await.unwrap().unwrap();
+    assert_eq!(stored.recovery_email, "");
 }
 
 async fn a_deleted_leaver_gets_no_second_account_by_sso(test_infra: TestInfra) {
@@ -134,9 +148,14 @@ async fn a_repeated_deactivation_reaches_only_a_new_address(test_infra: TestInfr
     assert!(scene.fixture.sign_in(STAFF).await.is_err());
 
     scene.execute("UPDATE users SET status = 'active' WHERE provisioned_by IS NULL").await;
-    let alias = json!({"emails": [{"value": NEW}], "active": false});
-    assert_eq!(scene.patch(&ann, alias).await, 200);
-    assert!(scene.fixture.sign_in(STAFF).await.is_ok());
+    let with_alias = json!([{"value": NEW, "primary": true}, {"value": STAFF.0}]);
+    for change in [
+        json!({"userName": NEW, "emails": with_alias}),
+        json!({"userName": "ann", "emails": [{"value": STAFF.0}]}),
+    ] {
+        assert_eq!(scene.patch(&ann, change).await, 200);
+        assert!(scene.fixture.sign_in(STAFF).await.is_ok());
+    }
 }
 
 async fn a_doubt_outlives_its_undecided_conflict(test_infra: TestInfra) {
