@@ -67,7 +67,8 @@ pub struct ApplyCommand {
     /// Print the plan without changing anything. Exits with 3 if something would change.
     #[arg(long)]
     dry_run: bool,
-    /// Skip, with a warning, resources that cannot be applied because something was deleted, archived or moved.
+    /// Skip, with a warning, resources that cannot be applied because something was deleted, archived, moved or
+    /// suspended.
     #[arg(long)]
     keep_going: bool,
     /// Print the JSON Schema of the file, for editors.

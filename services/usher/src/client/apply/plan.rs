@@ -56,7 +56,7 @@ pub(super) enum Action {
     Adopt,
     Change,
     Unchanged,
-    /// It, or something that it needs, was deleted, archived or moved. Only the settings of its key can change.
+    /// It, or something that it needs, was deleted, archived, moved or suspended. Only its key's settings can change.
     Skip,
 }
 

@@ -1,4 +1,6 @@
 //! Finds the entries that cannot be applied, because somebody has deleted, archived, moved or taken something.
+//!
+//! A suspended root is skipped only if it lacks something, because its settings can still be changed.
 
 use std::collections::BTreeMap;
 
@@ -19,12 +21,16 @@ use crate::client::plain;
 /// The reason why an entry whose key has outlived its resource cannot be applied.
 pub(super) const DELETED: &str = "it was deleted with its root; remove it from the file";
 
+const SUSPENDED: &str = "it is suspended, and lacks something that the file declares; resume it";
+
 impl Remote {
     /// Returns the reasons for skipping entries, by their names.
     pub async fn skipped(&mut self, file: &File) -> anyhow::Result<BTreeMap<String, String>> {
         let mut skipped = BTreeMap::new();
         for entry in &file.entries {
-            if let Some(reason) = self.own_reason(entry).await? {
+            if let Some(reason) = self.own_reason(entry).await?
+                && (reason != SUSPENDED || self.needs_grant(file, entry).await?)
+            {
                 skipped.insert(entry.name.clone(), reason.to_owned());
             }
         }
@@ -48,6 +54,28 @@ impl Remote {
         self.skip_dependants(file, &mut skipped);
         skipped.extend(usable);
         Ok(skipped)
+    }
+
+    /// Returns true if something in an organisation is missing, or has other rights than in the file.
+    async fn needs_grant(&mut self, file: &File, organisation: &Entry) -> anyhow::Result<bool> {
+        let mut inside = BTreeMap::from([(organisation.name.clone(), String::new())]);
+        self.skip_dependants(file, &mut inside);
+        for entry in file.entries.iter().filter(|entry| inside.contains_key(&entry.name)) {
+            let needs_it = match entry.kind {
+                Kind::Booking | Kind::GroupMapping => false,
+                Kind::Role | Kind::ApplicationRole | Kind::Membership | Kind::Access => {
+                    match self.read(entry).await? {
+                        Some(current) => !self.compare(entry, &current).await?.is_empty(),
+                        None => true,
+                    }
+                }
+                _ => self.id(entry.kind, entry.key()).is_none(),
+            };
+            if needs_it {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Dry-runs an update of the organisation or its nearest existing ancestor: provisioning cannot list organisations.
@@ -117,8 +145,10 @@ impl Remote {
                 return Ok(Some("it is archived; restore it, or remove it from the file"));
             }
             let parent = entry.text("parent_id").and_then(|key| self.id(entry.kind, key));
-            let is_moved = parent.is_some_and(|it| it != text(&found, "parent_id"));
-            return Ok(is_moved.then_some("it has another parent; move it, or change the file"));
+            if parent.is_some_and(|it| it != text(&found, "parent_id")) {
+                return Ok(Some("it has another parent; move it, or change the file"));
+            }
+            return Ok(found.has_field_by_name("suspended").then_some(SUSPENDED));
         }
         // A key is deleted with its resource. Without a fixed identifier, the run creates the resource again.
         let (None, Some(id)) = (bound, given) else { return Ok(None) };

@@ -163,6 +163,31 @@ async fn a_deleted_role_or_a_move_stops_no_run_and_no_rotation() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "long: cargo xtask test --all"]
+async fn a_suspended_root_that_lacks_something_stops_no_run() {
+    let platform = embedded().await;
+    let owner = platform.owner().await;
+    let file = [MAPPING, BILLING].concat();
+    let pipeline = Pipeline::new(&platform, &file);
+    let ids = pipeline.ids().await;
+    let acme = format!("/api/organisations/{}", ids["organisations.acme"]);
+    owner.post(&format!("{acme}/suspend"), &json!({})).await.expect(200);
+    let file = file.replace("\"Wiki\"", "\"Handbook\"");
+    pipeline.write(&file);
+    let plan = pipeline.expect(0, &["--keep-going"]).await;
+    assert!(plan.contains("1 to change") && !plan.contains("skipped"), "{plan}");
+
+    owner.delete(&format!("{acme}/members/{}", ids["service_accounts.billing"])).await.expect(204);
+    pipeline.write(&format!("{file}[organisations.other]\ndisplay_name = 'Other'"));
+    let plan = pipeline.expect(0, &["--keep-going"]).await;
+    assert!(plan.contains("warning: organisations.acme is skipped: it is suspended"), "{plan}");
+    assert!(plan.contains("1 to create"), "{plan}");
+
+    owner.post(&format!("{acme}/resume"), &json!({})).await.expect(200);
+    assert!(pipeline.expect(0, &["--keep-going"]).await.contains("2 to create"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mappings_and_service_accounts_name_a_platform_application() {
     let platform = embedded().await;
     let file =
