@@ -40,6 +40,8 @@ pub struct Exporter {
     pub withheld_people: usize,
     /// The number of memberships that it has found in sub-organisations that were archived on their own.
     pub archived_memberships: usize,
+    /// What the platform has decided about the exported roots, and the file cannot say.
+    pub warnings: Vec<String>,
 }
 
 impl Exporter {
@@ -75,6 +77,7 @@ impl Exporter {
             subject_sources: HashSet::new(),
             withheld_people: 0,
             archived_memberships: 0,
+            warnings: Vec::new(),
         })
     }
 
@@ -270,6 +273,16 @@ impl Exporter {
         self.add_references(page.iter().map(|it| it.id).collect()).await?;
         for row in page {
             let id = row.id.to_string();
+            let root = format!("the root {:?} ({id})", row.display_name);
+            if row.depth == 1 && row.is_suspended {
+                self.warnings.push(format!("{root} is suspended, but an import makes it active"));
+            }
+            if !row.reserved_roles.is_empty() {
+                let roles = &row.reserved_roles;
+                self.warnings.push(format!(
+                    "{root} has reserved roles, which an import leaves unreserved: {roles}"
+                ));
+            }
             let key = self.references.get(&row.id).filter(|it| **it != id);
             let parent = row.parent_id.filter(|id| *id != PLATFORM);
             let reference =

@@ -131,13 +131,16 @@ async fn one_root_is_exported_without_anything_of_other_tenants(from: Site) {
         let mut refused = from.start(&["export", "out.jsonl", "--organisation", wrong], &[]);
         assert_eq!(refused.exit().await.code(), Some(1), "{wrong}");
     }
-    from.owner
-        .patch(&format!("/api/organisations/{root}"), &json!({ "archived": true }))
-        .await
-        .expect(200);
+    let north = format!("/api/organisations/{root}");
+    from.owner.patch(&north, &json!({ "reserved_roles": ["approver"] })).await.expect(200);
+    from.owner.post(&format!("{north}/suspend"), &json!({})).await.expect(200);
+    from.owner.patch(&north, &json!({ "archived": true })).await.expect(200);
     let mut process =
         from.start(&["export", "out.jsonl", "--organisation", "north", "--credentials"], &[]);
     assert!(process.exit().await.success(), "{}", process.stderr());
+    for warning in ["is suspended, but an import makes it active", "unreserved: approver"] {
+        assert!(process.stderr().contains(warning), "{}", process.stderr());
+    }
     let printed = process.stdout();
     assert!(printed.contains("Exported 4 people") && printed.contains("alone: 2"), "{printed}");
     let text = fs::read_to_string(from.path("out.jsonl")).unwrap();
